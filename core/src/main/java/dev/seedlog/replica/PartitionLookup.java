@@ -1,5 +1,6 @@
 package dev.seedlog.replica;
 
+import dev.seedlog.base.RepeatedEvents;
 import dev.seedlog.base.Uuid;
 import dev.seedlog.env.Clock;
 import dev.seedlog.env.DiskException;
@@ -20,6 +21,7 @@ public final class PartitionLookup {
 
     private final Replicas replicas;
     private final MetadataView metadata;
+    private final RepeatedEvents corruptReads = new RepeatedEvents(LOG::error);
 
     /** Searches this broker's replicas and the cluster's topics. */
     public PartitionLookup(Replicas replicas, MetadataView metadata) {
@@ -80,12 +82,12 @@ public final class PartitionLookup {
     }
 
     /** The error to return after a log could not be read. Exceptions that the log did not cause are rethrown. */
-    public static ErrorCode errorOf(RuntimeException failure) {
+    public ErrorCode errorOf(RuntimeException failure) {
         if (failure instanceof LogDirectoryOffline || failure instanceof DiskException) {
             return ErrorCode.KAFKA_STORAGE_ERROR;
         }
         if (failure instanceof CorruptFileException) {
-            LOG.error("Returned CORRUPT_MESSAGE: {}", failure.getMessage());
+            corruptReads.add(clock().nanoTime(), "Returned CORRUPT_MESSAGE: " + failure.getMessage(), "");
             return ErrorCode.CORRUPT_MESSAGE;
         }
         throw failure;

@@ -190,7 +190,7 @@ public final class PartitionReader {
                 selector.servedByFollower();
             }
         } catch (LogDirectoryOffline | CorruptFileException e) {
-            partition.fail(PartitionLookup.errorOf(e));
+            partition.fail(lookup.errorOf(e));
             if (e instanceof CorruptFileException) {
                 metrics.mark(served.log().partition().topic(), TopicMeter.FAILED_FETCH_REQUESTS, 1);
             }

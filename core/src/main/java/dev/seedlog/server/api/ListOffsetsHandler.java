@@ -108,7 +108,7 @@ final class ListOffsetsHandler {
                     ? answer(asked, endUnknown(version), OffsetFound.NOTHING, version)
                     : answer(asked, ErrorCode.NONE, found, version);
         } catch (LogDirectoryOffline | CorruptFileException | DiskException e) {
-            return answer(asked, PartitionLookup.errorOf(e), OffsetFound.NOTHING, version);
+            return answer(asked, lookup.errorOf(e), OffsetFound.NOTHING, version);
         }
     }
 

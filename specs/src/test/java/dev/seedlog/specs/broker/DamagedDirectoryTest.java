@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.seedlog.logging.CollectedLog;
 import dev.seedlog.simworld.SimDisk;
 import dev.seedlog.wire.ErrorCode;
 import java.util.LinkedHashMap;
@@ -139,15 +140,30 @@ class DamagedDirectoryTest extends BrokerTest {
         assertServes(0);
     }
 
-    /** The last offset of the first batch is inside the second one. */
     @Test
     void aFetchBehindADamagedBatchFailsAndIsCounted() {
+        damageTheFirstBatch();
+        assertEquals(ErrorCode.CORRUPT_MESSAGE.code(), DataPath.fetch(client(), "t", 0, 4).errorCode());
+        assertEquals(1, metrics().get("kafka.server:type=BrokerTopicMetrics,name=FailedFetchRequestsPerSec"));
+    }
+
+    @Test
+    void retriedFetchesBehindADamagedBatchAreLoggedOnce() {
+        damageTheFirstBatch();
+        try (CollectedLog log = new CollectedLog("PartitionLookup")) {
+            for (int i = 0; i < 3; i++) {
+                DataPath.fetch(client(), "t", 0, 4);
+            }
+            assertEquals(1, log.lines().size(), log.lines()::toString);
+        }
+    }
+
+    /** Moves the last offset of the first batch into the second one. */
+    private void damageTheFirstBatch() {
         createTopic("t", 1);
         for (int i = 0; i < 3; i++) {
             DataPath.produce(client(), "t", 0, DataPath.batch(2));
         }
         disk().corrupt("/data/t-0/" + FIRST + ".log", 11, 0x04);
-        assertEquals(ErrorCode.CORRUPT_MESSAGE.code(), DataPath.fetch(client(), "t", 0, 4).errorCode());
-        assertEquals(1, metrics().get("kafka.server:type=BrokerTopicMetrics,name=FailedFetchRequestsPerSec"));
     }
 }
