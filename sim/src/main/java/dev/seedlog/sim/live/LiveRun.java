@@ -197,7 +197,7 @@ public final class LiveRun implements NodeProgram {
 
         private String unread() {
             if (!early.done() || !last.done()) {
-                return "not all partitions can be read to their end: " + early.missing() + " " + last.missing();
+                return (early.done() ? last : early).unfinished();
             }
             List<String> missing = programs.missing(last.ends());
             return missing.isEmpty() ? null : "readers did not reach the end: " + missing;

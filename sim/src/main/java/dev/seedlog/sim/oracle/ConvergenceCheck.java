@@ -96,7 +96,7 @@ public final class ConvergenceCheck {
         AuditorProgram auditor = clients.auditor(true);
         world.node("auditor").start(1, auditor);
         if (!converges(() -> early.done() && auditor.done())) {
-            return "not all partitions can be read to their end: " + early.missing() + " " + auditor.missing();
+            return (early.done() ? auditor : early).unfinished();
         }
         if (!converges(() -> clients.missing(auditor.ends()).isEmpty())) {
             return "readers did not reach the end: " + clients.missing(auditor.ends());

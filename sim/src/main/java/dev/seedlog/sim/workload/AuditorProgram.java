@@ -57,7 +57,19 @@ public final class AuditorProgram implements NodeProgram {
 
     /** Whether everything was read. */
     public boolean done() {
-        return all && registersLeft == 0 && !done.containsValue(false) && lookups.pending() == 0;
+        return all && registersLeft == 0 && !done.containsValue(false) && lookups.pending().isEmpty();
+    }
+
+    /** The reason why it is not {@linkplain #done() done}, for a report. */
+    public String unfinished() {
+        if (!all) {
+            return "the metadata of some topics is unknown";
+        }
+        if (!missing().isEmpty()) {
+            return "partitions cannot be read to their end: " + missing();
+        }
+        return registersLeft > 0 ? "the configurations of " + registersLeft + " topics cannot be read"
+                : "offsets cannot be looked up in " + lookups.pending();
     }
 
     /** The number of records that it has read. */

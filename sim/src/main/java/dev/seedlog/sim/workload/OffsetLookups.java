@@ -30,7 +30,7 @@ final class OffsetLookups {
     private final AdminClient admin;
     private final RandomSource random;
     private final Map<TopicPartition, NavigableMap<Long, Read>> partitions = new TreeMap<>();
-    private int pending;
+    private final List<TopicPartition> pending = new ArrayList<>();
 
     /** The fields of a record that lookups depend on. */
     private record Read(long timestampMs, int epoch) {
@@ -42,9 +42,9 @@ final class OffsetLookups {
         this.random = random;
     }
 
-    /** The number of pending lookups. */
-    int pending() {
-        return pending;
+    /** The partitions with lookups that have no result yet. */
+    List<TopicPartition> pending() {
+        return pending.stream().distinct().sorted().toList();
     }
 
     /** Adds a record that was read. */
@@ -71,7 +71,7 @@ final class OffsetLookups {
         }
         long largest = all.stream().mapToLong(Read::timestampMs).max().orElseThrow();
         long expected = firstAtLeast(records, largest);
-        call(RecordCalls.offset(partition, RecordCalls.MAX_TIMESTAMP), found -> check(partition,
+        call(partition, RecordCalls.offset(partition, RecordCalls.MAX_TIMESTAMP), found -> check(partition,
                 "the largest timestamp", found, expected, true));
         for (int i = 0; i < EPOCHS; i++) {
             int epoch = all.get(random.nextInt(all.size())).epoch;
@@ -84,7 +84,7 @@ final class OffsetLookups {
 
     private void askTimestamp(TopicPartition partition, NavigableMap<Long, Read> records, long timestampMs) {
         long expected = firstAtLeast(records, timestampMs);
-        call(RecordCalls.offset(partition, timestampMs), found -> {
+        call(partition, RecordCalls.offset(partition, timestampMs), found -> {
             Read at = records.get(found);
             boolean later = expected != NONE && (found == NONE || found > expected)
                     && (at == null || at.timestampMs >= timestampMs);
@@ -102,7 +102,7 @@ final class OffsetLookups {
         long behindLast = records.entrySet().stream().filter(each -> each.getValue().epoch == epoch)
                 .mapToLong(Map.Entry::getKey).max().orElseThrow() + 1;
         long next = records.tailMap(behindLast).isEmpty() ? end : records.ceilingKey(behindLast);
-        call(RecordCalls.epochEnd(partition, epoch), found -> check(partition, "the end of epoch " + epoch,
+        call(partition, RecordCalls.epochEnd(partition, epoch), found -> check(partition, "the end of epoch " + epoch,
                 found.endOffset(), behindLast, found.endOffset() >= behindLast && found.endOffset() <= next
                         || found.endOffset() > next && isShrinking(partition)));
     }
@@ -124,19 +124,19 @@ final class OffsetLookups {
         }
     }
 
-    private <T> void call(AdminCall<T> question, Consumer<T> then) {
-        pending++;
+    private <T> void call(TopicPartition partition, AdminCall<T> question, Consumer<T> then) {
+        pending.add(partition);
         admin.call(question, new AdminListener<>() {
             @Override
             public void onDone(T answer) {
-                pending--;
+                pending.remove(partition);
                 then.accept(answer);
             }
 
             @Override
             public void onFailed(ErrorCode error, String message, boolean certain) {
-                pending--;
-                call(question, then);
+                pending.remove(partition);
+                call(partition, question, then);
             }
         });
     }
