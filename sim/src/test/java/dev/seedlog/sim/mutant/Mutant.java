@@ -46,7 +46,7 @@ enum Mutant {
             new Trait(300, "replicas-differ", "divergent-replica")),
     /** The indexes of a segment keep their entries when its log is truncated. */
     INDEXES_NOT_TRUNCATED(Bug.in("log.segment.IndexFile", "truncateTo/1", PlantedBugs.Nothing.class),
-            new Trait(200, "divergent-replica", "wrong-offset", "node-exit")),
+            new Trait(200, "divergent-replica", "wrong-offset", "node-exit", "no-progress")),
     /** A new leader returns an end offset before its high watermark has reached the start of its epoch (KIP-207). */
     END_TOLD_TOO_EARLY(Bug.in("replica.leader.PartitionLeader", "isEndOffsetKnown/0", PlantedBugs.Always.class),
             new Trait(500, "nonmonotonic-latest")),
