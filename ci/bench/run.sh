@@ -104,12 +104,14 @@ measure_apart() {
     done
 }
 
-# Starts all targets, and lets them take turns. The first round is the warm-up.
+# Starts all targets, and lets them take turns. The first round is the warm-up. Odd rounds have the reverse order,
+# so that no target always runs after the same other one.
 measure_together() {
-    local target
+    local target turn
     local -A processes=() addresses=()
     for ((round = 0; round <= rounds; round++)); do
-        for target in "${targets[@]}"; do
+        for ((turn = 0; turn < ${#targets[@]}; turn++)); do
+            target=${targets[round % 2 ? ${#targets[@]} - 1 - turn : turn]}
             target_label=$(target_label_of "$target")
             node=$work/$target_label
             if ((round == 0)); then
