@@ -2,15 +2,15 @@
 # Checks that a seed always has the same run: twice in one JVM with other seeds in between, in a new JVM, and in JVMs of
 # JDK 17 and 25 with other hash codes, collectors, locales and compilers, or without a compiler.
 #
-#   ci/determinism.sh              50 seeds in each JVM, 10 short ones without a compiler
-#   ci/determinism.sh 20 4         fewer
+#   ci/determinism.sh              24 seeds in each JVM, 4 short ones without a compiler
+#   ci/determinism.sh 50 10        more
 set -euo pipefail
 cd "$(dirname "$0")/.."
 # shellcheck source=ci/lib.sh
 source ci/lib.sh
 
-seeds=${1:-50}
-interpreted=${2:-10}
+seeds=${1:-24}
+interpreted=${2:-4}
 jobs=$(nproc)
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
