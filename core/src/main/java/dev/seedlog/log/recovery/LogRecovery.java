@@ -298,7 +298,7 @@ public final class LogRecovery {
     /** Whether the segments before this one were deleted, and a power cut brought some of them back. */
     private boolean followsDeleted(Segment segment) {
         return followsChecked(segment) && !log.config.compacts() && checkedEndOffset < segment.baseOffset()
-                && hints.isDeletedBeforeHoleAt(segment.baseOffset());
+                && hints.isDeletedBeforeHoleAt(segment.baseOffset(), log.snapshots, cutPending);
     }
 
     /** Whether the segment before this one was checked too. Trusted segments are not read. */
@@ -314,7 +314,7 @@ public final class LogRecovery {
 
     private void deleteBefore(Segment segment) {
         log.context.probes().hit("log.recovery.leftovers");
-        missing.belowStart(log.segments.first().baseOffset());
+        missing.belowStart();
         mustForce = true;
         while (log.segments.first() != segment) {
             Segment deleted = log.segments.removeFirst();

@@ -38,14 +38,9 @@ final class MissingRecords {
         lost |= !truncating && (!hints.machineWasBooted() || offset < hints.heldUpTo());
     }
 
-    /**
-     * Reports that records from {@code offset} on seem to be below the log start. If that is unknown, they may be
-     * missing.
-     */
-    void belowStart(long offset) {
-        if (!hints.startKnown()) {
-            from(offset);
-        }
+    /** Reports that flushed records seem to be below the log start. If that is unknown, they may be missing. */
+    void belowStart() {
+        lost |= !truncating && !hints.startKnown();
     }
 
     /**

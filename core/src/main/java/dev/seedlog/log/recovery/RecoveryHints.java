@@ -1,6 +1,7 @@
 package dev.seedlog.log.recovery;
 
 import dev.seedlog.log.LogState;
+import dev.seedlog.log.producer.SnapshotFiles;
 
 /**
  * The checkpointed offsets of a log, and how the last process ended. Recovery starts from them.
@@ -60,11 +61,15 @@ public record RecoveryHints(long recoveryPoint, long logStartOffset, long highWa
 
     /**
      * Whether the records before a segment were deleted, if there is a gap between them and the segment. If the log
-     * start is unknown, a gap below the recovery point shows this: a power failure cannot cause one there. Compaction
-     * can.
+     * start is unknown, a gap among flushed records shows this: a power failure cannot cause one there. Compaction can.
+     *
+     * <p>If checkpoints are lost, the latest producer snapshot shows how far the log was flushed, because it is written
+     * after the records below it. A truncation that was not complete may have left an outdated one.
      */
-    boolean isDeletedBeforeHoleAt(long baseOffset) {
-        return baseOffset <= logStartOffset || !startKnown && baseOffset <= recoveryPoint && baseOffset > gapsBelow();
+    boolean isDeletedBeforeHoleAt(long baseOffset, SnapshotFiles snapshots, boolean wasTruncating) {
+        boolean isFlushed = baseOffset <= recoveryPoint
+                || !pointsKnown && !wasTruncating && baseOffset <= snapshots.latest(Long.MAX_VALUE);
+        return baseOffset <= logStartOffset || !startKnown && isFlushed && baseOffset > gapsBelow();
     }
 
     /**

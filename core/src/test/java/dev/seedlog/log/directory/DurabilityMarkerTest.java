@@ -195,6 +195,40 @@ class DurabilityMarkerTest {
         assertFalse(hasAllData(FIRST));
     }
 
+    /** A power cut has left a gap at offset 1, and the checkpoints are lost. Snapshots show what was flushed. */
+    private PartitionLog loadedWithHoleAndWithoutCheckpoints(boolean wasTruncating) {
+        PartitionLog written = writtenAndForced();
+        written.requestForce();
+        world.turns(5);
+        String log = written.directory();
+        disk.cutPower(new SeededRandom(1));
+        disk.delete(LogFileNames.file(log, 1, LogFileNames.LOG));
+        disk.delete(LogWorld.PATH + "/" + LogFileNames.RECOVERY_POINTS);
+        disk.delete(LogWorld.PATH + "/" + LogFileNames.LOG_STARTS);
+        disk.delete(LogWorld.PATH + "/" + LogFileNames.CLEANER_OFFSETS);
+        if (wasTruncating) {
+            disk.put(log + "/" + LogFileNames.CUT, new byte[0]);
+        }
+        world.start();
+        return world.load();
+    }
+
+    /** Seed 20261225308247: retention had deleted offsets 0 and 1, and the power cut restored the first segment. */
+    @Test
+    void aRestoredSegmentDoesNotEndTheLogBeforeFlushedRecords() {
+        PartitionLog log = loadedWithHoleAndWithoutCheckpoints(false);
+        assertEquals(2, log.logStartOffset());
+        assertEquals(4, log.logEndOffset());
+        assertFalse(hasAllData(FIRST), "the log start is uncertain");
+    }
+
+    @Test
+    void segmentsThatATruncationWasDeletingAreNotKept() {
+        PartitionLog log = loadedWithHoleAndWithoutCheckpoints(true);
+        assertEquals(0, log.logStartOffset());
+        assertEquals(1, log.logEndOffset());
+    }
+
     @Test
     void anOutdatedLogStartCheckpointIsNoDataLoss() {
         PartitionLog log = writtenAndForced();
