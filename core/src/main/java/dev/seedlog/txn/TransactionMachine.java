@@ -9,6 +9,7 @@ import dev.seedlog.machine.DecisionBuilder;
 import dev.seedlog.machine.DecisionPoint;
 import dev.seedlog.machine.MachineTimers;
 import dev.seedlog.machine.Producer;
+import dev.seedlog.machine.RefusedException;
 import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.message.DescribeTransactionsResponse;
@@ -54,6 +55,20 @@ public final class TransactionMachine implements CoordinatorMachine<TransactionR
     public Command<TransactionRecord, InitProducerIdResponse> init(String transactionalId, int timeoutMs,
                                                                    Producer present) {
         return at -> init.init(transactionalId, timeoutMs, present, at);
+    }
+
+    /**
+     * InitProducerId after it has waited for producer ids. A known id is refused with COORDINATOR_LOAD_IN_PROGRESS, so
+     * that the client retries. The client may have done so meanwhile, and then this request would fence it.
+     */
+    public Command<TransactionRecord, InitProducerIdResponse> initIfUnknown(String transactionalId, int timeoutMs,
+                                                                            Producer present) {
+        return at -> {
+            if (transactions.find(transactionalId) != null) {
+                throw new RefusedException(ErrorCode.COORDINATOR_LOAD_IN_PROGRESS, null);
+            }
+            return init.init(transactionalId, timeoutMs, present, at);
+        };
     }
 
     /** AddPartitionsToTxn and AddOffsetsToTxn. The partitions must exist. */

@@ -29,6 +29,19 @@ class ProducerFencingTest {
         assertEquals(ErrorCode.PRODUCER_FENCED, story.initAgain(first).refusal().error());
     }
 
+    /** Seed 20261225306609: the request waited 16 s for producer ids, and its retry was successful meanwhile. */
+    @Test
+    void anInitThatWaitedForProducerIdsFencesNoProducer() {
+        story.add(first, TransactionStory.ORDERS);
+        assertEquals(ErrorCode.COORDINATOR_LOAD_IN_PROGRESS, story.initAfterWaiting().refusal().error());
+        assertEquals(first.next(), story.end(first, true).answer());
+    }
+
+    @Test
+    void anInitThatWaitedForProducerIdsTakesAnUnknownId() {
+        assertEquals(0, TransactionStory.producer(new TransactionStory().initAfterWaiting()).epoch());
+    }
+
     /** KAFKA-19367 */
     @Test
     void anOngoingTransactionIsAbortedAndRaisesTheEpochOnce() {

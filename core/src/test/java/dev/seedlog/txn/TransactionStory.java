@@ -73,6 +73,11 @@ final class TransactionStory {
         return submit(coordinator -> coordinator.init(ID, TIMEOUT_MS, present));
     }
 
+    /** The request of a new producer continues after it has waited for producer ids. */
+    Recorder<InitProducerIdResponse> initAfterWaiting() {
+        return submit(coordinator -> coordinator.initIfUnknown(ID, TIMEOUT_MS, null));
+    }
+
     static Producer producer(Recorder<InitProducerIdResponse> reply) {
         InitProducerIdResponse answer = reply.answer();
         if (answer.errorCode() != 0) {

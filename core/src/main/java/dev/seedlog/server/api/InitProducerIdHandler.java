@@ -2,7 +2,6 @@ package dev.seedlog.server.api;
 
 import dev.seedlog.coordinator.CoordinatorRuntime;
 import dev.seedlog.coordinator.txn.ProducerIdBlocks;
-import dev.seedlog.machine.Command;
 import dev.seedlog.machine.Producer;
 import dev.seedlog.machine.Refusal;
 import dev.seedlog.machine.Reply;
@@ -13,7 +12,6 @@ import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.WireMessage;
 import dev.seedlog.wire.message.InitProducerIdRequest;
 import dev.seedlog.wire.message.InitProducerIdResponse;
-import java.util.function.Function;
 
 /**
  * Handles InitProducerId, versions 0 to 5. Without a transactional id, the producer gets a new producer id (KIP-98).
@@ -58,9 +56,9 @@ public final class InitProducerIdHandler {
                 : new Producer(request.producerId(), request.producerEpoch());
         Reply<InitProducerIdResponse> reply = new MachineReplies<>(context,
                 refusal -> refused(TransactionErrors.known(refusal.error(), knowsFenced)));
-        Function<TransactionMachine, Command<TransactionRecord, InitProducerIdResponse>> init =
-                machine -> machine.init(request.transactionalId(), request.transactionTimeoutMs(), present);
-        coordinators.submit(request.transactionalId(), init, new Reply<InitProducerIdResponse>() {
+        String id = request.transactionalId();
+        int timeoutMs = request.transactionTimeoutMs();
+        coordinators.submit(id, machine -> machine.init(id, timeoutMs, present), new Reply<InitProducerIdResponse>() {
             @Override
             public void answer(InitProducerIdResponse response) {
                 reply.answer(response);
@@ -70,8 +68,8 @@ public final class InitProducerIdHandler {
             public void refuse(Refusal refusal) {
                 if (refusal.error() == ErrorCode.COORDINATOR_LOAD_IN_PROGRESS) {
                     // A new transactional id needs a producer id, and there may be none at the moment.
-                    ids.await(() -> coordinators.submit(request.transactionalId(), init, reply),
-                            () -> reply.refuse(refusal));
+                    ids.await(() -> coordinators.submit(id, machine -> machine.initIfUnknown(id, timeoutMs, present),
+                            reply), () -> reply.refuse(refusal));
                 } else {
                     reply.refuse(refusal);
                 }
