@@ -2,6 +2,7 @@ package dev.seedlog.sim.mutant;
 
 import dev.seedlog.server.access.PlantedAccessBugs;
 import dev.seedlog.server.sasl.PlantedLoginBugs;
+import dev.seedlog.sim.draw.SwarmDraw;
 
 /** Bugs that only one check finds, at least in some runs. */
 enum CheckBug {
@@ -177,6 +178,11 @@ enum CheckBug {
         this.check = check;
         this.faults = faults;
         this.bug = bug;
+    }
+
+    /** Whether a seed's run can show it. Only some clusters replicate their partitions. */
+    boolean mayShow(long seed) {
+        return this != UNKNOWN_EPOCH_SHARED || SwarmDraw.draw(seed).topology().replicas() > 1;
     }
 
     /** The only check that finds the bug, in some run. */

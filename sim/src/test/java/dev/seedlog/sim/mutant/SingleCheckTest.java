@@ -23,7 +23,8 @@ class SingleCheckTest {
     void thisCheckAloneFindsItsBug(CheckBug bug) {
         Half.assumeHas(bug);
         BiFunction<String, Long, String> world = MutantWorld.with(bug.bug());
-        Found found = Found.first(seed -> only(bug.check(), world.apply(bug.faults(), seed)), 1, MOST_SEEDS);
+        Found found = Found.first(seed -> bug.mayShow(seed) ? only(bug.check(), world.apply(bug.faults(), seed)) : "",
+                1, MOST_SEEDS);
         assertNotEquals("", found.verdict(), "in each run something else than " + bug.check() + " finds " + bug
                 + ", or nothing does");
         assertEquals("", found.verdictWithoutBug(bug.faults()), "also without " + bug);
