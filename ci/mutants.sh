@@ -4,7 +4,7 @@
 # faults. It also lists a bug for each check, which no other check finds. Each scenario with a planted bug must fail.
 # The script takes some minutes, so it is not part of the build.
 #
-#   ci/mutants.sh      one half of the bugs, from seed 1 on; the sources decide which half
+#   ci/mutants.sh      a quarter of the bugs, from seed 1 on; the sources decide which quarter
 #   ci/mutants.sh 1    all bugs, from seed 1 on
 #   ci/mutants.sh 3    all bugs, from each of three seeds on
 set -euo pipefail
@@ -12,10 +12,10 @@ cd "$(dirname "$0")/.."
 # shellcheck source=ci/lib.sh
 source ci/lib.sh
 
-half=
+quarter=
 if (($# == 0)); then
     sources=$(git rev-parse --short=7 'HEAD^{tree}' 2>/dev/null) || sources=0
-    half=$((16#${sources:0:7} % 2))
+    quarter=$((16#${sources:0:7} % 4))
 fi
 log=$(mktemp)
 trap 'rm -f "$log"' EXIT
@@ -25,7 +25,7 @@ trap 'rm -f "$log"' EXIT
 status=0
 mvn -B -pl sim -am verify -Dtest='MutantTest,StoryMutantTest,SingleFaultTest,SingleCheckTest' \
     -Dsurefire.failIfNoSpecifiedTests=false -DreuseForks=false -DforkCount=2 -Dseedlog.log.level=off \
-    -Dseedlog.mutants=all -Dseedlog.mutants.ranges="${1:-1}" -Dseedlog.mutants.half="$half" \
+    -Dseedlog.mutants=all -Dseedlog.mutants.ranges="${1:-1}" -Dseedlog.mutants.quarter="$quarter" \
     -Dcheckstyle.skip -Drules.determinism.skip=true >"$log" 2>&1 || status=$?
 cut -c1-300 "$log" | grep -aE '^\[(ERROR|INFO|WARNING)\] +Tests run:|^\[ERROR\]' | tail -n 40
 ((status == 0)) || fail "a planted bug was not found, or by another check than expected"

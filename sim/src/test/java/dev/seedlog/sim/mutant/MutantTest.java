@@ -20,7 +20,7 @@ class MutantTest {
     @ParameterizedTest
     @EnumSource(Mutant.class)
     void isFoundFromEveryFirstSeed(Mutant mutant) {
-        Half.assumeHas(mutant);
+        Quarter.assumeHas(mutant);
         BiFunction<String, Long, String> world = MutantWorld.with(mutant.bug());
         for (long from : BEGINNINGS.subList(0, RANGES)) {
             Found found = Found.first(

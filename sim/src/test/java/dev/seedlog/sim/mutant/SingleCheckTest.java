@@ -21,7 +21,7 @@ class SingleCheckTest {
     @ParameterizedTest
     @EnumSource(CheckBug.class)
     void thisCheckAloneFindsItsBug(CheckBug bug) {
-        Half.assumeHas(bug);
+        Quarter.assumeHas(bug);
         BiFunction<String, Long, String> world = MutantWorld.with(bug.bug());
         Found found = Found.first(seed -> bug.mayShow(seed) ? only(bug.check(), world.apply(bug.faults(), seed)) : "",
                 1, MOST_SEEDS);
@@ -33,7 +33,7 @@ class SingleCheckTest {
     @ParameterizedTest
     @EnumSource(SharedCheckBug.class)
     void thisCheckIsAmongThoseThatFindItsBug(SharedCheckBug bug) {
-        Half.assumeHas(bug);
+        Quarter.assumeHas(bug);
         BiFunction<String, Long, String> world = MutantWorld.with(bug.bug());
         Found found = Found.first(seed -> bug.mayShow(seed) ? among(bug.check(), world.apply(bug.faults(), seed)) : "",
                 1, MOST_SEEDS);

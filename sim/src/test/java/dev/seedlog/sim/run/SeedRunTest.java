@@ -36,9 +36,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Whole runs: a correct node passes and is deterministic, and a node with a bug is found. */
+@Tag("whole-runs")
 class SeedRunTest {
 
     private static final int SEEDS = 60;
