@@ -22,9 +22,11 @@ import java.nio.ByteOrder;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
+import java.util.function.UnaryOperator;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
+import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
@@ -75,6 +77,11 @@ class ValidatorMatchesKafkaTest {
     }
 
     private static void compare(byte[] bytes, ValidationRules rules, String what) {
+        compare(bytes, rules, what, UnaryOperator.identity());
+    }
+
+    /** Compares with Kafka. {@code compared} returns the part of a rewritten record's line that must be equal. */
+    private static void compare(byte[] bytes, ValidationRules rules, String what, UnaryOperator<String> compared) {
         BatchValidation validation = ours(bytes.clone(), rules);
         Verdict kafka = KafkaValidator.validate(bytes.clone(), rules, BASE_OFFSET, LEADER_EPOCH);
         String context = what + ": Kafka says " + kafka + ", we say " + validation.error() + " "
@@ -98,7 +105,8 @@ class ValidatorMatchesKafkaTest {
         assertEquals(kafka.maxTimestamp(), validation.maxTimestamp(), context);
         byte[] stored = stored(bytes.clone(), rules, validation);
         if (validation.rewriteNeeded()) {
-            compareRewritten(Samples.readByKafka(kafka.stored()), Samples.readByKafka(stored), context);
+            compareRewritten(Samples.readByKafka(kafka.stored()).stream().map(compared).toList(),
+                    Samples.readByKafka(stored).stream().map(compared).toList(), context);
         } else {
             assertArrayEquals(kafka.stored(), stored, context);
         }
@@ -120,6 +128,11 @@ class ValidatorMatchesKafkaTest {
         if (isNumbered(kafka) && !garbled) {
             assertEquals(kafka, ours, context);
         }
+    }
+
+    /** A length may have more bytes than it needs. In a rewrite, Kafka encodes it again, and Seedlog copies it. */
+    private static String withoutSize(String line) {
+        return line.replaceFirst("^((?:\\S+ ){3})\\d+ ", "$1");
     }
 
     private static boolean isNumbered(List<String> lines) {
@@ -157,7 +170,17 @@ class ValidatorMatchesKafkaTest {
             int at = HEADER + random.nextInt(bytes.length - HEADER);
             bytes[at] = (byte) (random.nextBoolean() ? bytes[at] ^ 1 << random.nextInt(8) : random.nextInt());
         }
-        compare(compressed(bytes, compression), rules, "seed " + seed);
+        compare(compressed(bytes, compression), rules, "seed " + seed, ValidatorMatchesKafkaTest::withoutSize);
+    }
+
+    @Example
+    void aNullValueWithALengthOfTwoBytesIsRewrittenAsNull() {
+        byte[] bytes = Samples.kafkas(Compression.NONE, List.of(new Sample(0, new byte[1], new byte[1], List.of())));
+        // The record ends with the value's length, the value and the header count. 0x81 0x00 is the varint -1.
+        bytes[bytes.length - 3] = (byte) 0x81;
+        ValidationRules rules = new ValidationRules(false, Integer.MAX_VALUE, TimestampType.LOG_APPEND_TIME, 0, 0,
+                CompressionPolicy.of(Compression.GZIP), 1 << 28);
+        compare(sealed(bytes), rules, "long length", ValidatorMatchesKafkaTest::withoutSize);
     }
 
     @Property(tries = 1_000)
