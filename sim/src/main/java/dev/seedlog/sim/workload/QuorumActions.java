@@ -117,11 +117,18 @@ final class QuorumActions {
         }));
     }
 
+    /**
+     * Describes the quorum. The response is ignored if a voter has lost its disk since the request: a delayed one may
+     * be from before that voter was added, so that it seems to be removed.
+     */
     private void quorum(Consumer<Quorum> then) {
+        int lossesBefore = voters.losses();
         admin.call(QuorumCalls.describe(), new Expected<>(workload.recorder(), "asking for the quorum",
                 EnumSet.copyOf(NOT_NOW), found -> {
                     workload.clusterWork().sawVoters(found.voters().size());
-                    then.accept(found);
+                    if (voters.losses() == lossesBefore) {
+                        then.accept(found);
+                    }
                 }, (error, certain) -> { }));
     }
 }
