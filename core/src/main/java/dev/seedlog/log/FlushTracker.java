@@ -380,13 +380,13 @@ public final class FlushTracker {
         if (--metadataOperations > 0 || !log.context.health().isOnline()) {
             return;
         }
+        if (metadataTruncations == log.truncations) {
+            log.recoveryPoint = Math.max(log.recoveryPoint, metadataEndOffset);
+        }
         if (!onMetadataRest.isEmpty()) {
             List<Runnable> waiting = List.copyOf(onMetadataRest);
             onMetadataRest.clear();
             waiting.forEach(Runnable::run);
-        }
-        if (metadataTruncations == log.truncations) {
-            log.recoveryPoint = Math.max(log.recoveryPoint, metadataEndOffset);
         }
         boolean more = metadataEndOffset < log.flushedEndOffset || metadataTruncations != log.truncations
                 || !snapshots.isEmpty() && snapshots.get(0).offset() <= log.flushedEndOffset;

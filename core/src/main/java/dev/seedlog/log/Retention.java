@@ -2,6 +2,8 @@ package dev.seedlog.log;
 
 import dev.seedlog.env.DiskException;
 import dev.seedlog.log.config.LogConfig;
+import dev.seedlog.log.file.LogDirectoryOffline;
+import dev.seedlog.log.file.LogOffsets;
 import dev.seedlog.log.segment.Segment;
 import java.util.List;
 import java.util.function.BooleanSupplier;
@@ -9,6 +11,9 @@ import java.util.function.BooleanSupplier;
 /**
  * Deletes segments by age, size and log start. The log start moves first and is made durable before any file is
  * deleted. So if a power cut brings some of the files back, recovery deletes them as below the log start.
+ *
+ * <p>The checkpointed recovery point must have passed the segments too. If the log start is lost, it shows recovery
+ * that a gap after a restored segment is not the log's end.
  */
 final class Retention {
 
@@ -16,7 +21,7 @@ final class Retention {
     private final FlushTracker flushes;
     private final DelayedDeletes deletes;
     private final BooleanSupplier truncating;
-    private boolean awaitingSnapshots;
+    private boolean awaitingFlush;
 
     Retention(LogState log, FlushTracker flushes, DelayedDeletes deletes, BooleanSupplier truncating) {
         this.log = log;
@@ -64,10 +69,14 @@ final class Retention {
 
     /** The log start has moved: makes it durable, then deletes the segments below it. */
     void onStartMoved() {
+        checkpoint(log.logStartOffset);
+    }
+
+    private void checkpoint(long start) {
         try {
-            long start = log.logStartOffset;
-            log.context.checkpoints().checkpoint(log.partition, log.checkpointedOffsets(),
-                    failure -> removeBelowStart(start, failure));
+            LogOffsets offsets = log.checkpointedOffsets();
+            log.context.checkpoints().checkpoint(log.partition, offsets,
+                    failure -> removeBelowStart(start, offsets.recoveryPoint(), failure));
         } catch (DiskException e) {
             throw log.context.health().fail("writing the log start of " + log.directory, e);
         }
@@ -80,7 +89,7 @@ final class Retention {
         }
     }
 
-    private void removeBelowStart(long durableStart, DiskException failure) {
+    private void removeBelowStart(long durableStart, long durableRecoveryPoint, DiskException failure) {
         if (failure != null) {
             log.context.health().fail("writing the log start of " + log.directory, failure);
             return;
@@ -91,27 +100,37 @@ final class Retention {
         }
         // The start may have moved further meanwhile; segments up to there wait until that is durable too.
         long start = Math.min(durableStart, log.logStartOffset);
-        if (flushes.isSnapshotPending(log.segments.get(countBelow(start)).baseOffset())) {
-            awaitSnapshots(start);
+        long firstKept = log.segments.get(countBelow(start)).baseOffset();
+        if (log.recoveryPoint < firstKept || flushes.isSnapshotPending(firstKept)) {
+            awaitFlush(start, durableRecoveryPoint);
             return;
         }
         try {
+            if (durableRecoveryPoint < firstKept) {
+                checkpoint(start);
+                return;
+            }
             log.epochs.truncateFromStart(start);
             for (int count = countBelow(start); count > 0; count--) {
                 remove(log.segments.removeFirst());
             }
         } catch (DiskException e) {
             log.context.health().fail("deleting segments of " + log.directory, e);
+        } catch (LogDirectoryOffline e) {
+            // The directory's listener knows.
         }
     }
 
-    /** Waits for the producer snapshot at the first segment. After a restart, duplicates are detected with it. */
-    private void awaitSnapshots(long durableStart) {
-        if (!awaitingSnapshots) {
-            awaitingSnapshots = true;
+    /**
+     * Waits until the recovery point and the producer snapshots have reached the first segment that stays. After a
+     * restart, duplicates are detected with its snapshot.
+     */
+    private void awaitFlush(long durableStart, long durableRecoveryPoint) {
+        if (!awaitingFlush) {
+            awaitingFlush = true;
             flushes.awaitSnapshots(() -> {
-                awaitingSnapshots = false;
-                removeBelowStart(durableStart, null);
+                awaitingFlush = false;
+                removeBelowStart(durableStart, durableRecoveryPoint, null);
             });
         }
     }

@@ -225,7 +225,7 @@ class PartitionLogTest {
         PartitionLog log = withBatches(3, 4);
         log.highWatermark(12);
         assertEquals(1, log.applyRetention());
-        world.turns(3);
+        world.turns(10);
         assertEquals(12, log.logStartOffset());
         assertEquals(12, log.logEndOffset());
         assertEquals(0, log.sizeBytes());

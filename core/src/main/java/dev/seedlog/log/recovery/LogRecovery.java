@@ -227,7 +227,7 @@ public final class LogRecovery {
 
     private long firstUntrusted() {
         int number = 0;
-        if (!log.epochs.entries().isEmpty() && hints.pointsKnown()) {
+        if (!log.epochs.entries().isEmpty() && hints.maySkipFlushed(log.config)) {
             // The indexes of a segment that was rolled exactly at the recovery point may not be flushed.
             while (number + 1 < baseOffsets.size() && baseOffsets.get(number + 1) < hints.recoveryPoint()) {
                 number++;

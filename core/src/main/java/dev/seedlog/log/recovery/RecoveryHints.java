@@ -1,6 +1,7 @@
 package dev.seedlog.log.recovery;
 
 import dev.seedlog.log.LogState;
+import dev.seedlog.log.config.LogConfig;
 import dev.seedlog.log.producer.SnapshotFiles;
 
 /**
@@ -57,6 +58,14 @@ public record RecoveryHints(long recoveryPoint, long logStartOffset, long highWa
      */
     long gapsBelow() {
         return compactedBelow == NOT_KNOWN && machineWasBooted ? 0 : compactedBelow;
+    }
+
+    /**
+     * Whether recovery may skip the segments below the recovery point. If the log start is unknown, it has to look for
+     * a gap among them, unless compaction may have caused one anywhere.
+     */
+    boolean maySkipFlushed(LogConfig config) {
+        return pointsKnown && (startKnown || config.compacts() || gapsBelow() == NOT_KNOWN);
     }
 
     /**

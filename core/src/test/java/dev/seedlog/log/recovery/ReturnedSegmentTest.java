@@ -3,6 +3,7 @@ package dev.seedlog.log.recovery;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 
+import dev.seedlog.base.Uuid;
 import dev.seedlog.env.SeededRandom;
 import dev.seedlog.log.Batches;
 import dev.seedlog.log.LogWorld;
@@ -54,6 +55,38 @@ class ReturnedSegmentTest {
         assertEquals(start, loaded.logStartOffset());
         assertEquals(end, loaded.logEndOffset());
         assertEquals(1, loaded.segmentCount());
+    }
+
+    /** The second process writes the lost checkpoint without the log's start, and dies before it loads the log. */
+    @Test
+    void aRestoredSegmentDoesNotEndALogWhoseStartIsUnknown() {
+        world.config = LogConfig.DEFAULT.withSegmentBytes(100);
+        world.start();
+        world.directory.beginRun(new Uuid(1, 1), null, false, () -> { });
+        world.turns(3);
+        PartitionLog log = world.create();
+        for (int i = 0; i < 4; i++) {
+            LogWorld.append(log, Batches.at(world.nowMs).records(1, 10), 0);
+        }
+        world.turns(1);
+        byte[] restored = disk.content(file(log, 0, LogFileNames.LOG));
+        log.highWatermark(4);
+        log.deleteRecordsBefore(2);
+        log.requestForce();
+        world.turns(20);
+        assertEquals(2, log.segmentCount());
+        disk.cutPower(new SeededRandom(1));
+        disk.put(file(log, 0, LogFileNames.LOG), restored);
+        SmallFiles.deleteIfExists(disk, file(log, 1, LogFileNames.LOG));
+        disk.delete(LogWorld.PATH + "/" + LogFileNames.LOG_STARTS);
+        world.start();
+        world.directory.checkpoint(failure -> { });
+        world.turns(5);
+        disk.kill();
+        world.start();
+        PartitionLog loaded = world.load();
+        assertEquals(4, loaded.logEndOffset());
+        assertEquals(2, loaded.logStartOffset());
     }
 
     /** A truncation had replaced the first segment by the second one. */
