@@ -22,6 +22,8 @@ import dev.seedlog.wire.message.AddPartitionsToTxnRequest.AddPartitionsToTxnTopi
 import dev.seedlog.wire.message.AddPartitionsToTxnResponse;
 import dev.seedlog.wire.message.EndTxnRequest;
 import dev.seedlog.wire.message.EndTxnResponse;
+import dev.seedlog.wire.message.InitProducerIdRequest;
+import dev.seedlog.wire.message.InitProducerIdResponse;
 import dev.seedlog.wire.message.ListOffsetsRequest;
 import dev.seedlog.wire.message.ListOffsetsResponse;
 import dev.seedlog.wire.message.OffsetFetchRequest;
@@ -97,6 +99,13 @@ final class SingleRequests {
             throw new AssertionError("the connection was lost");
         }
         return answer.value;
+    }
+
+    /** Sends InitProducerId without waiting. */
+    Answer<ErrorCode> beginInit(String transactionalId) {
+        return send(Api.INIT_PRODUCER_ID, InitProducerIdRequest.builder().transactionalId(transactionalId)
+                .transactionTimeoutMs(60_000).producerId(-1).producerEpoch((short) -1).build(),
+                (body, version) -> ErrorCode.forCode(InitProducerIdResponse.read(body, version).errorCode()));
     }
 
     /** Adds {@link TransactionStage#PARTITION} to a transaction, in the first protocol. */

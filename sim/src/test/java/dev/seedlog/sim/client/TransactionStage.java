@@ -81,6 +81,11 @@ final class TransactionStage implements AutoCloseable {
         return writer;
     }
 
+    /** Another client for single requests, with a connection of its own. */
+    SingleRequests anotherClient() {
+        return new SingleRequests(stage, codecs, 2);
+    }
+
     Reader reader(FetcherSettings settings) {
         Reader reader = new Reader();
         stage.client("reader", (env, cluster) -> {

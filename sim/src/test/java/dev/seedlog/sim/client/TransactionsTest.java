@@ -11,6 +11,7 @@ import dev.seedlog.client.TransactionState;
 import dev.seedlog.sim.client.TransactionStage.Reader;
 import dev.seedlog.sim.client.TransactionStage.Writer;
 import dev.seedlog.wire.ErrorCode;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
@@ -118,6 +119,24 @@ class TransactionsTest {
                 t.late.commitOffset(writer.transactionalId, writer.session, "readers", 8));
         assertEquals(ErrorCode.NOT_ENOUGH_REPLICAS, t.late.await(batch));
         assertTrue(t.stage.world.nowNanos() - lostNanos < 7 * ClientStage.SECOND);
+    }
+
+    /** Seed 20261225306609. A restarted broker has no producer ids, and gets both requests at once. */
+    @Test
+    void anInitThatWaitedForProducerIdsDoesNotFenceAnotherOne() {
+        t.writer("writer", 60_000);
+        t.stage.broker.kill();
+        t.stage.start();
+        t.stage.world.runFor(10 * ClientStage.SECOND);
+        SingleRequests first = t.anotherClient();
+        SingleRequests second = t.anotherClient();
+        t.stage.broker.pause();
+        var one = first.beginInit("new");
+        var other = second.beginInit("new");
+        t.stage.world.runFor(ClientStage.SECOND / 10);
+        t.stage.broker.resume();
+        assertEquals(EnumSet.of(ErrorCode.NONE, ErrorCode.COORDINATOR_LOAD_IN_PROGRESS),
+                EnumSet.of(first.await(one), second.await(other)));
     }
 
     @Test
