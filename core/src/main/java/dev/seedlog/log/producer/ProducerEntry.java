@@ -109,6 +109,11 @@ public final class ProducerEntry {
         return -1;
     }
 
+    /** Whether a known batch belongs to a transaction that has no marker yet. */
+    boolean isInOpenTransaction(int batch) {
+        return transactionFirstOffset != NO_TRANSACTION && lastOffsets[batch] >= transactionFirstOffset;
+    }
+
     long firstOffsetOf(int batch) {
         return lastOffsets[batch] - offsetDeltas[batch];
     }

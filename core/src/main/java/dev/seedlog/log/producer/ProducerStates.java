@@ -70,13 +70,16 @@ public final class ProducerStates {
         return AppendStatus.APPENDED;
     }
 
-    /** Whether an idempotent producer has retried a batch that is already in the log. */
+    /**
+     * Whether an idempotent producer has retried a batch that is already in the log. A batch of an ended transaction
+     * does not count: after an abort, librdkafka may use its sequences for other records, which would be lost.
+     */
     private boolean isDuplicate(ProducerEntry known, RecordBatch batch) {
         if (known.epoch != batch.producerEpoch()) {
             return false;
         }
         int found = known.find(batch.baseSequence(), batch.lastSequence());
-        if (found < 0) {
+        if (found < 0 || batch.isTransactional() && !known.isInOpenTransaction(found)) {
             return false;
         }
         duplicateFirstOffset = known.firstOffsetOf(found);

@@ -98,14 +98,14 @@ public final class TransactionVerification {
     /**
      * Why the first batch of the transaction cannot be appended though the coordinator agrees; null if it can. A batch
      * before it may have been refused and is sent again. Where the transaction has its own epoch, sequences begin at 0
-     * (KAFKA-18202).
+     * (KAFKA-18202). The log checks the sequences of a known producer, whose lowest one may be a delayed duplicate.
      */
     ErrorCode refusalOf(RecordBatch batch, boolean isProducerKnown) {
         if (isVoid) {
             return ErrorCode.INVALID_TXN_STATE;
         }
-        boolean isFirst = hasOwnEpoch ? isProducerKnown || batch.baseSequence() == 0
+        boolean isFirst = hasOwnEpoch ? batch.baseSequence() == 0
                 : !Sequences.isBefore(firstSequence, batch.baseSequence());
-        return isFirst ? null : ErrorCode.OUT_OF_ORDER_SEQUENCE_NUMBER;
+        return isProducerKnown || isFirst ? null : ErrorCode.OUT_OF_ORDER_SEQUENCE_NUMBER;
     }
 }

@@ -285,4 +285,21 @@ class KnownTransactionBugsTest {
             assertEquals(TransactionState.READY, writer.producer.state());
         }
     }
+
+    /** An abort makes librdkafka reuse the sequences of a batch whose response was lost, in the same epoch. */
+    @Test
+    void aSequenceOfAnAbortedTransactionIsNotAcknowledgedAgain() {
+        try (TransactionStage t = new TransactionStage(0)) {
+            Writer writer = t.writer("writer", 60_000);
+            String id = writer.transactionalId;
+            assertEquals(ErrorCode.NONE, t.late.addPartition(id, writer.session));
+            assertEquals(ErrorCode.NONE, t.late.produce(id, writer.session, 0));
+            assertEquals(ErrorCode.NONE, t.late.produce(id, writer.session, 0), "a retry");
+            assertEquals(ErrorCode.NONE, t.late.end(id, writer.session, false));
+            assertEquals(ErrorCode.NONE, t.late.addPartition(id, writer.session));
+            assertEquals(ErrorCode.OUT_OF_ORDER_SEQUENCE_NUMBER, t.late.produce(id, writer.session, 0));
+            assertEquals(ErrorCode.NONE, t.late.produce(id, writer.session, 1));
+            assertEquals(ErrorCode.OUT_OF_ORDER_SEQUENCE_NUMBER, t.late.produce(id, writer.session, 0));
+        }
+    }
 }

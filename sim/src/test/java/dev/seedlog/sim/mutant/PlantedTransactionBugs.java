@@ -172,6 +172,17 @@ final class PlantedTransactionBugs {
         }
     }
 
+    /** All known batches of a producer belong to its open transaction. */
+    static final class AlwaysOpen {
+        private AlwaysOpen() {
+        }
+
+        @Advice.OnMethodExit
+        static void exit(@Advice.Return(readOnly = false) boolean isOpen) {
+            isOpen = true;
+        }
+    }
+
     /** All consumers read uncommitted records. */
     static final class NotCommittedOnly {
         private NotCommittedOnly() {

@@ -51,7 +51,10 @@ enum TransactionBug {
             PlantedTransactionBugs.AbortedOfFirstLook.class), "aDelayedFetchReturnsTransactionsAbortedMeanwhile"),
     /** The sequence numbers of earlier epochs count as duplicates. */
     DUPLICATE_OF_EARLIER_EPOCH(Bug.in("log.producer.ProducerEntry", "enterEpoch/1",
-            PlantedTransactionBugs.BatchesKept.class), "aBatchIsNoDuplicateOfOneInAnAbortedTransaction");
+            PlantedTransactionBugs.BatchesKept.class), "aBatchIsNoDuplicateOfOneInAnAbortedTransaction"),
+    /** A batch counts as a duplicate of one in an ended transaction of its epoch. */
+    DUPLICATE_OF_ENDED_TRANSACTION(Bug.in("log.producer.ProducerEntry", "isInOpenTransaction/1",
+            PlantedTransactionBugs.AlwaysOpen.class), "aSequenceOfAnAbortedTransactionIsNotAcknowledgedAgain");
 
     private final Bug bug;
     private final String story;
