@@ -1,71 +1,76 @@
 package dev.seedlog.histories.partitionlog;
 
-import dev.seedlog.histories.Violations;
+import java.util.List;
 
 /**
  * Finds lost records: records that were acknowledged or read, and are missing at the end without having been deleted or
- * compacted.
+ * compacted. The reads at the end of the run show this best.
  */
 final class Durability {
 
     private final KeyLog log;
-    private final Violations violations;
+    /** The offsets that the final reads covered, from the log start offset on. */
+    private long from = Long.MAX_VALUE;
+    private long to = -1;
+    /** The invocation of the first final read. All records that were known before must be found. */
+    private long firstInvokedAt = Long.MAX_VALUE;
+    private long lastIndex = -1;
+    /** The position after the last reset, if the oldest records were deleted during the final reads. */
+    private long resetTo = -1;
 
-    Durability(KeyLog log, Violations violations) {
+    Durability(KeyLog log) {
         this.log = log;
-        this.violations = violations;
+    }
+
+    /** Adds the offsets of a final poll. */
+    void readAtLast(long position, long nextPosition, long invokedAt, long index) {
+        resetTo = to >= 0 && position > to ? position : resetTo;
+        from = Math.min(from, position);
+        to = Math.max(to, nextPosition);
+        firstInvokedAt = Math.min(firstInvokedAt, invokedAt);
+        lastIndex = index;
+    }
+
+    /** The largest possible log start offset at an entry. Records that the final reads return were not deleted. */
+    long highestStart(long index) {
+        return Math.min(log.highestStart(index), Math.max(from, resetTo));
     }
 
     void check() {
-        if (log.finals.any()) {
-            compareWithFinalReads();
-        } else if (!log.compacts()) {
+        if (to >= 0) {
+            log.facts.tailMap(highestStart(lastIndex)).values().forEach(this::compareWithFinalReads);
+        } else if (!log.mayRemove()) {
             compareWithPolls();
+        }
+        for (Sent sent : log.values.values()) {
+            if (sent.unplaced && sent.lastReadAt < 0 && sent.endedAt < firstInvokedAt && !log.mayRemove()) {
+                log.report(Anomaly.UNSEEN, "value " + sent.value + " was acknowledged and never read", sent.invokedAt,
+                        sent.endedAt);
+            }
         }
     }
 
-    private void compareWithFinalReads() {
-        FinalReads finals = log.finals;
-        long start = Math.min(finals.logStart(), log.highestStart(finals.lastIndex()));
-        for (Fact fact : log.facts.tailMap(start).values()) {
-            if (!fact.atLast && fact.keptUntil > finals.lastIndex() && fact.learntAt < finals.firstInvokedAt()) {
-                violations.add(Anomaly.LOST_WRITE, log.key, fact.offset, "value " + fact.value + " at offset "
-                        + fact.offset + " is lost: " + finals.describe(fact.offset), invokedAt(fact), fact.learntAt,
-                        finals.lastIndex());
-            }
+    private void compareWithFinalReads(Fact fact) {
+        if (!fact.atLast && fact.keptUntil > lastIndex && fact.learntAt < firstInvokedAt) {
+            String why = fact.offset < from ? "the log begins at " + from
+                    : fact.offset >= to ? "the log ends at " + to : "it was not read at last";
+            log.report(Anomaly.LOST_WRITE, fact, fact + " is lost: " + why, fact.sent.invokedAt, fact.learntAt,
+                    lastIndex);
         }
     }
 
     /** Without final reads, all records before the last one that was read must have been read as well. */
     private void compareWithPolls() {
-        Fact lastRead = null;
-        for (Fact fact : log.facts.values()) {
-            lastRead = fact.polled ? fact : lastRead;
+        Fact lastRead = log.facts.descendingMap().values().stream().filter(fact -> fact.polled).findFirst()
+                .orElse(null);
+        long end = lastRead == null ? -1 : lastRead.offset;
+        log.facts.headMap(end).values().stream().filter(fact -> !fact.polled).forEach(fact ->
+                log.report(Anomaly.LOST_WRITE, fact, fact + " was acknowledged and never read, though offset " + end
+                        + " was", fact.sent.invokedAt, fact.learntAt, lastRead.learntAt));
+        List<Fact> unseen = List.copyOf(log.facts.tailMap(end, false).values());
+        if (!unseen.isEmpty()) {
+            log.report(Anomaly.UNSEEN, unseen.size() + " acknowledged values were never read; the first one is "
+                    + unseen.get(0), unseen.get(0).sent.invokedAt, unseen.get(0).learntAt);
         }
-        int unseen = 0;
-        Fact firstUnseen = null;
-        for (Fact fact : log.facts.values()) {
-            if (fact.polled || log.mayDelete()) {
-                continue;
-            }
-            if (lastRead != null && fact.offset < lastRead.offset) {
-                violations.add(Anomaly.LOST_WRITE, log.key, fact.offset, "value " + fact.value + " at offset "
-                        + fact.offset + " was acknowledged and never read, though offset " + lastRead.offset + " was",
-                        invokedAt(fact), fact.learntAt, lastRead.learntAt);
-            } else {
-                unseen++;
-                firstUnseen = firstUnseen == null ? fact : firstUnseen;
-            }
-        }
-        if (unseen > 0) {
-            violations.add(Anomaly.UNSEEN, log.key, unseen + " acknowledged values were never read; the first one is "
-                    + firstUnseen.value + " at offset " + firstUnseen.offset, invokedAt(firstUnseen),
-                    firstUnseen.learntAt);
-        }
-    }
-
-    private long invokedAt(Fact fact) {
-        Sent sent = log.sent.get(fact.value);
-        return sent == null ? -1 : sent.invokedAt;
     }
 }

@@ -4,7 +4,7 @@ package dev.seedlog.histories.partitionlog;
 final class Fact {
 
     final long offset;
-    final long value;
+    final Sent sent;
     /** The index of the first entry that shows it. */
     final long learntAt;
     /** Whether it was read. */
@@ -14,9 +14,14 @@ final class Fact {
     /** The entry until which compaction must have kept it, or -1 if compaction may remove it at any time. */
     long keptUntil = Long.MAX_VALUE;
 
-    Fact(long offset, long value, long learntAt) {
+    Fact(long offset, Sent sent, long learntAt) {
         this.offset = offset;
-        this.value = value;
+        this.sent = sent;
         this.learntAt = learntAt;
+    }
+
+    @Override
+    public String toString() {
+        return "value " + sent.value + " at offset " + offset;
     }
 }

@@ -1,9 +1,10 @@
 package dev.seedlog.histories.partitionlog;
 
+import dev.seedlog.histories.partitionlog.Sent.Outcome;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Finds the records that compaction must have kept. Compaction removes a record only if a newer one has the same record
@@ -19,29 +20,22 @@ final class KeptRecords {
     /** Sets {@link Fact#keptUntil} of each record. */
     static void find(KeyLog log) {
         Map<Long, Long> newerSentAt = new HashMap<>();
-        Set<Sent> placed = new HashSet<>();
-        for (Fact fact : log.facts.values()) {
-            Sent sent = log.sent.get(fact.value);
-            if (sent != null && (sent.once || sent.producer.idempotent())) {
-                placed.add(sent);
-            }
-        }
-        for (Sent sent : log.sent.values()) {
-            if (!placed.contains(sent) && !sent.refused && !sent.aborted) {
+        Set<Sent> placed = log.facts.values().stream().map(fact -> fact.sent).filter(Sent::isUnique)
+                .collect(Collectors.toSet());
+        for (Sent sent : log.values.values()) {
+            if (!placed.contains(sent) && sent.outcome != Outcome.REFUSED && sent.outcome != Outcome.ABORTED) {
                 newerSentAt.merge(sent.recordKey, sent.invokedAt, Math::min);
             }
         }
         for (Fact fact : log.facts.descendingMap().values()) {
-            Sent sent = log.sent.get(fact.value);
-            if (sent == null || sent.recordKey == null) {
-                fact.keptUntil = -1;
-                continue;
-            }
+            Sent sent = fact.sent;
             // Without a response, only a read shows the record. With read_uncommitted, it may still be aborted.
-            boolean mayBeAborted = sent.aborted || (sent.givenUp || sent.endedAt < 0)
-                    && log.profile.transactional() && !log.isReadCommitted();
-            fact.keptUntil = mayBeAborted ? -1 : newerSentAt.getOrDefault(sent.recordKey, Long.MAX_VALUE);
-            if (!sent.aborted) {
+            boolean mayBeAborted = (sent.outcome == Outcome.PENDING || sent.outcome == Outcome.UNKNOWN)
+                    && log.profile.transactional() && !log.profile.readCommitted();
+            if (sent.recordKey == null || sent.outcome == Outcome.ABORTED) {
+                fact.keptUntil = -1;
+            } else {
+                fact.keptUntil = mayBeAborted ? -1 : newerSentAt.getOrDefault(sent.recordKey, Long.MAX_VALUE);
                 newerSentAt.merge(sent.recordKey, sent.invokedAt, Math::min);
             }
         }

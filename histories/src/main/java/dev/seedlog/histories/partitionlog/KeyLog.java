@@ -1,8 +1,6 @@
 package dev.seedlog.histories.partitionlog;
 
 import dev.seedlog.histories.KeyProfile;
-import dev.seedlog.histories.ProducerProfile;
-import dev.seedlog.histories.UnjudgeableHistoryException;
 import dev.seedlog.histories.Violations;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -13,28 +11,23 @@ import java.util.TreeMap;
 /** The known content and guarantees of a partition. */
 final class KeyLog {
 
-    final int key;
-    /** All values that were sent, in the order of their sends. */
-    final Map<Long, Sent> sent = new LinkedHashMap<>();
+    /** Without a profile, there may be transactions and any number of replicas, but no cleanup, as in Jepsen. */
+    KeyProfile profile = new KeyProfile(0, "", "", 0, KeyProfile.Cleanup.NONE, false, true, true);
+    /** Whether acknowledged records may be lost. Only the final reads then show the content. */
+    boolean mayLoseRecords;
+    final Map<Long, Sent> values = new LinkedHashMap<>();
     /** The known records, by offset. */
     final TreeMap<Long, Fact> facts = new TreeMap<>();
     final List<Gap> gaps = new ArrayList<>();
-    final List<EarlyRead> earlyReads = new ArrayList<>();
-    final FinalReads finals = new FinalReads();
-    /** The guarantees of the partition; null if the history has no profile. */
-    KeyProfile profile;
-    /** Whether acknowledged records may be lost. */
-    boolean mayLoseRecords;
-    private final Violations violations;
-    /** The offsets below which records may be deleted, by the entry that requested it. */
+    /** The values that were read before the history shows their send, with the first such entry. */
+    final Map<Sent, Long> earlyReads = new LinkedHashMap<>();
+    final Durability durability = new Durability(this);
+    /** The offsets up to which consumers can read, by the entry that shows it. They only increase. */
+    final TreeMap<Long, Long> readableEnds = new TreeMap<>(Map.of(-1L, 0L));
+    /** The offsets below which records may be deleted, by the entry that requested it. They never decrease. */
     private final TreeMap<Long, Long> deletions = new TreeMap<>();
-    private Fact last;
-    private long readableEnd;
-    private long readableEndBy = -1;
-
-    /** A value that was read before the history shows its send; {@code by} is the entry with the read. */
-    record EarlyRead(long value, long by) {
-    }
+    private final int key;
+    private final Violations violations;
 
     KeyLog(int key, boolean mayLoseRecords, Violations violations) {
         this.key = key;
@@ -42,14 +35,18 @@ final class KeyLog {
         this.violations = violations;
     }
 
-    /** Whether compaction may remove records between others. */
-    boolean compacts() {
-        return profile != null && profile.cleanup().compacts();
+    /** Adds a violation, with the entries that show it. */
+    void report(String anomaly, String what, Long... entries) {
+        violations.add(anomaly, key, what, entries);
     }
 
-    /** Whether consumers must only see records of committed transactions. */
-    boolean isReadCommitted() {
-        return profile == null || profile.readCommitted();
+    /** Adds a violation at the offset of a record. */
+    void report(String anomaly, Fact fact, String what, Long... entries) {
+        violations.add(anomaly, key, fact.offset, what, entries);
+    }
+
+    Sent value(long value) {
+        return values.computeIfAbsent(value, Sent::new);
     }
 
     /** Records a request to delete the records below an offset; -1 for all of them. */
@@ -57,32 +54,22 @@ final class KeyLog {
         deletions.put(index, Math.max(highestStart(index), before < 0 ? Long.MAX_VALUE : before));
     }
 
-    /** Whether any record may have been deleted. */
-    boolean mayDelete() {
-        return !deletions.isEmpty() || highestStart(0) > 0;
+    /** Whether any record may have been deleted or compacted. */
+    boolean mayRemove() {
+        return !deletions.isEmpty() || profile.cleanup() != KeyProfile.Cleanup.NONE;
     }
 
     /** The largest possible log start offset at an entry. */
     long highestStart(long index) {
         Map.Entry<Long, Long> last = deletions.lowerEntry(index);
-        return profile != null && profile.cleanup().deletes() ? Long.MAX_VALUE : last == null ? 0 : last.getValue();
+        return profile.cleanup().deletes() ? Long.MAX_VALUE : last == null ? 0 : last.getValue();
     }
 
-    /** From now on, acknowledged records may be lost. Only the final reads then show the content. */
-    void loseRecords() {
-        mayLoseRecords = true;
-        facts.clear();
-        gaps.clear();
-    }
-
-    /** Adds a value that is being sent. */
-    Sent send(long value, long session, ProducerProfile producer, long index) {
-        Sent sending = new Sent(value, session, producer, index, sent.size(), last);
-        if (sent.putIfAbsent(value, sending) != null) {
-            throw new UnjudgeableHistoryException(index, "the value " + value + " is sent a second time to its "
-                    + "partition, so reads of it are ambiguous");
+    /** Records that consumers can read up to this offset. */
+    void readable(long end, long index) {
+        if (end > readableEnds.lastEntry().getValue()) {
+            readableEnds.put(index, end);
         }
-        return sending;
     }
 
     /**
@@ -90,45 +77,21 @@ final class KeyLog {
      *
      * @param atLast whether it is a final read
      */
-    void learn(long offset, long value, boolean polled, boolean atLast, long index) {
+    void learn(long offset, Sent sent, boolean polled, boolean atLast, long index) {
         if (mayLoseRecords && !atLast) {
             return;
         }
-        Fact known = facts.computeIfAbsent(offset, unseen -> new Fact(offset, value, index));
-        if (known.value != value) {
-            violations.add(Anomaly.INCONSISTENT_OFFSETS, key, offset, "offset " + offset + " has two values, "
-                    + known.value + " and " + value, known.learntAt, index);
+        Fact known = facts.computeIfAbsent(offset, unseen -> new Fact(offset, sent, index));
+        if (known.sent != sent) {
+            report(Anomaly.INCONSISTENT_OFFSETS, known, "offset " + offset + " has two values, " + known.sent.value
+                    + " and " + sent.value, known.learntAt, index);
             return;
         }
         known.polled |= polled;
         known.atLast |= atLast;
-        Sent sending = sent.get(value);
-        if (known.learntAt == index && sending != null && sending.behind != null && offset <= sending.behind.offset
-                && !mayLoseRecords) {
-            violations.add(Anomaly.G0_REALTIME, key, "value " + value + " is at offset " + offset
-                    + ", and was sent after offset " + sending.behind.offset + " was known to be written",
-                    sending.behind.learntAt, sending.invokedAt, index);
+        if (known.learntAt == index && sent.behind != null && offset <= sent.behind.offset && !mayLoseRecords) {
+            report(Anomaly.G0_REALTIME, known + " was sent after offset " + sent.behind.offset
+                    + " was known to be written", sent.behind.learntAt, sent.invokedAt, index);
         }
-        if (last == null || offset > last.offset) {
-            last = known;
-        }
-    }
-
-    /** Records that consumers can read up to this offset. */
-    void readable(long end, long index) {
-        if (end > readableEnd) {
-            readableEnd = end;
-            readableEndBy = index;
-        }
-    }
-
-    /** The offset up to which consumers are known to be able to read. */
-    long readableEnd() {
-        return readableEnd;
-    }
-
-    /** The entry that shows {@link #readableEnd}. */
-    long readableEndBy() {
-        return readableEndBy;
     }
 }

@@ -9,9 +9,11 @@ import dev.seedlog.histories.OpSink;
 import dev.seedlog.histories.OpType;
 import dev.seedlog.histories.OpValue;
 import dev.seedlog.histories.ProducerProfile;
-import dev.seedlog.histories.Violation;
+import dev.seedlog.histories.UnjudgeableHistoryException;
 import dev.seedlog.histories.Violations;
+import dev.seedlog.histories.partitionlog.Sent.Outcome;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -45,36 +47,27 @@ public final class PartitionLogChecker implements OpSink {
     private final Violations violations = new Violations();
     private final Map<Integer, KeyLog> logs = new TreeMap<>();
     private final Map<Long, ProducerProfile> producers = new HashMap<>();
-    private final Map<Integer, Open> open = new HashMap<>();
-    private final PollCheck polls = new PollCheck(violations);
+    /** The invocations of the pending operations, by process. */
+    private final Map<Integer, Op> open = new HashMap<>();
+    private final Map<Integer, PollCheck> consumers = new HashMap<>();
+    private int sends;
     private boolean beyondBudget;
-
-    /** A pending operation with its value. For ListOffsets, {@code bound} is the smallest correct end offset. */
-    private record Open(long index, long session, OpValue asked, long bound, long boundBy) {
-    }
 
     @Override
     public void accept(Op op) {
         if (op.isNemesis()) {
             nemesis(op);
         } else if (op.type() == OpType.INVOKE) {
+            open.put(op.process(), op);
             invoke(op);
         } else {
-            Open began = open.remove(op.process());
-            complete(op, began == null ? new Open(op.index(), PROCESS_SESSION + op.process(), null, 0, -1) : began);
+            complete(op, open.containsKey(op.process()) ? open.remove(op.process()) : op);
         }
     }
 
-    /** Ends the history and returns the violations, a few of each kind. */
-    public List<Violation> finish() {
-        return summary().kept();
-    }
-
-    /** Like {@link #finish}, with the number of all violations. */
+    /** Ends the history and returns the violations. */
     public Violations summary() {
-        for (KeyLog log : logs.values()) {
-            new LogVerdict(log, violations).judge();
-        }
+        logs.values().forEach(log -> new LogVerdict(log).judge());
         return violations;
     }
 
@@ -89,111 +82,102 @@ public final class PartitionLogChecker implements OpSink {
             producers.put((long) profile.producer(), profile);
         } else if (op.f().equals(F.BEYOND_BUDGET)) {
             beyondBudget = true;
-            logs.values().forEach(log -> {
-                new LogVerdict(log, violations).judgeKnown();
-                log.loseRecords();
-            });
+            for (KeyLog log : logs.values()) {
+                new LogVerdict(log).judgeKnown();
+                log.mayLoseRecords = true;
+                log.facts.clear();
+                log.gaps.clear();
+            }
         }
     }
 
     private void invoke(Op op) {
-        long session = op.extras().number(Extras.PRODUCER, PROCESS_SESSION + op.process());
-        Open began = new Open(op.index(), session, op.value(), 0, -1);
         if (op.value() instanceof OpValue.Mops mops) {
-            invoke(op, session, mops);
-        } else if (op.value() instanceof OpValue.Bounds bounds) {
-            KeyLog log = log(bounds.key());
-            if (op.f().equals(F.DELETE_RECORDS)) {
-                log.deleting(bounds.start(), op.index());
-            }
-            began = new Open(op.index(), session, bounds, log.readableEnd(), log.readableEndBy());
-        }
-        open.put(op.process(), began);
-    }
-
-    private void invoke(Op op, long session, OpValue.Mops mops) {
-        List<?> recordKeys = op.extras().get(Extras.RECORD_KEYS) instanceof List<?> list ? list : List.of();
-        int sent = 0;
-        for (Mop mop : mops.steps()) {
-            if (mop instanceof Mop.Send send) {
-                KeyLog log = log(send.key());
-                Sent sending = log.send(send.value(), session, producers.getOrDefault(session, STRICT), op.index());
-                if (sent < recordKeys.size() && recordKeys.get(sent) instanceof Long recordKey) {
-                    sending.recordKey = recordKey;
+            Iterator<?> recordKeys = (op.extras().get(Extras.RECORD_KEYS) instanceof List<?> list ? list : List.of())
+                    .iterator();
+            for (Mop mop : mops.steps()) {
+                if (mop instanceof Mop.Send send) {
+                    send(op, send).recordKey = recordKeys.hasNext() && recordKeys.next() instanceof Long key ? key
+                            : null;
                 }
-                sent++;
             }
+        } else if (op.value() instanceof OpValue.Bounds bounds && op.f().equals(F.DELETE_RECORDS)) {
+            log(bounds.key()).deleting(bounds.start(), op.index());
         }
     }
 
-    private void complete(Op op, Open began) {
-        switch (op.f().name()) {
-            case "send", "poll", "txn" -> {
-                // A completion without a value is about all steps.
-                if ((op.value() instanceof OpValue.Mops ? op.value() : began.asked) instanceof OpValue.Mops mops) {
-                    steps(op, began, mops);
+    private Sent send(Op invoked, Mop.Send send) {
+        KeyLog log = log(send.key());
+        Sent sent = log.value(send.value());
+        if (sent.invokedAt >= 0) {
+            throw new UnjudgeableHistoryException(invoked.index(), "the value " + sent.value + " is sent a second time "
+                    + "to its partition, so reads of it are ambiguous");
+        }
+        sent.invokedAt = invoked.index();
+        sent.session = invoked.extras().number(Extras.PRODUCER, PROCESS_SESSION + invoked.process());
+        sent.producer = producers.getOrDefault(sent.session, STRICT);
+        sent.number = sends++;
+        sent.behind = log.facts.isEmpty() ? null : log.facts.lastEntry().getValue();
+        return sent;
+    }
+
+    private void complete(Op op, Op invoked) {
+        PollCheck consumer = consumers.computeIfAbsent(op.process(), unseen -> new PollCheck(this::log));
+        if (op.f().equals(F.ASSIGN) || op.f().equals(F.SUBSCRIBE)) {
+            consumer.assigned(op);
+        } else if (op.f().equals(F.LIST_OFFSETS)) {
+            listed(op, invoked.index());
+        } else if ((op.value() instanceof OpValue.Mops ? op : invoked).value() instanceof OpValue.Mops mops) {
+            // A completion without a value is about all steps.
+            for (Mop mop : mops.steps()) {
+                if (mop instanceof Mop.Send send) {
+                    sent(op, invoked, send);
+                } else if (mop instanceof Mop.Poll poll && poll.answer() != null) {
+                    consumer.polled(op, invoked.index(), poll.answer());
                 }
-                if (op.f().equals(F.POLL) && op.type() == OpType.FAIL) {
-                    polls.refused(op, this::log);
-                }
-            }
-            case "assign", "subscribe" -> polls.assigned(op);
-            case "list-offsets" -> listed(op, began);
-            default -> {
-                // These have no data about logs.
             }
         }
         if (op.type() == OpType.INFO) {
-            polls.ended(op.process());
+            consumers.remove(op.process());
+        } else if (op.type() == OpType.FAIL && op.f().equals(F.POLL)
+                && Extras.OFFSET_OUT_OF_RANGE.equals(op.extras().get(Extras.ERROR))) {
+            consumer.outOfRange(op);
         }
     }
 
-    private void steps(Op op, Open began, OpValue.Mops mops) {
-        for (Mop mop : mops.steps()) {
-            if (mop instanceof Mop.Send send) {
-                sent(op, began, send);
-            } else if (mop instanceof Mop.Poll poll && poll.answer() != null) {
-                polls.polled(op, began.index(), poll, this::log);
-            }
-        }
-    }
-
-    private void sent(Op op, Open began, Mop.Send send) {
+    private void sent(Op op, Op invoked, Mop.Send send) {
         KeyLog log = log(send.key());
-        Sent sent = log.sent.get(send.value());
-        if (sent == null) {
-            sent = log.send(send.value(), began.session(), producers.getOrDefault(began.session(), STRICT),
-                    began.index());
-        }
+        Sent sent = log.value(send.value()).invokedAt < 0 ? send(invoked, send) : log.value(send.value());
         sent.endedAt = op.index();
         sent.once |= op.extras().number(Extras.ATTEMPTS, op.type() == OpType.INFO ? 2 : 1) <= 1;
-        if (op.type() == OpType.INFO) {
-            sent.givenUp = true;
-        } else if (op.type() == OpType.FAIL) {
-            sent.aborted = op.extras().flag(Extras.ABORTED);
-            sent.refused = !sent.aborted;
-        } else if (sent.isDurable(log.profile)) {
-            sent.unplaced = send.offset() < 0;
-            if (!sent.unplaced) {
-                log.learn(send.offset(), send.value(), false, false, op.index());
-                if (log.profile != null && !log.profile.transactional()) {
-                    log.readable(send.offset() + 1, op.index());
-                }
+        sent.outcome = switch (op.type()) {
+            case OK -> Outcome.ACKNOWLEDGED;
+            case FAIL -> op.extras().flag(Extras.ABORTED) ? Outcome.ABORTED : Outcome.REFUSED;
+            default -> Outcome.UNKNOWN;
+        };
+        int acks = sent.producer.acks();
+        boolean isDurable = op.type() == OpType.OK
+                && (acks == ProducerProfile.ACKS_ALL || acks == 1 && log.profile.replicas() == 1);
+        sent.unplaced = isDurable && send.offset() < 0;
+        if (isDurable && send.offset() >= 0) {
+            log.learn(send.offset(), sent, false, false, op.index());
+            if (!log.profile.transactional()) {
+                log.readable(send.offset() + 1, op.index());
             }
         }
     }
 
-    private void listed(Op op, Open began) {
-        if (op.type() != OpType.OK || !(op.value() instanceof OpValue.Bounds bounds) || bounds.end() < 0) {
-            return;
+    private void listed(Op op, long invokedAt) {
+        if (op.type() == OpType.OK && op.value() instanceof OpValue.Bounds bounds && bounds.end() >= 0) {
+            KeyLog log = log(bounds.key());
+            Map.Entry<Long, Long> reached = log.readableEnds.lowerEntry(invokedAt);
+            // With several replicas, a former leader that is partitioned from the cluster may return an earlier offset.
+            if (log.profile.replicas() <= 1 && bounds.end() < reached.getValue() && !beyondBudget) {
+                log.report(Anomaly.NONMONOTONIC_LATEST, "the returned end offset is " + bounds.end()
+                        + ", and the log had reached offset " + reached.getValue(), reached.getKey(), invokedAt,
+                        op.index());
+            }
+            log.readable(bounds.end(), op.index());
         }
-        KeyLog log = log(bounds.key());
-        // A former leader that is partitioned from the cluster may return an earlier end offset.
-        boolean fromTheLeader = log.profile == null || log.profile.replicas() == 1;
-        if (fromTheLeader && bounds.end() < began.bound() && !beyondBudget) {
-            violations.add(Anomaly.NONMONOTONIC_LATEST, log.key, "the returned end offset is " + bounds.end()
-                    + ", and the log had reached offset " + began.bound(), began.boundBy(), began.index(), op.index());
-        }
-        log.readable(bounds.end(), op.index());
     }
 }

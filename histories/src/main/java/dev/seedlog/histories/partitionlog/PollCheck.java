@@ -3,13 +3,11 @@ package dev.seedlog.histories.partitionlog;
 import dev.seedlog.histories.Extras;
 import dev.seedlog.histories.F;
 import dev.seedlog.histories.Keyword;
-import dev.seedlog.histories.Mop;
 import dev.seedlog.histories.Op;
 import dev.seedlog.histories.OffsetRange;
 import dev.seedlog.histories.OpType;
 import dev.seedlog.histories.OpValue;
 import dev.seedlog.histories.Polled;
-import dev.seedlog.histories.Violations;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -17,182 +15,127 @@ import java.util.Map;
 import java.util.function.IntFunction;
 
 /**
- * Checks the records that polls return, and the positions of consumers. Skipped offsets are stored as gaps, because
- * only the end of the history shows whether they had records.
+ * Checks the polls of one consumer: its position must neither go back nor skip records. Skipped offsets are stored as
+ * gaps, because only the end of the history shows whether they had records.
  */
 final class PollCheck {
 
-    private final Violations violations;
-    private final Map<Integer, Consumer> consumers = new HashMap<>();
+    private final IntFunction<KeyLog> logs;
+    private final Map<Integer, Position> positions = new HashMap<>();
+    /** Whether a consumer group decides on partitions and positions. */
+    private boolean subscribed;
 
-    /** The positions of a process. */
-    private static final class Consumer {
-        private final Map<Integer, Place> places = new HashMap<>();
-        /** Whether a consumer group decides on partitions and positions. */
-        private boolean subscribed;
+    /** The next offset in a partition, and the entry that shows it. */
+    private record Position(long next, long by) {
     }
 
-    /** The next position of a consumer in a partition, and the entry that shows it. */
-    private record Place(long next, long by) {
-    }
-
-    PollCheck(Violations violations) {
-        this.violations = violations;
+    PollCheck(IntFunction<KeyLog> logs) {
+        this.logs = logs;
     }
 
     /** The assignment has changed. The consumer keeps its positions in the partitions that it still has. */
     void assigned(Op op) {
-        if (op.type() != OpType.OK || !(op.value() instanceof OpValue.Numbers keys)) {
-            return;
+        if (op.type() == OpType.OK && op.value() instanceof OpValue.Numbers keys) {
+            subscribed = op.f().equals(F.SUBSCRIBE);
+            positions.keySet().removeIf(key ->
+                    op.extras().flag(Extras.SEEK_TO_BEGINNING) || !keys.values().contains((long) key));
         }
-        Consumer consumer = consumer(op.process());
-        consumer.subscribed = op.f().equals(F.SUBSCRIBE);
-        if (op.extras().flag(Extras.SEEK_TO_BEGINNING)) {
-            consumer.places.clear();
-        } else {
-            consumer.places.keySet().removeIf(key -> !keys.values().contains((long) key));
-        }
-    }
-
-    /** The process has ended. */
-    void ended(int process) {
-        consumers.remove(process);
-    }
-
-    private Consumer consumer(int process) {
-        return consumers.computeIfAbsent(process, unseen -> new Consumer());
     }
 
     /** Checks the response to a poll. */
-    void polled(Op op, long invokedAt, Mop.Poll poll, IntFunction<KeyLog> logs) {
-        forgetRebalanced(op, consumer(op.process()));
-        Map<Integer, OffsetRange> positions = op.extras().ranges(Extras.POSITIONS);
-        for (Polled polled : poll.answer()) {
-            OffsetRange range = positions.remove(polled.key());
-            one(op, invokedAt, polled, range == null ? OffsetRange.NONE : range, logs.apply(polled.key()));
-        }
-        // A position may advance without visible records, over transaction markers and aborted records.
-        positions.forEach((key, range) ->
-                one(op, invokedAt, new Polled(key, new long[0], new long[0]), range, logs.apply(key)));
-    }
-
-    private static void forgetRebalanced(Op op, Consumer consumer) {
-        if (op.extras().get(Extras.REBALANCE_LOG) instanceof List<?> events) {
-            for (Object event : events) {
-                if (event instanceof Map<?, ?> map && map.get(new Keyword("keys")) instanceof List<?> keys) {
-                    keys.forEach(key -> consumer.places.remove(key instanceof Long number ? number.intValue() : key));
-                }
+    void polled(Op op, long invokedAt, List<Polled> answer) {
+        for (Object event : op.extras().get(Extras.REBALANCE_LOG) instanceof List<?> events ? events : List.of()) {
+            if (event instanceof Map<?, ?> map && map.get(new Keyword("keys")) instanceof List<?> keys) {
+                positions.keySet().removeIf(key -> keys.contains((long) key));
             }
         }
-    }
-
-    private void one(Op op, long invokedAt, Polled polled, OffsetRange range, KeyLog log) {
-        learn(op, invokedAt, polled, log);
-        if (op.type() != OpType.OK) {
-            return;
+        Map<Integer, OffsetRange> ranges = op.extras().ranges(Extras.POSITIONS);
+        for (Polled polled : answer) {
+            learn(op, invokedAt, polled);
+            follow(op, invokedAt, polled.key(), ranges.getOrDefault(polled.key(), OffsetRange.NONE),
+                    Arrays.stream(polled.offsets()).filter(offset -> offset >= 0).toArray());
+            ranges.remove(polled.key());
         }
-        long position = range.from();
-        long shown = within(op, polled, log, position);
-        long from = position >= 0 ? position : firstKnown(polled);
-        long next = range.to() >= 0 ? range.to() : shown;
-        if (from >= 0) {
-            checkContinuation(op, log, from, position >= 0);
-        }
-        if (next >= 0) {
-            passed(log, new Gap(Anomaly.POLL_SKIP, Math.max(shown, from), next, op.index(), op.index()), true);
-            // If the reported position is before the last returned record, the next poll returns records again.
-            consumer(op.process()).places.put(log.key, new Place(Math.max(next, shown), op.index()));
-            log.readable(next, op.index());
-        }
-        if (op.extras().flag(Extras.FINAL) && from >= 0) {
-            log.finals.read(from, next, invokedAt, op.index());
-        }
-    }
-
-    private static long firstKnown(Polled polled) {
-        return Arrays.stream(polled.offsets()).filter(offset -> offset >= 0).findFirst().orElse(OffsetRange.UNKNOWN);
+        // A position may advance without visible records, over transaction markers and aborted records.
+        ranges.forEach((key, range) -> follow(op, invokedAt, key, range, new long[0]));
     }
 
     /** Adds the returned records to the known ones. A transaction must not read its own. */
-    private void learn(Op op, long invokedAt, Polled polled, KeyLog log) {
+    private void learn(Op op, long invokedAt, Polled polled) {
+        KeyLog log = logs.apply(polled.key());
         for (int i = 0; i < polled.size(); i++) {
-            long value = polled.values()[i];
-            Sent sent = log.sent.get(value);
-            if (sent == null) {
-                log.earlyReads.add(new KeyLog.EarlyRead(value, op.index()));
+            Sent sent = log.value(polled.values()[i]);
+            if (sent.invokedAt < 0) {
+                log.earlyReads.putIfAbsent(sent, op.index());
             } else {
-                sent.readAt = op.index();
-                if (sent.invokedAt == invokedAt && log.isReadCommitted()) {
-                    violations.add(Anomaly.PRECOMMITTED_READ, log.key, "value " + value
-                            + " was read by the operation that sends it", op.index());
-                }
+                sent.lastReadAt = op.index();
+            }
+            if (sent.invokedAt == invokedAt && log.profile.readCommitted()) {
+                log.report(Anomaly.PRECOMMITTED_READ, "value " + sent.value
+                        + " was read by the operation that sends it", op.index());
             }
             if (polled.offsets()[i] >= 0) {
-                log.learn(polled.offsets()[i], value, true, op.extras().flag(Extras.FINAL), op.index());
+                log.learn(polled.offsets()[i], sent, true, op.extras().flag(Extras.FINAL), op.index());
             }
         }
     }
 
-    /** Checks the order within one response. Returns the next offset, or -1. */
-    private long within(Op op, Polled polled, KeyLog log, long position) {
-        long expected = position;
-        for (long offset : polled.offsets()) {
-            if (offset < 0) {
-                continue;
-            }
-            if (expected >= 0 && offset < expected) {
-                boolean inFront = expected == position;
-                violations.add(inFront ? Anomaly.NONMONOTONIC_POLL : Anomaly.INT_NONMONOTONIC_POLL, log.key,
-                        "a poll shows offset " + offset + (inFront ? " and was to begin at " + position
-                                : " behind offset " + (expected - 1)), op.index());
-            } else if (expected >= 0 && offset > expected) {
-                passed(log, new Gap(Anomaly.INT_POLL_SKIP, expected, offset, op.index(), op.index()),
-                        position >= 0);
-            }
-            expected = Math.max(expected, offset + 1);
-        }
-        return expected;
-    }
-
-    /** Checks that a poll begins where the consumer's last one ended. */
-    private void checkContinuation(Op op, KeyLog log, long from, boolean isReported) {
-        Consumer consumer = consumer(op.process());
-        Place place = consumer.places.get(log.key);
-        if (place == null || consumer.subscribed || log.mayLoseRecords) {
+    /** Follows the position from the end of the last poll over the returned offsets to the end of this poll. */
+    private void follow(Op op, long invokedAt, int key, OffsetRange range, long[] offsets) {
+        if (op.type() != OpType.OK) {
             return;
         }
-        if (from < place.next) {
-            violations.add(Anomaly.NONMONOTONIC_POLL, log.key, "a consumer was at offset " + place.next
-                    + " and continued at " + from, place.by, op.index());
-        } else if (from > place.next) {
-            passed(log, new Gap(Anomaly.POLL_SKIP, place.next, from, place.by, op.index()), isReported);
+        KeyLog log = logs.apply(key);
+        // A consumer that does not report its positions may have reset them to the log start offset.
+        long start = range.from() >= 0 ? 0 : log.highestStart(op.index());
+        long from = range.from() >= 0 || offsets.length == 0 ? range.from() : offsets[0];
+        Position last = positions.get(key);
+        if (from >= 0 && last != null && !subscribed && !log.mayLoseRecords) {
+            checkForward(log, Anomaly.NONMONOTONIC_POLL, last, from, op);
+            skipped(log, new Gap(Anomaly.POLL_SKIP, Math.max(start, last.next), from, last.by, op.index()));
+        }
+        long shown = from;
+        for (long offset : offsets) {
+            checkForward(log, shown == range.from() ? Anomaly.NONMONOTONIC_POLL : Anomaly.INT_NONMONOTONIC_POLL,
+                    new Position(shown, op.index()), offset, op);
+            skipped(log, new Gap(Anomaly.INT_POLL_SKIP, Math.max(start, shown), offset, op.index(), op.index()));
+            shown = Math.max(shown, offset + 1);
+        }
+        long next = range.to() >= 0 ? range.to() : shown;
+        if (next >= 0) {
+            skipped(log, new Gap(Anomaly.POLL_SKIP, shown, next, op.index(), op.index()));
+            // If the reported position is before the last returned record, the next poll returns records again.
+            positions.put(key, new Position(Math.max(next, shown), op.index()));
+            log.readable(next, op.index());
+        }
+        if (op.extras().flag(Extras.FINAL) && from >= 0) {
+            log.durability.readAtLast(from, next, invokedAt, op.index());
         }
     }
 
-    /**
-     * Adds a gap. A consumer that reports its positions also reports when it resets them. Other consumers may have
-     * reset theirs to the new log start offset, so offsets below it do not count.
-     */
-    private static void passed(KeyLog log, Gap gap, boolean isReported) {
-        long from = isReported ? gap.from() : Math.max(gap.from(), log.highestStart(gap.by()));
-        if (from < gap.to()) {
-            log.gaps.add(new Gap(gap.anomaly(), from, gap.to(), gap.before(), gap.by()));
+    private static void checkForward(KeyLog log, String anomaly, Position at, long offset, Op op) {
+        if (offset < at.next) {
+            log.report(anomaly, "a consumer was at offset " + at.next + " and continued at " + offset, at.by,
+                    op.index());
         }
     }
 
-    /** Checks a failed poll. Its error may be OFFSET_OUT_OF_RANGE. */
-    void refused(Op op, IntFunction<KeyLog> logs) {
-        if (Extras.OFFSET_OUT_OF_RANGE.equals(op.extras().get(Extras.ERROR))) {
-            op.extras().ranges(Extras.POSITIONS).forEach((key, range) -> outOfRange(op, logs.apply(key), range.from()));
+    private static void skipped(KeyLog log, Gap gap) {
+        if (gap.from() < gap.to()) {
+            log.gaps.add(gap);
         }
     }
 
-    private void outOfRange(Op op, KeyLog log, long position) {
-        Place place = consumer(op.process()).places.remove(log.key);
-        boolean wasThere = place != null && place.next == position && !log.mayLoseRecords;
-        if (wasThere && position >= log.highestStart(op.index())) {
-            violations.add(Anomaly.OFFSET_OUT_OF_RANGE, log.key, "a consumer was at offset " + position
-                    + ", which the log had, and got an out-of-range error", place.by, op.index());
-        }
+    /** Checks a poll that failed with OFFSET_OUT_OF_RANGE. */
+    void outOfRange(Op op) {
+        op.extras().ranges(Extras.POSITIONS).forEach((key, range) -> {
+            KeyLog log = logs.apply(key);
+            Position at = positions.remove(key);
+            if (at != null && at.next == range.from() && at.next >= log.highestStart(op.index())
+                    && !log.mayLoseRecords) {
+                log.report(Anomaly.OFFSET_OUT_OF_RANGE, "a consumer was at offset " + at.next
+                        + ", which the log had, and got an out-of-range error", at.by, op.index());
+            }
+        });
     }
 }

@@ -28,7 +28,7 @@ class AnomaliesTest {
     private static List<Violation> violations(String... lines) {
         PartitionLogChecker checker = new PartitionLogChecker();
         Lines.feed(checker, lines);
-        return checker.finish();
+        return checker.summary().kept();
     }
 
     private static void valid(String... lines) {

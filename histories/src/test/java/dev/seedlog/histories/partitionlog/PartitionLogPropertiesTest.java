@@ -30,7 +30,7 @@ class PartitionLogPropertiesTest {
     private static List<Violation> judge(List<Op> ops) {
         PartitionLogChecker checker = new PartitionLogChecker();
         ops.forEach(checker::accept);
-        return checker.finish();
+        return checker.summary().kept();
     }
 
     @Property(tries = 500)
