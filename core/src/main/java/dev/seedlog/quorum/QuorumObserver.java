@@ -8,17 +8,6 @@ public interface QuorumObserver {
 
     /** Ignores all events. */
     QuorumObserver NONE = new QuorumObserver() {
-        @Override
-        public void leads(int nodeId, int epoch) {
-        }
-
-        @Override
-        public void committed(int nodeId, CommittedBatch batch) {
-        }
-
-        @Override
-        public void follows(int nodeId, long appliedOffset, MetadataImage image) {
-        }
     };
 
     /**
@@ -33,15 +22,18 @@ public interface QuorumObserver {
     }
 
     /** A node became the leader of an epoch. */
-    void leads(int nodeId, int epoch);
+    default void leads(int nodeId, int epoch) {
+    }
 
     /** A node has read a committed batch. After a restart it reads some again. */
-    void committed(int nodeId, CommittedBatch batch);
+    default void committed(int nodeId, CommittedBatch batch) {
+    }
 
     /**
      * A node has applied the metadata up to an offset. Called for each batch, because a later one may revert a change.
      */
-    void follows(int nodeId, long appliedOffset, MetadataImage image);
+    default void follows(int nodeId, long appliedOffset, MetadataImage image) {
+    }
 
     /**
      * The start of a node is blocked.

@@ -73,21 +73,29 @@ public record ReplicaLog(long firstOffset, long endOffset, TreeMap<Long, Entry> 
     /** Reads a log, from the batch that contains {@code offset}. */
     public static ReplicaLog read(SimDisk disk, String directory, long offset) {
         TreeMap<Long, Entry> records = new TreeMap<>();
+        long end = forEachRecord(disk, directory, offset, record -> records.put(record.offset(), Entry.of(record)));
+        return new ReplicaLog(firstOffset(disk, directory), end, records);
+    }
+
+    /**
+     * Passes on the records of a log, from the batch that contains {@code offset}.
+     *
+     * @return the offset after the last batch
+     */
+    public static long forEachRecord(SimDisk disk, String directory, long offset, Consumer<RecordReader> action) {
         try (Codecs codecs = new Codecs(CodecInstances.pureJava())) {
             RecordReader reader = new RecordReader(codecs, RecordReader.DEFAULT_MAX_DECOMPRESSED_BYTES);
-            long end = forEachBatch(disk, directory, offset, batch -> read(reader.wrap(batch), records));
-            return new ReplicaLog(firstOffset(disk, directory), end, records);
+            return forEachBatch(disk, directory, offset, batch -> {
+                for (reader.wrap(batch); reader.next();) {
+                    action.accept(reader);
+                }
+            });
         } catch (BadBatchException e) {
             throw new IllegalStateException("a batch of " + directory + " cannot be read", e);
         }
     }
 
-    /**
-     * Passes on the batches of a log, from the one that contains {@code offset}.
-     *
-     * @return the offset after the last batch
-     */
-    public static long forEachBatch(SimDisk disk, String directory, long offset, Consumer<RecordBatch> action) {
+    private static long forEachBatch(SimDisk disk, String directory, long offset, Consumer<RecordBatch> action) {
         List<String> segments = segments(disk, directory);
         long end = firstOffset(disk, directory);
         for (int i = 0; i < segments.size(); i++) {
@@ -110,12 +118,6 @@ public record ReplicaLog(long firstOffset, long endOffset, TreeMap<Long, Entry> 
     private static boolean isNext(BatchCursor cursor, long endOffset) {
         return cursor.next() == BatchCursor.Step.BATCH && cursor.batch().baseOffset() >= endOffset
                 && cursor.batch().isCrcValid();
-    }
-
-    private static void read(RecordReader reader, TreeMap<Long, Entry> records) {
-        while (reader.next()) {
-            records.put(reader.offset(), Entry.of(reader));
-        }
     }
 
     private static int mix(int before, DirectBuffer buffer, int offset, int length) {

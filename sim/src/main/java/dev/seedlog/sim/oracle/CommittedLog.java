@@ -2,91 +2,83 @@ package dev.seedlog.sim.oracle;
 
 import dev.seedlog.sim.cluster.ReplicaLog;
 import dev.seedlog.sim.cluster.ReplicaLog.Entry;
+import dev.seedlog.sim.cluster.ReplicaLog.Kind;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 
 /**
  * The committed records of a partition. A record is added as soon as a broker reports it as committed or a client reads
- * it. From then on, every elected leader and ISR member must have it.
+ * it. From then on, every elected leader and ISR member must have it. Each difference is described to {@code wrong}.
  */
 final class CommittedLog {
 
-    private final TreeMap<Long, Entry> records = new TreeMap<>();
-    private long endOffset;
-    private long startOffset;
-
+    /** The largest log start offset of any replica. After a power failure, some deleted segments may be there again. */
+    long startOffset;
     /** The offset after the last committed record. */
-    long endOffset() {
-        return endOffset;
-    }
-
-    /** The largest log start offset of any replica. */
-    long startOffset() {
-        return startOffset;
-    }
-
-    void startsAt(long offset) {
-        startOffset = offset;
-    }
+    long endOffset;
+    private final TreeMap<Long, Entry> records = new TreeMap<>();
 
     /**
      * Adds the records of a replica below its high watermark.
      *
      * @param mayReplace whether committed records may be lost, and replaced in later epochs
-     * @return the first contradiction, or null
      */
-    String commit(ReplicaLog replica, long highWatermark, boolean mayReplace) {
-        for (Map.Entry<Long, Entry> record : replica.records().headMap(highWatermark).entrySet()) {
-            String wrong = commit(record.getKey(), record.getValue(), mayReplace);
-            if (wrong != null) {
-                return wrong;
-            }
-        }
+    void commit(ReplicaLog replica, long highWatermark, boolean mayReplace, Consumer<String> wrong) {
+        replica.records().headMap(highWatermark).forEach((offset, record) -> commit(offset, record, mayReplace, wrong));
         endOffset = Math.max(endOffset, Math.min(highWatermark, replica.endOffset()));
-        return null;
     }
 
-    /** Adds one committed record. Returns a description if it contradicts a known one, or null. */
-    String commit(long offset, Entry record, boolean mayReplace) {
+    /** Adds one committed record. */
+    void commit(long offset, Entry record, boolean mayReplace, Consumer<String> wrong) {
         Entry known = records.put(offset, record);
-        boolean mayDiffer = known == null || mayReplace && known.epoch() != record.epoch();
-        return mayDiffer || known.equals(record) ? null : differs(offset, known, record);
+        if (known != null && (!mayReplace || known.epoch() == record.epoch())) {
+            compare(offset, known, record, wrong);
+        }
+    }
+
+    /** Checks that a replica has all committed records from the log start offset on, or those that compaction keeps. */
+    void checkComplete(ReplicaLog replica, boolean compacted, Consumer<String> wrong) {
+        Set<Long> kept = compacted ? keptByCompaction() : records.keySet();
+        records.tailMap(startOffset).forEach((offset, record) -> {
+            if (replica.records().containsKey(offset)) {
+                compare(offset, record, replica.records().get(offset), wrong);
+            } else if (offset >= replica.endOffset() || kept.contains(offset)) {
+                wrong.accept("lacks offset " + offset + ", committed in epoch " + record.epoch() + "; its log ends at "
+                        + replica.endOffset() + ", what is committed at " + endOffset);
+            }
+        });
     }
 
     /**
-     * Describes the first committed record that a replica lacks from the log start offset on. After a power failure,
-     * some of the deleted segments may be there again.
-     *
-     * @param compacted whether compaction may have removed records
-     * @return null if the replica is complete
+     * The offsets that compaction must keep: transaction markers, and the newest record of each key. A record of a
+     * transaction counts if its next marker is a commit. No run lasts for {@code delete.retention.ms}.
      */
-    String missing(ReplicaLog replica, boolean compacted) {
-        CompactionCheck compaction = new CompactionCheck();
-        if (compacted) {
-            records.forEach(compaction::add);
-        }
-        for (Map.Entry<Long, Entry> record : records.tailMap(startOffset).entrySet()) {
-            Entry has = replica.records().get(record.getKey());
-            boolean removable = compacted && record.getKey() < replica.endOffset()
-                    && !compaction.keeps(record.getKey(), record.getValue());
-            if (has == null && !removable) {
-                return "lacks offset " + record.getKey() + ", committed in epoch " + record.getValue().epoch()
-                        + "; its log ends at " + replica.endOffset() + ", what is committed at " + endOffset;
+    private Set<Long> keptByCompaction() {
+        Set<Long> kept = new HashSet<>();
+        Set<Integer> keys = new HashSet<>();
+        Map<Long, Kind> nextMarkers = new HashMap<>();
+        records.descendingMap().forEach((offset, record) -> {
+            boolean isMarker = record.kind() == Kind.COMMIT || record.kind() == Kind.ABORT;
+            boolean counts = record.kind() == Kind.KEYED
+                    || record.kind() == Kind.TRANSACTIONAL && nextMarkers.get(record.producerId()) == Kind.COMMIT;
+            if (isMarker) {
+                nextMarkers.put(record.producerId(), record.kind());
             }
-            if (has != null && !has.equals(record.getValue())) {
-                return differs(record.getKey(), record.getValue(), has);
+            if (isMarker || counts && keys.add(record.key())) {
+                kept.add(offset);
             }
-        }
-        return null;
+        });
+        return kept;
     }
 
-    /** Resets the end offset, because committed records may be lost. */
-    void loseEnd() {
-        endOffset = 0;
-    }
-
-    private static String differs(long offset, Entry known, Entry other) {
-        return "has another record at offset " + offset + ", of epoch " + other.epoch()
-                + ", than the one that was committed in epoch " + known.epoch();
+    private static void compare(long offset, Entry known, Entry other, Consumer<String> wrong) {
+        if (!known.equals(other)) {
+            wrong.accept("has another record at offset " + offset + ", of epoch " + other.epoch()
+                    + ", than the one that was committed in epoch " + known.epoch());
+        }
     }
 }

@@ -1,14 +1,11 @@
 package dev.seedlog.sim.oracle;
 
-import dev.seedlog.sim.report.Violation;
-import dev.seedlog.sim.workload.MemberPlan;
 import dev.seedlog.sim.workload.ProducerPlan;
 import dev.seedlog.sim.workload.WorkloadPlan;
 import dev.seedlog.simworld.SimNode;
 import dev.seedlog.simworld.SimWorld;
-import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -29,12 +26,13 @@ public final class EventRate {
     private static final int EVENTS_OF_A_MESSAGE = 2;
     /** At each process: an operator's action can change the settings of all brokers and topics. */
     private static final int EVENTS_OF_AN_ACTION = 200;
-    private static final int MOST_NAMED = 5;
+    private static final int MOST_NAMED = 3;
 
     private final SimWorld world;
-    private final double requestsPerSecond;
-    private final double actionsPerSecond;
-    private final Map<SimNode, Long> turns = new LinkedHashMap<>();
+    // The events a second that the workload explains.
+    private final double eventsOfProcess;
+    private final double eventsOfRetries;
+    private final Map<SimNode, Long> turns = new HashMap<>();
     private long events;
     private long messages;
 
@@ -43,65 +41,50 @@ public final class EventRate {
 
         private static final long serialVersionUID = 1L;
 
-        private final transient Violation violation;
-
-        private Exceeded(Violation violation) {
-            super(violation.what());
-            this.violation = violation;
-        }
-
-        /** The violation. */
-        public Violation violation() {
-            return violation;
+        private Exceeded(String message) {
+            super(message);
         }
     }
 
     /** Observes a world until its end. */
     public EventRate(SimWorld world, WorkloadPlan work) {
         this.world = world;
-        double retries = 0;
+        double actions = work.operators().stream().mapToDouble(plan -> SECOND / plan.meanPauseNanos()).sum();
+        double retries = work.members().stream().mapToDouble(plan -> SECOND / plan.client().minBackoffNanos()).sum();
         for (ProducerPlan producer : work.producers()) {
             retries += producer.settings().maxInFlight() * SECOND / producer.settings().retryBackoffNanos();
         }
-        for (MemberPlan member : work.members()) {
-            retries += SECOND / member.client().minBackoffNanos();
-        }
-        this.requestsPerSecond = retries;
-        this.actionsPerSecond = work.operators().stream().mapToDouble(plan -> SECOND / plan.meanPauseNanos()).sum();
+        this.eventsOfProcess = EVENTS_OF_A_PROCESS + actions * EVENTS_OF_AN_ACTION;
+        this.eventsOfRetries = retries * EVENTS_OF_A_REQUEST;
         world.in(WINDOW_NANOS, this::look);
     }
 
     private void look() {
-        double ofProcess = EVENTS_OF_A_PROCESS + actionsPerSecond * EVENTS_OF_AN_ACTION;
-        long most = Math.round(world.nodes().size() * ofProcess + requestsPerSecond * EVENTS_OF_A_REQUEST);
-        check("events", world.events() - events, most);
-        check("messages", world.messages() - messages, most / EVENTS_OF_A_MESSAGE);
+        long most = Math.round(world.nodes().size() * eventsOfProcess + eventsOfRetries);
+        check("events", perSecond(world.events() - events), most);
+        check("messages", perSecond(world.messages() - messages), most / EVENTS_OF_A_MESSAGE);
         events = world.events();
         messages = world.messages();
         world.nodes().forEach(node -> turns.put(node, node.turns()));
         world.in(WINDOW_NANOS, this::look);
     }
 
-    private void check(String what, long count, long most) {
-        long perSecond = Math.round(count * SECOND / WINDOW_NANOS);
-        if (perSecond > most) {
-            throw new Exceeded(new Violation("hot-loop", perSecond + " " + what
-                    + " a second, and the workload explains " + most + " at most", world.nowNanos(), busiest()));
+    private void check(String what, long rate, long most) {
+        if (rate > most) {
+            List<String> busiest = world.nodes().stream().sorted(Comparator.comparingLong(this::turnRate).reversed())
+                    .limit(MOST_NAMED).map(node -> node + " " + turnRate(node)).toList();
+            throw new Exceeded(rate + " " + what + " a second, and the workload explains " + most
+                    + " at most; turns a second: " + String.join(", ", busiest));
         }
     }
 
-    /** The processes with the most turns since the last check. */
-    private List<String> busiest() {
-        Map<SimNode, Long> ran = new LinkedHashMap<>();
-        for (SimNode node : world.nodes()) {
-            long before = turns.getOrDefault(node, 0L);
-            // The number of turns restarts with the process.
-            ran.put(node, node.turns() < before ? node.turns() : node.turns() - before);
-        }
-        List<String> lines = new ArrayList<>();
-        ran.entrySet().stream().sorted(Map.Entry.comparingByValue(Comparator.reverseOrder())).limit(MOST_NAMED)
-                .forEach(each -> lines.add(each.getKey() + " ran "
-                        + Math.round(each.getValue() * SECOND / WINDOW_NANOS) + " turns a second"));
-        return lines;
+    /** The turns of a process per second since the last check. Their number restarts with the process. */
+    private long turnRate(SimNode node) {
+        long before = turns.getOrDefault(node, 0L);
+        return perSecond(node.turns() < before ? node.turns() : node.turns() - before);
+    }
+
+    private static long perSecond(long count) {
+        return Math.round(count * SECOND / WINDOW_NANOS);
     }
 }

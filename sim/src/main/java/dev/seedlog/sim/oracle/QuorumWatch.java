@@ -1,7 +1,6 @@
 package dev.seedlog.sim.oracle;
 
 import dev.seedlog.base.Invariant;
-import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.quorum.QuorumObserver;
 import dev.seedlog.sim.cluster.CommittedMetadata;
 import java.util.HashMap;
@@ -39,10 +38,5 @@ public final class QuorumWatch implements QuorumObserver {
         boolean follows = before == null || before.getValue().nextOffset() <= batch.baseOffset();
         Invariant.check(follows && known.equals(batch), "quorum-committed-same",
                 "node %d has committed another batch than others at offset %d", nodeId, batch.baseOffset());
-    }
-
-    @Override
-    public void follows(int nodeId, long appliedOffset, MetadataImage image) {
-        // The images follow from the batches.
     }
 }

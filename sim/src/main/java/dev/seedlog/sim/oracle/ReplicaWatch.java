@@ -18,10 +18,12 @@ import dev.seedlog.simworld.LogObserver;
 import dev.seedlog.simworld.SimNode;
 import dev.seedlog.simworld.SimWorld;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 
 /**
  * Compares each replica with the {@link CommittedLog} of its partition: a leader after its election, and a broker when
@@ -40,7 +42,7 @@ public final class ReplicaWatch implements LogObserver {
     private final ServerCluster cluster;
     private final CommittedMetadata metadata;
     private final Recorder recorder;
-    private final Map<Uuid, Map<TopicPartition, CommittedLog>> logs = new LinkedHashMap<>();
+    private final Map<Map.Entry<Uuid, TopicPartition>, CommittedLog> logs = new HashMap<>();
     private final Map<Replica, Change> changed = new LinkedHashMap<>();
     /** The changes that are compared when a compaction has replaced its segments. */
     private final List<Change> postponed = new ArrayList<>();
@@ -89,7 +91,7 @@ public final class ReplicaWatch implements LogObserver {
     @Override
     public void committed(SimNode node, Uuid topicId, String directory, long highWatermark, long lastStableOffset) {
         TopicPartition partition = partition(directory);
-        if (partition != null && highWatermark > log(topicId, partition).endOffset()) {
+        if (partition != null && highWatermark > log(topicId, partition).endOffset) {
             Change change = change(node, topicId, directory);
             change.highWatermark = Math.max(change.highWatermark, highWatermark);
             change.lastStableOffset = lastStableOffset;
@@ -100,7 +102,7 @@ public final class ReplicaWatch implements LogObserver {
     public void deleted(SimNode node, Uuid topicId, String directory, long logStartOffset) {
         TopicPartition partition = partition(directory);
         if (partition == null || metadata.newest().topics().topic(topicId) == null
-                || logStartOffset <= log(topicId, partition).startOffset()) {
+                || logStartOffset <= log(topicId, partition).startOffset) {
             return;
         }
         CommittedLog log = log(topicId, partition);
@@ -108,25 +110,26 @@ public final class ReplicaWatch implements LogObserver {
         // The broker may still use an earlier configuration.
         for (int i = configs.size() - 1; i >= 0 && wrong != null; i--) {
             wrong = new RetentionCheck(configs.get(i), partition.topic())
-                    .wrong(node, directory, log.startOffset(), logStartOffset);
+                    .wrong(node, directory, log.startOffset, logStartOffset);
         }
-        log.startsAt(logStartOffset);
+        log.startOffset = logStartOffset;
         if (wrong != null) {
             recorder.broken("deleted-too-early", node.name() + " of " + partition + " " + wrong);
         }
     }
 
     private void read(TopicPartition partition, Uuid topicId, RecordReader record) {
-        if (!broken && !topicId.isZero()) {
-            report("a client that reads " + partition + " ", log(topicId, partition)
-                    .commit(record.offset(), Entry.of(record), recorder.isBeyondBudget()));
+        if (!topicId.isZero()) {
+            log(topicId, partition).commit(record.offset(), Entry.of(record), recorder.isBeyondBudget(),
+                    what -> report("a client that reads " + partition + " " + what));
         }
     }
 
-    private void report(String who, String wrong) {
-        if (wrong != null) {
+    /** Reports the first difference of a run. The others follow from it. */
+    private void report(String what) {
+        if (!broken) {
             broken = true;
-            recorder.broken("replicas-differ", who + wrong);
+            recorder.broken("replicas-differ", what);
         }
     }
 
@@ -153,8 +156,7 @@ public final class ReplicaWatch implements LogObserver {
     }
 
     private CommittedLog log(Uuid topicId, TopicPartition partition) {
-        return logs.computeIfAbsent(topicId, unseen -> new LinkedHashMap<>())
-                .computeIfAbsent(partition, unseen -> new CommittedLog());
+        return logs.computeIfAbsent(Map.entry(topicId, partition), unseen -> new CommittedLog());
     }
 
     /** The partition of a log, or null for a future replica, which clients cannot read. */
@@ -195,25 +197,23 @@ public final class ReplicaWatch implements LogObserver {
         // A broker may start to lead after newer leaders were elected. Then it may lack their committed records.
         boolean elected = change.electedIn == newest.leaderEpoch();
         boolean whole = elected || change.joined;
-        ReplicaLog content = ReplicaLog.read(replica.node.disk(), replica.directory, whole ? 0 : log.endOffset());
+        ReplicaLog content = ReplicaLog.read(replica.node.disk(), replica.directory, whole ? 0 : log.endOffset);
         boolean mayLose = recorder.isBeyondBudget();
-        String wrong = null;
+        Consumer<String> wrong = what -> report(replica.node.name() + ", which "
+                + (elected ? "leads " + partition + " in epoch " + change.electedIn : change.joined
+                        ? "joins the ISR of " + partition : "shows records of " + partition + " as committed")
+                + ", " + what);
         if (whole && mayLose) {
-            log.loseEnd();
+            log.endOffset = 0;
         } else if (whole) {
-            wrong = log.missing(content, configs.stream()
-                    .anyMatch(each -> new RetentionCheck(each, partition.topic()).compacts()));
+            log.checkComplete(content, configs.stream().anyMatch(each ->
+                    RetentionCheck.compacts(each, partition.topic())), wrong);
         }
-        if (wrong == null) {
-            wrong = log.commit(content, change.highWatermark, mayLose);
-        }
-        if (wrong == null && !mayLose) {
-            transactions.committed(partition, replica.node.disk(), replica.directory, log.startOffset(),
+        log.commit(content, change.highWatermark, mayLose, wrong);
+        if (!broken && !mayLose) {
+            transactions.committed(partition, replica.node.disk(), replica.directory, log.startOffset,
                     change.highWatermark, change.lastStableOffset);
         }
-        report(replica.node.name() + (elected ? ", which leads " + partition + " in epoch " + change.electedIn + ", "
-                : change.joined ? ", which joins the ISR of " + partition + ", "
-                : ", which shows records of " + partition + " as committed, "), wrong);
     }
 
     /** Checks the markers of all transactions at the end of a run, when the last batches have been read. */

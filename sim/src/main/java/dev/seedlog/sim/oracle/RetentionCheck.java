@@ -13,19 +13,15 @@ import org.agrona.concurrent.UnsafeBuffer;
  * Checks that retention deletes a segment only if all its records are older than {@code retention.ms}, or if the
  * segments after it have at least {@code retention.bytes}.
  */
-final class RetentionCheck {
+record RetentionCheck(boolean deletes, long retentionMs, long retentionBytes) {
 
     private static final String WEEK_MS = "604800000";
 
-    private final String cleanup;
-    private final long retentionMs;
-    private final long retentionBytes;
-
     /** Creates the check with the configuration of a topic. */
     RetentionCheck(ConfigsImage configs, String topic) {
-        cleanup = value(configs, topic, "cleanup.policy", "delete");
-        retentionMs = Long.parseLong(value(configs, topic, "retention.ms", WEEK_MS));
-        retentionBytes = Long.parseLong(value(configs, topic, "retention.bytes", "-1"));
+        this(value(configs, topic, "cleanup.policy", "delete").contains("delete"),
+                Long.parseLong(value(configs, topic, "retention.ms", WEEK_MS)),
+                Long.parseLong(value(configs, topic, "retention.bytes", "-1")));
     }
 
     private static String value(ConfigsImage configs, String topic, String key, String otherwise) {
@@ -33,9 +29,9 @@ final class RetentionCheck {
         return value == null ? otherwise : value;
     }
 
-    /** Whether the topic is compacted. */
-    boolean compacts() {
-        return cleanup.contains("compact");
+    /** Whether a topic is compacted. */
+    static boolean compacts(ConfigsImage configs, String topic) {
+        return value(configs, topic, "cleanup.policy", "delete").contains("compact");
     }
 
     /**
@@ -45,7 +41,7 @@ final class RetentionCheck {
      */
     String wrong(SimNode node, String directory, long before, long start) {
         List<String> segments = ReplicaLog.segments(node.disk(), directory);
-        if (!cleanup.contains("delete") || segments.stream().noneMatch(name -> LogFileNames.offsetOf(name) == start)) {
+        if (!deletes || segments.stream().noneMatch(name -> LogFileNames.offsetOf(name) == start)) {
             return "deletes the records before offset " + start + " without a DeleteRecords request";
         }
         long bytesBehind = 0;

@@ -1,8 +1,7 @@
 package dev.seedlog.sim.oracle;
 
 import dev.seedlog.base.TopicPartition;
-import dev.seedlog.record.CodecInstances;
-import dev.seedlog.record.Codecs;
+import dev.seedlog.record.ControlRecordType;
 import dev.seedlog.record.RecordBatch;
 import dev.seedlog.record.RecordReader;
 import dev.seedlog.sim.cluster.ReplicaLog;
@@ -11,10 +10,13 @@ import dev.seedlog.simworld.SimDisk;
 import dev.seedlog.txn.Transaction;
 import dev.seedlog.txn.TransactionRecord;
 import dev.seedlog.txn.TransactionRecordCodec;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.Function;
 
 /**
  * Checks the committed batches of transactions:
@@ -31,10 +33,19 @@ final class TransactionWatch {
     private final Recorder recorder;
     private final TransactionRecordCodec codec = new TransactionRecordCodec();
     private final Map<TopicPartition, Long> endOffsets = new HashMap<>();
-    private final Map<TopicPartition, PartitionTransactions> partitions = new TreeMap<>();
-    private final Map<TopicPartition, TransactionOutcomes> decided = new TreeMap<>();
+    private final Map<Writer, Outcomes> outcomes =
+            new TreeMap<>(Comparator.comparing(Writer::partition).thenComparing(Writer::producerId));
+    /** The first offsets of the open transactions of each partition, by producer id. */
+    private final Map<TopicPartition, Map<Long, Long>> open = new HashMap<>();
     /** The decided transactions whose markers may still be missing, by transactional id. */
     private final Map<String, Transaction> prepared = new TreeMap<>();
+
+    private record Writer(TopicPartition partition, long producerId) {
+    }
+
+    /** The outcomes of a writer's transactions, in order. */
+    private record Outcomes(List<String> written, List<String> decided) {
+    }
 
     TransactionWatch(Recorder recorder) {
         this.recorder = recorder;
@@ -53,55 +64,67 @@ final class TransactionWatch {
             return;
         }
         endOffsets.put(partition, highWatermark);
-        PartitionTransactions transactions = partitions.computeIfAbsent(partition, unseen ->
-                new PartitionTransactions());
-        try (Codecs codecs = new Codecs(CodecInstances.pureJava())) {
-            RecordReader reader = new RecordReader(codecs, RecordReader.DEFAULT_MAX_DECOMPRESSED_BYTES);
-            ReplicaLog.forEachBatch(disk, directory, from, batch -> {
-                if (batch.nextOffset() <= highWatermark && isTransactional) {
-                    transactions.add(batch, reader);
-                } else if (batch.nextOffset() <= highWatermark) {
-                    readDecisions(batch, reader);
-                }
-            });
-        }
-        long expected = Math.min(highWatermark,
-                Math.max(transactions.firstOpenOffset(highWatermark), logStartOffset));
+        Map<Long, Long> firstOffsets = open.computeIfAbsent(partition, unseen -> new HashMap<>());
+        ReplicaLog.forEachRecord(disk, directory, from, record -> {
+            RecordBatch batch = record.batch();
+            if (batch.nextOffset() > highWatermark) {
+                return;
+            }
+            if (!isTransactional) {
+                readDecision(record);
+            } else if (batch.isControl()) {
+                firstOffsets.remove(batch.producerId());
+                add(outcomes(partition, batch.producerId()).written, batch.producerEpoch(),
+                        ControlRecordType.of(record) == ControlRecordType.COMMIT);
+            } else if (batch.isTransactional()) {
+                firstOffsets.putIfAbsent(batch.producerId(), batch.baseOffset());
+            }
+        });
+        long firstOpenOffset = firstOffsets.values().stream().reduce(highWatermark, Math::min);
+        long expected = Math.min(highWatermark, Math.max(firstOpenOffset, logStartOffset));
         if (lastStableOffset != expected) {
             recorder.broken("wrong-stable-offset", directory + " has the last stable offset " + lastStableOffset
                     + " instead of " + expected + ", and the high watermark " + highWatermark);
         }
     }
 
-    private void readDecisions(RecordBatch batch, RecordReader reader) {
-        reader.wrap(batch);
-        while (reader.next()) {
-            TransactionRecord record = codec.read(reader.key(), reader.hasValue() ? reader.value() : null);
-            if (record != null && record.value() != null) {
-                Transaction transaction = new Transaction(record.transactionalId(), record.value());
-                prepared.remove(record.transactionalId());
-                if (transaction.state().isPrepared()) {
-                    prepared.put(record.transactionalId(), transaction);
-                    transaction.partitions().forEach(partition -> add(transaction,
-                            decided.computeIfAbsent(partition, unseen -> new TransactionOutcomes())));
-                }
+    private void readDecision(RecordReader reader) {
+        TransactionRecord record = codec.read(reader.key(), reader.hasValue() ? reader.value() : null);
+        if (record != null && record.value() != null) {
+            Transaction transaction = new Transaction(record.transactionalId(), record.value());
+            prepared.remove(record.transactionalId());
+            if (transaction.state().isPrepared()) {
+                prepared.put(record.transactionalId(), transaction);
+                add(transaction, Outcomes::decided);
             }
         }
     }
 
-    private static void add(Transaction transaction, TransactionOutcomes outcomes) {
-        outcomes.add(transaction.producer().id(), transaction.producer().epoch(), transaction.isCommitted());
+    private void add(Transaction transaction, Function<Outcomes, List<String>> list) {
+        transaction.partitions().forEach(partition -> add(list.apply(outcomes(partition, transaction.producer().id())),
+                transaction.producer().epoch(), transaction.isCommitted()));
+    }
+
+    /** Adds an outcome unless it is repeated: a coordinator sends a marker until it gets the response. */
+    private static void add(List<String> known, short producerEpoch, boolean isCommitted) {
+        String outcome = (isCommitted ? "commit" : "abort") + " in epoch " + producerEpoch;
+        if (known.isEmpty() || !known.get(known.size() - 1).equals(outcome)) {
+            known.add(outcome);
+        }
+    }
+
+    private Outcomes outcomes(TopicPartition partition, long producerId) {
+        return outcomes.computeIfAbsent(new Writer(partition, producerId),
+                unseen -> new Outcomes(new ArrayList<>(), new ArrayList<>()));
     }
 
     /** Compares all markers with the decisions. */
     void checkMarkers() {
-        prepared.values().forEach(transaction -> transaction.partitions().stream().map(partitions::get)
-                .filter(Objects::nonNull).forEach(partition -> add(transaction, partition.markers())));
-        partitions.forEach((partition, transactions) -> {
-            String difference = transactions.markers().differenceFrom(
-                    decided.getOrDefault(partition, new TransactionOutcomes()));
-            if (difference != null) {
-                recorder.broken("wrong-marker", partition + " " + difference);
+        prepared.values().forEach(transaction -> add(transaction, Outcomes::written));
+        outcomes.forEach((writer, each) -> {
+            if (open.containsKey(writer.partition) && !each.written.equals(each.decided)) {
+                recorder.broken("wrong-marker", writer.partition + " has these markers of producer "
+                        + writer.producerId + ": " + each.written + ", and its coordinator decided " + each.decided);
             }
         });
     }

@@ -139,7 +139,8 @@ public final class SeedRun {
         } catch (SimFailure failure) {
             return threw(failure);
         } catch (EventRate.Exceeded failure) {
-            return result(Verdict.VIOLATED, List.of(failure.violation()));
+            return result(Verdict.VIOLATED, List.of(new Violation("hot-loop", failure.getMessage(), world.nowNanos(),
+                    List.of())));
         } catch (RuntimeException failure) {
             return broken(failure);
         }

@@ -65,11 +65,6 @@ final class ScenarioTimeline implements QuorumObserver, ClusterChanges.Listener 
     }
 
     @Override
-    public void committed(int nodeId, CommittedBatch batch) {
-        // The change is visible in the next image.
-    }
-
-    @Override
     public void follows(int nodeId, long appliedOffset, MetadataImage image) {
         if (appliedOffset > newestOffset) {
             newestOffset = appliedOffset;

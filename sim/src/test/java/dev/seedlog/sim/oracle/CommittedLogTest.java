@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import dev.seedlog.sim.cluster.ReplicaLog;
 import dev.seedlog.sim.cluster.ReplicaLog.Entry;
 import dev.seedlog.sim.cluster.ReplicaLog.Kind;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
@@ -29,50 +31,64 @@ class CommittedLogTest {
         return new ReplicaLog(firstOffset, firstOffset + epochs.length, records);
     }
 
+    /** The first committed record that a replica lacks, or null. */
+    private static String missing(CommittedLog log, ReplicaLog replica, boolean compacted) {
+        Deque<String> wrong = new ArrayDeque<>();
+        log.checkComplete(replica, compacted, wrong::add);
+        return wrong.peek();
+    }
+
+    /** Commits records, and returns the first contradiction or null. */
+    private static String commit(CommittedLog log, ReplicaLog replica, long highWatermark, boolean mayReplace) {
+        Deque<String> wrong = new ArrayDeque<>();
+        log.commit(replica, highWatermark, mayReplace, wrong::add);
+        return wrong.peek();
+    }
+
     CommittedLogTest() {
-        log.commit(replica(0, 1, 1, 2, 2), 3, false);
+        commit(log, replica(0, 1, 1, 2, 2), 3, false);
     }
 
     @Test
     void aReplicaHasAllCommittedRecordsFromItsLogStart() {
-        assertEquals(3, log.endOffset());
-        assertNull(log.missing(replica(0, 1, 1, 2), false));
-        assertNotNull(log.missing(replica(0, 1, 1), false));
-        assertNull(log.missing(replica(0, 1, 1, 2, 3), false), "its end is not committed");
+        assertEquals(3, log.endOffset);
+        assertNull(missing(log, replica(0, 1, 1, 2), false));
+        assertNotNull(missing(log, replica(0, 1, 1), false));
+        assertNull(missing(log, replica(0, 1, 1, 2, 3), false), "its end is not committed");
     }
 
     @Test
     void onlyDeletedRecordsMayBeMissingInFront() {
-        assertNotNull(log.missing(replica(2, 2), false));
-        log.startsAt(2);
-        assertNull(log.missing(replica(2, 2), false));
+        assertNotNull(missing(log, replica(2, 2), false));
+        log.startOffset = 2;
+        assertNull(missing(log, replica(2, 2), false));
     }
 
     @Test
     void deletedRecordsMayReturnInPartAfterAPowerFailure() {
         ReplicaLog returned = replica(0, 1, 1, 2);
         returned.records().remove(1L);
-        log.startsAt(1);
-        assertNotNull(log.missing(returned, false));
-        log.startsAt(2);
-        assertNull(log.missing(returned, false));
+        log.startOffset = 1;
+        assertNotNull(missing(log, returned, false));
+        log.startOffset = 2;
+        assertNull(missing(log, returned, false));
     }
 
     @Test
     void anOffsetHasOneCommittedRecord() {
-        assertNotNull(log.missing(replica(0, 1, 1, 3), false));
-        assertNotNull(log.commit(replica(0, 1, 1, 3), 3, false));
+        assertNotNull(missing(log, replica(0, 1, 1, 3), false));
+        assertNotNull(commit(log, replica(0, 1, 1, 3), 3, false));
     }
 
     @Test
     void compactionRemovesARecordOnlyForANewerOneWithItsKey() {
         ReplicaLog compacted = replica(0, 1, 1, 2);
         compacted.records().remove(0L);
-        assertNull(log.missing(compacted, true));
-        assertNotNull(log.missing(compacted, false));
+        assertNull(missing(log, compacted, true));
+        assertNotNull(missing(log, compacted, false));
         compacted.records().remove(1L);
-        assertNotNull(log.missing(compacted, true));
-        assertNotNull(log.missing(replica(0, 1, 1), true));
+        assertNotNull(missing(log, compacted, true));
+        assertNotNull(missing(log, replica(0, 1, 1), true));
     }
 
     @Test
@@ -82,20 +98,20 @@ class CommittedLogTest {
                 Kind.ABORT, Kind.TRANSACTIONAL);
         kinds.forEach(kind -> records.put((long) records.size(), new Entry(1, 7, 0, kind, 9)));
         CommittedLog transactions = new CommittedLog();
-        transactions.commit(new ReplicaLog(0, 7, records), 7, false);
+        commit(transactions, new ReplicaLog(0, 7, records), 7, false);
         List<Long> removable = records.keySet().stream().filter(offset -> {
             TreeMap<Long, Entry> others = new TreeMap<>(records);
             others.remove(offset);
-            return transactions.missing(new ReplicaLog(0, 7, others), true) == null;
+            return missing(transactions, new ReplicaLog(0, 7, others), true) == null;
         }).toList();
         assertEquals(List.of(0L, 4L, 6L), removable);
     }
 
     @Test
     void withLossesAllowedAnOffsetHasOneRecordPerEpoch() {
-        assertNull(log.commit(replica(0, 1, 3), 2, true));
+        assertNull(commit(log, replica(0, 1, 3), 2, true));
         ReplicaLog other = replica(0, 1, 3);
         other.records().put(1L, record(3, 8, 1));
-        assertNotNull(log.commit(other, 2, true));
+        assertNotNull(commit(log, other, 2, true));
     }
 }

@@ -88,7 +88,7 @@ class EventRateTest {
     @Test
     void countsMessagesThatArriveWithOneEvent() {
         assertDoesNotThrow(() -> run(20));
-        String what = assertThrows(EventRate.Exceeded.class, () -> run(30)).violation().what();
+        String what = assertThrows(EventRate.Exceeded.class, () -> run(30)).getMessage();
         assertTrue(what.startsWith("300 messages a second"), what);
     }
 }

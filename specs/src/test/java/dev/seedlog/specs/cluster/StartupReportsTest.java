@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.quorum.QuorumObserver;
 import dev.seedlog.simworld.SimOptions;
 import java.util.ArrayList;
@@ -26,21 +25,6 @@ class StartupReportsTest {
         @Override
         public void startWaits(int nodeId, String what) {
             said.add(what);
-        }
-
-        @Override
-        public void leads(int nodeId, int epoch) {
-            // The test ignores it.
-        }
-
-        @Override
-        public void committed(int nodeId, CommittedBatch batch) {
-            // The test ignores it.
-        }
-
-        @Override
-        public void follows(int nodeId, long appliedOffset, MetadataImage image) {
-            // The test ignores it.
         }
     }
 
