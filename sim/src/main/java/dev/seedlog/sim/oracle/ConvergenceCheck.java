@@ -37,11 +37,8 @@ public final class ConvergenceCheck {
     private final Clients clients;
     private final Placement placement;
     private final AuditorProgram early;
-    /**
-     * The last time when a broker was down, a replica was not in sync, or a leader changed. Timeouts of transactions
-     * may restart then.
-     */
-    private long unsettledAtNanos;
+    /** The time since which nothing but open transactions can have held up the first reader. */
+    private long waitsSinceNanos;
 
     /** Creates the check of a run. */
     public ConvergenceCheck(SimWorld world, ServerCluster cluster, Recorder recorder, Clients clients) {
@@ -53,7 +50,7 @@ public final class ConvergenceCheck {
         this.placement = new Placement(metadata, clients.clusterWork());
         this.early = clients.auditor(false);
         metadata.whenNewer((before, after) -> ChangedPartition.forEach(before, after, partition ->
-                unsettledAtNanos = partition.was().leaderEpoch() == partition.is().leaderEpoch() ? unsettledAtNanos
+                waitsSinceNanos = partition.was().leaderEpoch() == partition.is().leaderEpoch() ? waitsSinceNanos
                         : world.nowNanos()));
     }
 
@@ -65,7 +62,7 @@ public final class ConvergenceCheck {
      */
     public String problem(long settleNanos) {
         recorder.healed();
-        unsettledAtNanos = world.nowNanos();
+        waitsSinceNanos = world.nowNanos();
         // The first reader after the restart must not see a lower end offset than clients saw before.
         world.node("early auditor").start(1, early);
         String problem = unrecovered(settleNanos);
@@ -73,15 +70,19 @@ public final class ConvergenceCheck {
                 ? "open transactions hide the end of " + early.missing() + ": " + problem : problem;
     }
 
-    /** Whether the first reader, which reads committed records only, still waits for the end of a transaction. */
+    /**
+     * Whether the first reader has waited too long for the end of a transaction. Timeouts of transactions may restart
+     * while a broker is down, a replica is not in sync, or a leader changes.
+     */
     private boolean isTransactionOpen() {
-        if (!cluster.running() || !placement.unsettled().isEmpty()) {
-            unsettledAtNanos = world.nowNanos();
+        boolean waits = !early.missing().isEmpty()
+                && early.missing().stream().allMatch(partition -> recorder.isTransactional(partition.topic()));
+        if (!waits || !cluster.running() || !placement.unsettled().isEmpty()) {
+            waitsSinceNanos = world.nowNanos();
         }
         long timeoutNanos = SECOND / 1_000 * clients.transactionTimeoutMs();
-        return timeoutNanos > 0 && !early.done()
-                && world.nowNanos() - unsettledAtNanos > timeoutNanos + TRANSACTION_SCAN_NANOS + MARKERS_NANOS
-                && early.missing().stream().allMatch(partition -> recorder.isTransactional(partition.topic()));
+        return timeoutNanos > 0
+                && world.nowNanos() - waitsSinceNanos > timeoutNanos + TRANSACTION_SCAN_NANOS + MARKERS_NANOS;
     }
 
     private String unrecovered(long settleNanos) {

@@ -12,27 +12,32 @@ import dev.seedlog.sim.report.Violation;
 import dev.seedlog.sim.scenario.StagedCluster;
 import dev.seedlog.sim.workload.AuditorProgram;
 import dev.seedlog.sim.workload.Clients;
+import dev.seedlog.sim.workload.SetupProgram;
 import dev.seedlog.sim.workload.TopicPlan;
 import dev.seedlog.sim.workload.Workload;
 import dev.seedlog.sim.workload.WorkloadPlan;
+import dev.seedlog.simworld.SimNode;
 import dev.seedlog.simworld.SimOptions;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 class ConvergenceCheckTest {
 
     private static final long SECOND = 1_000_000_000;
+    private static final ClientSettings CALM = new ClientSettings("calm", SECOND, SECOND, SECOND, Map.of());
 
     private final StagedCluster cluster = new StagedCluster(1, SimOptions.calm(), new StagedCluster.Cast(
             List.of(EnumSet.allOf(ProcessRole.class)), false, Map.of("auto.create.topics.enable", "false"),
             ClusterFeatures.LATEST));
     private final Workload workload = new Workload(cluster.bootstrap(), new WorkloadPlan(
-            List.of(new TopicPlan("missing", 1, Map.of(), TopicPlan.Kind.TRANSACTIONAL)), List.of(), List.of(),
+            List.of(new TopicPlan("orders", 1, Map.of(), TopicPlan.Kind.TRANSACTIONAL)), List.of(), List.of(),
             List.of(), List.of()), cluster.recorder(), CodecInstances.pureJava());
+    private long pausedAtNanos;
 
-    /** Clients whose auditors wait for a topic that does not exist, as they do for the end of a transaction. */
+    /** Clients whose first auditor never reaches the end of a partition, as behind an open transaction. */
     private final class Waiting implements Clients {
         @Override
         public String unfinished() {
@@ -41,7 +46,21 @@ class ConvergenceCheckTest {
 
         @Override
         public AuditorProgram auditor(boolean last) {
-            return new AuditorProgram(workload, new ClientSettings("calm", SECOND, SECOND, SECOND, Map.of()), last);
+            AuditorProgram auditor = new AuditorProgram(workload, CALM, last);
+            if (!last) {
+                pauseWhenReading(auditor);
+            }
+            return auditor;
+        }
+
+        private void pauseWhenReading(AuditorProgram auditor) {
+            if (auditor.missing().isEmpty()) {
+                cluster.world().in(SECOND / 10_000, () -> pauseWhenReading(auditor));
+            } else {
+                pausedAtNanos = cluster.world().nowNanos();
+                cluster.world().nodes().stream().filter(node -> node.name().equals("early auditor"))
+                        .forEach(SimNode::pause);
+            }
         }
 
         @Override
@@ -55,14 +74,30 @@ class ConvergenceCheckTest {
         }
     }
 
-    @Test
-    void aTransactionEndsWithinItsTimeoutAndOneScanOfASettledCluster() {
+    @AfterEach
+    void close() {
+        workload.close();
+    }
+
+    /** The seconds that the reader waits until an open transaction is blamed. The topic is created late. */
+    private long secondsUntilBlamed(long createdAfterSeconds) {
         cluster.start();
-        long healedNanos = cluster.world().nowNanos();
+        cluster.world().in(createdAfterSeconds * SECOND, () ->
+                cluster.world().node("setup").start(1, new SetupProgram(workload, CALM)));
         List<Violation> found = cluster.judge(new Waiting());
         assertEquals(List.of("no-progress"), found.stream().map(Violation::kind).toList());
-        assertTrue(found.get(0).what().contains("open transactions"), found.get(0).what());
-        assertEquals(23, (cluster.world().nowNanos() - healedNanos) / SECOND);
-        workload.close();
+        assertTrue(found.get(0).what().contains("open transactions hide the end of [orders-0]"), found.get(0).what());
+        return Math.round((double) (cluster.world().nowNanos() - pausedAtNanos) / SECOND);
+    }
+
+    @Test
+    void aTransactionEndsWithinItsTimeoutAndOneScanOfASettledCluster() {
+        assertEquals(23, secondsUntilBlamed(0));
+    }
+
+    /** Seed 20261226200638: a topic was deleted just before the faults ended. */
+    @Test
+    void theTimeUntilAReaderKnowsAllTopicsDoesNotCount() {
+        assertEquals(23, secondsUntilBlamed(30));
     }
 }
