@@ -3,6 +3,7 @@ package dev.seedlog.log.producer;
 import dev.seedlog.log.file.CorruptFileException;
 import dev.seedlog.log.file.SmallFiles;
 import dev.seedlog.log.segment.BatchScan;
+import dev.seedlog.log.segment.BatchSearch;
 import dev.seedlog.log.segment.LogContext;
 import dev.seedlog.log.segment.Segment;
 import dev.seedlog.log.segment.SegmentList;
@@ -83,14 +84,28 @@ public final class ProducerReplay {
         long offsets = end - segment.baseOffset();
         long recalled = segment.sizeBytes() <= bytes
                 ? offsets : (long) ((double) offsets * bytes / segment.sizeBytes());
-        if (offsets <= 0 || !segment.locate(end - recalled, 0)) {
+        if (offsets <= 0) {
             return;
         }
-        BatchScan scan = context.scan().start(segment.file(), context.scan().position(), segment.sizeBytes(),
-                BatchScan.SCAN_BYTES);
-        while (scan.next() == BatchScan.Step.BATCH && scan.batch().baseOffset() < end) {
+        BatchScan scan = context.scan().start(segment.file(), segment.offsetIndex().lookup(end - recalled),
+                segment.sizeBytes(), BatchScan.SCAN_BYTES);
+        while (nextReadable(segment, scan) && scan.batch().baseOffset() < end) {
             producers.recall(scan.batch());
         }
+    }
+
+    /** Moves to the next batch, also over damage: a producer may retry the batches after it. */
+    private static boolean nextReadable(Segment segment, BatchScan scan) {
+        BatchScan.Step step = scan.next();
+        if (step != BatchScan.Step.INVALID) {
+            return step == BatchScan.Step.BATCH;
+        }
+        LOGGER.warn("{}; a retry of this batch would not be detected",
+                corrupt(segment, scan, scan.problem()).getMessage());
+        BatchSearch search = new BatchSearch(scan, segment, (int) scan.position());
+        // One slice is longer than the recalled part of the log.
+        search.advance();
+        return search.found() != BatchSearch.NONE;
     }
 
     /**

@@ -5,6 +5,7 @@ import dev.seedlog.env.DiskFile;
 import dev.seedlog.env.OpenMode;
 import dev.seedlog.log.LogState;
 import dev.seedlog.log.file.LogFileNames;
+import dev.seedlog.log.segment.BatchSearch;
 import dev.seedlog.log.segment.Segment;
 import java.util.ArrayList;
 import java.util.List;

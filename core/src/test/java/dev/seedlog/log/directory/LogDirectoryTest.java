@@ -75,6 +75,19 @@ class LogDirectoryTest {
         lastFiveOfEightAreKnownAgain();
     }
 
+    /** Seed 20261226209528: the producer sent a rejected retry again in a new session, as a duplicate. */
+    @Test
+    void recoversFiveBatchesOfAProducerBehindDamageInTheirSegment() {
+        written(8);
+        world.stop();
+        byte[] damaged = disk.content(LOG);
+        int batchBytes = damaged.length / 8;
+        Arrays.fill(damaged, 0, 30, (byte) 0);
+        Arrays.fill(damaged, 2 * batchBytes, 2 * batchBytes + 30, (byte) 0);
+        disk.put(LOG, damaged);
+        lastFiveOfEightAreKnownAgain();
+    }
+
     /**
      * Retention deletes the producer's batches. Then only the snapshot at the first remaining segment has its state.
      */

@@ -1,7 +1,5 @@
-package dev.seedlog.log.recovery;
+package dev.seedlog.log.segment;
 
-import dev.seedlog.log.segment.BatchScan;
-import dev.seedlog.log.segment.Segment;
 import dev.seedlog.record.RecordBatch;
 import java.nio.ByteOrder;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -10,10 +8,10 @@ import org.agrona.concurrent.UnsafeBuffer;
  * Finds the next valid batch in a segment after invalid bytes. The damage hides where batches begin, so it tries each
  * byte. It works in slices.
  */
-final class BatchSearch {
+public final class BatchSearch {
 
     /** No valid batch. */
-    static final long NONE = -1;
+    public static final long NONE = -1;
 
     private static final int SLICE_BYTES = 1_024 * 1_024;
     private static final int MAGIC_AT = RecordBatch.SIZE_UP_TO_MAGIC_BYTES - 1;
@@ -25,7 +23,7 @@ final class BatchSearch {
     private long found = NONE;
 
     /** Starts at {@code from}. */
-    BatchSearch(BatchScan scan, Segment segment, int from) {
+    public BatchSearch(BatchScan scan, Segment segment, int from) {
         this.scan = scan;
         this.segment = segment;
         this.position = from;
@@ -33,7 +31,7 @@ final class BatchSearch {
     }
 
     /** Searches a part; true if the search has ended. */
-    boolean advance() {
+    public boolean advance() {
         int read = (int) Math.min(window.capacity(), segment.sizeBytes() - position);
         if (read < RecordBatch.HEADER_SIZE_BYTES) {
             return true;
@@ -62,7 +60,7 @@ final class BatchSearch {
     }
 
     /** The position of the batch, or {@link #NONE}. If a batch was found, it is the scan's current one. */
-    long found() {
+    public long found() {
         return found;
     }
 }
