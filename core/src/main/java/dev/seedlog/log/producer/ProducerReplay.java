@@ -79,23 +79,20 @@ public final class ProducerReplay {
         }
     }
 
-    /** Reads about the last {@code bytes} of a segment before the offset {@code end}. */
+    /** Reads at least the last {@code bytes} of a segment before the offset {@code end}. */
     private void recall(Segment segment, long bytes, long end) {
-        long offsets = end - segment.baseOffset();
-        long recalled = segment.sizeBytes() <= bytes
-                ? offsets : (long) ((double) offsets * bytes / segment.sizeBytes());
-        if (offsets <= 0) {
+        if (end <= segment.baseOffset()) {
             return;
         }
-        BatchScan scan = context.scan().start(segment.file(), segment.offsetIndex().lookup(end - recalled),
-                segment.sizeBytes(), BatchScan.SCAN_BYTES);
-        while (nextReadable(segment, scan) && scan.batch().baseOffset() < end) {
+        int from = segment.sizeBytes() <= bytes ? 0 : segment.offsetIndex().lookupBefore(end - 1, (int) bytes);
+        BatchScan scan = context.scan().start(segment.file(), from, segment.sizeBytes(), BatchScan.SCAN_BYTES);
+        while (nextReadable(segment, scan, end) && scan.batch().baseOffset() < end) {
             producers.recall(scan.batch());
         }
     }
 
     /** Moves to the next batch, also over damage: a producer may retry the batches after it. */
-    private static boolean nextReadable(Segment segment, BatchScan scan) {
+    private static boolean nextReadable(Segment segment, BatchScan scan, long end) {
         BatchScan.Step step = scan.next();
         if (step != BatchScan.Step.INVALID) {
             return step == BatchScan.Step.BATCH;
@@ -103,8 +100,10 @@ public final class ProducerReplay {
         LOGGER.warn("{}; a retry of this batch would not be detected",
                 corrupt(segment, scan, scan.problem()).getMessage());
         BatchSearch search = new BatchSearch(scan, segment, (int) scan.position());
-        // One slice is longer than the recalled part of the log.
-        search.advance();
+        int lastIndexed = segment.offsetIndex().lookup(end - 1);
+        while (!search.advance() && search.position() <= lastIndexed) {
+            // This blocks the shard, so it ends one slice after the last indexed batch before the end.
+        }
         return search.found() != BatchSearch.NONE;
     }
 

@@ -59,6 +59,11 @@ public final class BatchSearch {
                 == BatchScan.Step.BATCH && scan.isCrcValid();
     }
 
+    /** The position where the next slice begins. */
+    public long position() {
+        return position;
+    }
+
     /** The position of the batch, or {@link #NONE}. If a batch was found, it is the scan's current one. */
     public long found() {
         return found;

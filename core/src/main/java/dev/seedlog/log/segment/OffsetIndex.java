@@ -50,6 +50,11 @@ public final class OffsetIndex {
         return slot < 0 ? 0 : position(slot);
     }
 
+    /** The position of a known batch more than {@code bytes} before {@code offset}; 0 if there is none. */
+    public int lookupBefore(long offset, int bytes) {
+        return lookup(boundAt(lookup(offset) - bytes) - 1);
+    }
+
     /** An upper bound of the offsets before {@code position}; {@link Long#MAX_VALUE} if it is unknown. */
     public long boundAt(int position) {
         int low = 0;

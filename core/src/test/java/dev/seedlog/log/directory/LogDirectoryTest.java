@@ -37,11 +37,16 @@ class LogDirectoryTest {
     private final LogWorld world = LogWorld.on(disk);
 
     private PartitionLog written(int batches) {
+        return written(batches, 50);
+    }
+
+    private PartitionLog written(int batches, int firstValueBytes) {
         world.config = LogConfig.DEFAULT.withIndexIntervalBytes(100);
         world.start();
         PartitionLog log = world.create();
         for (int i = 0; i < batches; i++) {
-            LogWorld.append(log, Batches.at(1_000 + i).producer(5, 0, i * 2).records(2, 50), 1);
+            int valueBytes = i == 0 ? firstValueBytes : 50;
+            LogWorld.append(log, Batches.at(1_000 + i).producer(5, 0, i * 2).records(2, valueBytes), 1);
             world.turn();
         }
         return log;
@@ -85,6 +90,14 @@ class LogDirectoryTest {
         Arrays.fill(damaged, 0, 30, (byte) 0);
         Arrays.fill(damaged, 2 * batchBytes, 2 * batchBytes + 30, (byte) 0);
         disk.put(LOG, damaged);
+        lastFiveOfEightAreKnownAgain();
+    }
+
+    @Test
+    void recoversFiveBatchesOfAProducerBehindALargeDamagedBatch() {
+        written(8, 1 << 20);
+        world.stop();
+        damageFirstSegment();
         lastFiveOfEightAreKnownAgain();
     }
 
