@@ -1,6 +1,11 @@
 package dev.seedlog.histories.partitionlog;
 
+import dev.seedlog.histories.partitionlog.Sent.Outcome;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Finds lost records: records that were acknowledged or read, and are missing at the end without having been deleted or
@@ -34,6 +39,34 @@ final class Durability {
     /** The largest possible log start offset at an entry. Records that the final reads return were not deleted. */
     long highestStart(long index) {
         return Math.min(log.highestStart(index), Math.max(from, resetTo));
+    }
+
+    /**
+     * Sets {@link Fact#keptUntil}: compaction keeps a record at least until a newer one with its record key is sent.
+     * Aborted records do not count. A record without a known offset, or one that may have been appended again, may be
+     * newer than all others.
+     */
+    void allowCompaction() {
+        Map<Long, Long> newerSentAt = new HashMap<>();
+        Set<Sent> placed = log.facts.values().stream().map(fact -> fact.sent).filter(Sent::isUnique)
+                .collect(Collectors.toSet());
+        for (Sent sent : log.values.values()) {
+            if (!placed.contains(sent) && sent.outcome != Outcome.REFUSED && sent.outcome != Outcome.ABORTED) {
+                newerSentAt.merge(sent.recordKey, sent.invokedAt, Math::min);
+            }
+        }
+        for (Fact fact : log.facts.descendingMap().values()) {
+            Sent sent = fact.sent;
+            // Without a response, only a read shows the record. With read_uncommitted, it may still be aborted.
+            boolean mayBeAborted = (sent.outcome == Outcome.PENDING || sent.outcome == Outcome.UNKNOWN)
+                    && log.profile.transactional() && !log.profile.readCommitted();
+            if (sent.recordKey == null || sent.outcome == Outcome.ABORTED) {
+                fact.keptUntil = -1;
+            } else {
+                fact.keptUntil = mayBeAborted ? -1 : newerSentAt.getOrDefault(sent.recordKey, Long.MAX_VALUE);
+                newerSentAt.merge(sent.recordKey, sent.invokedAt, Math::min);
+            }
+        }
     }
 
     void check() {

@@ -19,8 +19,6 @@ final class KeyLog {
     /** The known records, by offset. */
     final TreeMap<Long, Fact> facts = new TreeMap<>();
     final List<Gap> gaps = new ArrayList<>();
-    /** The values that were read before the history shows their send, with the first such entry. */
-    final Map<Sent, Long> earlyReads = new LinkedHashMap<>();
     final Durability durability = new Durability(this);
     /** The offsets up to which consumers can read, by the entry that shows it. They only increase. */
     final TreeMap<Long, Long> readableEnds = new TreeMap<>(Map.of(-1L, 0L));
@@ -28,6 +26,10 @@ final class KeyLog {
     private final TreeMap<Long, Long> deletions = new TreeMap<>();
     private final int key;
     private final Violations violations;
+
+    /** Offsets that a consumer skipped between two entries, and the anomaly if one of them had a record. */
+    record Gap(String anomaly, long from, long to, long before, long by) {
+    }
 
     KeyLog(int key, boolean mayLoseRecords, Violations violations) {
         this.key = key;

@@ -8,10 +8,7 @@ import java.util.Map;
 record LogVerdict(KeyLog log) {
 
     void judge() {
-        log.earlyReads.forEach((sent, by) -> log.report(sent.invokedAt < 0 ? Anomaly.UNWRITTEN : Anomaly.G1C_REALTIME,
-                "value " + sent.value + (sent.invokedAt < 0 ? " was read, but never sent"
-                        : " was read before it was sent"), by, sent.invokedAt));
-        log.values.values().forEach(this::checkRefused);
+        log.values.values().forEach(this::checkReads);
         judgeKnown();
         if (!log.mayLoseRecords) {
             log.durability.check();
@@ -21,7 +18,7 @@ record LogVerdict(KeyLog log) {
     /** Finds the anomalies that the known records prove, whatever happens to the log later. */
     void judgeKnown() {
         if (log.profile.cleanup().compacts()) {
-            KeptRecords.find(log);
+            log.durability.allowCompaction();
         }
         checkOrder();
         // Compaction may have removed a record whose newer value was lost, and the record may have been sent again.
@@ -30,7 +27,13 @@ record LogVerdict(KeyLog log) {
         }
     }
 
-    private void checkRefused(Sent sent) {
+    private void checkReads(Sent sent) {
+        if (sent.invokedAt < 0) {
+            log.report(Anomaly.UNWRITTEN, "value " + sent.value + " was read, but never sent", sent.firstReadAt);
+        } else if (sent.firstReadAt >= 0 && sent.firstReadAt < sent.invokedAt) {
+            log.report(Anomaly.G1C_REALTIME, "value " + sent.value + " was read before it was sent", sent.firstReadAt,
+                    sent.invokedAt);
+        }
         boolean hidden = sent.outcome == Outcome.ABORTED && log.profile.readCommitted();
         if (sent.lastReadAt >= 0 && (hidden || sent.outcome == Outcome.REFUSED)) {
             log.report(Anomaly.G1A, "value " + sent.value + " was read, and was refused", sent.invokedAt, sent.endedAt,
@@ -78,7 +81,7 @@ record LogVerdict(KeyLog log) {
         return !fact.sent.once && (log.mayLoseRecords || offset < log.durability.highestStart(fact.learntAt));
     }
 
-    private void checkGap(Gap gap) {
+    private void checkGap(KeyLog.Gap gap) {
         Fact fact = log.facts.subMap(gap.from(), gap.to()).values().stream()
                 .filter(hidden -> hidden.keptUntil > gap.by()).findFirst().orElse(null);
         if (fact != null) {

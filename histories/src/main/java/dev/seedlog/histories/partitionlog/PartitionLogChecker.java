@@ -19,17 +19,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Checks the sends and polls of a history, in O(n log n). It gets the entries one by one, and does not store them. The
- * guarantees, as far as the profiles of the partition and the producer have them:
- * <ul>
- * <li>each value has one offset, and each offset one value;
- * <li>acknowledged records and records that were read stay in the log until they are deleted;
- * <li>a value that is read was sent before, and was not rejected;
- * <li>a poll returns every record from its position on, and the next poll continues there;
- * <li>the records of a session are in the order in which they were sent;
- * <li>a record is after all those that were known to be in the log when it was sent;
- * <li>the end offset of a partition never decreases (KIP-207).
- * </ul>
+ * Finds each {@link Anomaly} in the sends and polls of a history, as far as the profiles of the partition and the
+ * producer forbid it. It gets the entries one by one, does not store them, and needs O(n log n).
  *
  * <p>Beyond the fault budget, acknowledged records may be lost. Then each response is checked by itself, and only the
  * final reads are checked as a log.

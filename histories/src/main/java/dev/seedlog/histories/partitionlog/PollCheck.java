@@ -8,6 +8,7 @@ import dev.seedlog.histories.OffsetRange;
 import dev.seedlog.histories.OpType;
 import dev.seedlog.histories.OpValue;
 import dev.seedlog.histories.Polled;
+import dev.seedlog.histories.partitionlog.KeyLog.Gap;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -65,11 +66,8 @@ final class PollCheck {
         KeyLog log = logs.apply(polled.key());
         for (int i = 0; i < polled.size(); i++) {
             Sent sent = log.value(polled.values()[i]);
-            if (sent.invokedAt < 0) {
-                log.earlyReads.putIfAbsent(sent, op.index());
-            } else {
-                sent.lastReadAt = op.index();
-            }
+            sent.firstReadAt = sent.firstReadAt < 0 ? op.index() : sent.firstReadAt;
+            sent.lastReadAt = sent.invokedAt < 0 ? -1 : op.index();
             if (sent.invokedAt == invokedAt && log.profile.readCommitted()) {
                 log.report(Anomaly.PRECOMMITTED_READ, "value " + sent.value
                         + " was read by the operation that sends it", op.index());

@@ -1,5 +1,2 @@
-/**
- * Checks partition logs: finds records that were lost, duplicated, reordered or skipped, as far as the guarantees of
- * the partition forbid it. Begin with {@link dev.seedlog.histories.partitionlog.PartitionLogChecker}.
- */
+/** Finds records that were lost, duplicated, reordered or skipped. Begin with {@code PartitionLogChecker}. */
 package dev.seedlog.histories.partitionlog;
