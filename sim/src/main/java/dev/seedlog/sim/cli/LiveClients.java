@@ -8,7 +8,6 @@ import dev.seedlog.real.RealNode;
 import dev.seedlog.real.RealNodeOptions;
 import dev.seedlog.sim.live.FaultInjector;
 import dev.seedlog.sim.live.LiveRun;
-import dev.seedlog.sim.oracle.Judge;
 import dev.seedlog.sim.report.Excerpt;
 import dev.seedlog.sim.report.RecordedTimeline;
 import dev.seedlog.sim.report.Report;
@@ -89,7 +88,7 @@ final class LiveClients {
         PrintWriter out = spec.commandLine().getOut();
         out.println(live.history().size() + " entries; acknowledged " + live.counts().acked() + " records, polled "
                 + live.counts().polled() + ", sent " + live.counts().retries() + " batches again");
-        List<Violation> violations = new ArrayList<>(Judge.judge(live.history()));
+        List<Violation> violations = new ArrayList<>(Violation.findIn(live.history()));
         boolean stuck = !live.converged() && violations.size() == 1;
         long endNanos = live.history().get(live.history().size() - 1).timeNanos();
         ending.get().forEach(what -> violations.add(new Violation("node-exit", what, endNanos, List.of())));

@@ -1,7 +1,6 @@
 package dev.seedlog.sim.cluster;
 
 import dev.seedlog.base.Uuid;
-import dev.seedlog.metadata.BrokerImage;
 import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.TopicImage;
 import dev.seedlog.quorum.QuorumObserver;
@@ -12,7 +11,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
-import java.util.function.IntConsumer;
 
 /** The latest committed metadata that any node of a cluster has applied. */
 public final class CommittedMetadata implements QuorumObserver {
@@ -21,7 +19,6 @@ public final class CommittedMetadata implements QuorumObserver {
     private final List<BiConsumer<MetadataImage, MetadataImage>> onNewer = new ArrayList<>();
     private final Map<Integer, List<Uuid>> processes = new TreeMap<>();
     private final Set<Integer> epochs = new HashSet<>();
-    private IntConsumer onRegisters = brokerId -> { };
     private MetadataImage newest = MetadataImage.EMPTY;
     private long newestOffset = -1;
 
@@ -33,11 +30,6 @@ public final class CommittedMetadata implements QuorumObserver {
     /** Adds a callback for new metadata images, with the previous one. */
     public void whenNewer(BiConsumer<MetadataImage, MetadataImage> action) {
         onNewer.add(action);
-    }
-
-    /** Sets the callback for brokers that begin to register. */
-    public void whenRegisters(IntConsumer action) {
-        onRegisters = action;
     }
 
     @Override
@@ -65,7 +57,6 @@ public final class CommittedMetadata implements QuorumObserver {
     @Override
     public void registers(int brokerId, Uuid incarnationId) {
         processes.computeIfAbsent(brokerId, unseen -> new ArrayList<>()).add(incarnationId);
-        onRegisters.accept(brokerId);
         observers.forEach(each -> each.registers(brokerId, incarnationId));
     }
 
@@ -82,14 +73,6 @@ public final class CommittedMetadata implements QuorumObserver {
     /** The incarnations of a broker that have sent a registration, in order. */
     public List<Uuid> processesOf(int brokerId) {
         return processes.getOrDefault(brokerId, List.of());
-    }
-
-    /** Whether the last incarnation of a broker is registered. */
-    public boolean isRegistered(int brokerId) {
-        BrokerImage registered = newest.cluster().broker(brokerId);
-        List<Uuid> asked = processesOf(brokerId);
-        return registered != null && !asked.isEmpty()
-                && registered.incarnationId().equals(asked.get(asked.size() - 1));
     }
 
     /** The current id of a topic; zero if it does not exist. */

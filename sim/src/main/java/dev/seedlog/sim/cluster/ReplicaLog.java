@@ -25,13 +25,11 @@ import org.agrona.concurrent.UnsafeBuffer;
  */
 public record ReplicaLog(long firstOffset, long endOffset, TreeMap<Long, Entry> records) {
 
-    /** The kinds of records, as compaction distinguishes them. */
+    /** The role of a record in a transaction. */
     public enum Kind {
-        /** It has no key, so compaction removes it. */
-        KEYLESS,
-        /** It is kept until a newer record has its key, also without a value. */
-        KEYED,
-        /** The same within a transaction. It is removed if the transaction is aborted. */
+        /** A record outside of transactions. */
+        PLAIN,
+        /** A record of a transaction. */
         TRANSACTIONAL,
         /** The marker of a committed transaction. */
         COMMIT,
@@ -42,7 +40,12 @@ public record ReplicaLog(long firstOffset, long endOffset, TreeMap<Long, Entry> 
             if (record.batch().isControl()) {
                 return ControlRecordType.of(record) == ControlRecordType.COMMIT ? COMMIT : ABORT;
             }
-            return !record.hasKey() ? KEYLESS : record.batch().isTransactional() ? TRANSACTIONAL : KEYED;
+            return record.batch().isTransactional() ? TRANSACTIONAL : PLAIN;
+        }
+
+        /** Whether it ends a transaction. */
+        public boolean isMarker() {
+            return this == COMMIT || this == ABORT;
         }
     }
 
@@ -51,11 +54,11 @@ public record ReplicaLog(long firstOffset, long endOffset, TreeMap<Long, Entry> 
      *
      * @param epoch the epoch of the leader that appended it
      * @param hash the hash of its timestamp, key, value and headers
-     * @param key the hash of its key
-     * @param kind decides when compaction may remove it
+     * @param key the hash of its key, or null without one
+     * @param kind its role in a transaction
      * @param producerId the id of its producer, or -1
      */
-    public record Entry(int epoch, int hash, int key, Kind kind, long producerId) {
+    public record Entry(int epoch, int hash, Integer key, Kind kind, long producerId) {
 
         /** The record at the reader's position. */
         public static Entry of(RecordReader record) {
@@ -65,7 +68,7 @@ public record ReplicaLog(long firstOffset, long endOffset, TreeMap<Long, Entry> 
                 hash = mix(hash, header.buffer(), header.keyOffset(), header.keyLength());
                 hash = mix(hash, header.buffer(), header.valueOffset(), header.valueLength());
             }
-            int key = mix(0, record.buffer(), record.keyOffset(), record.keyLength());
+            Integer key = record.hasKey() ? mix(0, record.buffer(), record.keyOffset(), record.keyLength()) : null;
             return new Entry(record.leaderEpoch(), hash, key, Kind.of(record), record.batch().producerId());
         }
     }
@@ -101,8 +104,7 @@ public record ReplicaLog(long firstOffset, long endOffset, TreeMap<Long, Entry> 
         for (int i = 0; i < segments.size(); i++) {
             end = Math.max(end, LogFileNames.offsetOf(segments.get(i)));
             if (i + 1 == segments.size() || LogFileNames.offsetOf(segments.get(i + 1)) > offset) {
-                byte[] content = disk.soundContent(directory + "/" + segments.get(i));
-                BatchCursor cursor = new BatchCursor().wrap(new UnsafeBuffer(content), 0, content.length);
+                BatchCursor cursor = batches(disk.soundContent(directory + "/" + segments.get(i)));
                 while (isNext(cursor, end)) {
                     end = cursor.batch().nextOffset();
                     if (end > offset) {
@@ -112,6 +114,11 @@ public record ReplicaLog(long firstOffset, long endOffset, TreeMap<Long, Entry> 
             }
         }
         return end;
+    }
+
+    /** A cursor before the first batch of a segment. */
+    public static BatchCursor batches(byte[] segment) {
+        return new BatchCursor().wrap(new UnsafeBuffer(segment), 0, segment.length);
     }
 
     /** Whether the next batch belongs to the log. After a power failure, the end may have torn or outdated batches. */

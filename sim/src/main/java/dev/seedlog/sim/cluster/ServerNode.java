@@ -2,9 +2,10 @@ package dev.seedlog.sim.cluster;
 
 import dev.seedlog.base.HostPort;
 import dev.seedlog.base.TopicPartition;
+import dev.seedlog.base.Uuid;
 import dev.seedlog.base.config.ProcessRole;
+import dev.seedlog.metadata.BrokerImage;
 import dev.seedlog.metadata.ClusterFeatures;
-import dev.seedlog.quorum.QuorumObserver;
 import dev.seedlog.sim.draw.SwarmConfig;
 import dev.seedlog.sim.draw.Topology;
 import dev.seedlog.sim.report.Totals;
@@ -26,7 +27,7 @@ public final class ServerNode {
     private final Topology.Member member;
     private final SimNode node;
     private final NodeFactory factory;
-    private final QuorumObserver observer;
+    private final CommittedMetadata metadata;
     private final Map<String, String> settings;
     private final Totals totals;
     private final List<String> directories;
@@ -34,12 +35,14 @@ public final class ServerNode {
     private final int shards;
     private final Topology topology;
     private BooleanSupplier mayMove = () -> false;
+    /** The number of registrations that its earlier processes sent. */
+    private int formerRegistrations;
     private int controllerPort = Topology.controllerPort();
 
-    ServerNode(SimWorld world, NodeFactory factory, SwarmConfig config, Topology.Member member, QuorumObserver observer,
-               Totals totals) {
+    ServerNode(SimWorld world, NodeFactory factory, SwarmConfig config, Topology.Member member,
+               CommittedMetadata metadata, Totals totals) {
         this.factory = factory;
-        this.observer = observer;
+        this.metadata = metadata;
         this.member = member;
         this.totals = totals;
         this.features = config.features();
@@ -126,8 +129,17 @@ public final class ServerNode {
                     moveController();
                 }
             }
-            node.start(shards, factory.create(settings, observer));
+            formerRegistrations = metadata.processesOf(id()).size();
+            node.start(shards, factory.create(settings, metadata));
         }
+    }
+
+    /** Whether it runs, and the last registration of this process is committed. */
+    public boolean isRegistered() {
+        BrokerImage registered = metadata.newest().cluster().broker(id());
+        List<Uuid> sent = metadata.processesOf(id());
+        return node.running() && registered != null && sent.size() > formerRegistrations
+                && registered.incarnationId().equals(sent.get(sent.size() - 1));
     }
 
     /** Its log directories. */

@@ -21,6 +21,8 @@ final class CommittedLog {
     /** The offset after the last committed record. */
     long endOffset;
     private final TreeMap<Long, Entry> records = new TreeMap<>();
+    /** The first offsets of the open transactions, by producer id. */
+    private final Map<Long, Long> openTransactions = new HashMap<>();
 
     /**
      * Adds the records of a replica below its high watermark.
@@ -28,7 +30,14 @@ final class CommittedLog {
      * @param mayReplace whether committed records may be lost, and replaced in later epochs
      */
     void commit(ReplicaLog replica, long highWatermark, boolean mayReplace, Consumer<String> wrong) {
-        replica.records().headMap(highWatermark).forEach((offset, record) -> commit(offset, record, mayReplace, wrong));
+        replica.records().headMap(highWatermark).forEach((offset, record) -> {
+            commit(offset, record, mayReplace, wrong);
+            if (offset >= endOffset && record.kind().isMarker()) {
+                openTransactions.remove(record.producerId());
+            } else if (offset >= endOffset && record.kind() == Kind.TRANSACTIONAL) {
+                openTransactions.putIfAbsent(record.producerId(), offset);
+            }
+        });
         endOffset = Math.max(endOffset, Math.min(highWatermark, replica.endOffset()));
     }
 
@@ -40,6 +49,12 @@ final class CommittedLog {
         }
     }
 
+    /** The first offset of the open transactions, at least the log start offset; without any, the high watermark. */
+    long lastStableOffset(long highWatermark) {
+        return openTransactions.values().stream().map(first -> Math.max(first, startOffset))
+                .reduce(highWatermark, Math::min);
+    }
+
     /** Checks that a replica has all committed records from the log start offset on, or those that compaction keeps. */
     void checkComplete(ReplicaLog replica, boolean compacted, Consumer<String> wrong) {
         Set<Long> kept = compacted ? keptByCompaction() : records.keySet();
@@ -48,7 +63,7 @@ final class CommittedLog {
                 compare(offset, record, replica.records().get(offset), wrong);
             } else if (offset >= replica.endOffset() || kept.contains(offset)) {
                 wrong.accept("lacks offset " + offset + ", committed in epoch " + record.epoch() + "; its log ends at "
-                        + replica.endOffset() + ", what is committed at " + endOffset);
+                        + replica.endOffset() + ", the committed log at " + endOffset);
             }
         });
     }
@@ -62,13 +77,11 @@ final class CommittedLog {
         Set<Integer> keys = new HashSet<>();
         Map<Long, Kind> nextMarkers = new HashMap<>();
         records.descendingMap().forEach((offset, record) -> {
-            boolean isMarker = record.kind() == Kind.COMMIT || record.kind() == Kind.ABORT;
-            boolean counts = record.kind() == Kind.KEYED
-                    || record.kind() == Kind.TRANSACTIONAL && nextMarkers.get(record.producerId()) == Kind.COMMIT;
-            if (isMarker) {
+            if (record.kind().isMarker()) {
                 nextMarkers.put(record.producerId(), record.kind());
-            }
-            if (isMarker || counts && keys.add(record.key())) {
+                kept.add(offset);
+            } else if ((record.kind() == Kind.PLAIN || nextMarkers.get(record.producerId()) == Kind.COMMIT)
+                    && record.key() != null && keys.add(record.key())) {
                 kept.add(offset);
             }
         });

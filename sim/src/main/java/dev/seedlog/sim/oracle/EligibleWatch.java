@@ -9,52 +9,42 @@ import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.PartitionImage;
 import dev.seedlog.sim.cluster.ChangedPartition;
 import java.util.List;
-import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
  * Checks eligible leader replicas (KIP-966): a replica with every acknowledged record must stay eligible while fewer
  * than min.insync.replicas others are.
  */
-final class EligibleWatch {
+record EligibleWatch(MetadataImage before, MetadataImage after) {
 
-    private static final String MIN_IN_SYNC_REPLICAS = "min.insync.replicas";
-
-    private EligibleWatch() {
-    }
-
-    /** Compares two images. There may be several changes between them. */
-    static void look(MetadataImage before, MetadataImage after) {
+    /** Compares the two images. There may be several changes between them. */
+    void check() {
         if (before.configs() == after.configs() && before.features().eligibleLeaderReplicasEnabled()
                 && after.features().eligibleLeaderReplicasEnabled()) {
-            ChangedPartition.forEach(before, after, partition -> {
-                if (isAsBefore(before, after, partition.was())) {
-                    check(partition, after);
-                }
-            });
+            ChangedPartition.forEach(before, after, this::check);
         }
     }
 
-    private static void check(ChangedPartition partition, MetadataImage after) {
+    private void check(ChangedPartition partition) {
         PartitionImage was = partition.was();
         PartitionImage is = partition.is();
         List<Integer> forgotten = complete(was).filter(id -> !is.isInSyncOrEligible(id) && is.replicas().contains(id)
-                && !isCreatedAnew(id, was, is, after)).toList();
+                && !hasLostDirectory(id, was, is)).toList();
         long left = complete(is).count();
-        int needed = Math.min(minIsr(after, partition.topic().name()), is.replicas().size());
-        if (!forgotten.isEmpty() && is.recovery() != LeaderRecoveryState.RECOVERING && left < needed) {
+        int needed = Math.min(minIsr(partition.topic().name()), is.replicas().size());
+        if (!forgotten.isEmpty() && is.recovery() != LeaderRecoveryState.RECOVERING && left < needed
+                && complete(was).allMatch(this::hasSameEpoch)) {
             throw new InvariantViolation("controller-eligible-kept", partition.partition() + ": ISR " + was.isr()
                     + " -> " + is.isr() + ", ELR " + was.elr() + " -> " + is.elr() + ": replica " + forgotten.get(0)
-                    + " has all records but is no longer eligible, and only " + left + " of " + needed
-                    + " others are");
+                    + " has all records but is no longer eligible, and only " + left + " of " + needed + " others are");
         }
     }
 
     /** Whether a replica is in another directory now, because the former one is gone. */
-    private static boolean isCreatedAnew(int broker, PartitionImage was, PartitionImage is, MetadataImage after) {
+    private boolean hasLostDirectory(int broker, PartitionImage was, PartitionImage is) {
         Uuid former = was.assignment().directory(broker);
-        return !former.equals(is.assignment().directory(broker))
-                && !after.cluster().broker(broker).hasOnlineDirectory(former);
+        BrokerImage now = after.cluster().broker(broker);
+        return !former.equals(is.assignment().directory(broker)) && now != null && !now.hasOnlineDirectory(former);
     }
 
     /** The replicas that have every acknowledged record. */
@@ -62,18 +52,16 @@ final class EligibleWatch {
         return partition.replicas().stream().filter(partition::isInSyncOrEligible);
     }
 
-    /** Whether none of these brokers has registered again, after which it may lack records. */
-    private static boolean isAsBefore(MetadataImage before, MetadataImage after, PartitionImage was) {
-        return complete(was).allMatch(id -> {
-            BrokerImage then = before.cluster().broker(id);
-            BrokerImage now = after.cluster().broker(id);
-            return then != null && now != null && then.epoch() == now.epoch();
-        });
+    /** Whether a broker has not registered again, after which it may lack records. */
+    private boolean hasSameEpoch(int broker) {
+        BrokerImage then = before.cluster().broker(broker);
+        BrokerImage now = after.cluster().broker(broker);
+        return then != null && now != null && then.epoch() == now.epoch();
     }
 
-    private static int minIsr(MetadataImage image, String topic) {
+    private int minIsr(String topic) {
         return Stream.of(ConfigResource.topic(topic), ConfigResource.ALL_BROKERS)
-                .map(resource -> image.configs().value(resource, MIN_IN_SYNC_REPLICAS)).filter(Objects::nonNull)
+                .flatMap(resource -> Stream.ofNullable(after.configs().value(resource, "min.insync.replicas")))
                 .findFirst().map(Integer::parseInt).orElse(1);
     }
 }

@@ -2,12 +2,12 @@ package dev.seedlog.sim.oracle;
 
 import dev.seedlog.log.file.LogFileNames;
 import dev.seedlog.record.BatchCursor;
+import dev.seedlog.sim.cluster.ReplicaLog;
 import dev.seedlog.simworld.SimDisk;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Consumer;
-import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * Compares the indexes of each segment on a simulated disk with its batches. Lookups with wrong entries may skip
@@ -20,8 +20,7 @@ record IndexCheck(SimDisk disk, String directory, Consumer<String> wrong) {
         // The position of each batch and the largest timestamp up to it, by its last offset.
         Map<Long, Long> positions = new HashMap<>();
         Map<Long, Long> timestamps = new HashMap<>();
-        byte[] content = disk.soundContent(LogFileNames.file(directory, baseOffset, LogFileNames.LOG));
-        BatchCursor cursor = new BatchCursor().wrap(new UnsafeBuffer(content), 0, content.length);
+        BatchCursor cursor = ReplicaLog.batches(read(baseOffset, LogFileNames.LOG).array());
         long largestMs = -1;
         while (cursor.next() == BatchCursor.Step.BATCH) {
             largestMs = cursor.batch().recordCount() > 0 ? Math.max(largestMs, cursor.batch().maxTimestamp())

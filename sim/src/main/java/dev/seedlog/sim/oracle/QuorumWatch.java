@@ -16,13 +16,10 @@ public final class QuorumWatch implements QuorumObserver {
     private final Map<Integer, Integer> leaders = new HashMap<>();
     private final TreeMap<Long, CommittedBatch> committed = new TreeMap<>();
 
-    private QuorumWatch() {
-    }
-
     /** Checks the metadata of a new cluster, and its eligible leader replicas. */
-    public static void observe(CommittedMetadata metadata) {
-        metadata.observe(new QuorumWatch());
-        metadata.whenNewer(EligibleWatch::look);
+    public QuorumWatch(CommittedMetadata metadata) {
+        metadata.observe(this);
+        metadata.whenNewer((before, after) -> new EligibleWatch(before, after).check());
     }
 
     @Override

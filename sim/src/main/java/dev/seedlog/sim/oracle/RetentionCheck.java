@@ -7,50 +7,39 @@ import dev.seedlog.record.BatchCursor;
 import dev.seedlog.sim.cluster.ReplicaLog;
 import dev.seedlog.simworld.SimNode;
 import java.util.List;
-import org.agrona.concurrent.UnsafeBuffer;
+import java.util.Map;
 
 /**
  * Checks that retention deletes a segment only if all its records are older than {@code retention.ms}, or if the
  * segments after it have at least {@code retention.bytes}.
  */
-record RetentionCheck(boolean deletes, long retentionMs, long retentionBytes) {
+record RetentionCheck(String policy, long retentionMs, long retentionBytes) {
 
     private static final String WEEK_MS = "604800000";
 
-    /** Creates the check with the configuration of a topic. */
-    RetentionCheck(ConfigsImage configs, String topic) {
-        this(value(configs, topic, "cleanup.policy", "delete").contains("delete"),
-                Long.parseLong(value(configs, topic, "retention.ms", WEEK_MS)),
-                Long.parseLong(value(configs, topic, "retention.bytes", "-1")));
+    static RetentionCheck of(ConfigsImage configs, String topic) {
+        Map<String, String> config = configs.of(ConfigResource.topic(topic));
+        return new RetentionCheck(config.getOrDefault("cleanup.policy", "delete"),
+                Long.parseLong(config.getOrDefault("retention.ms", WEEK_MS)),
+                Long.parseLong(config.getOrDefault("retention.bytes", "-1")));
     }
 
-    private static String value(ConfigsImage configs, String topic, String key, String otherwise) {
-        String value = configs.value(ConfigResource.topic(topic), key);
-        return value == null ? otherwise : value;
+    boolean compacts() {
+        return policy.contains("compact");
     }
 
-    /** Whether a topic is compacted. */
-    static boolean compacts(ConfigsImage configs, String topic) {
-        return value(configs, topic, "cleanup.policy", "delete").contains("compact");
-    }
-
-    /**
-     * Describes why a log must not advance its start offset from {@code before} to {@code start}.
-     *
-     * @return null if it may
-     */
-    String wrong(SimNode node, String directory, long before, long start) {
+    /** Describes why a log must not advance its start offset from {@code before} to {@code start}; null if it may. */
+    String violation(SimNode node, String directory, long before, long start) {
         List<String> segments = ReplicaLog.segments(node.disk(), directory);
-        if (!deletes || segments.stream().noneMatch(name -> LogFileNames.offsetOf(name) == start)) {
+        if (!policy.contains("delete") || segments.stream().noneMatch(name -> LogFileNames.offsetOf(name) == start)) {
             return "deletes the records before offset " + start + " without a DeleteRecords request";
         }
         long bytesBehind = 0;
         long endOffset = Long.MAX_VALUE;
-        for (int i = segments.size() - 1; i >= 0; i--) {
+        for (int i = segments.size() - 1; i >= 0 && endOffset > before; i--) {
             byte[] content = node.disk().soundContent(directory + "/" + segments.get(i));
-            boolean fine = endOffset > start || endOffset <= before || retentionBytes >= 0
-                    && bytesBehind >= retentionBytes;
-            if (!fine && !isOld(content, node.clock().epochMillis())) {
+            boolean isSurplus = retentionBytes >= 0 && bytesBehind >= retentionBytes;
+            if (endOffset <= start && !isSurplus && !isExpired(content, node.clock().epochMillis())) {
                 return "deletes the segment before offset " + endOffset + ", which is not older than " + retentionMs
                         + " ms, though only " + bytesBehind + " bytes are behind it";
             }
@@ -60,12 +49,11 @@ record RetentionCheck(boolean deletes, long retentionMs, long retentionBytes) {
         return null;
     }
 
-    private boolean isOld(byte[] segment, long nowMs) {
-        BatchCursor cursor = new BatchCursor().wrap(new UnsafeBuffer(segment), 0, segment.length);
-        boolean old = retentionMs >= 0;
-        while (cursor.next() == BatchCursor.Step.BATCH) {
-            old &= nowMs - cursor.batch().maxTimestamp() > retentionMs;
+    private boolean isExpired(byte[] segment, long nowMs) {
+        boolean expired = retentionMs >= 0;
+        for (BatchCursor cursor = ReplicaLog.batches(segment); cursor.next() == BatchCursor.Step.BATCH;) {
+            expired &= nowMs - cursor.batch().maxTimestamp() > retentionMs;
         }
-        return old;
+        return expired;
     }
 }

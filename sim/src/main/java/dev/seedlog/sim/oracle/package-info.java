@@ -1,2 +1,2 @@
-/** Checks a run: the logs and metadata of the nodes, and the history of the clients. */
+/** Observes the logs and metadata of the nodes in a run, and checks them. Begin with {@code ReplicaWatch}. */
 package dev.seedlog.sim.oracle;

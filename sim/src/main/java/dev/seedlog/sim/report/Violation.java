@@ -2,6 +2,7 @@ package dev.seedlog.sim.report;
 
 import dev.seedlog.histories.Finding;
 import dev.seedlog.histories.Op;
+import dev.seedlog.histories.check.HistoryChecker;
 import dev.seedlog.histories.edn.HistoryWriter;
 import java.util.List;
 
@@ -18,6 +19,8 @@ import java.util.List;
 public record Violation(String kind, String subject, String what, long fromNanos, long nanos,
                         List<String> operations) {
 
+    private static final int MOST_OPERATIONS = 10;
+
     /** Copies the list. */
     public Violation {
         operations = List.copyOf(operations);
@@ -26,6 +29,14 @@ public record Violation(String kind, String subject, String what, long fromNanos
     /** A violation without a partition or group. */
     public Violation(String kind, String what, long nanos, List<String> operations) {
         this(kind, "", what, nanos, nanos, operations);
+    }
+
+    /** The violations that the {@code check} command finds in a history: one of each kind first, the earliest first. */
+    public static List<Violation> findIn(List<Op> history) {
+        HistoryChecker checker = new HistoryChecker();
+        history.forEach(checker::accept);
+        return checker.finish().findings().stream().map(finding -> of(finding, finding.earliest().operations().stream()
+                .limit(MOST_OPERATIONS).map(index -> history.get(index.intValue())).toList())).toList();
     }
 
     /**

@@ -8,6 +8,7 @@ import dev.seedlog.sim.report.Totals.Count;
 import dev.seedlog.sim.workload.ClusterAction;
 import dev.seedlog.sim.workload.ClusterWork;
 import dev.seedlog.sim.workload.GuestOperation;
+import dev.seedlog.sim.workload.TopicUserProgram;
 import dev.seedlog.sim.workload.WorkCounts;
 import dev.seedlog.simworld.SimWorld;
 
@@ -65,6 +66,8 @@ final class RunTotals {
     void addNodes(ServerCluster cluster, Iterable<TopicPartition> partitions) {
         totals.add(Count.ELECTIONS, cluster.metadata().elections());
         totals.add(Count.UNSYNCED_BYTES, cluster.unsyncedBytesLost());
+        totals.add(Count.TOPICS_USED, cluster.metadata().newest().topics().byId().values().stream()
+                .filter(topic -> topic.name().startsWith(TopicUserProgram.PREFIX)).count());
         for (TopicPartition partition : partitions) {
             totals.add(Count.ROLLS, cluster.rolls(partition));
         }

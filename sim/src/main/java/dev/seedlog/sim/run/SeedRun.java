@@ -12,13 +12,9 @@ import dev.seedlog.sim.cluster.ServerCluster;
 import dev.seedlog.sim.draw.SwarmConfig;
 import dev.seedlog.sim.draw.SwarmDraw;
 import dev.seedlog.sim.fault.FaultPlan;
-import dev.seedlog.sim.oracle.ConvergenceCheck;
 import dev.seedlog.sim.oracle.EventRate;
-import dev.seedlog.sim.oracle.Judge;
 import dev.seedlog.sim.oracle.QuorumWatch;
-import dev.seedlog.sim.oracle.ReplicaDirectories;
 import dev.seedlog.sim.oracle.ReplicaWatch;
-import dev.seedlog.sim.oracle.TopicDefaults;
 import dev.seedlog.sim.report.SeedResult;
 import dev.seedlog.sim.report.StackTraces;
 import dev.seedlog.sim.report.Timeline;
@@ -62,7 +58,6 @@ public final class SeedRun {
     private final ServerCluster cluster;
     private final ReplicaWatch replicas;
     private final Timeline timeline;
-    private final TopicDefaults defaults;
     private final FaultPlan faults;
     private final ClientMachines clients;
 
@@ -86,15 +81,14 @@ public final class SeedRun {
         world.observe(timeline::add);
         metadata.whenNewer(timeline::add);
         metadata.whenNewer(new PartitionCounts(totals)::look);
-        QuorumWatch.observe(metadata);
+        new QuorumWatch(metadata);
         this.replicas = new ReplicaWatch(world, cluster, recorder);
         this.workload = new Workload(cluster.bootstrap(), config.work(), recorder,
                 CodecInstances.pureJava());
         if (!config.topology().isSole()) {
             workload.withStaleReads();
         }
-        this.defaults = new TopicDefaults(config, recorder);
-        metadata.whenNewer(defaults::look);
+        metadata.whenNewer(new TopicDefaults(config, recorder)::look);
         cluster.votersAre(workload.clusterWork().voters());
         cluster.mayMove(workload.clusterWork()::hasManyVoters);
         this.programs = new ClientPrograms(workload, CALM_CLIENT);
@@ -159,7 +153,6 @@ public final class SeedRun {
         // Batches with acks=0 and earlier attempts of retried ones may still be in flight.
         String problem = new ConvergenceCheck(world, cluster, recorder, programs)
                 .problem(config.topology().replicas() > 1 ? REPLICAS_SETTLE_NANOS : SETTLE_NANOS);
-        ReplicaDirectories.check(cluster, recorder);
         if (problem == null) {
             replicas.checkMarkers();
         }
@@ -180,7 +173,7 @@ public final class SeedRun {
             recorder.broken("replica-gap", "a follower appended behind a gap in a log that was never compacted");
         }
         recorder.finish();
-        List<Violation> violations = Judge.judge(recorder.ops());
+        List<Violation> violations = Violation.findIn(recorder.ops());
         boolean expected = violations.size() == (otherwise == Verdict.OK ? 0 : 1);
         return result(expected ? otherwise : Verdict.VIOLATED, violations);
     }
@@ -220,6 +213,5 @@ public final class SeedRun {
         sums.addOperators(workload.clusterWork());
         sums.addNodes(cluster, recorder.partitions());
         sums.addWorld(world);
-        totals.add(Totals.Count.TOPICS_USED, defaults.used());
     }
 }

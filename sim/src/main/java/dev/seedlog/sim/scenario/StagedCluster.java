@@ -14,12 +14,11 @@ import dev.seedlog.sim.draw.FaultMix;
 import dev.seedlog.sim.draw.SwarmConfig;
 import dev.seedlog.sim.draw.Topology;
 import dev.seedlog.sim.fault.FaultBudget;
-import dev.seedlog.sim.oracle.ConvergenceCheck;
-import dev.seedlog.sim.oracle.Judge;
 import dev.seedlog.sim.oracle.QuorumWatch;
 import dev.seedlog.sim.oracle.ReplicaWatch;
 import dev.seedlog.sim.report.Totals;
 import dev.seedlog.sim.report.Violation;
+import dev.seedlog.sim.run.ConvergenceCheck;
 import dev.seedlog.sim.run.SeedRun;
 import dev.seedlog.sim.workload.Clients;
 import dev.seedlog.sim.workload.Recorder;
@@ -67,7 +66,7 @@ public final class StagedCluster {
         recorder = new Recorder(world::nowNanos, Extras.of("seed", seed))
                 .withTopicIds(cluster.metadata()::topicId);
         budget = new FaultBudget(cluster, config);
-        QuorumWatch.observe(cluster.metadata());
+        new QuorumWatch(cluster.metadata());
         new ReplicaWatch(world, cluster, recorder);
         if (Boolean.parseBoolean(cast.settings().get("unclean.leader.election.enable"))) {
             recorder.beyondBudget();
@@ -152,6 +151,6 @@ public final class StagedCluster {
             recorder.broken("no-progress", "after all faults had ended: " + problem);
         }
         recorder.finish();
-        return Judge.judge(recorder.ops());
+        return Violation.findIn(recorder.ops());
     }
 }

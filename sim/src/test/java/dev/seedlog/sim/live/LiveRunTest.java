@@ -3,7 +3,7 @@ package dev.seedlog.sim.live;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.seedlog.sim.oracle.Judge;
+import dev.seedlog.sim.report.Violation;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -16,6 +16,6 @@ class LiveRunTest {
         int entries = live.run().history().size();
         live.stop();
         assertTrue(live.run().history().size() > entries + 1, "there was no request");
-        assertEquals(List.of(), Judge.judge(live.run().history()));
+        assertEquals(List.of(), Violation.findIn(live.run().history()));
     }
 }

@@ -1,7 +1,6 @@
 package dev.seedlog.sim.mutant;
 
 import dev.seedlog.sim.live.StagedLiveRun;
-import dev.seedlog.sim.oracle.Judge;
 import dev.seedlog.sim.report.Violation;
 import java.util.function.BiFunction;
 import java.util.stream.Collectors;
@@ -13,7 +12,7 @@ public final class VerdictOfLiveRun implements BiFunction<String, Long, String> 
     public String apply(String unused, Long seed) {
         StagedLiveRun live = new StagedLiveRun(seed);
         live.stop();
-        return Judge.judge(live.run().history()).stream().map(Violation::kind).distinct().sorted()
+        return Violation.findIn(live.run().history()).stream().map(Violation::kind).distinct().sorted()
                 .collect(Collectors.joining(", "));
     }
 }

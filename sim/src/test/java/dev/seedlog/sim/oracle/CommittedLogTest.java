@@ -10,6 +10,7 @@ import dev.seedlog.sim.cluster.ReplicaLog.Kind;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
@@ -18,7 +19,7 @@ class CommittedLogTest {
     private final CommittedLog log = new CommittedLog();
 
     private static Entry record(int epoch, int hash, long key) {
-        return new Entry(epoch, hash, (int) key, Kind.KEYED, -1);
+        return new Entry(epoch, hash, (int) key, Kind.PLAIN, -1);
     }
 
     /** A replica whose records were appended in these epochs, from an offset on. Even offsets share a key. */
@@ -105,6 +106,21 @@ class CommittedLogTest {
             return missing(transactions, new ReplicaLog(0, 7, others), true) == null;
         }).toList();
         assertEquals(List.of(0L, 4L, 6L), removable);
+    }
+
+    @Test
+    void openTransactionsHoldBackTheLastStableOffsetDownToTheLogStart() {
+        ReplicaLog replica = new ReplicaLog(0, 7, new TreeMap<>(Map.of(
+                3L, new Entry(2, 7, null, Kind.TRANSACTIONAL, 8), 4L, new Entry(2, 7, null, Kind.TRANSACTIONAL, 9),
+                5L, new Entry(2, 7, 0, Kind.ABORT, 8), 6L, new Entry(2, 7, 0, Kind.COMMIT, 9))));
+        commit(log, replica, 5, false);
+        assertEquals(3, log.lastStableOffset(5));
+        commit(log, replica, 6, false);
+        assertEquals(4, log.lastStableOffset(6));
+        log.startOffset = 5;
+        assertEquals(5, log.lastStableOffset(6));
+        commit(log, replica, 7, false);
+        assertEquals(7, log.lastStableOffset(7));
     }
 
     @Test

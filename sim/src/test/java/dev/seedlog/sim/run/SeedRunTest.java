@@ -22,7 +22,6 @@ import dev.seedlog.sim.cluster.SeedlogNodes;
 import dev.seedlog.sim.draw.FaultKind;
 import dev.seedlog.sim.draw.SwarmConfig;
 import dev.seedlog.sim.draw.SwarmDraw;
-import dev.seedlog.sim.oracle.Judge;
 import dev.seedlog.sim.report.SeedResult;
 import dev.seedlog.sim.report.Verdict;
 import dev.seedlog.sim.report.Violation;
@@ -81,7 +80,7 @@ class SeedRunTest {
         HistoryChecker checker = new HistoryChecker();
         assertEquals(history.size(), HistoryReader.read(new ByteArrayInputStream(written(history)), checker));
         assertEquals(List.of(), checker.finish().findings());
-        assertEquals(List.of(), Judge.judge(history));
+        assertEquals(List.of(), Violation.findIn(history));
     }
 
     @Test
@@ -95,7 +94,7 @@ class SeedRunTest {
         HistoryChecker checker = new HistoryChecker();
         HistoryReader.read(new ByteArrayInputStream(written(forged)), checker);
         assertFalse(checker.finish().findings().isEmpty());
-        assertFalse(Judge.judge(forged).isEmpty());
+        assertFalse(Violation.findIn(forged).isEmpty());
     }
 
     private static OpValue withoutLastRecord(OpValue.Mops polls) {

@@ -112,7 +112,7 @@ final class SimCluster {
         for (String role : roles) {
             add(role);
         }
-        QuorumWatch.observe(metadata);
+        new QuorumWatch(metadata);
         clientMachine = world.node("client");
         clientMachine.start(1, (env, control) -> client = new Script(env, control));
         settings.put("offsets.topic.replication.factor", "1");

@@ -1,13 +1,13 @@
-package dev.seedlog.sim.oracle;
+package dev.seedlog.sim.run;
 
 import dev.seedlog.sim.cluster.ChangedPartition;
 import dev.seedlog.sim.cluster.CommittedMetadata;
 import dev.seedlog.sim.cluster.ServerCluster;
+import dev.seedlog.sim.oracle.QuietReplicas;
 import dev.seedlog.sim.workload.AuditorProgram;
 import dev.seedlog.sim.workload.Clients;
 import dev.seedlog.sim.workload.Recorder;
 import dev.seedlog.simworld.SimWorld;
-import java.util.List;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -103,10 +103,7 @@ public final class ConvergenceCheck {
             return "readers did not reach the end: " + clients.missing(auditor.ends());
         }
         clients.compare(auditor);
-        List<String> differences = new QuietReplicas(cluster, metadata.newest(), auditor.ends()).differences();
-        if (!differences.isEmpty()) {
-            recorder.broken("divergent-replica", String.join("; ", differences));
-        }
+        new QuietReplicas(cluster, auditor.ends(), recorder).check();
         return null;
     }
 

@@ -1,4 +1,4 @@
-package dev.seedlog.sim.oracle;
+package dev.seedlog.sim.run;
 
 import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.TopicImage;
@@ -11,46 +11,22 @@ import dev.seedlog.sim.workload.TopicUserProgram;
  * Checks that new topics have the defaults of the right role: those of brokers for automatically created and internal
  * topics, those of controllers for CreateTopics.
  */
-public final class TopicDefaults {
+record TopicDefaults(SwarmConfig config, Recorder recorder) {
 
-    private static final String GROUPS = "__consumer_offsets";
-
-    private final SwarmConfig config;
-    private final RoleSettings roles;
-    private final Recorder recorder;
-    private int used;
-
-    /** Checks nothing if both roles have the same defaults. */
-    public TopicDefaults(SwarmConfig config, Recorder recorder) {
-        this.config = config;
-        this.roles = config.topology().roles();
-        this.recorder = recorder;
-    }
-
-    /** Checks the new topics in an image. */
-    public void look(MetadataImage before, MetadataImage after) {
-        if (roles == null || before.topics() == after.topics()) {
-            return;
+    /** Checks the new topics in an image, unless both roles have the same defaults. */
+    void look(MetadataImage before, MetadataImage after) {
+        if (config.topology().roles() != null && before.topics() != after.topics()) {
+            after.topics().byId().values().stream().filter(topic -> before.topics().topic(topic.id()) == null)
+                    .forEach(topic -> check(topic, config.topology().roles()));
         }
-        after.topics().byId().forEach((id, topic) -> {
-            if (before.topics().topic(id) == null) {
-                check(topic);
-            }
-        });
     }
 
-    /** The number of automatically created topics. */
-    public int used() {
-        return used;
-    }
-
-    private void check(TopicImage topic) {
+    private void check(TopicImage topic, RoleSettings roles) {
         int replicas = topic.partition(0).replicas().size();
         if (topic.name().startsWith(TopicUserProgram.PREFIX)) {
-            used++;
             check(topic, "partitions", topic.partitionCount(), roles.partitions());
             check(topic, "replicas", replicas, roles.replicas());
-        } else if (topic.name().equals(GROUPS)) {
+        } else if (topic.name().equals("__consumer_offsets")) {
             check(topic, "partitions", topic.partitionCount(),
                     Integer.parseInt(config.node().get("offsets.topic.num.partitions")));
         } else {

@@ -1,4 +1,4 @@
-package dev.seedlog.sim.oracle;
+package dev.seedlog.sim.run;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;

@@ -1,4 +1,4 @@
-package dev.seedlog.sim.oracle;
+package dev.seedlog.sim.run;
 
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.sim.cluster.CommittedMetadata;
@@ -8,15 +8,7 @@ import java.util.List;
 import java.util.TreeSet;
 
 /** Checks that no reassignment is in progress and all replicas are in sync. */
-final class Placement {
-
-    private final CommittedMetadata metadata;
-    private final ClusterWork work;
-
-    Placement(CommittedMetadata metadata, ClusterWork work) {
-        this.metadata = metadata;
-        this.work = work;
-    }
+record Placement(CommittedMetadata metadata, ClusterWork work) {
 
     /** Describes the partitions for which this is not the case. */
     List<String> unsettled() {

@@ -1,0 +1,79 @@
+package dev.seedlog.sim.oracle;
+
+import dev.seedlog.base.TopicPartition;
+import dev.seedlog.record.ControlRecordType;
+import dev.seedlog.record.RecordReader;
+import dev.seedlog.sim.workload.Recorder;
+import dev.seedlog.txn.Transaction;
+import dev.seedlog.txn.TransactionRecord;
+import dev.seedlog.txn.TransactionRecordCodec;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** Checks that each partition has the transaction markers that the coordinator has decided, in the same order. */
+final class MarkerCheck {
+
+    static final String DECISIONS_TOPIC = "__transaction_state";
+
+    private final TransactionRecordCodec codec = new TransactionRecordCodec();
+    private final Map<Writer, List<Marker>> written = new LinkedHashMap<>();
+    private final Map<Writer, List<Marker>> decided = new LinkedHashMap<>();
+    /** The decided transactions whose markers may still be missing, by transactional id. */
+    private final Map<String, Transaction> prepared = new LinkedHashMap<>();
+
+    private record Writer(TopicPartition partition, long producerId) {
+    }
+
+    private record Marker(short producerEpoch, boolean isCommit) {
+    }
+
+    /** Reads the next committed record of a transactional partition, or of the coordinator's topic. */
+    void committed(TopicPartition partition, RecordReader record) {
+        if (partition.topic().equals(DECISIONS_TOPIC)) {
+            readDecision(codec.read(record.key(), record.hasValue() ? record.value() : null));
+        } else if (record.batch().isControl()) {
+            add(written, new Writer(partition, record.batch().producerId()), new Marker(record.batch().producerEpoch(),
+                    ControlRecordType.of(record) == ControlRecordType.COMMIT));
+        }
+    }
+
+    private void readDecision(TransactionRecord record) {
+        if (record != null && record.value() != null) {
+            Transaction transaction = new Transaction(record.transactionalId(), record.value());
+            prepared.remove(record.transactionalId());
+            if (transaction.state().isPrepared()) {
+                prepared.put(record.transactionalId(), transaction);
+                add(decided, transaction);
+            }
+        }
+    }
+
+    private static void add(Map<Writer, List<Marker>> markers, Transaction transaction) {
+        transaction.partitions().forEach(partition -> add(markers, new Writer(partition, transaction.producer().id()),
+                new Marker(transaction.producer().epoch(), transaction.isCommitted())));
+    }
+
+    /** Adds a marker unless it is repeated: a coordinator sends a marker until it gets the response. */
+    private static void add(Map<Writer, List<Marker>> markers, Writer writer, Marker marker) {
+        List<Marker> known = markers.computeIfAbsent(writer, unseen -> new ArrayList<>());
+        if (known.isEmpty() || !known.get(known.size() - 1).equals(marker)) {
+            known.add(marker);
+        }
+    }
+
+    /** Compares all markers with the decisions, at the end of a run. */
+    void check(Recorder recorder) {
+        prepared.values().forEach(transaction -> add(written, transaction));
+        Stream.concat(written.keySet().stream(), decided.keySet().stream()).distinct().forEach(writer -> {
+            List<Marker> found = written.getOrDefault(writer, List.of());
+            List<Marker> expected = decided.getOrDefault(writer, List.of());
+            if (recorder.isTransactional(writer.partition.topic()) && !found.equals(expected)) {
+                recorder.broken("wrong-marker", writer.partition + " has these markers of producer "
+                        + writer.producerId + ": " + found + ", and its coordinator decided " + expected);
+            }
+        });
+    }
+}
