@@ -142,6 +142,17 @@ final class LogAppender {
         }
     }
 
+    /** Moves the log end to a higher offset, where a new segment begins. The queue must be empty. */
+    void skipTo(long offset) {
+        log.logEndOffset = offset;
+        dropQueued();
+        try {
+            roll(offset);
+        } catch (DiskException e) {
+            throw log.context.health().fail("rolling " + log.directory, e);
+        }
+    }
+
     /** Starts a new active segment, unless the active one already begins at {@code baseOffset}. */
     void roll(long baseOffset) {
         Segment active = log.segments.active();

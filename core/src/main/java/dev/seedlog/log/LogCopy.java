@@ -81,7 +81,10 @@ public final class LogCopy {
         try {
             int number = Math.max(0, from.segments.floor(next));
             while (!from.segments.get(number).locate(next, 0)) {
-                number++;
+                if (++number == from.segments.size()) {
+                    skipGap();
+                    return 0;
+                }
             }
             int position = (int) from.context.scan().position();
             return log.reader().isWarm(number, position)
@@ -89,6 +92,14 @@ public final class LogCopy {
         } catch (DiskException e) {
             throw from.context.health().fail("reading " + from.directory, e);
         }
+    }
+
+    /** A compacted log may end with offsets that have no batch, after a truncation or a power failure. */
+    private void skipGap() {
+        if (!log.config().compacts() && log.state().compactedBelow <= copy.logEndOffset()) {
+            throw new CorruptFileException(log.directory(), "no batch has offset " + copy.logEndOffset());
+        }
+        copy.skipTo(log.logEndOffset());
     }
 
     /** Truncates or restarts a copy that does not match the log. Returns whether the copy can be appended to. */
@@ -101,7 +112,7 @@ public final class LogCopy {
         long first = from.segments.first().baseOffset();
         boolean empty = copy.sizeBytes() == 0;
         boolean misplaced = copy.logEndOffset() < first || copy.logStartOffset() > log.logStartOffset()
-                || empty && copy.logEndOffset() != first;
+                || empty && target.segments.size() == 1 && copy.logEndOffset() != first;
         if (copy.isAppendable() && misplaced) {
             restart();
         }

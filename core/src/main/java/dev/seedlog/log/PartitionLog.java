@@ -125,6 +125,11 @@ public final class PartitionLog {
         copy.take(own);
     }
 
+    /** See {@link LogAppender#skipTo}. */
+    void skipTo(long offset) {
+        appender.skipTo(offset);
+    }
+
     /** Whether nothing is queued, truncated or compacted. */
     boolean isQuiet() {
         return appender.isQueueEmpty() && isAppendable() && log.compaction == null && !log.closed;

@@ -143,6 +143,26 @@ class DirectoryMovesTest {
                 + "name=FailedPartitionsCount,clientId=ReplicaAlterLogDirs"));
     }
 
+    /** Seed 20261226403861: the node failed, because no batch followed the end of the copy. */
+    @Test
+    void copiesACompactedLogThatEndsWithAGap() {
+        for (int megabytes = 0; megabytes <= 1; megabytes++) {
+            Replica replica = replica(megabytes, megabytes);
+            PartitionLog log = replica.log();
+            log.updateConfig(LogConfig.DEFAULT.withCleanupPolicy(false, true));
+            UnsafeBuffer batch = Batches.at(1_000).offset(30, 1).records(1, 10);
+            log.appendAsFollower(batch, 0, batch.capacity());
+            world.turn();
+            log.truncateTo(20);
+            world.turns(10);
+            DirectoryMoves moves = moves();
+            begin(moves, replica);
+            turns(moves, 30);
+            assertEquals(20, moves.copyOf(replica).forcedEndOffset());
+            assertEquals(log.sizeBytes(), moves.copyOf(replica).sizeBytes());
+        }
+    }
+
     @Test
     void theRateOfCopiedBytesIsReported() {
         DirectoryMoves moves = moves();
