@@ -88,7 +88,7 @@ public final class LogCopy {
             }
             int position = (int) from.context.scan().position();
             return log.reader().isWarm(number, position)
-                    ? append(chunks.load(from.segments.get(number), position)) : 0;
+                    ? append(number, position) : 0;
         } catch (DiskException e) {
             throw from.context.health().fail("reading " + from.directory, e);
         }
@@ -159,17 +159,24 @@ public final class LogCopy {
         }
     }
 
-    private int append(BatchCursor cursor) {
+    private int append(int segment, int position) {
+        BatchCursor cursor = chunks.load(log.state().segments.get(segment), position);
         int lengthBytes = 0;
+        long endOffset = 0;
         while (cursor.next() == BatchCursor.Step.BATCH && cursor.batch().baseOffset() < log.logEndOffset()) {
             if (!cursor.batch().isCrcValid()) {
                 throw new CorruptFileException(log.directory(), "the checksum of " + cursor.batch() + " is wrong");
             }
             lengthBytes = cursor.position();
+            endOffset = cursor.batch().nextOffset();
         }
         if (lengthBytes == 0) {
             throw new CorruptFileException(log.directory(), "at offset " + copy.logEndOffset() + ": "
                     + cursor.problem());
+        }
+        // No checksum covers a base offset. With a damaged one, the next search would skip batches that are not copied.
+        if (endOffset > baseOffsetAt(segment, position + lengthBytes)) {
+            throw new CorruptFileException(log.directory(), "the batches around offset " + endOffset + " overlap");
         }
         RecordBatch last = cursor.batch();
         AppendStatus status = copy.appendAsFollower(last.buffer(), 0, lengthBytes).status();
@@ -179,6 +186,17 @@ public final class LogCopy {
         copy.write();
         copy.producers().onHighWatermark(copy.logEndOffset());
         return lengthBytes;
+    }
+
+    /** The base offset of the first batch from this position on; the log end offset if there is none. */
+    private long baseOffsetAt(int segment, int position) {
+        LogState from = log.state();
+        for (int number = segment; number < from.segments.size(); number++) {
+            if (from.segments.get(number).locate(0, number == segment ? position : 0)) {
+                return from.context.scan().batch().baseOffset();
+            }
+        }
+        return log.logEndOffset();
     }
 
     /** Whether a compaction of the log is running. It must end before anything is copied. */

@@ -137,10 +137,32 @@ class DirectoryMovesTest {
         disk.put(file, content);
         begin(moves, replica);
         turns(moves, 30);
+        assertOneFailed(moves);
+    }
+
+    private static void assertOneFailed(DirectoryMoves moves) {
         MetricReport report = new MetricReport();
         moves.report(report);
         assertEquals(1, ObservedProgram.numbers(report).get("kafka.server:type=ReplicaAlterLogDirsManager,"
                 + "name=FailedPartitionsCount,clientId=ReplicaAlterLogDirs"));
+    }
+
+    /** The checksum does not cover the base offset. The damage raises an even one and lowers an odd one. */
+    @Test
+    void aDamagedOffsetInACompactedLogIsNoGap() {
+        for (int damaged = 0; damaged < 8; damaged++) {
+            Replica replica = replica(damaged, 1);
+            replica.log().updateConfig(LogConfig.DEFAULT.withCleanupPolicy(false, true));
+            String file = replica.log().directory() + "/00000000000000000000.log";
+            byte[] content = disk.content(file);
+            content[content.length / 8 * damaged + Long.BYTES - 1] ^= 1;
+            disk.put(file, content);
+            DirectoryMoves moves = moves();
+            begin(moves, replica);
+            turns(moves, 30);
+            assertOneFailed(moves);
+            assertTrue(moves.copyOf(replica).logEndOffset() <= damaged);
+        }
     }
 
     /** Seed 20261226403861: the node failed, because no batch followed the end of the copy. */
@@ -159,7 +181,13 @@ class DirectoryMovesTest {
             begin(moves, replica);
             turns(moves, 30);
             assertEquals(20, moves.copyOf(replica).forcedEndOffset());
-            assertEquals(log.sizeBytes(), moves.copyOf(replica).sizeBytes());
+            long sizeBytes = log.sizeBytes();
+            for (Uuid assigned : directories.onlineIds()) {
+                replica.assignedTo(assigned);
+                turns(moves, 30);
+            }
+            assertEquals(OTHER + "/" + log.partition(), log.directory());
+            assertEquals(List.of(20L, sizeBytes), List.of(log.logEndOffset(), log.sizeBytes()));
         }
     }
 
