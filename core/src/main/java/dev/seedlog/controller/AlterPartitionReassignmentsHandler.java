@@ -27,7 +27,7 @@ import java.util.Map;
 
 /**
  * Handles AlterPartitionReassignments, versions 0 and 1, and ListPartitionReassignments (KIP-455). The new replicas are
- * first added to the old ones. When they are in sync, the next ISR change removes the old ones ({@link
+ * first added to the old ones. When enough replicas are in sync, the next ISR change removes the old ones ({@link
  * PartitionChangeBuilder}). Each partition is reassigned or rejected on its own.
  */
 public final class AlterPartitionReassignmentsHandler {

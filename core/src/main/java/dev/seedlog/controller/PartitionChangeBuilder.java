@@ -142,7 +142,9 @@ final class PartitionChangeBuilder {
 
     /**
      * Completes a reassignment when all added replicas are in sync. If it removes more replicas than it adds, all
-     * remaining replicas must be in sync, because otherwise the ISR could lose most of its members.
+     * remaining replicas must be in sync, because otherwise the ISR could lose most of its members. A replica is
+     * only removed if min.insync.replicas of the remaining ones, or all of them, are in sync. Until then it may be the
+     * only one that still has the records.
      */
     private void completeReassignment() {
         if (removing.isEmpty() && adding.isEmpty()) {
@@ -152,6 +154,9 @@ final class PartitionChangeBuilder {
         List<Integer> newReplicas = without(replicas, removing);
         List<Integer> awaited = adding.size() < removing.size() ? newReplicas : adding;
         if (newIsr.isEmpty() || newReplicas.isEmpty() || !newIsr.containsAll(awaited)) {
+            return;
+        }
+        if (!removing.isEmpty() && !isAtMinimum(newIsr, newReplicas)) {
             return;
         }
         isr = newIsr;
@@ -170,7 +175,7 @@ final class PartitionChangeBuilder {
             elr = without(elr, uncleanShutdown);
             return;
         }
-        if (isAtMinimum()) {
+        if (isAtMinimum(isr, replicas)) {
             elr = List.of();
             return;
         }
@@ -182,8 +187,8 @@ final class PartitionChangeBuilder {
         elr = List.copyOf(candidates);
     }
 
-    private boolean isAtMinimum() {
-        return isr.size() >= Math.min(minIsr, replicas.size());
+    private boolean isAtMinimum(List<Integer> inSync, List<Integer> all) {
+        return inSync.size() >= Math.min(minIsr, all.size());
     }
 
     private void elect() {
@@ -197,7 +202,7 @@ final class PartitionChangeBuilder {
             isr = List.of(chosen);
             // min.insync.replicas may have been lowered: then the ISR can commit records that the eligible replicas
             // lack.
-            elr = isAtMinimum() ? List.of() : without(elr, isr);
+            elr = isAtMinimum(isr, replicas) ? List.of() : without(elr, isr);
         }
     }
 

@@ -256,6 +256,18 @@ class PartitionChangeBuilderTest {
     }
 
     @Test
+    void aReassignmentRemovesNoReplicaBelowTheMinimumIsr() {
+        partition = reassigned(IntList.of(4, 2, 1), IntList.of(1), IntList.of(4));
+        live.add(4);
+        changed(changer().isr(List.of(1, 4)));
+        assertEquals(IntList.of(4, 2, 1), partition.replicas(), "broker 4 would have the only copy");
+        changed(changer().isr(List.of(1, 4, 2)));
+
+        assertEquals(IntList.of(4, 2), partition.replicas());
+        assertEquals(IntList.of(4, 2), partition.isr());
+    }
+
+    @Test
     void aSmallerReplicationFactorNeedsAllRemainingReplicasInSync() {
         partition = reassigned(IntList.of(2, 4, 1, 3), IntList.of(1, 3), IntList.of(4));
         live.add(4);

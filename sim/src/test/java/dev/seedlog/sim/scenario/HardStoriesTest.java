@@ -330,6 +330,21 @@ class HardStoriesTest {
         }
     }
 
+    /** Seed 20261226508406: the reassignment removed the leader, and the only other copy was not flushed. */
+    @Test
+    void aReassignmentKeepsTheLeaderUntilTheNewIsrIsLargeEnough() {
+        try (var t = threeBrokers(17).topic("orders", replicas(2), minIsr(2))) {
+            t.producer().send(10).expectAcked(10);
+            var leader = t.leaderOf("orders-0");
+            var follower = t.followersOf("orders-0").get(0).loseDisk().isolateFrom(leader).start().expectServing();
+            var added = t.node(4).isolateFrom(follower);
+            t.operator().move("orders-0", added, follower);
+            added.expectInSync("orders-0").powerCut().start().expectServing();
+            follower.heal().expectCaughtUp();
+            t.consumer().expectReadsExactly(10);
+        }
+    }
+
     /**
      * Meanwhile the follower fetches other partitions. Without new records, this fetch waits for a minute and a half.
      */
