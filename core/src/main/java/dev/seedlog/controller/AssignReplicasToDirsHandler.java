@@ -3,6 +3,8 @@ package dev.seedlog.controller;
 import dev.seedlog.base.Uuid;
 import dev.seedlog.machine.Decision;
 import dev.seedlog.machine.RefusedException;
+import dev.seedlog.metadata.BrokerImage;
+import dev.seedlog.metadata.DirectoryIds;
 import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.MetadataRecord;
 import dev.seedlog.metadata.PartitionImage;
@@ -24,18 +26,19 @@ public final class AssignReplicasToDirsHandler {
     public static final ControllerCall<AssignReplicasToDirsRequest, AssignReplicasToDirsResponse> CALL =
             new SimpleCall<>(Api.ASSIGN_REPLICAS_TO_DIRS, AssignReplicasToDirsRequest::read,
                     AssignReplicasToDirsResponse::read,
-                    (call, request) ->
-                            new AssignReplicasToDirsHandler(call.controller().image(), call.controller().schema())
-                                    .decide(request),
+                    (call, request) -> new AssignReplicasToDirsHandler(call.controller().image(),
+                            call.controller().schema(), call.controller().sessions()).decide(request),
                     refusal -> AssignReplicasToDirsResponse.builder().errorCode(refusal.error().code()).build(),
                     AssignReplicasToDirsResponse::errorCode);
 
     private final MetadataImage image;
+    private final BrokerSessions sessions;
     private final LeadershipChanges changes;
     private final List<MetadataRecord> records = new ArrayList<>();
 
-    AssignReplicasToDirsHandler(MetadataImage image, ConfigSchema schema) {
+    AssignReplicasToDirsHandler(MetadataImage image, ConfigSchema schema, BrokerSessions sessions) {
         this.image = image;
+        this.sessions = sessions;
         this.changes = new LeadershipChanges(image, schema);
     }
 
@@ -75,10 +78,31 @@ public final class AssignReplicasToDirsHandler {
         if (!partition.replicas().containsInt(broker)) {
             return ErrorCode.NOT_LEADER_OR_FOLLOWER;
         }
-        MetadataRecord record = changes.inDirectory(topic, partitionId, broker, directory);
+        boolean recreated = isRecreated(image.cluster().broker(broker), partition.directoryOf(broker), directory);
+        MetadataRecord record = changes.inDirectory(topic, partitionId, broker, directory, recreated);
         if (record != null) {
             records.add(record);
         }
         return ErrorCode.NONE;
+    }
+
+    /**
+     * Whether a replica was created again, because the broker has started without its former directory. A broker
+     * creates no log in place of one in a directory that it reports as offline. If the former directory is one of
+     * those, it was the target of an abandoned move, and the log is complete.
+     *
+     * @throws RefusedException BROKER_NOT_AVAILABLE if the next heartbeat has to decide; the broker retries
+     */
+    private boolean isRecreated(BrokerImage broker, Uuid former, Uuid directory) {
+        if (directory.equals(former) || DirectoryIds.isReserved(former) || DirectoryIds.isReserved(directory)
+                || broker.hasOnlineDirectory(former)) {
+            return false;
+        }
+        BrokerSession session = sessions.heard(broker.id());
+        if (session == null) {
+            throw new RefusedException(ErrorCode.BROKER_NOT_AVAILABLE,
+                    "Broker " + broker.id() + " has not reported its offline directories to this controller yet.");
+        }
+        return !session.isOffline(former);
     }
 }

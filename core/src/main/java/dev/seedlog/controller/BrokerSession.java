@@ -1,10 +1,14 @@
 package dev.seedlog.controller;
 
+import dev.seedlog.base.Uuid;
+import java.util.List;
+
 /** The session of a broker, from its heartbeats. It is not in the log. */
 final class BrokerSession {
 
     private static final long NONE = -1;
 
+    private List<Uuid> offlineDirectories = List.of();
     private long lastContactNanos;
     private boolean heard;
     private long metadataOffset = NONE;
@@ -22,6 +26,18 @@ final class BrokerSession {
         lastContactNanos = nowNanos;
         heard = true;
         metadataOffset = readOffset;
+    }
+
+    /** Records the offline log directories of a heartbeat. Each names all of them, so a shorter list is older. */
+    void recordOffline(List<Uuid> directories) {
+        if (directories.size() > offlineDirectories.size()) {
+            offlineDirectories = List.copyOf(directories);
+        }
+    }
+
+    /** Whether the broker's process has reported a log directory as offline. */
+    boolean isOffline(Uuid directory) {
+        return offlineDirectories.contains(directory);
     }
 
     /** Records that the fenced broker has left the ISRs, except as their last member. */

@@ -50,6 +50,12 @@ final class BrokerSessions {
         return sessions.computeIfAbsent(brokerId, id -> new BrokerSession(nowNanos));
     }
 
+    /** The session of a broker whose process has sent a heartbeat to this controller; otherwise null. */
+    BrokerSession heard(int brokerId) {
+        BrokerSession session = sessions.get(brokerId);
+        return session != null && session.isHeard() ? session : null;
+    }
+
     /** Removes the session of an unregistered broker. */
     void end(int brokerId) {
         sessions.remove(brokerId);
@@ -60,15 +66,14 @@ final class BrokerSessions {
      * id is an error.
      */
     boolean isAlive(BrokerImage broker, long nowNanos) {
-        BrokerSession session = sessions.get(broker.id());
-        return session != null && session.isHeard() && !broker.fenced()
-                && nowNanos - session.lastContactNanos() <= timeoutNanos;
+        BrokerSession session = heard(broker.id());
+        return session != null && !broker.fenced() && nowNanos - session.lastContactNanos() <= timeoutNanos;
     }
 
     /** Whether a broker has sent a heartbeat after a time. */
     boolean heardSince(int brokerId, long nanos) {
-        BrokerSession session = sessions.get(brokerId);
-        return session != null && session.isHeard() && session.lastContactNanos() > nanos;
+        BrokerSession session = heard(brokerId);
+        return session != null && session.lastContactNanos() > nanos;
     }
 
     /** Whether no broker was fenced early within the last session timeout. */

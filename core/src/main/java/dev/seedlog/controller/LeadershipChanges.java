@@ -171,15 +171,13 @@ final class LeadershipChanges {
     }
 
     /**
-     * Moves a broker's replica to another directory. If that is offline, the replica leaves the ISR. If the former one
-     * is offline, the replica was created again, so it is no longer eligible.
+     * Moves a broker's replica to another directory. If that is offline, the replica leaves the ISR.
+     *
+     * @param recreated whether the replica has lost its records, so that it is no longer eligible
      */
-    MetadataRecord inDirectory(TopicImage topic, int partitionId, int broker, Uuid directory) {
+    MetadataRecord inDirectory(TopicImage topic, int partitionId, int broker, Uuid directory, boolean recreated) {
         PartitionImage partition = topic.partition(partitionId);
-        BrokerImage registered = image.cluster().broker(broker);
-        boolean online = registered.hasOnlineDirectory(directory);
-        Uuid former = partition.assignment().directory(broker);
-        boolean recreated = online && !DirectoryIds.isReserved(former) && !registered.hasOnlineDirectory(former);
+        boolean online = image.cluster().broker(broker).hasOnlineDirectory(directory);
         IntPredicate others = inOnlineDirectory(partition, image.cluster()::isActive);
         PartitionChangeBuilder changer = new PartitionChangeBuilder(partition, rules,
                 id -> id == broker ? online && image.cluster().isActive(id) : others.test(id), minIsr(topic.name()),

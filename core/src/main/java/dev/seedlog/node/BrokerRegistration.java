@@ -1,16 +1,21 @@
 package dev.seedlog.node;
 
+import dev.seedlog.base.TopicPartition;
 import dev.seedlog.base.Uuid;
 import dev.seedlog.base.config.BrokerConfigKeys;
 import dev.seedlog.base.config.NodeConfig;
 import dev.seedlog.log.directory.LogDirectory;
 import dev.seedlog.metadata.BrokerImage;
 import dev.seedlog.metadata.MetadataImage;
+import dev.seedlog.metadata.PartitionImage;
 import dev.seedlog.metadata.SupportedFeatures;
+import dev.seedlog.metadata.TopicImage;
 import dev.seedlog.replica.Replicas;
 import dev.seedlog.wire.message.BrokerRegistrationRequest;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /**
@@ -71,7 +76,28 @@ public record BrokerRegistration(int brokerId, String clusterId, List<BrokerRegi
                 return NO_EPOCH;
             }
         }
-        return registered.epoch();
+        return hasLostSourceOfMove(directories, metadata, brokerId) ? NO_EPOCH : registered.epoch();
+    }
+
+    /**
+     * Whether only the unfinished copy of an in-sync or eligible replica is left. The metadata may name the copy's
+     * directory already, so the controller cannot see that the log is gone.
+     */
+    private static boolean hasLostSourceOfMove(List<LogDirectory> directories, MetadataImage metadata, int broker) {
+        if (!directories.stream().allMatch(each -> each.health().isOnline())) {
+            return false;
+        }
+        Set<TopicPartition> copies = new TreeSet<>();
+        Set<TopicPartition> logs = new TreeSet<>();
+        for (LogDirectory directory : directories) {
+            directory.foundPartitions().forEach(name -> (directory.hasCopy(name) ? copies : logs).add(name));
+        }
+        copies.removeAll(logs);
+        return copies.stream().anyMatch(name -> {
+            TopicImage topic = metadata.topics().topic(name.topic());
+            PartitionImage partition = topic == null ? null : topic.partition(name.partition());
+            return partition != null && partition.isInSyncOrEligible(broker);
+        });
     }
 
     /** Whether the broker still has all the data of its last registration. */

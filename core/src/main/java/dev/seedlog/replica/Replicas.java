@@ -370,9 +370,9 @@ public final class Replicas implements PartitionLog.Listener, BrokerRegistration
         takeRole(replica, partition);
     }
 
+    /** An offline directory is reported too. Otherwise the controller could elect a replica that has no usable log. */
     private void tellDirectory(Replica replica) {
-        if (replica.log() != null && directories.of(replica.log()).health().isOnline()
-                && !moves.directoryOf(replica).equals(replica.assignedDirectory())) {
+        if (replica.log() != null && !moves.directoryOf(replica).equals(replica.assignedDirectory())) {
             replication.directories().assign(idOf(replica), moves.directoryOf(replica));
         }
     }

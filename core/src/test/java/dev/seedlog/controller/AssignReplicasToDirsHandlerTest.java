@@ -6,6 +6,7 @@ import static dev.seedlog.controller.ControllerFixture.on;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.seedlog.base.Uuid;
+import dev.seedlog.metadata.LeaderRecoveryState;
 import dev.seedlog.metadata.PartitionImage;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.IntList;
@@ -56,9 +57,33 @@ class AssignReplicasToDirsHandlerTest {
         assertEquals(IntList.of(1), partition().elr());
         assertEquals(ErrorCode.NONE, assign(1, ControllerFixture.directory(1), topic, 0));
         assertEquals(IntList.of(1), partition().elr(), "the directory is only offline");
+        assertEquals(ErrorCode.BROKER_NOT_AVAILABLE,
+                cluster.refusal(AssignReplicasToDirsHandler.CALL, request(1, NEW, topic, 0)).error());
+        cluster.heartbeat(1);
         assertEquals(ErrorCode.NONE, assign(1, NEW, topic, 0));
 
         assertEquals(IntList.empty(), partition().elr());
+    }
+
+    /** Seed 20261226500545: broker 1 was elected, and the log in the source directory was truncated. */
+    @Test
+    void aReplicaLeadsAgainIfTheTargetOfItsMoveFails() {
+        Uuid source = ControllerFixture.directory(0);
+        cluster = ControllerFixture.withElr();
+        cluster.answer(BrokerRegistrationHandler.CALL,
+                cluster.registration(0, 77).logDirs(List.of(source, NEW)).build());
+        cluster.heartbeat(0);
+        cluster.start(1);
+        topic = cluster.createOne(assigned("orders", on(0, 1))).topicId();
+        cluster.passWhileAlive(ControllerFixture.SESSION_MS + 3_000, 0);
+        cluster.heartbeat(1);
+        assign(0, NEW, topic, 0);
+        cluster.answer(BrokerHeartbeatHandler.CALL, cluster.beat(0).offlineLogDirs(List.of(NEW)).build());
+        assertEquals(PartitionImage.NO_LEADER, partition().leader());
+        assign(0, source, topic, 0);
+
+        assertEquals(0, partition().leader());
+        assertEquals(LeaderRecoveryState.RECOVERED, partition().recovery());
     }
 
     @Test
@@ -96,12 +121,15 @@ class AssignReplicasToDirsHandlerTest {
     }
 
     private ErrorCode assign(int broker, Uuid directory, Uuid topicId, int partition) {
-        AssignReplicasToDirsRequest request = AssignReplicasToDirsRequest.builder().brokerId(broker)
+        return error(cluster.answer(AssignReplicasToDirsHandler.CALL, request(broker, directory, topicId, partition))
+                .directories().get(0).topics().get(0).partitions().get(0).errorCode());
+    }
+
+    private AssignReplicasToDirsRequest request(int broker, Uuid directory, Uuid topicId, int partition) {
+        return AssignReplicasToDirsRequest.builder().brokerId(broker)
                 .brokerEpoch(cluster.image().cluster().broker(broker).epoch())
                 .directories(List.of(DirectoryData.builder().id(directory).topics(List.of(TopicData.builder()
                         .topicId(topicId).partitions(List.of(PartitionData.builder().partitionIndex(partition)
                                 .build())).build())).build())).build();
-        return error(cluster.answer(AssignReplicasToDirsHandler.CALL, request).directories().get(0).topics()
-                .get(0).partitions().get(0).errorCode());
     }
 }

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.base.BufferSlice;
+import dev.seedlog.base.Uuid;
 import dev.seedlog.log.LogWorld;
 import dev.seedlog.log.MemoryDisk;
 import dev.seedlog.log.directory.LogStore;
@@ -157,6 +158,17 @@ class ReplicasTest {
         fixture.recoverAndStart();
         assertEquals(ErrorCode.KAFKA_STORAGE_ERROR, fixture.replica().unavailable());
         assertEquals(Map.of(0, DirectoryIds.LOST), fixture.directoriesTold);
+    }
+
+    /** The controller has applied a late request that names the source of a completed move. */
+    @Test
+    void correctsTheDirectoryOfAnOfflineReplica() {
+        fixture.withTopic(1);
+        fixture.world.directory.health().goOffline("a test", null);
+        fixture.replicas.directoryOffline(fixture.world.directory);
+        fixture.directoriesTold.clear();
+        fixture.change(PartitionChangeRecord.builder().directories(List.of(new Uuid(8, 8))));
+        assertEquals(Map.of(0, fixture.world.directory.directoryId()), fixture.directoriesTold);
     }
 
     @Test

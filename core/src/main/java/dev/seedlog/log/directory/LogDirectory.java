@@ -26,6 +26,7 @@ import dev.seedlog.log.recovery.LogRecovery;
 import dev.seedlog.log.recovery.RecoveryHints;
 import dev.seedlog.log.segment.LogContext;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -262,6 +263,11 @@ public final class LogDirectory implements DirectoryCheckpoints, LogStore {
     @Override
     public List<TopicPartition> partitions() {
         return List.copyOf(partitions);
+    }
+
+    /** The partitions that had a log or a copy here when the directory was opened, even if they are loaded now. */
+    public Set<TopicPartition> foundPartitions() {
+        return Collections.unmodifiableSet(found.names().keySet());
     }
 
     /** The checkpointed offsets of a log that is about to be loaded. */

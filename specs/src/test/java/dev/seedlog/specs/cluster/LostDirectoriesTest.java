@@ -111,6 +111,43 @@ class LostDirectoriesTest {
         assertEquals(topic.acknowledged, topic.awaitAllRead(2));
     }
 
+    /** The target fails while the controller assigns the replica to it, before the copy replaces the log. */
+    @Test
+    void theLastIsrMemberKeepsItsRecordsIfTheTargetOfItsMoveFails() {
+        for (int seed = 0; seed < 4; seed++) {
+            cluster = cluster(seed);
+            SimTopic topic = startWithTopics("a", "b").stream()
+                    .filter(each -> !isInOther(1, each.name())).findFirst().orElseThrow();
+            cluster.member(2).machine().kill();
+            topic.awaitIsr(1, 1).produceAll(1, 5);
+            disk(1).faults().where(path -> path.startsWith(OTHER) && path.contains("checkpoint")).failWrites(1_000);
+            topic.moveTo(1, OTHER);
+            cluster.await("the target fails", () -> disk(1).faults().failed() > 0);
+            startAgain(2);
+            topic.awaitIsr(2, 1, 2);
+            assertEquals(topic.acknowledged, topic.awaitAllRead(2));
+        }
+    }
+
+    @Test
+    void aReplicaDoesNotLeadIfTheSourceOfItsMoveIsLost() {
+        cluster = cluster(1);
+        SimTopic topic = startWithTopics(2, "a", "b").stream()
+                .filter(each -> isInOther(1, each.name())).findFirst().orElseThrow();
+        topic.moveTo(1, "/data");
+        // The copy gets its checkpoint when the metadata names the target, just before it replaces the log.
+        cluster.await("the target writes a checkpoint",
+                () -> disk(1).names("/data", false).contains("recovery-point-offset-checkpoint.tmp"));
+        cluster.member(1).machine().kill();
+        cluster.member(2).machine().kill();
+        cluster.with("log.dirs", "/data");
+        startAgain(1);
+        cluster.with("log.dirs", "/data," + OTHER);
+        startAgain(2);
+        topic.awaitIsr(2, 1, 2);
+        assertEquals(topic.acknowledged, topic.awaitAllRead(2));
+    }
+
     @Test
     void aDeletedDamagedLogIsReplicatedAgain() {
         cluster = cluster(1).with("log.flush.interval.messages", "1");

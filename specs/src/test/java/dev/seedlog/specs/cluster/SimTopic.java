@@ -16,6 +16,10 @@ import dev.seedlog.wire.message.AlterPartitionReassignmentsRequest;
 import dev.seedlog.wire.message.AlterPartitionReassignmentsRequest.ReassignablePartition;
 import dev.seedlog.wire.message.AlterPartitionReassignmentsRequest.ReassignableTopic;
 import dev.seedlog.wire.message.AlterPartitionReassignmentsResponse;
+import dev.seedlog.wire.message.AlterReplicaLogDirsRequest;
+import dev.seedlog.wire.message.AlterReplicaLogDirsRequest.AlterReplicaLogDir;
+import dev.seedlog.wire.message.AlterReplicaLogDirsRequest.AlterReplicaLogDirTopic;
+import dev.seedlog.wire.message.AlterReplicaLogDirsResponse;
 import dev.seedlog.wire.message.CreateTopicsRequest;
 import dev.seedlog.wire.message.CreateTopicsRequest.CreatableReplicaAssignment;
 import dev.seedlog.wire.message.CreateTopicsRequest.CreatableTopic;
@@ -121,6 +125,15 @@ final class SimTopic {
                                 ReassignablePartition.builder().replicas(List.of(brokers)).build())).build())).build(),
                 AlterPartitionReassignmentsResponse::read);
         assertEquals(0, answer.responses().get(0).partitions().get(0).errorCode());
+    }
+
+    /** Starts to move a broker's replica to another log directory. */
+    void moveTo(int broker, String directory) {
+        AlterReplicaLogDirsResponse answer = cluster.call(cluster.member(broker).clients(), Api.ALTER_REPLICA_LOG_DIRS,
+                2, AlterReplicaLogDirsRequest.builder().dirs(List.of(AlterReplicaLogDir.builder().path(directory)
+                        .topics(List.of(AlterReplicaLogDirTopic.builder().name(name).partitions(List.of(0)).build()))
+                        .build())).build(), AlterReplicaLogDirsResponse::read);
+        assertEquals(0, answer.results().get(0).partitions().get(0).errorCode());
     }
 
     SimTopic awaitIsr(int askedBroker, Integer... brokers) {
