@@ -87,14 +87,21 @@ public final class AssignReplicasToDirsHandler {
     }
 
     /**
-     * Whether a replica was created again, because the broker has started without its former directory. A broker
-     * creates no log in place of one in a directory that it reports as offline. If the former directory is one of
-     * those, it was the target of an abandoned move, and the log is complete.
+     * Whether a replica is created again, because its former directory or its damaged log is gone. A broker reports
+     * LOST before it replaces a damaged log. It creates no log in place of one in a directory that it reports as
+     * offline. If the former directory is one of those, it was the target of an abandoned move, and the log is
+     * complete.
      *
      * @throws RefusedException BROKER_NOT_AVAILABLE if the next heartbeat has to decide; the broker retries
      */
     private boolean isRecreated(BrokerImage broker, Uuid former, Uuid directory) {
-        if (directory.equals(former) || DirectoryIds.isReserved(former) || DirectoryIds.isReserved(directory)
+        if (former.equals(directory) || former.equals(DirectoryIds.ofDamagedLog(directory))) {
+            return false;
+        }
+        if (DirectoryIds.withDamagedLog(former, broker.logDirs()).isPresent()) {
+            return directory.equals(DirectoryIds.LOST);
+        }
+        if (DirectoryIds.isReserved(former) || DirectoryIds.isReserved(directory)
                 || broker.hasOnlineDirectory(former)) {
             return false;
         }

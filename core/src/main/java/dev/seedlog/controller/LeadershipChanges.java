@@ -68,7 +68,7 @@ final class LeadershipChanges {
     /**
      * Handles a restarted broker that still has all its data in these log directories. It loses its leaderships until
      * it is unfenced, but stays in the ISRs and ELRs. Replicas in other directories leave the ISRs. They can still be
-     * eligible, because their directories may return.
+     * eligible, because their directories may return, or their damaged logs may be restored.
      */
     List<MetadataRecord> brokerRestarted(BrokerImage before, List<Uuid> directories) {
         int broker = before.id();
@@ -193,7 +193,8 @@ final class LeadershipChanges {
                 id -> NewPartitions.directory(image, id));
     }
 
-    private IntPredicate inOnlineDirectory(PartitionImage partition, IntPredicate active) {
+    /** The active brokers whose replica of this partition is in an online directory. */
+    IntPredicate inOnlineDirectory(PartitionImage partition, IntPredicate active) {
         return id -> {
             BrokerImage broker = image.cluster().broker(id);
             Uuid directory = partition.assignment().directory(id);

@@ -6,6 +6,7 @@ import dev.seedlog.base.config.BrokerConfigKeys;
 import dev.seedlog.base.config.NodeConfig;
 import dev.seedlog.log.directory.LogDirectory;
 import dev.seedlog.metadata.BrokerImage;
+import dev.seedlog.metadata.DirectoryIds;
 import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.PartitionImage;
 import dev.seedlog.metadata.SupportedFeatures;
@@ -124,9 +125,10 @@ public record BrokerRegistration(int brokerId, String clusterId, List<BrokerRegi
     }
 
     private static boolean hasInSyncOrEligible(MetadataImage metadata, int broker, Uuid directory) {
+        List<Uuid> ids = List.of(directory, DirectoryIds.ofDamagedLog(directory));
         return metadata.topics().byId().values().stream().flatMap(topic -> topic.partitions().values().stream())
                 .anyMatch(partition -> partition.isInSyncOrEligible(broker)
-                        && directory.equals(partition.assignment().directory(broker)));
+                        && ids.contains(partition.directoryOf(broker)));
     }
 
     /**

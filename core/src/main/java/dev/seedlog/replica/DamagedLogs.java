@@ -32,6 +32,11 @@ final class DamagedLogs {
         return directories.containsKey(name);
     }
 
+    /** The directories in which a partition has a damaged log. */
+    List<Uuid> directoryIds(TopicPartition name) {
+        return directories.getOrDefault(name, List.of()).stream().map(LogStore::directoryId).toList();
+    }
+
     /**
      * Sets aside all logs of other topics than the current ones.
      *

@@ -3,6 +3,7 @@ package dev.seedlog.replica;
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.base.Uuid;
 import dev.seedlog.log.PartitionLog;
+import dev.seedlog.metadata.DirectoryIds;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -108,6 +109,19 @@ final class RecoveredLogs {
     /** Whether a partition without a loaded log may have one that could not be loaded. */
     boolean hasFailed(TopicPartition name) {
         return failed.contains(name) || damaged.has(name);
+    }
+
+    /**
+     * The directory id to report for a replica without a usable log: that of its damaged log, or else LOST. During a
+     * move, the log is not in the assigned directory yet.
+     */
+    Uuid offlineDirectory(TopicPartition name, Uuid assigned) {
+        List<Uuid> ids = damaged.directoryIds(name);
+        if (ids.contains(assigned)) {
+            return DirectoryIds.ofDamagedLog(assigned);
+        }
+        boolean isOnlyLog = ids.size() == 1 && !failed.contains(name) && !loaded.containsKey(name);
+        return isOnlyLog ? DirectoryIds.ofDamagedLog(ids.get(0)) : DirectoryIds.LOST;
     }
 
     /** The replica of a partition was deleted. Logs that failed to load are not those of a later topic of this name. */

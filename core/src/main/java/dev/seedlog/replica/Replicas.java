@@ -31,6 +31,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -381,6 +382,10 @@ public final class Replicas implements PartitionLog.Listener, BrokerRegistration
         return new TopicPartitionId(replica.topicId(), replica.partition());
     }
 
+    private static TopicPartition nameOf(Replica replica) {
+        return new TopicPartition(replica.topic(), replica.partition());
+    }
+
     private void takeRole(Replica replica, PartitionImage partition) {
         if (replica.log() == null) {
             return;
@@ -438,8 +443,8 @@ public final class Replicas implements PartitionLog.Listener, BrokerRegistration
 
     /** Uses the log that was found on disk if it belongs to this topic, or creates one. */
     private void open(Replica replica, PartitionImage partition) {
-        TopicPartition name = new TopicPartition(replica.topic(), replica.partition());
-        Uuid assigned = replica.assignedDirectory();
+        TopicPartition name = nameOf(replica);
+        Uuid assigned = directoryOfDamagedLog(replica).orElse(replica.assignedDirectory());
         PartitionLog log = recovered.take(name, replica.topicId(), assigned, directories.isOffline(assigned));
         PartitionLog copy = recovered.takeCopy(name, replica.topicId());
         if (log == null && copy != null && directories.onlineIds().size() < directories.all().size()) {
@@ -488,9 +493,14 @@ public final class Replicas implements PartitionLog.Listener, BrokerRegistration
         }
     }
 
+    /** The online directory in which this broker has reported the replica's log as damaged, if any. */
+    private Optional<Uuid> directoryOfDamagedLog(Replica replica) {
+        return DirectoryIds.withDamagedLog(replica.assignedDirectory(), directories.onlineIds());
+    }
+
     /**
-     * Makes an empty log; null if no directory may have it. If a disk fails, another directory is selected. A copy of a
-     * log that is gone is set aside.
+     * Makes an empty log; null if no directory may have it now. If a disk fails, another directory is selected. A copy
+     * of a log that is gone is set aside.
      */
     private PartitionLog create(Replica replica, TopicPartition name, boolean mayBeginEmpty, PartitionLog copy) {
         LogStore assigned = directories.place(replica.assignedDirectory(), mayBeginEmpty);
@@ -499,6 +509,12 @@ public final class Replicas implements PartitionLog.Listener, BrokerRegistration
         }
         if (copy != null && !directories.setAside(copy, StrayReason.UNFINISHED_COPY)) {
             recovered.failed(name);
+            return null;
+        }
+        if (directoryOfDamagedLog(replica).isPresent()) {
+            // The controller must know it first. Otherwise the empty log would pass for the restored one.
+            LOG.warn("Partition {}: the damaged log is gone, and the replica begins empty", replica);
+            replication.directories().assign(idOf(replica), DirectoryIds.LOST);
             return null;
         }
         LogStore directory = moves.takePreferred(name, assigned);
@@ -516,13 +532,14 @@ public final class Replicas implements PartitionLog.Listener, BrokerRegistration
     }
 
     /**
-     * Marks a replica whose log cannot be loaded or may be in an offline directory. In the second case the controller
-     * may not know it, and could elect this replica. So the directory is reported.
+     * Marks a replica whose log cannot be loaded or may be in an offline directory. If the controller could still elect
+     * it, an offline directory is reported.
      */
     private void unusable(Replica replica) {
         end(replica, ErrorCode.KAFKA_STORAGE_ERROR);
-        if (DirectoryIds.isOnline(replica.assignedDirectory(), directories.onlineIds())) {
-            replication.directories().assign(idOf(replica), DirectoryIds.LOST);
+        Uuid assigned = replica.assignedDirectory();
+        if (DirectoryIds.isOnline(assigned, directories.onlineIds())) {
+            replication.directories().assign(idOf(replica), recovered.offlineDirectory(nameOf(replica), assigned));
         }
     }
 
@@ -562,7 +579,7 @@ public final class Replicas implements PartitionLog.Listener, BrokerRegistration
         if (log != null) {
             delete(log, replica);
         }
-        recovered.deleted(new TopicPartition(replica.topic(), replica.partition()));
+        recovered.deleted(nameOf(replica));
     }
 
     private void delete(PartitionLog log, Replica replica) {

@@ -1,19 +1,16 @@
 package dev.seedlog.controller;
 
 import static dev.seedlog.controller.ControllerFixture.assigned;
-import static dev.seedlog.controller.ControllerFixture.error;
 import static dev.seedlog.controller.ControllerFixture.on;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.seedlog.base.Uuid;
+import dev.seedlog.metadata.DirectoryIds;
 import dev.seedlog.metadata.LeaderRecoveryState;
 import dev.seedlog.metadata.PartitionImage;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.IntList;
 import dev.seedlog.wire.message.AssignReplicasToDirsRequest;
-import dev.seedlog.wire.message.AssignReplicasToDirsRequest.DirectoryData;
-import dev.seedlog.wire.message.AssignReplicasToDirsRequest.PartitionData;
-import dev.seedlog.wire.message.AssignReplicasToDirsRequest.TopicData;
 import dev.seedlog.wire.message.CreateTopicsRequest.CreatableTopicConfig;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -38,7 +35,7 @@ class AssignReplicasToDirsHandlerTest {
         cluster.heartbeat(1);
         cluster.passWhileAlive(ControllerFixture.SESSION_MS + 3_000, 1, 2);
         assertEquals(PartitionImage.NO_LEADER, partition().leader(), "the directory of the replica is lost");
-        assertEquals(ErrorCode.NONE, assign(1, NEW, topic, 0));
+        assertEquals(ErrorCode.NONE, cluster.assign(1, NEW, topic, 0));
 
         assertEquals(NEW, partition().assignment().directory(1));
         assertEquals(IntList.of(0), partition().isr(), "only broker 0 has all acknowledged records");
@@ -48,19 +45,17 @@ class AssignReplicasToDirsHandlerTest {
 
     @Test
     void aReplicaRecreatedAfterALostDirectoryLeavesTheElr() {
-        cluster = ControllerFixture.withElr().brokers(3);
-        topic = cluster.createOne(assigned("orders", on(0, 1)).configs(List.of(CreatableTopicConfig.builder()
-                .name("min.insync.replicas").value("2").build()))).topicId();
+        startWithElr();
         cluster.clock.advanceMillis(ControllerFixture.SESSION_MS + 1);
         cluster.answer(BrokerRegistrationHandler.CALL, cluster.registration(1, 77).logDirs(List.of(NEW))
                 .previousBrokerEpoch(cluster.image().cluster().broker(1).epoch()).build());
         assertEquals(IntList.of(1), partition().elr());
-        assertEquals(ErrorCode.NONE, assign(1, ControllerFixture.directory(1), topic, 0));
+        assertEquals(ErrorCode.NONE, cluster.assign(1, ControllerFixture.directory(1), topic, 0));
         assertEquals(IntList.of(1), partition().elr(), "the directory is only offline");
         assertEquals(ErrorCode.BROKER_NOT_AVAILABLE,
-                cluster.refusal(AssignReplicasToDirsHandler.CALL, request(1, NEW, topic, 0)).error());
+                cluster.refusal(AssignReplicasToDirsHandler.CALL, cluster.assignment(1, NEW, topic, 0)).error());
         cluster.heartbeat(1);
-        assertEquals(ErrorCode.NONE, assign(1, NEW, topic, 0));
+        assertEquals(ErrorCode.NONE, cluster.assign(1, NEW, topic, 0));
 
         assertEquals(IntList.empty(), partition().elr());
     }
@@ -77,37 +72,56 @@ class AssignReplicasToDirsHandlerTest {
         topic = cluster.createOne(assigned("orders", on(0, 1))).topicId();
         cluster.passWhileAlive(ControllerFixture.SESSION_MS + 3_000, 0);
         cluster.heartbeat(1);
-        assign(0, NEW, topic, 0);
+        cluster.assign(0, NEW, topic, 0);
         cluster.answer(BrokerHeartbeatHandler.CALL, cluster.beat(0).offlineLogDirs(List.of(NEW)).build());
         assertEquals(PartitionImage.NO_LEADER, partition().leader());
-        assign(0, source, topic, 0);
+        cluster.assign(0, source, topic, 0);
 
         assertEquals(0, partition().leader());
         assertEquals(LeaderRecoveryState.RECOVERED, partition().recovery());
     }
 
     @Test
+    void aReplicaWithADamagedLogIsEligibleUntilTheLogIsLost() {
+        Uuid own = ControllerFixture.directory(1);
+        startWithElr();
+        cluster.assign(1, DirectoryIds.ofDamagedLog(own), topic, 0);
+        cluster.assign(1, own, topic, 0);
+        assertEquals(IntList.of(1), partition().elr());
+        cluster.assign(1, DirectoryIds.ofDamagedLog(own), topic, 0);
+        cluster.assign(1, DirectoryIds.LOST, topic, 0);
+
+        assertEquals(IntList.empty(), partition().elr());
+    }
+
+    @Test
     void skipsUnchangedAssignments() {
         long before = cluster.log.endOffset();
-        assertEquals(ErrorCode.NONE, assign(1, ControllerFixture.directory(1), topic, 0));
+        assertEquals(ErrorCode.NONE, cluster.assign(1, ControllerFixture.directory(1), topic, 0));
         assertEquals(before, cluster.log.endOffset());
     }
 
     @Test
     void aReplicaInADirectoryThatIsOfflineIsLost() {
-        assertEquals(ErrorCode.NONE, assign(0, new Uuid(700, 7), topic, 0));
+        assertEquals(ErrorCode.NONE, cluster.assign(0, new Uuid(700, 7), topic, 0));
         assertEquals(1, partition().leader());
         assertEquals(IntList.of(1), partition().isr());
     }
 
     @Test
     void unknownPartitionsAndThoseOfOthersAreRefused() {
-        assertEquals(ErrorCode.UNKNOWN_TOPIC_ID, assign(0, NEW, new Uuid(9, 9), 0));
-        assertEquals(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, assign(0, NEW, topic, 5));
-        assertEquals(ErrorCode.NOT_LEADER_OR_FOLLOWER, assign(2, NEW, topic, 0));
+        assertEquals(ErrorCode.UNKNOWN_TOPIC_ID, cluster.assign(0, NEW, new Uuid(9, 9), 0));
+        assertEquals(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, cluster.assign(0, NEW, topic, 5));
+        assertEquals(ErrorCode.NOT_LEADER_OR_FOLLOWER, cluster.assign(2, NEW, topic, 0));
         AssignReplicasToDirsRequest stale = AssignReplicasToDirsRequest.builder().brokerId(0).brokerEpoch(-1).build();
         assertEquals(ErrorCode.STALE_BROKER_EPOCH,
                 cluster.refusal(AssignReplicasToDirsHandler.CALL, stale).error());
+    }
+
+    private void startWithElr() {
+        cluster = ControllerFixture.withElr().brokers(3);
+        topic = cluster.createOne(assigned("orders", on(0, 1)).configs(List.of(CreatableTopicConfig.builder()
+                .name("min.insync.replicas").value("2").build()))).topicId();
     }
 
     private void register(int broker, Uuid directory) {
@@ -118,18 +132,5 @@ class AssignReplicasToDirsHandlerTest {
 
     private PartitionImage partition() {
         return cluster.partition("orders", 0);
-    }
-
-    private ErrorCode assign(int broker, Uuid directory, Uuid topicId, int partition) {
-        return error(cluster.answer(AssignReplicasToDirsHandler.CALL, request(broker, directory, topicId, partition))
-                .directories().get(0).topics().get(0).partitions().get(0).errorCode());
-    }
-
-    private AssignReplicasToDirsRequest request(int broker, Uuid directory, Uuid topicId, int partition) {
-        return AssignReplicasToDirsRequest.builder().brokerId(broker)
-                .brokerEpoch(cluster.image().cluster().broker(broker).epoch())
-                .directories(List.of(DirectoryData.builder().id(directory).topics(List.of(TopicData.builder()
-                        .topicId(topicId).partitions(List.of(PartitionData.builder().partitionIndex(partition)
-                                .build())).build())).build())).build();
     }
 }

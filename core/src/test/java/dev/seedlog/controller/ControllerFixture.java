@@ -24,6 +24,10 @@ import dev.seedlog.metadata.SupportedFeatures;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.IntList;
 import dev.seedlog.wire.WireMessage;
+import dev.seedlog.wire.message.AssignReplicasToDirsRequest;
+import dev.seedlog.wire.message.AssignReplicasToDirsRequest.DirectoryData;
+import dev.seedlog.wire.message.AssignReplicasToDirsRequest.PartitionData;
+import dev.seedlog.wire.message.AssignReplicasToDirsRequest.TopicData;
 import dev.seedlog.wire.message.BrokerHeartbeatRequest;
 import dev.seedlog.wire.message.BrokerHeartbeatResponse;
 import dev.seedlog.wire.message.BrokerRegistrationRequest;
@@ -144,6 +148,20 @@ final class ControllerFixture {
 
     MetadataImage image() {
         return controller.image();
+    }
+
+    /** Reports the directory of a broker's replica. */
+    ErrorCode assign(int broker, Uuid directory, Uuid topicId, int partition) {
+        return error(answer(AssignReplicasToDirsHandler.CALL, assignment(broker, directory, topicId, partition))
+                .directories().get(0).topics().get(0).partitions().get(0).errorCode());
+    }
+
+    AssignReplicasToDirsRequest assignment(int broker, Uuid directory, Uuid topicId, int partition) {
+        return AssignReplicasToDirsRequest.builder().brokerId(broker)
+                .brokerEpoch(image().cluster().broker(broker).epoch())
+                .directories(List.of(DirectoryData.builder().id(directory).topics(List.of(TopicData.builder()
+                        .topicId(topicId).partitions(List.of(PartitionData.builder().partitionIndex(partition)
+                                .build())).build())).build())).build();
     }
 
     PartitionImage partition(String topic, int id) {

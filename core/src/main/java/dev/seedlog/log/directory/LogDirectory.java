@@ -259,7 +259,7 @@ public final class LogDirectory implements DirectoryCheckpoints, LogStore {
         return health.isOnline();
     }
 
-    /** The partitions whose logs were in the directory when it was opened, {@code __cluster_metadata} too. */
+    /** The partitions that were found here and are not loaded yet, {@code __cluster_metadata} too. */
     @Override
     public List<TopicPartition> partitions() {
         return List.copyOf(partitions);

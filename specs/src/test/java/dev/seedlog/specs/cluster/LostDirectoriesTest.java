@@ -46,6 +46,14 @@ class LostDirectoriesTest {
         }).toList();
     }
 
+    /** Starts with min.insync.replicas=2, and with broker 1's log in its second directory. */
+    private SimTopic startWithOrdersInOther() {
+        cluster = cluster(1).with("log.flush.interval.messages", "1");
+        SimTopic topic = startWithTopics(2, "first", "orders").get(1);
+        assertTrue(isInOther(1, "orders"));
+        return topic;
+    }
+
     private boolean isInOther(int broker, String topic) {
         return disk(broker).names(OTHER, true).contains(topic + "-0");
     }
@@ -64,6 +72,13 @@ class LostDirectoriesTest {
         flipOneBit(log);
         startAgain(1);
         return log;
+    }
+
+    private void moveUntilTheMetadataNamesTheTarget(SimTopic topic) {
+        topic.moveTo(1, "/data");
+        // The copy gets its checkpoint when the metadata names the target, just before it replaces the log.
+        cluster.await("the target writes a checkpoint",
+                () -> disk(1).names("/data", false).contains("recovery-point-offset-checkpoint.tmp"));
     }
 
     private void flipOneBit(String log) {
@@ -134,10 +149,7 @@ class LostDirectoriesTest {
         cluster = cluster(1);
         SimTopic topic = startWithTopics(2, "a", "b").stream()
                 .filter(each -> isInOther(1, each.name())).findFirst().orElseThrow();
-        topic.moveTo(1, "/data");
-        // The copy gets its checkpoint when the metadata names the target, just before it replaces the log.
-        cluster.await("the target writes a checkpoint",
-                () -> disk(1).names("/data", false).contains("recovery-point-offset-checkpoint.tmp"));
+        moveUntilTheMetadataNamesTheTarget(topic);
         cluster.member(1).machine().kill();
         cluster.member(2).machine().kill();
         cluster.with("log.dirs", "/data");
@@ -204,6 +216,87 @@ class LostDirectoriesTest {
         startAgain(1);
         topic.awaitLeader(2, 1).produceAll(1, 3);
         assertEquals(topic.acknowledged, topic.awaitAllRead(1));
+    }
+
+    /** Seed 20261226601034: broker 2 was elected without its unflushed records, and the restored log was truncated. */
+    @Test
+    void aRestoredReplicaLeadsIfTheOtherLostRecords() {
+        SimTopic topic = startWithOrdersInOther();
+        assertRestoredLogSurvives(topic, damageLogOfOrders());
+    }
+
+    @Test
+    void aRestoredSourceOfAMoveLeadsIfTheOtherLostRecords() {
+        SimTopic topic = startWithOrdersInOther();
+        cluster.world.runFor(70 * SimCluster.SECOND);
+        moveUntilTheMetadataNamesTheTarget(topic);
+        cluster.member(1).machine().kill();
+        flipOneBit(OTHER + "/orders-0");
+        startAgain(1);
+        assertRestoredLogSurvives(topic, OTHER + "/orders-0");
+    }
+
+    /** Broker 2 loses its log, and then the damaged log of broker 1 is restored. */
+    private void assertRestoredLogSurvives(SimTopic topic, String log) {
+        topic.awaitIsr(2, 2);
+        cluster.member(2).machine().kill();
+        disk(2).loseDirectory((isInOther(2, "orders") ? OTHER : "/data") + "/orders-0");
+        startAgain(2);
+        cluster.member(1).machine().kill();
+        flipOneBit(log);
+        startAgain(1);
+        topic.awaitIsr(2, 1, 2);
+        assertEquals(topic.acknowledged, topic.awaitAllRead(2));
+    }
+
+    @Test
+    void aDamagedReplicaDoesNotLeadAfterItsDirectoryIsRemoved() {
+        SimTopic topic = startWithOrdersInOther();
+        damageLogOfOrders();
+        topic.awaitIsr(2, 2);
+        cluster.member(2).machine().kill();
+        // The replica stays eligible, because its directory may return.
+        restartWithUnreadable(OTHER);
+        cluster.member(1).machine().kill();
+        cluster.with("log.dirs", "/data");
+        startAgain(1);
+        cluster.with("log.dirs", "/data," + OTHER);
+        startAgain(2);
+        topic.awaitIsr(2, 1, 2);
+        assertEquals(topic.acknowledged, topic.awaitAllRead(2));
+    }
+
+    @Test
+    void aRestoredReplicaDoesNotLeadIfItsDirectoryMayHaveLostRecords() {
+        SimTopic topic = startWithOrdersInOther();
+        String log = damageLogOfOrders();
+        topic.awaitIsr(2, 2);
+        cluster.member(2).machine().kill();
+        restartWithUnreadable(OTHER);
+        // Only the online directory is flushed by the shutdown.
+        cluster.member(1).machine().stop();
+        cluster.await("broker 1 has stopped", () -> !cluster.member(1).machine().running());
+        cluster.member(1).machine().powerCut();
+        flipOneBit(log);
+        startAgain(1);
+        startAgain(2);
+        assertEquals(2, topic.awaitIsr(2, 1, 2).seenBy(2).leaderId());
+    }
+
+    @Test
+    void theLastLeaderDoesNotLeadAfterItsDamagedLogIsDeleted() {
+        cluster = cluster(1).with("log.flush.interval.messages", "1");
+        SimTopic topic = startWithTopics("orders").get(0);
+        cluster.member(2).machine().kill();
+        topic.awaitIsr(1, 1);
+        String log = damageLogOfOrders();
+        topic.awaitLeader(1, -1);
+        cluster.member(1).machine().kill();
+        disk(1).loseDirectory(log);
+        startAgain(1);
+        startAgain(2);
+        topic.awaitIsr(2, 1, 2);
+        assertEquals(topic.acknowledged, topic.awaitAllRead(2));
     }
 
     @Test
