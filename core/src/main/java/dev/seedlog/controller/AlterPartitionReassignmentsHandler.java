@@ -24,6 +24,7 @@ import dev.seedlog.wire.message.ListPartitionReassignmentsResponse.OngoingTopicR
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.IntPredicate;
 
 /**
  * Handles AlterPartitionReassignments, versions 0 and 1, and ListPartitionReassignments (KIP-455). The new replicas are
@@ -113,9 +114,9 @@ public final class AlterPartitionReassignmentsHandler {
     }
 
     /**
-     * Cancels a reassignment: restores the old replicas and removes the new ones. If no old replica is in the ISR, a
-     * live eligible one becomes the leader (KIP-966). Without one, this needs an unclean election: the new replicas may
-     * be the only ones with all records.
+     * Cancels a reassignment: restores the old replicas and removes the new ones. If no old replica is in the ISR, an
+     * online eligible one becomes the leader (KIP-966). Without one, this needs an unclean election: the new replicas
+     * may be the only ones with all records.
      */
     private MetadataRecord cancel(TopicImage topic, PartitionImage partition, int id) {
         List<Integer> adding = partition.assignment().adding();
@@ -126,7 +127,8 @@ public final class AlterPartitionReassignmentsHandler {
         List<Integer> isr = without(partition.isr(), adding);
         boolean unclean = changes.uncleanElectionEnabled(topic.name());
         List<Integer> eligible = without(partition.elr(), adding);
-        if (isr.isEmpty() && eligible.stream().noneMatch(image.cluster()::isActive)) {
+        IntPredicate mayLead = changes.inOnlineDirectory(partition, image.cluster()::isActive);
+        if (isr.isEmpty() && eligible.stream().noneMatch(mayLead::test)) {
             if (!unclean || replicas.isEmpty()) {
                 throw new RefusedException(ErrorCode.INVALID_REPLICA_ASSIGNMENT, "The reassignment of " + topic.name()
                         + "-" + id + " cannot be cancelled without an unclean leader election.");

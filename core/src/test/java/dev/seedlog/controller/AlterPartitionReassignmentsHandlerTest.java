@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.base.Uuid;
+import dev.seedlog.metadata.DirectoryIds;
 import dev.seedlog.metadata.PartitionImage;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.IntList;
@@ -112,6 +113,9 @@ class AlterPartitionReassignmentsHandlerTest {
         assertEquals(ErrorCode.INVALID_REPLICA_ASSIGNMENT, error(cancel().errorCode()),
                 "broker 0 left the ISR before the others");
         cluster.heartbeat(1);
+        cluster.assign(1, DirectoryIds.ofDamagedLog(ControllerFixture.directory(1)), topic, 0);
+        assertEquals(ErrorCode.INVALID_REPLICA_ASSIGNMENT, error(cancel().errorCode()), "broker 1 has a damaged log");
+        cluster.assign(1, ControllerFixture.directory(1), topic, 0);
         assertEquals(ErrorCode.NONE, error(cancel().errorCode()));
 
         assertEquals(1, partition().leader());
