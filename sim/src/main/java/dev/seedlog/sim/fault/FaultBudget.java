@@ -24,7 +24,7 @@ import java.util.TreeSet;
  * Without them, an ISR that shrinks while the broker is down may end with the one that lost its records.
  * <li>Until that broker has registered again, no other one may lose its power, fail to flush, or have a damaged log: if
  * it restarts, it cannot load that log.
- * <li>The last eligible replica of a partition without a leader may not fail to flush or have a damaged log.
+ * <li>The last eligible replica of a partition without a leader may not fail to flush.
  * </ul>
  */
 public final class FaultBudget {
@@ -67,10 +67,10 @@ public final class FaultBudget {
     }
 
     /**
-     * Whether a flush may fail or a log may be damaged. The broker then stops being eligible, although it may have its
-     * records. If it is the only one that can be elected, a replica without them would lead.
+     * Whether a flush may fail: the broker then leaves all ISRs and ELRs, although it has its records. If it is the
+     * only one that can be elected, a replica without them would lead.
      */
-    boolean allowsDamage(ServerNode server) {
+    boolean allowsFailedForce(ServerNode server) {
         return exceeded || isNoOtherPending(server, lostRecords) && !isLastEligible(server);
     }
 
@@ -79,6 +79,11 @@ public final class FaultBudget {
                 .flatMap(topic -> topic.partitions().values().stream())
                 .anyMatch(partition -> partition.isr().size() == 0 && partition.elr().containsInt(server.id())
                         && !isWithAnother(partition, server.id()));
+    }
+
+    /** Whether a broker's log may be damaged. */
+    boolean allowsDamagedLog(ServerNode server) {
+        return exceeded || isNoOtherPending(server, lostRecords);
     }
 
     /** Records a damaged log. */

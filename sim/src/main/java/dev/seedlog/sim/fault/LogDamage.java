@@ -170,7 +170,7 @@ public final class LogDamage {
     /** Draws a segment that may be damaged; null if there is none, or if there is other damage. */
     private Segment drawSegment(RandomSource random) {
         List<TopicPartition> partitions = recorder.partitions();
-        if (damage != null || partitions.isEmpty() || !server.node().running() || !budget.allowsDamage(server)) {
+        if (damage != null || partitions.isEmpty() || !server.node().running() || !budget.allowsDamagedLog(server)) {
             return null;
         }
         TopicPartition partition = partitions.get(random.nextInt(partitions.size()));

@@ -62,7 +62,7 @@ final class ServerDiskFaults {
     }
 
     void failForces(RandomSource random) {
-        if (machines.budget().allowsDamage(server) && begin(FaultKind.FORCE_ERROR, random)) {
+        if (machines.budget().allowsFailedForce(server) && begin(FaultKind.FORCE_ERROR, random)) {
             disk().faults().failForces(rate(random));
         }
     }

@@ -117,20 +117,20 @@ class FaultBudgetTest {
         budget.diskLost(nodes.get(0));
         assertFalse(budget.allowsPowerCut(nodes.get(1)));
         assertFalse(budget.allowsLostDisk(nodes.get(1)));
-        assertFalse(budget.allowsDamage(nodes.get(1)));
+        assertFalse(budget.allowsFailedForce(nodes.get(1)));
         register(1);
         assertTrue(budget.allowsPowerCut(nodes.get(1)));
     }
 
-    /** Seed 20261226601034: broker 2 would leave the ELR, and broker 1 would lead without the records that it lost. */
+    /** After a failed flush it would leave the ELR, and broker 1 would lead without the records that it lost. */
     @Test
-    void allowsNoDamageOnTheLastEligibleReplica() {
+    void allowsNoFailedFlushOnTheLastEligibleReplica() {
         FaultBudget budget = budget(false, 2);
         commit(PartitionChangeRecord.builder().topicId(TOPIC).leader(-1).isr(List.of())
                 .eligibleLeaderReplicas(List.of(1, 2)).build());
-        assertTrue(budget.allowsDamage(nodes.get(1)));
+        assertTrue(budget.allowsFailedForce(nodes.get(1)));
         commit(PartitionChangeRecord.builder().topicId(TOPIC).eligibleLeaderReplicas(List.of(2)).build());
-        assertFalse(budget.allowsDamage(nodes.get(1)));
+        assertFalse(budget.allowsFailedForce(nodes.get(1)));
     }
 
     @Test
@@ -143,6 +143,6 @@ class FaultBudgetTest {
         register(2);
         assertTrue(budget.allowsLostDisk(nodes.get(0)));
         budget.diskLost(nodes.get(0));
-        assertFalse(budget.allowsDamage(nodes.get(1)));
+        assertFalse(budget.allowsDamagedLog(nodes.get(1)));
     }
 }
