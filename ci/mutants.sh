@@ -13,10 +13,7 @@ cd "$(dirname "$0")/.."
 source ci/lib.sh
 
 quarter=
-if (($# == 0)); then
-    sources=$(git rev-parse --short=7 'HEAD^{tree}' 2>/dev/null) || sources=0
-    quarter=$((16#${sources:0:7} % 4))
-fi
+(($# > 0)) || quarter=$(($(sources_number) % 4))
 log=$(mktemp)
 trap 'rm -f "$log"' EXIT
 

@@ -15,8 +15,7 @@ seeds=${1:-300}
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 
-sources=$(git rev-parse --short=7 'HEAD^{tree}' 2>/dev/null) || sources=0
-first=$((16#${sources:0:7} * 1000 + 1))
+first=$(($(sources_number) * 1000 + 1))
 last=$((first + seeds - 1))
 echo "seeds $first..$last"
 bin/seedlog sim --seeds "$first..$last" --jobs "$(nproc)" --verify-determinism 2>"$work/log" | grep -v '^seed [0-9]* ok' \

@@ -1,0 +1,86 @@
+# Functions that .ci/run and ci/full share. Source it from the root of the checkout, after ci/lib.sh.
+# shellcheck shell=bash
+
+headline() { printf '\n=== %s (after %d s)\n' "$*" "$SECONDS"; }
+
+# check COMMAND...: runs commands one after the other; each one is a script with its arguments, divided by blanks
+check() {
+    local command
+    local -a words
+    for command in "$@"; do
+        headline "$command"
+        read -r -a words <<<"$command"
+        "${words[@]}"
+    done
+}
+
+# check_in_background COMMAND...: the same at the lowest priority, in a process group that ends with this script
+check_in_background() {
+    background_log=$(mktemp)
+    set -m
+    (
+        renice -n 19 -p "$BASHPID" >/dev/null
+        check "$@"
+    ) </dev/null >"$background_log" 2>&1 &
+    background=$!
+    set +m
+    trap 'kill -- "-$background" 2>/dev/null || true; rm -f "$background_log"' EXIT
+}
+
+# Waits for the checks in the background, prints their output, and fails if one of them has failed.
+await_background() {
+    local status=0
+    wait "$background" || status=$?
+    cat "$background_log"
+    return $status
+}
+
+# need COMMAND PACKAGE: a Debian package if the command is missing
+need() {
+    command -v "$1" >/dev/null && return
+    local sudo=''
+    [[ $(id -u) == 0 ]] || sudo=sudo
+    $sudo apt-get -qq update
+    DEBIAN_FRONTEND=noninteractive $sudo apt-get -qq -y install "$2" >/dev/null
+}
+
+# Sums the reports of surefire below a folder; no test at all is a failure too.
+summarize() {
+    find "$1" -path '*/target/surefire-reports/TEST-*.xml' -print0 | xargs -0 -r grep -h -m1 '<testsuite ' \
+        | awk '{
+              for (i = 1; i <= NF; i++) {
+                  if (match($i, /^tests="[0-9]+/)) tests += substr($i, 8)
+                  if (match($i, /^errors="[0-9]+/)) bad += substr($i, 9)
+                  if (match($i, /^failures="[0-9]+/)) bad += substr($i, 11)
+                  if (match($i, /^skipped="[0-9]+/)) skipped += substr($i, 10)
+              }
+              suites++
+          } END {
+              printf "surefire: %d tests in %d classes, %d failed, %d skipped\n", tests, suites, bad, skipped
+              exit (tests == 0 || bad > 0)
+          }'
+}
+
+# verify FOLDER [MORE ARGUMENTS OF MAVEN]: the README's test command
+verify() {
+    local status=0
+    (cd "$1" && mvn -B -ntp verify "${@:2}") || status=$?
+    summarize "$1" || status=1
+    return $status
+}
+
+# Installs the tools that are missing, prints their versions, and selects JDK 17.
+prepare_tools() {
+    need git git
+    need javac openjdk-17-jdk-headless
+    need mvn maven
+    [[ -n $(jdk_home 17) ]] || need javac-17 openjdk-17-jdk-headless
+    JAVA_HOME=$(jdk_home 17)
+    [[ -n $JAVA_HOME ]] || fail "there is no JDK 17"
+    export JAVA_HOME
+    git --version
+    # sed reads all of it; head would close the pipe early, and fail the line every now and then.
+    mvn --batch-mode --version | sed -n 1p
+    "$JAVA_HOME/bin/java" -version 2>&1 | sed -n 1p
+    echo "commit $(git rev-parse HEAD 2>/dev/null || echo unknown), $(nproc) cores"
+}
