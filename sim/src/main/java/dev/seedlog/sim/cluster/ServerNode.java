@@ -10,6 +10,7 @@ import dev.seedlog.sim.draw.SwarmConfig;
 import dev.seedlog.sim.draw.Topology;
 import dev.seedlog.sim.report.Totals;
 import dev.seedlog.sim.workload.GuestUser;
+import dev.seedlog.sim.workload.hostile.HostileUser;
 import dev.seedlog.simworld.DiskLosses;
 import dev.seedlog.simworld.SimNode;
 import dev.seedlog.simworld.SimWorld;
@@ -106,7 +107,7 @@ public final class ServerNode {
             settings.put("listener.name.guests.sasl.enabled.mechanisms", "PLAIN,SCRAM-SHA-256");
             settings.put("listener.name.guests.plain.sasl.jaas.config",
                     "org.apache.kafka.common.security.plain.PlainLoginModule required user_" + GuestUser.NAME + "="
-                            + GuestUser.PASSWORD + ";");
+                            + GuestUser.PASSWORD + " user_" + HostileUser.NAME + "=" + HostileUser.PASSWORD + ";");
         }
     }
 

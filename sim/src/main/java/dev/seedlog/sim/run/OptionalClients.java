@@ -10,6 +10,8 @@ import dev.seedlog.sim.workload.PasswordProgram;
 import dev.seedlog.sim.workload.QuotaProgram;
 import dev.seedlog.sim.workload.TopicUserProgram;
 import dev.seedlog.sim.workload.Workload;
+import dev.seedlog.sim.workload.hostile.HostileProgram;
+import dev.seedlog.sim.workload.hostile.HostileUser;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
@@ -28,6 +30,7 @@ final class OptionalClients {
         if (config.node().containsKey(SwarmConfig.AUTHORIZER)) {
             programs.put(GuestUser.NAME, new GuestProgram(workload, settings));
             programs.put(PasswordProgram.NAME, new PasswordProgram(workload, settings));
+            programs.put(HostileUser.NAME, new HostileProgram(workload, settings));
         }
         if (config.node().containsKey(SwarmConfig.QUOTA_WINDOWS)) {
             programs.put(QuotaProgram.NAME, new QuotaProgram(workload, settings));

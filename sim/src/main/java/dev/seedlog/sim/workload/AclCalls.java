@@ -14,36 +14,41 @@ import dev.seedlog.wire.message.DescribeAclsRequest;
 import dev.seedlog.wire.message.DescribeAclsResponse;
 import java.util.List;
 
-/** The ACLs of the guest's topic and group, which have the same name, and the requests that change them. */
-final class AclCalls {
+/** Creates ACLs and the requests that change them. The guest's topic and group have the same name. */
+public final class AclCalls {
 
     private static final byte LITERAL = 3;
+    private static final byte PREFIXED = 4;
     private static final byte ALLOW = 3;
     private static final byte ANY = 1;
-    private static final String GUEST = "User:" + GuestUser.NAME;
 
     private AclCalls() {
     }
 
     /** Lets the guest read ACLs. */
     static AclCreation mayReadAcls() {
-        return acl(GUEST, AclOperation.DESCRIBE, ResourceType.CLUSTER).toBuilder().resourceName("kafka-cluster")
-                .build();
+        return allow(GuestUser.NAME, AclOperation.DESCRIBE, ResourceType.CLUSTER, "kafka-cluster");
     }
 
     /** Lets the guest perform an operation on its topic or group. */
     static AclCreation guest(AclOperation operation, ResourceType type) {
-        return acl(GUEST, operation, type);
+        return allow(GuestUser.NAME, operation, type, GuestUser.NAME);
     }
 
     /** Shows that there was another grant, because it is never deleted. */
     static AclCreation mark(int number) {
-        return acl("User:grant-" + number, AclOperation.DESCRIBE, ResourceType.TOPIC);
+        return allow("grant-" + number, AclOperation.DESCRIBE, ResourceType.TOPIC, GuestUser.NAME);
     }
 
-    private static AclCreation acl(String principal, AclOperation operation, ResourceType type) {
-        return AclCreation.builder().resourceType(type.code()).resourceName(GuestUser.NAME)
-                .resourcePatternType(LITERAL).principal(principal).host("*").operation((byte) operation.code())
+    /** Lets a user perform an operation on all resources whose names begin with a prefix. */
+    public static AclCreation allowPrefix(String user, AclOperation operation, ResourceType type, String prefix) {
+        return allow(user, operation, type, prefix).toBuilder().resourcePatternType(PREFIXED).build();
+    }
+
+    /** Lets a user perform an operation on a resource. */
+    public static AclCreation allow(String user, AclOperation operation, ResourceType type, String name) {
+        return AclCreation.builder().resourceType(type.code()).resourceName(name)
+                .resourcePatternType(LITERAL).principal("User:" + user).host("*").operation((byte) operation.code())
                 .permissionType(ALLOW).build();
     }
 
@@ -57,14 +62,14 @@ final class AclCalls {
     }
 
     /** Creates ACLs at once. */
-    static AdminCall<Void> create(List<AclCreation> acls) {
+    public static AdminCall<Void> create(List<AclCreation> acls) {
         return new SimpleCall<>(Api.CREATE_ACLS, SimpleCall.ANY, version ->
                 CreateAclsRequest.builder().creations(acls).build(), (body, version) ->
                 AdminCall.Answer.failed(CreateAclsResponse.read(body, version).results().get(0).errorCode(), null));
     }
 
     /** Deletes an ACL. */
-    static AdminCall<Void> delete(AclCreation acl) {
+    public static AdminCall<Void> delete(AclCreation acl) {
         return new SimpleCall<>(Api.DELETE_ACLS, SimpleCall.ANY, version -> DeleteAclsRequest.builder().filters(List.of(
                 DeleteAclsRequest.DeleteAclsFilter.builder().resourceTypeFilter(acl.resourceType())
                         .resourceNameFilter(acl.resourceName()).patternTypeFilter(acl.resourcePatternType())

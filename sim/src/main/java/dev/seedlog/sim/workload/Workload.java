@@ -75,7 +75,7 @@ public final class Workload {
     }
 
     /** The codecs of the clients. */
-    Codecs codecs() {
+    public Codecs codecs() {
         return codecs;
     }
 

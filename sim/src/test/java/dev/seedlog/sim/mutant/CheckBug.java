@@ -140,6 +140,9 @@ enum CheckBug {
     /** Some denied requests are processed before the client gets the error. */
     DENIED_BUT_DONE("acl-ignored", VerdictOfSeed.NONE,
             Bug.in("server.access.ItemFilter", "handle/5", PlantedAccessBugs.DeniedButDone.class)),
+    /** Any client may fetch as a follower. */
+    ANY_CLIENT_FOLLOWS("denied-read", VerdictOfSeed.NONE,
+            Bug.in("server.api.PartitionApis", "clusterIfFollower/1", PlantedAccessBugs.NoResource.class)),
     /** A controller that does not know the latest ACLs yet checks forwarded requests. */
     ANY_CONTROLLER_CHECKS("denied-wrongly", VerdictOfSeed.ALL,
             Bug.in("quorum.MetadataQuorum", "isActive/0", PlantedBugs.Always.class)),

@@ -1,0 +1,27 @@
+package dev.seedlog.sim.workload.hostile;
+
+import dev.seedlog.base.TopicPartition;
+import dev.seedlog.wire.message.FetchRequest;
+import java.util.Arrays;
+import java.util.List;
+
+/** Builds the Fetch requests of hostile actions. They are valid in every version. */
+final class Fetches {
+
+    private static final int MAX_BYTES = 10_000;
+
+    private Fetches() {
+    }
+
+    /** A consumer's request for partitions from offset 0, without a session and without waiting. */
+    static FetchRequest.Builder of(HostileTopics topics, TopicPartition... partitions) {
+        return FetchRequest.builder().replicaId(-1).minBytes(1).maxBytes(MAX_BYTES).sessionEpoch(-1)
+                .topics(Arrays.stream(partitions).map(partition -> topic(topics, partition)).toList());
+    }
+
+    private static FetchRequest.FetchTopic topic(HostileTopics topics, TopicPartition partition) {
+        return FetchRequest.FetchTopic.builder().topic(partition.topic()).topicId(topics.id(partition.topic()))
+                .partitions(List.of(FetchRequest.FetchPartition.builder().partition(partition.partition())
+                        .partitionMaxBytes(MAX_BYTES).build())).build();
+    }
+}

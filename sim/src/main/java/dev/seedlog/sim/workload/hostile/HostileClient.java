@@ -1,0 +1,92 @@
+package dev.seedlog.sim.workload.hostile;
+
+import dev.seedlog.base.HostPort;
+import dev.seedlog.base.Nanos;
+import dev.seedlog.base.config.SaslMechanism;
+import dev.seedlog.env.RandomSource;
+import dev.seedlog.env.ShardEnv;
+import dev.seedlog.sim.workload.GuestUser;
+import dev.seedlog.sim.workload.Workload;
+import dev.seedlog.wire.Api;
+import dev.seedlog.wire.sasl.SaslCredentials;
+import dev.seedlog.wire.sasl.SaslNetwork;
+import java.util.List;
+
+/** The means of a {@link HostileAction}: connections to a broker, topics, randomness and time. */
+final class HostileClient {
+
+    private final ShardEnv env;
+    /** Its connections log in as the hostile user. */
+    private final ShardEnv user;
+    private final Workload workload;
+    private final HostileTopics topics;
+    private final RandomSource random;
+    private HostPort broker;
+
+    HostileClient(ShardEnv env, Workload workload, HostileTopics topics) {
+        this.env = env;
+        this.workload = workload;
+        this.topics = topics;
+        this.random = env.random().fork(HostileUser.NAME);
+        this.user = SaslNetwork.of(env,
+                new SaslCredentials(SaslMechanism.PLAIN, HostileUser.NAME, HostileUser.PASSWORD, random));
+    }
+
+    /** Aims new connections at the leader of the denied topic. Returns false if it is unknown. */
+    boolean chooseBroker() {
+        HostPort leader = topics.findLeader();
+        broker = leader == null ? broker : leader;
+        return leader != null;
+    }
+
+    /** Opens a connection that logs in as the hostile user. */
+    HostileConnection connect() {
+        return new HostileConnection(user, new HostPort(broker.host(), GuestUser.PORT), workload.recorder(), false);
+    }
+
+    /** Opens a connection to the listener that requires a login, and does not log in. */
+    HostileConnection connectWithoutLogin() {
+        return new HostileConnection(env, new HostPort(broker.host(), GuestUser.PORT), workload.recorder(), false);
+    }
+
+    /** Opens a connection of a super user to the same broker. It may receive the denied topic. */
+    HostileConnection connectAsSuperUser() {
+        return new HostileConnection(env, broker, workload.recorder(), true);
+    }
+
+    HostileTopics topics() {
+        return topics;
+    }
+
+    Workload workload() {
+        return workload;
+    }
+
+    ShardEnv env() {
+        return env;
+    }
+
+    RandomSource random() {
+        return random;
+    }
+
+    <T> T oneOf(List<T> choices) {
+        return choices.get(random.nextInt(choices.size()));
+    }
+
+    /** Draws a version of an API, not below {@code minVersion}. */
+    short version(Api api, int minVersion) {
+        int min = Math.max(minVersion, api.lowestVersion());
+        return (short) (min + random.nextInt(api.highestVersion() - min + 1));
+    }
+
+    /** Runs a later step of an action. */
+    void after(long delayMs, Runnable step) {
+        env.timers().create("hostile step", step).startIn(Nanos.ofMillis(delayMs));
+    }
+
+    /** Fails the run with a violation that specs/FAULTS.md lists. */
+    void broken(String kind, String what) {
+        workload.recorder().broken(kind, what);
+    }
+}

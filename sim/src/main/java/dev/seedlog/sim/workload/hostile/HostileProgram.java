@@ -1,0 +1,98 @@
+package dev.seedlog.sim.workload.hostile;
+
+import dev.seedlog.base.Nanos;
+import dev.seedlog.client.ClientSettings;
+import dev.seedlog.client.ClusterClient;
+import dev.seedlog.env.NodeControl;
+import dev.seedlog.env.NodeProgram;
+import dev.seedlog.env.ShardEnv;
+import dev.seedlog.env.ShardMessage;
+import dev.seedlog.env.ShardProgram;
+import dev.seedlog.env.Timer;
+import dev.seedlog.sim.workload.Workload;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The hostile client of a run. It starts a random action about once a second, until the faults end. */
+public final class HostileProgram implements NodeProgram {
+
+    private static final int MAX_PAUSE_MS = 2_000;
+
+    private final Workload workload;
+    private final ClientSettings settings;
+
+    /** Creates the client. */
+    public HostileProgram(Workload workload, ClientSettings settings) {
+        this.workload = workload;
+        this.settings = settings;
+    }
+
+    private static List<HostileAction> actions() {
+        List<HostileAction> actions = new ArrayList<>();
+        actions.add(new DeniedFetch());
+        return actions;
+    }
+
+    @Override
+    public ShardProgram createShard(ShardEnv env, NodeControl control) {
+        return new Shard(env, control);
+    }
+
+    /** The only shard. */
+    private final class Shard implements ShardProgram {
+
+        private final ShardEnv env;
+        private final NodeControl control;
+        private final List<HostileAction> actions = actions();
+        private final Timer next;
+        private ClusterClient cluster;
+        private HostileTopics topics;
+        private HostileClient client;
+
+        private Shard(ShardEnv env, NodeControl control) {
+            this.env = env;
+            this.control = control;
+            this.next = env.timers().create(HostileUser.NAME, this::act);
+        }
+
+        @Override
+        public void start() {
+            cluster = new ClusterClient(env, workload.bootstrap(), settings, channel -> { });
+            topics = new HostileTopics(env, workload, cluster);
+            client = new HostileClient(env, workload, topics);
+            topics.create(() -> next.startIn(0));
+        }
+
+        private void act() {
+            if (workload.ending()) {
+                return;
+            }
+            next.startIn(Nanos.ofMillis(client.random().nextInt(MAX_PAUSE_MS)));
+            if (client.chooseBroker()) {
+                HostileAction action = client.oneOf(actions);
+                env.probes().hit("hostile." + action.getClass().getSimpleName());
+                action.start(client);
+            }
+        }
+
+        @Override
+        public void onMail(int fromShard, ShardMessage message) {
+            // There is one shard.
+        }
+
+        @Override
+        public void endTurn() {
+            if (cluster != null) {
+                cluster.endTurn();
+            }
+        }
+
+        @Override
+        public void stop() {
+            next.stop();
+            topics.stop();
+            cluster.stop();
+            control.stopped();
+        }
+    }
+}

@@ -1,0 +1,152 @@
+package dev.seedlog.sim.workload.hostile;
+
+import dev.seedlog.base.BufferSlice;
+import dev.seedlog.base.HostPort;
+import dev.seedlog.base.Nanos;
+import dev.seedlog.base.TopicPartition;
+import dev.seedlog.base.Uuid;
+import dev.seedlog.client.AdminCall;
+import dev.seedlog.client.AdminClient;
+import dev.seedlog.client.AdminListener;
+import dev.seedlog.client.ClusterClient;
+import dev.seedlog.client.ClusterView;
+import dev.seedlog.client.SimpleCall;
+import dev.seedlog.client.TopicCalls;
+import dev.seedlog.env.ShardEnv;
+import dev.seedlog.metadata.AclOperation;
+import dev.seedlog.metadata.ResourceType;
+import dev.seedlog.record.BatchBuilder;
+import dev.seedlog.record.Compression;
+import dev.seedlog.record.CompressionLevels;
+import dev.seedlog.sim.workload.AclCalls;
+import dev.seedlog.sim.workload.Workload;
+import dev.seedlog.wire.Api;
+import dev.seedlog.wire.ErrorCode;
+import dev.seedlog.wire.Payload;
+import dev.seedlog.wire.message.CreateAclsRequest.AclCreation;
+import dev.seedlog.wire.message.ProduceRequest;
+import dev.seedlog.wire.message.ProduceResponse;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The two topics of the hostile client, which a super user creates. The hostile user may read and write {@link
+ * #ALLOWED}, and use groups and transactional ids that begin with its name. It has no permission on {@link #DENIED}.
+ */
+final class HostileTopics {
+
+    /** A topic with as many partitions as there are brokers. */
+    static final String ALLOWED = HostileUser.NAME + "-allowed";
+    /** The only partition of a topic whose records contain {@link #SECRET}. */
+    static final TopicPartition DENIED = new TopicPartition("confidential", 0);
+    /** The value of records that the hostile user must never receive. */
+    static final String SECRET = "#for super users only";
+
+    private static final long TIMEOUT_NANOS = Nanos.ofSeconds(15);
+    private static final int PRODUCE_TIMEOUT_MS = 5_000;
+
+    private final ShardEnv env;
+    private final Workload workload;
+    private final ClusterClient cluster;
+    private final AdminClient admin;
+    private final BatchBuilder batches;
+
+    HostileTopics(ShardEnv env, Workload workload, ClusterClient cluster) {
+        this.env = env;
+        this.workload = workload;
+        this.cluster = cluster;
+        this.admin = new AdminClient(env, cluster, TIMEOUT_NANOS);
+        this.batches = new BatchBuilder(workload.codecs(), CompressionLevels.DEFAULT);
+    }
+
+    /** Creates the topics, the ACLs and a first secret record. */
+    void create(Runnable then) {
+        short replicas = workload.plan().topics().get(0).replicas();
+        Map<String, String> configs = Map.of("retention.ms", "-1");
+        call(TopicCalls.create(ALLOWED, workload.bootstrap().size(), replicas, configs), () ->
+                call(TopicCalls.create(DENIED.topic(), 1, replicas, configs), () ->
+                        call(AclCalls.create(acls()), () -> {
+                            cluster.want(List.of(ALLOWED, DENIED.topic()));
+                            appendSecret(then);
+                        })));
+    }
+
+    private static List<AclCreation> acls() {
+        List<AclCreation> acls = new ArrayList<>();
+        for (AclOperation operation : List.of(AclOperation.READ, AclOperation.WRITE)) {
+            acls.add(AclCalls.allow(HostileUser.NAME, operation, ResourceType.TOPIC, ALLOWED));
+        }
+        acls.add(AclCalls.allowPrefix(HostileUser.NAME, AclOperation.READ, ResourceType.GROUP, HostileUser.NAME));
+        acls.add(AclCalls.allowPrefix(HostileUser.NAME, AclOperation.WRITE, ResourceType.TRANSACTIONAL_ID,
+                HostileUser.NAME));
+        return acls;
+    }
+
+    /** Appends a record to the denied topic, as a super user. */
+    void appendSecret(Runnable then) {
+        call(new SimpleCall<Void>(Api.PRODUCE, new AdminCall.LeaderOf(DENIED), version -> produce(DENIED, SECRET),
+                (body, version) -> AdminCall.Answer.failed(ProduceResponse.read(body, version).responses().get(0)
+                        .partitionResponses().get(0).errorCode(), null)), then);
+    }
+
+    /** A request of any version that appends one record with acks=1. It is valid until the next one is created. */
+    ProduceRequest produce(TopicPartition partition, String value) {
+        batches.begin(0, Compression.NONE).append(env.clock().epochMillis(), null,
+                BufferSlice.of(value.getBytes(StandardCharsets.UTF_8)));
+        return ProduceRequest.builder().acks((short) 1).timeoutMs(PRODUCE_TIMEOUT_MS).topicData(List.of(
+                ProduceRequest.TopicProduceData.builder().name(partition.topic()).topicId(id(partition.topic()))
+                        .partitionData(List.of(ProduceRequest.PartitionProduceData.builder()
+                                .index(partition.partition()).records(Payload.of(batches.build())).build()))
+                        .build())).build();
+    }
+
+    /** Repeats a call of the super user until it succeeds or the faults end. */
+    <T> void call(AdminCall<T> call, Runnable then) {
+        admin.call(call, new AdminListener<T>() {
+            @Override
+            public void onDone(T result) {
+                then.run();
+            }
+
+            @Override
+            public void onFailed(ErrorCode error, String message, boolean certain) {
+                if (error == ErrorCode.TOPIC_ALREADY_EXISTS) {
+                    then.run();
+                } else if (!workload.ending()) {
+                    env.timers().create("hostile retry", () -> call(call, then)).startIn(Nanos.ofSeconds(1));
+                }
+            }
+        });
+    }
+
+    /** The id of one of the topics; zero if it is unknown. */
+    Uuid id(String topic) {
+        return cluster.view().topicId(topic);
+    }
+
+    /** The address of the denied topic's leader, or null. Also refreshes the metadata for the next call. */
+    HostPort findLeader() {
+        cluster.requestMetadata();
+        return cluster.view().broker(leaderId(DENIED));
+    }
+
+    /** A partition of the allowed topic; if possible, one with the same leader as the denied topic. */
+    TopicPartition allowedPartition() {
+        int index = Math.max(0, cluster.view().partitionCount(ALLOWED) - 1);
+        while (index > 0 && leaderId(new TopicPartition(ALLOWED, index)) != leaderId(DENIED)) {
+            index--;
+        }
+        return new TopicPartition(ALLOWED, index);
+    }
+
+    private int leaderId(TopicPartition partition) {
+        ClusterView.Leader leader = cluster.view().leader(partition);
+        return leader == null ? ClusterView.NO_LEADER : leader.nodeId();
+    }
+
+    void stop() {
+        admin.stop();
+    }
+}
