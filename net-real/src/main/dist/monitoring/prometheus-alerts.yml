@@ -29,6 +29,12 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.instance }} leads {{ $value }} partitions that refuse acks=all"
+      - alert: SeedlogFailedRequests
+        expr: increase(kafka_server_requestfailures_failedrequests_total[10m]) > 0
+        labels: {severity: warning}
+        annotations:
+          summary: "Requests to {{ $labels.instance }} have failed with an unexpected exception"
+          description: "This is a bug of Seedlog. Please report the node's log line with 'this is a bug'."
       - alert: SeedlogUnderReplicated
         expr: sum by (instance) (kafka_server_replicamanager_underreplicatedpartitions) > 0
         for: 5m

@@ -13,6 +13,22 @@ public final class InvariantViolation extends RuntimeException {
         this.id = id;
     }
 
+    /**
+     * The violation to throw if an exception has interrupted a change of durable or replicated state. Otherwise the
+     * exception would only fail the request that caused the change, and the node would go on with half of it.
+     *
+     * @param change what was changed, such as {@code an append to orders-3}
+     */
+    public static InvariantViolation interrupted(String change, Throwable cause) {
+        if (cause instanceof InvariantViolation violation) {
+            return violation;
+        }
+        InvariantViolation violation = new InvariantViolation("change-complete",
+                change + " was interrupted by " + cause);
+        violation.initCause(cause);
+        return violation;
+    }
+
     /** The invariant's id in specs/INVARIANTS.md. */
     public String id() {
         return id;

@@ -24,6 +24,7 @@ import java.util.List;
 public final class CreateDelegationTokenHandler {
 
     private static final long NO_TIME = -1;
+    private static final short FIRST_VERSION_WITH_REQUESTER = 3;
 
     /** The request as nodes send it to the active controller. */
     public static final ControllerCall<CreateDelegationTokenRequest, CreateDelegationTokenResponse> CALL =
@@ -31,7 +32,7 @@ public final class CreateDelegationTokenHandler {
                     CreateDelegationTokenHandler::read,
                     (call, request) -> new CreateDelegationTokenHandler(call.controller().image(),
                             call.controller().delegationTokens(), call.controller().random())
-                            .decide(request, call.user(), call.at().epochMillis()),
+                            .decide(request, call.version(), call.user(), call.at().epochMillis()),
                     refusal -> CreateDelegationTokenResponse.builder().errorCode(refusal.error().code())
                             .issueTimestampMs(NO_TIME).expiryTimestampMs(NO_TIME).maxTimestampMs(NO_TIME).build(),
                     CreateDelegationTokenResponse::errorCode);
@@ -48,8 +49,8 @@ public final class CreateDelegationTokenHandler {
         this.random = random;
     }
 
-    Decision<MetadataRecord, CreateDelegationTokenResponse> decide(CreateDelegationTokenRequest request, String client,
-                                                                   long nowMillis) {
+    Decision<MetadataRecord, CreateDelegationTokenResponse> decide(CreateDelegationTokenRequest request, short version,
+                                                                   String client, long nowMillis) {
         tokens.requireEnabled(image);
         boolean isForClient = request.ownerPrincipalName() == null || request.ownerPrincipalName().isEmpty();
         String ownerType = isForClient ? USER : request.ownerPrincipalType();
@@ -64,9 +65,11 @@ public final class CreateDelegationTokenHandler {
                 .owner(ownerType + ":" + owner).requester(USER + ":" + client).renewers(renewers(request))
                 .issueTimestamp(nowMillis).maxTimestamp(maxTimestamp).expirationTimestamp(Math.min(maxTimestamp,
                         DelegationTokens.after(nowMillis, tokens.settings().expiryTimeMs()))).build();
-        return Decision.atomic(List.of(MetadataRecord.of(token)), CreateDelegationTokenResponse.builder()
-                .principalType(ownerType).principalName(owner)
-                .tokenRequesterPrincipalType(USER).tokenRequesterPrincipalName(client)
+        CreateDelegationTokenResponse.Builder response = CreateDelegationTokenResponse.builder();
+        if (version >= FIRST_VERSION_WITH_REQUESTER) {
+            response.tokenRequesterPrincipalType(USER).tokenRequesterPrincipalName(client);
+        }
+        return Decision.atomic(List.of(MetadataRecord.of(token)), response.principalType(ownerType).principalName(owner)
                 .issueTimestampMs(nowMillis).expiryTimestampMs(token.expirationTimestamp())
                 .maxTimestampMs(maxTimestamp).tokenId(token.tokenId())
                 .hmac(BufferSlice.of(tokens.settings().key().hmacOf(token.tokenId()))).build());

@@ -1,5 +1,6 @@
 package dev.seedlog.coordinator;
 
+import dev.seedlog.base.InvariantViolation;
 import dev.seedlog.env.Timer;
 import dev.seedlog.log.PartitionLog;
 import dev.seedlog.machine.Command;
@@ -70,7 +71,7 @@ final class CoordinatorPartition<T, M extends CoordinatorMachine<T>> {
         this.buffer = buffer;
         log = new CoordinatorLog<>(leader, codec, tools, commitTimes);
         host = new MachineHost<>(machine, log, MachineRefusals.COORDINATOR, tools.clock(), tools.timers(),
-                tools.faults(), MAX_PENDING_ANSWERS);
+                tools.faults(), tools.failures(), MAX_PENDING_ANSWERS);
         loading = tools.timers().create("coordinator-load", this::advance);
         deletionRetry = tools.timers().create("coordinator-deletion", this::deleteTopics);
         // Topics may have been deleted while there was no coordinator. Their names are unknown, but the image is
@@ -175,7 +176,11 @@ final class CoordinatorPartition<T, M extends CoordinatorMachine<T>> {
             reply.refuse(Refusal.of(outcome.error()));
             return;
         }
-        machine.transactionEnded(marker.producerId(), marker.isCommit());
+        try {
+            machine.transactionEnded(marker.producerId(), marker.isCommit());
+        } catch (RuntimeException | StackOverflowError e) {
+            throw InvariantViolation.interrupted("the end of a transaction in " + leader.log().partition(), e);
+        }
         submit(deciding -> at -> Decision.read(ErrorCode.NONE), reply);
     }
 

@@ -153,6 +153,7 @@ public final class CoordinatorRuntime<T, M extends CoordinatorMachine<T>> implem
         led.values().forEach(partition -> partition.addTo(counts));
         counts.report(report, type);
         commitWaits.report(report, type);
+        tools.failures().report(report);
     }
 
     /** Applies metadata changes: the coordinators delete the state of deleted topics. */

@@ -15,6 +15,11 @@ public interface Probes {
     /** The rare path {@code id} ran. */
     void hit(String id);
 
+    /** An unexpected exception has failed a request ({@link RequestFailures}). */
+    default void requestFailed(Throwable cause) {
+        // Only the simulator ends its run.
+    }
+
     /**
      * This broker has become the leader of a partition.
      *

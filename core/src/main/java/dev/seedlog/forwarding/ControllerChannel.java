@@ -317,7 +317,12 @@ public final class ControllerChannel implements ControllerGateway {
                         : channel.send(Api.ENVELOPE, Api.ENVELOPE.highestVersion(),
                                 Envelope.of(call.client(), call.api(), version, request), attemptNanos, this);
             } catch (WireEncodingException e) {
-                LOG.error("the {} request of version {} to the controller cannot be encoded", call.api(), version, e);
+                if (call.client() == null) {
+                    LOG.error("The {} request of version {} to the controller cannot be encoded", call.api(), version,
+                            e);
+                } else {
+                    call.client().fail(e);
+                }
                 refuse(Refusal.of(ErrorCode.UNKNOWN_SERVER_ERROR));
                 return true;
             }

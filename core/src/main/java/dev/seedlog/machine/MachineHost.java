@@ -1,10 +1,13 @@
 package dev.seedlog.machine;
 
 import dev.seedlog.base.Invariant;
+import dev.seedlog.base.InvariantViolation;
 import dev.seedlog.env.Clock;
 import dev.seedlog.env.Faults;
+import dev.seedlog.env.RequestFailures;
 import dev.seedlog.env.Timer;
 import dev.seedlog.env.Timers;
+import dev.seedlog.wire.ErrorCode;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -14,7 +17,8 @@ import java.util.List;
  * lost.
  *
  * <p>Decisions do not change state. So a command can be rejected until its append succeeds. After that, only a lost
- * leadership or a disk error can remove its records.
+ * leadership or a disk error can remove its records. For the same reason, an exception in a decision only fails its
+ * command, and an exception after it stops the node ({@link RequestFailures}).
  */
 public final class MachineHost<T> {
 
@@ -29,6 +33,7 @@ public final class MachineHost<T> {
     private final MachineRefusals refusals;
     private final Clock clock;
     private final Faults faults;
+    private final RequestFailures failures;
     private final CommitQueue queue;
     private final DeferredReplies deferred = new DeferredReplies();
     private final Timer timer;
@@ -40,18 +45,23 @@ public final class MachineHost<T> {
     private boolean graceGiven;
     private long lastRequest = DecisionPoint.NO_REQUEST;
 
+    /** A decision with its records in batches; they are null if a record is larger than a batch may be. */
+    private record Batched<T, A>(Decision<T, A> decision, List<List<T>> batches) {
+    }
+
     /**
      * Creates an idle machine.
      *
      * @param queueCapacity the limit of responses that wait for a commit
      */
     public MachineHost(ReplicatedMachine<T> machine, MachineLog<T> log, MachineRefusals refusals, Clock clock,
-                       Timers timers, Faults faults, int queueCapacity) {
+                       Timers timers, Faults faults, RequestFailures failures, int queueCapacity) {
         this.machine = machine;
         this.log = log;
         this.refusals = refusals;
         this.clock = clock;
         this.faults = faults;
+        this.failures = failures;
         this.queue = new CommitQueue(queueCapacity);
         this.timer = timers.create("machine", this::onTimer);
     }
@@ -95,14 +105,11 @@ public final class MachineHost<T> {
     public void highWatermarkMoved() {
         if (stage == MachineStage.CATCHING_UP && log.highWatermark() >= loadedEndOffset) {
             become(MachineStage.ACTIVE);
-            if (carryOut(machine.activate(point(DecisionPoint.NO_REQUEST))) != null) {
+            if (carryOut(batched(machine.activate(point(DecisionPoint.NO_REQUEST)))) != null) {
                 end();
             }
         }
-        if (stage == MachineStage.ACTIVE) {
-            queue.committed(log.highWatermark());
-            arm();
-        }
+        releaseCommitted();
     }
 
     /** The leadership or the log directory is lost: rejects all waiting requests and drops the state. */
@@ -136,24 +143,37 @@ public final class MachineHost<T> {
             return;
         }
         long request = ++lastRequest;
+        Batched<T, A> decided;
         try {
-            Decision<T, A> decision = command.decide(point(request));
-            Refusal refusal = append(decision);
-            if (refusal != null) {
-                reply.refuse(refusal);
-            } else if (decision.isDeferred()) {
-                deferred.add(request, reply);
-                answer(decision, deadlineNanos, null);
-            } else {
-                answer(decision, deadlineNanos, reply);
-            }
+            decided = batched(command.decide(point(request)));
         } catch (RefusedException e) {
             // The reason may be uncommitted state, so the error waits for its commit.
             queue.holdRefusal(log.endOffset(), deadlineNanos, e.refusal(), reply);
+            releaseCommitted();
+            return;
+        } catch (RuntimeException | StackOverflowError e) {
+            failures.contain("A command", machine.getClass().getSimpleName(), e);
+            reply.refuse(Refusal.of(ErrorCode.UNKNOWN_SERVER_ERROR));
+            return;
         }
-        if (stage == MachineStage.ACTIVE) {
-            queue.committed(log.highWatermark());
-            arm();
+        try {
+            carryOut(request, decided, deadlineNanos, reply);
+            releaseCommitted();
+        } catch (RuntimeException | StackOverflowError e) {
+            throw InvariantViolation.interrupted("a command of " + machine.getClass().getSimpleName(), e);
+        }
+    }
+
+    /** Executes the decision of a command. */
+    private <A> void carryOut(long request, Batched<T, A> decided, long deadlineNanos, Reply<A> reply) {
+        Refusal refusal = append(decided);
+        if (refusal != null) {
+            reply.refuse(refusal);
+        } else if (decided.decision().isDeferred()) {
+            deferred.add(request, reply);
+            answer(decided.decision(), deadlineNanos, null);
+        } else {
+            answer(decided.decision(), deadlineNanos, reply);
         }
     }
 
@@ -162,12 +182,20 @@ public final class MachineHost<T> {
      *
      * @return the error, or null
      */
-    private Refusal carryOut(Decision<T, ?> decision) {
-        Refusal refusal = queue.isFull() ? refusals.full() : append(decision);
+    private Refusal carryOut(Batched<T, ?> decided) {
+        Refusal refusal = queue.isFull() ? refusals.full() : append(decided);
         if (refusal == null) {
-            answer(decision, ReplicatedMachine.NEVER, null);
+            answer(decided.decision(), ReplicatedMachine.NEVER, null);
         }
         return refusal;
+    }
+
+    /** Sends the responses whose records are committed, and sets the timer for the others. */
+    private void releaseCommitted() {
+        if (stage == MachineStage.ACTIVE) {
+            queue.committed(log.highWatermark());
+            arm();
+        }
     }
 
     /** Sends the response of the command, unless it is deferred, and those of deferred requests. */
@@ -189,7 +217,8 @@ public final class MachineHost<T> {
      *
      * @return the error, or null; after an error nothing has changed
      */
-    private Refusal append(Decision<T, ?> decision) {
+    private Refusal append(Batched<T, ?> decided) {
+        Decision<T, ?> decision = decided.decision();
         if (decision.records().isEmpty()) {
             decision.changes().forEach(Runnable::run);
             return null;
@@ -198,7 +227,7 @@ public final class MachineHost<T> {
         if (refusal != null) {
             return refusal;
         }
-        List<List<T>> batches = batches(decision.records());
+        List<List<T>> batches = decided.batches();
         if (batches == null || batches.size() > 1 && decision.kind() == Decision.Kind.ATOMIC) {
             return refusals.tooLarge();
         }
@@ -215,6 +244,11 @@ public final class MachineHost<T> {
             offset++;
         }
         return null;
+    }
+
+    /** Measures the records before anything changes, which finds those that cannot be encoded. */
+    private <A> Batched<T, A> batched(Decision<T, A> decision) {
+        return new Batched<>(decision, decision.records().isEmpty() ? List.of() : batches(decision.records()));
     }
 
     /**
@@ -259,18 +293,25 @@ public final class MachineHost<T> {
         armedForNanos = ReplicatedMachine.NEVER;
         queue.expire(now, refusals.timedOut());
         if (machine.nextDeadlineNanos() <= now && retryAtNanos <= now) {
-            Decision<T, ?> decision = machine.onDeadline(point(DecisionPoint.NO_REQUEST));
-            if (carryOut(decision) != null) {
+            Batched<T, ?> decided = decideDeadline();
+            if (decided == null || carryOut(decided) != null) {
                 retryAtNanos = now + RETRY_NANOS;
             } else {
-                boolean isEmpty = decision.records().isEmpty() && decision.changes().isEmpty();
+                boolean isEmpty = decided.decision().records().isEmpty() && decided.decision().changes().isEmpty();
                 Invariant.check(!isEmpty || machine.nextDeadlineNanos() > now, "machine-deadline",
                         "a deadline has passed without a decision");
             }
         }
-        if (stage == MachineStage.ACTIVE) {
-            queue.committed(log.highWatermark());
-            arm();
+        releaseCommitted();
+    }
+
+    /** The decision of the expired timer; null if it has failed. */
+    private Batched<T, ?> decideDeadline() {
+        try {
+            return batched(machine.onDeadline(point(DecisionPoint.NO_REQUEST)));
+        } catch (RuntimeException | StackOverflowError e) {
+            failures.contain("The decision of a timer", machine.getClass().getSimpleName(), e);
+            return null;
         }
     }
 

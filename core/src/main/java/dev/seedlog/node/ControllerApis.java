@@ -1,6 +1,7 @@
 package dev.seedlog.node;
 
 import dev.seedlog.env.Probes;
+import dev.seedlog.env.RequestFailures;
 import dev.seedlog.quorum.MetadataQuorum;
 import dev.seedlog.quorum.QuorumHandlers;
 import dev.seedlog.server.api.AdminApis;
@@ -26,7 +27,8 @@ final class ControllerApis {
     }
 
     /** Registers the APIs. The listeners are open already, because other voters must know their ports. */
-    static void register(ApiTable apis, AdminTools tools, BrokerWatches watches, Probes probes) {
+    static void register(ApiTable apis, AdminTools tools, BrokerWatches watches, Probes probes,
+                         RequestFailures failures) {
         MetadataQuorum quorum = tools.quorum();
         Authorizer authorizer = StandardAuthorizer.of(tools.node(), quorum::image, quorum.driver().clock());
         RequestStage[] stages = {new QuotaStage(ClientQuotas.NONE, quorum.driver().clock()),
@@ -38,7 +40,7 @@ final class ControllerApis {
         QuorumApis internal = new QuorumApis(here);
         internal.registerReplication(new QuorumHandlers(quorum.driver(), probes));
         internal.registerNodes(tools.controller(), watches::heard);
-        internal.registerForwarding(new EnvelopeHandler(forwarded, quorum::isActive));
+        internal.registerForwarding(new EnvelopeHandler(forwarded, quorum::isActive, failures));
         new ApiVersionsHandler(apis, quorum::image, new FeatureFacts(quorum::appliedOffset, quorum::kraftVersion))
                 .register(here);
         SaslHandlers.register(here);

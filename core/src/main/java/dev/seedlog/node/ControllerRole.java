@@ -8,6 +8,7 @@ import dev.seedlog.controller.Controller;
 import dev.seedlog.controller.ControllerSettings;
 import dev.seedlog.controller.DelegationTokenSettings;
 import dev.seedlog.env.LogLevels;
+import dev.seedlog.env.RequestFailures;
 import dev.seedlog.env.ShardEnv;
 import dev.seedlog.forwarding.ControllerChannels;
 import dev.seedlog.machine.Refusal;
@@ -49,6 +50,7 @@ final class ControllerRole {
     private final NodeListeners listeners;
     private final LogLevels logLevels;
     private final ApiTable apis = new ApiTable();
+    private final RequestFailures failures;
     private final ConnectionManager connections;
     private final BrokerWatches watches;
     /** Null until the quorum has started, as are the controller and the registration. */
@@ -69,7 +71,8 @@ final class ControllerRole {
         this.logLevels = node.logLevels();
         this.watches = new BrokerWatches(env, config.nodeId(), config.interBrokerListenerName(), this::onBrokerGone);
         ConnectionLimits limits = NodeListeners.limits(config, config.config(), env.shards().count());
-        this.connections = new ConnectionManager(env, limits, new RequestPipeline(apis),
+        this.failures = new RequestFailures(env.clock(), env.probes());
+        this.connections = new ConnectionManager(env, limits, new RequestPipeline(apis, failures),
                 new ConnectionCounts(env.network(), limits),
                 SaslListeners.of(config, env, () -> MetadataImage.EMPTY), CertificatePrincipals.of(config));
         connections.hold();
@@ -101,7 +104,7 @@ final class ControllerRole {
         quorum.whenLeaderChanges(watches::leadershipChanged);
         ControllerApis.register(apis, new AdminTools(ProcessRole.CONTROLLER, config,
                 new ClusterIdentity(clusterId, config.nodeId()), quorum, controller,
-                new BrokerLoggers(logLevels, config.nodeId())), watches, env.probes());
+                new BrokerLoggers(logLevels, config.nodeId())), watches, env.probes(), failures);
         connections.serve();
         registration = new ControllerRegistration(env, channels.lifecycle(), config.nodeId(), endpoints);
     }

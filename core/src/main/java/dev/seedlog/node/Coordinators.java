@@ -10,6 +10,7 @@ import dev.seedlog.coordinator.CoordinatorTools;
 import dev.seedlog.coordinator.txn.ProducerIdBlocks;
 import dev.seedlog.coordinator.txn.TransactionCoordinator;
 import dev.seedlog.env.RandomSource;
+import dev.seedlog.env.RequestFailures;
 import dev.seedlog.env.ShardEnv;
 import dev.seedlog.forwarding.BrokerRequests;
 import dev.seedlog.group.GroupConfig;
@@ -99,7 +100,8 @@ final class Coordinators {
         RandomSource random = env.random().fork("groups");
         return new CoordinatorRuntime<>(InternalTopics.CONSUMER_OFFSETS, metadata::image,
                 () -> new GroupMachine(groupConfig, random, metrics), new GroupRecordCodec(),
-                new CoordinatorTools(env.clock(), env.timers(), env.faults(), codecs, offsetLogs(config)));
+                new CoordinatorTools(env.clock(), env.timers(), env.faults(),
+                        new RequestFailures(env.clock(), env.probes()), codecs, offsetLogs(config)));
     }
 
     private static CoordinatorLogSettings offsetLogs(Config config) {

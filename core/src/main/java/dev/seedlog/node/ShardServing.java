@@ -1,6 +1,7 @@
 package dev.seedlog.node;
 
 import dev.seedlog.base.config.NodeConfig;
+import dev.seedlog.env.RequestFailures;
 import dev.seedlog.env.ShardEnv;
 import dev.seedlog.env.ShardMessage;
 import dev.seedlog.metadata.MetadataView;
@@ -48,6 +49,7 @@ final class ShardServing {
     private final QuotaStage quotaStage;
     private final AuthorizationStage authorization;
     private final AccessStage access;
+    private final RequestFailures failures;
     private ConnectionManager clients;
     private ShardWork work;
 
@@ -59,6 +61,7 @@ final class ShardServing {
         this.data = data;
         this.metadata = metadata;
         this.post = post;
+        this.failures = new RequestFailures(env.clock(), env.probes());
         this.quotas = new ShardQuotas(env, metadata, QuotaWindows.ofClients(config.config()),
                 post::sendToOthers);
         this.quotaStage = new QuotaStage(quotas, env.clock());
@@ -80,7 +83,8 @@ final class ShardServing {
     void begin(ConnectionAdmission admission, MetadataGate gate) {
         ApiTable checked = checked();
         ApiTable gated = new ApiTable();
-        gated.addAll(localApis.definitions(), checked, new MetadataGateStage(gate, new RequestPipeline(checked)));
+        gated.addAll(localApis.definitions(), checked,
+                new MetadataGateStage(gate, new RequestPipeline(checked, failures)));
         begin(localApis.definitions(), gated, admission);
     }
 
@@ -97,8 +101,8 @@ final class ShardServing {
     }
 
     private void begin(List<ApiDefinition<?>> apis, ApiTable own, ConnectionAdmission admission) {
-        RequestPipeline pipeline = new RequestPipeline(forClients);
-        ShardRequests requests = new ShardRequests(post, new RequestPipeline(own), env.clock());
+        RequestPipeline pipeline = new RequestPipeline(forClients, failures);
+        ShardRequests requests = new ShardRequests(post, new RequestPipeline(own, failures), env.clock());
         PartitionOwnership partitions = new PartitionOwnership(data.owners(), metadata);
         forClients.addAll(apis, own, quotaStage, authorization, new ApiRouting(requests,
                 new RequestOwnership(data.owners(), partitions, data.coordinators().groups(),

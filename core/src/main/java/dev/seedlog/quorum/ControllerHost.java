@@ -2,6 +2,7 @@ package dev.seedlog.quorum;
 
 import dev.seedlog.controller.Controller;
 import dev.seedlog.controller.ControllerCall;
+import dev.seedlog.env.RequestFailures;
 import dev.seedlog.env.ShardEnv;
 import dev.seedlog.env.Timer;
 import dev.seedlog.forwarding.ControllerGateway;
@@ -37,6 +38,7 @@ public final class ControllerHost implements ControllerGateway {
     private final QuorumTools tools;
     private final Controller controller;
     private final ControllerMetrics metrics;
+    private final RequestFailures failures;
     private final MetadataMachineLog log;
     private final MachineHost<MetadataRecord> host;
     private final Timer next;
@@ -57,9 +59,10 @@ public final class ControllerHost implements ControllerGateway {
         this.tools = tools;
         this.controller = controller;
         this.metrics = new ControllerMetrics(env.clock());
+        this.failures = new RequestFailures(env.clock(), env.probes());
         this.log = new MetadataMachineLog(env, driver, tools.builder());
         this.host = new MachineHost<>(controller, log, MachineRefusals.CONTROLLER, env.clock(), env.timers(),
-                env.faults(), MOST_ANSWERS_WAITING);
+                env.faults(), failures, MOST_ANSWERS_WAITING);
         this.lingerNanos = lingerNanos;
         this.linger = env.timers().create("controller linger", () -> driver.guarded(this::decideGathered));
         this.next = env.timers().create("controller load", () -> driver.guarded(this::load));
@@ -191,6 +194,7 @@ public final class ControllerHost implements ControllerGateway {
     /** Reports the commands, and what the active controller knows of its clients. */
     void report(MetricReport report) {
         metrics.report(report);
+        failures.report(report);
         if (isActive()) {
             controller.report(report, env.clock().nanoTime());
         }

@@ -35,18 +35,19 @@ public final class QuorumHandlers {
 
     /** Handles UpdateRaftVoter. */
     public void updateVoter(RequestContext context, UpdateRaftVoterRequest request) {
-        driver.handle(VoterChangeMessages.received(request, driver.settings().listener()), (response, none) -> {
-            if (response.error() == ErrorCode.NONE) {
-                probes.hit("quorum.voter.updated");
-            }
-            context.respond(VoterChangeMessages.updateResponse(response, listener(context)));
-        });
+        driver.handle(VoterChangeMessages.received(request, driver.settings().listener()),
+                RaftReply.to(context, (response, none) -> {
+                    if (response.error() == ErrorCode.NONE) {
+                        probes.hit("quorum.voter.updated");
+                    }
+                    return VoterChangeMessages.updateResponse(response, listener(context));
+                }));
     }
 
     /** Handles Vote. */
     public void vote(RequestContext context, VoteRequest request) {
-        VoteMessages.received(request).ifPresentOrElse(asked -> driver.handle(asked, (response, none) ->
-                context.respond(response instanceof RaftResponse.Vote vote
+        VoteMessages.received(request).ifPresentOrElse(asked -> driver.handle(asked,
+                RaftReply.to(context, (response, none) -> response instanceof RaftResponse.Vote vote
                         ? VoteMessages.response(vote, listener(context), context.version())
                         : VoteMessages.refusal(response.error()))),
                 () -> context.respond(VoteMessages.refusal(ErrorCode.INVALID_REQUEST)));
@@ -54,8 +55,8 @@ public final class QuorumHandlers {
 
     /** Handles BeginQuorumEpoch. */
     public void begin(RequestContext context, BeginQuorumEpochRequest request) {
-        BeginQuorumEpochMessages.received(request).ifPresentOrElse(asked -> driver.handle(asked, (response, none) ->
-                context.respond(response instanceof RaftResponse.BeginQuorumEpoch begin
+        BeginQuorumEpochMessages.received(request).ifPresentOrElse(asked -> driver.handle(asked,
+                RaftReply.to(context, (response, none) -> response instanceof RaftResponse.BeginQuorumEpoch begin
                         ? BeginQuorumEpochMessages.response(begin, listener(context), context.version())
                         : BeginQuorumEpochMessages.refusal(response.error()))),
                 () -> context.respond(BeginQuorumEpochMessages.refusal(ErrorCode.INVALID_REQUEST)));
@@ -63,8 +64,8 @@ public final class QuorumHandlers {
 
     /** Handles EndQuorumEpoch. */
     public void end(RequestContext context, EndQuorumEpochRequest request) {
-        EndQuorumEpochMessages.received(request).ifPresentOrElse(asked -> driver.handle(asked, (response, none) ->
-                context.respond(response instanceof RaftResponse.EndQuorumEpoch end
+        EndQuorumEpochMessages.received(request).ifPresentOrElse(asked -> driver.handle(asked,
+                RaftReply.to(context, (response, none) -> response instanceof RaftResponse.EndQuorumEpoch end
                         ? EndQuorumEpochMessages.response(end, listener(context), context.version())
                         : EndQuorumEpochMessages.refusal(response.error()))),
                 () -> context.respond(EndQuorumEpochMessages.refusal(ErrorCode.INVALID_REQUEST)));
@@ -74,8 +75,8 @@ public final class QuorumHandlers {
     public void fetch(RequestContext context, FetchRequest request) {
         context.isOfFollower(true);
         short version = context.version();
-        FetchMessages.received(request, version).ifPresentOrElse(asked -> driver.handle(asked, (response, records) ->
-                context.respond(response instanceof RaftResponse.Fetch fetch
+        FetchMessages.received(request, version).ifPresentOrElse(asked -> driver.handle(asked,
+                RaftReply.to(context, (response, records) -> response instanceof RaftResponse.Fetch fetch
                         ? FetchMessages.response(fetch, records, listener(context), version)
                         : FetchMessages.refusal(response.error()))),
                 () -> context.respond(FetchMessages.refusal(ErrorCode.INVALID_REQUEST)));
@@ -83,8 +84,8 @@ public final class QuorumHandlers {
 
     /** Handles FetchSnapshot. */
     public void fetchSnapshot(RequestContext context, FetchSnapshotRequest request) {
-        FetchSnapshotMessages.received(request).ifPresentOrElse(asked -> driver.handle(asked, (response, bytes) ->
-                context.respond(response instanceof RaftResponse.FetchSnapshot fetch
+        FetchSnapshotMessages.received(request).ifPresentOrElse(asked -> driver.handle(asked,
+                RaftReply.to(context, (response, bytes) -> response instanceof RaftResponse.FetchSnapshot fetch
                         ? FetchSnapshotMessages.response(fetch, bytes, listener(context), context.version())
                         : FetchSnapshotMessages.refusal(response.error()))),
                 () -> context.respond(FetchSnapshotMessages.refusal(ErrorCode.INVALID_REQUEST)));

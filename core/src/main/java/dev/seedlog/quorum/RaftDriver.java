@@ -2,6 +2,7 @@ package dev.seedlog.quorum;
 
 import dev.seedlog.base.HostPort;
 import dev.seedlog.base.Invariant;
+import dev.seedlog.base.InvariantViolation;
 import dev.seedlog.env.Clock;
 import dev.seedlog.env.DiskException;
 import dev.seedlog.env.ShardEnv;
@@ -149,8 +150,12 @@ public final class RaftDriver implements PartitionLog.Listener, RaftEffects.Driv
         }
         inputs.add(input);
         if (!stepping) {
-            guarded(this::step);
-            runCallbacks();
+            try {
+                guarded(this::step);
+                runCallbacks();
+            } catch (RuntimeException | StackOverflowError e) {
+                throw InvariantViolation.interrupted("a step of the metadata quorum", e);
+            }
         }
     }
 

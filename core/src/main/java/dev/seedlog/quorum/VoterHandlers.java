@@ -34,13 +34,13 @@ public final class VoterHandlers {
                     "A voter needs an id, and an address for the listener " + listener + ".")));
         } else {
             driver.handle(asked.get(),
-                    (response, none) -> context.respond(VoterChangeMessages.addResponse(response)));
+                    RaftReply.to(context, (response, none) -> VoterChangeMessages.addResponse(response)));
         }
     }
 
     /** Handles RemoveRaftVoter. */
     public void remove(RequestContext context, RemoveRaftVoterRequest request) {
         driver.handle(VoterChangeMessages.received(request),
-                (response, none) -> context.respond(VoterChangeMessages.removeResponse(response)));
+                RaftReply.to(context, (response, none) -> VoterChangeMessages.removeResponse(response)));
     }
 }

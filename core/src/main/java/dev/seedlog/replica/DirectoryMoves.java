@@ -1,5 +1,6 @@
 package dev.seedlog.replica;
 
+import dev.seedlog.base.InvariantViolation;
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.base.Uuid;
 import dev.seedlog.base.config.BrokerConfigKeys;
@@ -102,7 +103,11 @@ public final class DirectoryMoves {
         if (replica.log() == null || !directories.of(replica.log()).health().isOnline()) {
             return ErrorCode.KAFKA_STORAGE_ERROR;
         }
-        return move(replica, target);
+        try {
+            return move(replica, target);
+        } catch (RuntimeException | StackOverflowError e) {
+            throw InvariantViolation.interrupted("the start of a move of " + partition, e);
+        }
     }
 
     private ErrorCode move(Replica replica, LogStore target) {

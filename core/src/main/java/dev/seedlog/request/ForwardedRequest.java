@@ -27,6 +27,21 @@ public final class ForwardedRequest extends RequestOrigin {
         this.sender = sender;
     }
 
+    /** Creates the origin of work for a request on the same shard. An exception of the sender fails that request. */
+    public static ForwardedRequest of(RequestContext whole, ClientInfo client, Sender sender) {
+        return new ForwardedRequest(client, new Sender() {
+            @Override
+            public void onResponse(WireMessage response) {
+                whole.resume(() -> sender.onResponse(response));
+            }
+
+            @Override
+            public void onDisconnect(CloseReason why) {
+                whole.resume(() -> sender.onDisconnect(why));
+            }
+        });
+    }
+
     @Override
     public ClientInfo client() {
         return client;

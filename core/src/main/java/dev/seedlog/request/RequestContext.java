@@ -1,7 +1,9 @@
 package dev.seedlog.request;
 
-import dev.seedlog.base.Invariant;
 import dev.seedlog.env.CloseReason;
+import dev.seedlog.env.RequestFailures;
+import dev.seedlog.machine.Refusal;
+import dev.seedlog.machine.Reply;
 import dev.seedlog.metric.RequestTimes;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.WireMessage;
@@ -14,7 +16,10 @@ import java.util.function.Supplier;
  * waiting one delays later ones.
  *
  * <p>A handler responds exactly once: with {@link #respond}, {@link #respondNothing} or {@link #disconnect}. If the
- * client has disconnected, the response is dropped.
+ * client has disconnected or the request has failed, the response is dropped.
+ *
+ * <p>Work that continues after the handler has returned goes through {@link #resume} or {@link #guard}, so that an
+ * exception in it fails this request alone ({@link RequestFailures}).
  */
 public final class RequestContext {
 
@@ -26,7 +31,9 @@ public final class RequestContext {
     private boolean responded;
     private WireMessage response;
     private Runnable onAbandoned;
+    private RequestFailures failures;
     private Supplier<WireMessage> failure;
+    private boolean failed;
     private IntSupplier throttle;
     private int throttleTimeMs;
     private RequestTimes times;
@@ -47,6 +54,13 @@ public final class RequestContext {
         this.api = api;
         this.header = header;
         this.requestBytes = requestBytes;
+    }
+
+    /** The context of a part of this request, which a handler serves like a whole one. */
+    public RequestContext part(RequestOrigin origin) {
+        RequestContext part = new RequestContext(origin, api, header);
+        part.failures = failures;
+        return part;
     }
 
     /** The API of the request. */
@@ -128,55 +142,121 @@ public final class RequestContext {
 
     /** Drops the request, because its connection was closed. */
     public void abandon() {
-        if (onAbandoned != null) {
-            onAbandoned.run();
+        Runnable action = onAbandoned;
+        onAbandoned = null;
+        if (action != null) {
+            resume(action);
         }
     }
 
     /** Sends the response, and takes over its file regions. */
     public void respond(WireMessage message) {
-        complete(message);
+        if (failed) {
+            ResponseRegions.release(message);
+        } else {
+            complete(message);
+        }
     }
 
     /** Completes a request without a response (acks=0). */
     public void respondNothing() {
-        complete(null);
+        respond(null);
     }
 
     /** Closes the connection, because no response would be understood. */
     public void disconnect(CloseReason why) {
-        Invariant.check(!responded, "broker-answer-once", "second response to a request");
-        responded = true;
-        connection.close(why);
-    }
-
-    /** Sets the response for an unexpected exception. Without one, the connection is closed. */
-    public void whenFailed(Supplier<WireMessage> failed) {
-        failure = failed;
-    }
-
-    /** Sends that response. */
-    public void fail() {
-        WireMessage failed = failure == null ? null : failure.get();
-        if (failed == null) {
-            disconnect(CloseReason.PROTOCOL_ERROR);
-        } else {
-            respond(failed);
+        if (!failed) {
+            markResponded();
+            connection.close(why);
         }
+    }
+
+    /**
+     * Sets how the request fails.
+     *
+     * @param response returns the response; null closes the connection
+     */
+    public void whenFailed(RequestFailures log, Supplier<WireMessage> response) {
+        failures = log;
+        failure = response;
+    }
+
+    /** Runs work of this request, also in a later turn. An exception in it fails the request. */
+    public void resume(Runnable work) {
+        try {
+            work.run();
+        } catch (RuntimeException | StackOverflowError e) {
+            fail(e);
+        }
+    }
+
+    /** The same reply, whose calls {@link #resume} this request. */
+    public <A> Reply<A> guard(Reply<A> reply) {
+        return new Reply<>() {
+            @Override
+            public void answer(A answer) {
+                resume(() -> reply.answer(answer));
+            }
+
+            @Override
+            public void refuse(Refusal refusal) {
+                resume(() -> reply.refuse(refusal));
+            }
+        };
+    }
+
+    /**
+     * Fails the request after an unexpected exception, and drops its waiting work. If the request was already complete,
+     * the connection is closed: the exception may have interrupted the sending of its responses.
+     *
+     * @throws dev.seedlog.base.InvariantViolation if the exception is one
+     */
+    public void fail(Throwable cause) {
+        contain(cause);
+        if (responded || failed) {
+            disconnectFailed();
+        } else {
+            failed = true;
+            abandon();
+            resume(this::respondWithFailure);
+        }
+    }
+
+    private void respondWithFailure() {
+        WireMessage message = failure == null || responded ? null : failure.get();
+        if (message == null) {
+            disconnectFailed();
+        } else {
+            complete(message);
+        }
+    }
+
+    private void disconnectFailed() {
+        failed = true;
+        responded = true;
+        connection.close(CloseReason.PROTOCOL_ERROR);
     }
 
     /**
      * Replaces a response that cannot be encoded by the one for failures.
      *
-     * @return false if there is none, or it cannot be encoded either
+     * @return false if there is none, or it was this one
      */
-    public boolean replaceResponse() {
-        if (failure == null) {
-            return false;
+    public boolean replaceResponse(Throwable cause) {
+        contain(cause);
+        response = null;
+        if (!failed && failure != null) {
+            failed = true;
+            resume(() -> response = failure.get());
         }
-        response = failure.get();
-        failure = null;
         return response != null;
+    }
+
+    private void contain(Throwable cause) {
+        if (failures == null) {
+            throw new IllegalStateException("no pipeline serves this request", cause);
+        }
+        failures.contain(api.apiName() + " version " + version(), connection.remote(), cause);
     }
 
     /** Sets the function that returns the throttle time when the response is ready. */
@@ -199,9 +279,15 @@ public final class RequestContext {
         return response;
     }
 
-    private void complete(WireMessage message) {
-        Invariant.check(!responded, "broker-answer-once", "second response to a request");
+    private void markResponded() {
+        if (responded) {
+            throw new IllegalStateException("second response to a request");
+        }
         responded = true;
+    }
+
+    private void complete(WireMessage message) {
+        markResponded();
         response = message;
         // The controller may have throttled the client already.
         int decided = message == null ? 0 : message.throttleTimeMs();

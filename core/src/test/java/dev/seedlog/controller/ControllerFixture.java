@@ -6,6 +6,7 @@ import dev.seedlog.base.Uuid;
 import dev.seedlog.env.Faults;
 import dev.seedlog.env.SeededRandom;
 import dev.seedlog.env.TimerQueue;
+import dev.seedlog.env.UnexpectedFailures;
 import dev.seedlog.machine.Command;
 import dev.seedlog.machine.FakeClock;
 import dev.seedlog.machine.MachineHost;
@@ -70,7 +71,8 @@ final class ControllerFixture {
                 SESSION_MS * 1_000_000, new ControllerSettings.Intervals(rebalanceMs * 1_000_000, 0, 0));
         controller = new Controller(settings, new TestSchema(), new SeededRandom(42),
                 BootstrapRecords.checkpoint(version, features), SupportedFeatures.CURRENT);
-        host = new MachineHost<>(controller, log, MachineRefusals.CONTROLLER, clock, timers, Faults.NONE, 100);
+        host = new MachineHost<>(controller, log, MachineRefusals.CONTROLLER, clock, timers, Faults.NONE,
+                UnexpectedFailures.forbidden(), 100);
         host.begin(1);
         host.loaded();
         commit();

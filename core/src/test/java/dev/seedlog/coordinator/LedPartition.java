@@ -4,6 +4,7 @@ import dev.seedlog.base.BufferSlice;
 import dev.seedlog.base.Uuid;
 import dev.seedlog.env.SeededRandom;
 import dev.seedlog.env.TimerQueue;
+import dev.seedlog.env.UnexpectedFailures;
 import dev.seedlog.group.GroupConfig;
 import dev.seedlog.group.GroupCoordinatorMetrics;
 import dev.seedlog.group.GroupRecord;
@@ -74,7 +75,8 @@ final class LedPartition {
         GroupConfig config = new GroupConfig(6_000, 60_000, 0, 100, 4_096, 600_000, 60_000);
         coordinators = new CoordinatorRuntime<>(TOPIC, () -> image, () -> new GroupMachine(config, new SeededRandom(3),
                 new GroupCoordinatorMetrics(clock::nanoTime)),
-                new GroupRecordCodec(), new CoordinatorTools(clock, timers, id -> refusing, codecs, logs));
+                new GroupRecordCodec(), new CoordinatorTools(clock, timers, id -> refusing,
+                        UnexpectedFailures.forbidden(), codecs, logs));
         replicas.listen(coordinators);
     }
 

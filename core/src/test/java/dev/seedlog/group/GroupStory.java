@@ -5,6 +5,7 @@ import dev.seedlog.base.Uuid;
 import dev.seedlog.env.Faults;
 import dev.seedlog.env.SeededRandom;
 import dev.seedlog.env.TimerQueue;
+import dev.seedlog.env.UnexpectedFailures;
 import dev.seedlog.group.machine.GroupMachine;
 import dev.seedlog.machine.Command;
 import dev.seedlog.machine.FakeClock;
@@ -128,7 +129,8 @@ final class GroupStory {
 
     private void begin() {
         machine = new GroupMachine(config, random.fork("epoch " + epoch), metrics);
-        host = new MachineHost<>(machine, log, MachineRefusals.COORDINATOR, clock, timers, Faults.NONE, 10_000);
+        host = new MachineHost<>(machine, log, MachineRefusals.COORDINATOR, clock, timers, Faults.NONE,
+                UnexpectedFailures.forbidden(), 10_000);
         host.begin(++epoch);
         for (int i = 0; i < log.records().size(); i++) {
             host.replay(reread(log.records().get(i)), i);

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.seedlog.base.InvariantViolation;
 import dev.seedlog.env.Faults;
 import dev.seedlog.env.TimerQueue;
+import dev.seedlog.env.UnexpectedFailures;
 import dev.seedlog.wire.ErrorCode;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,8 +23,9 @@ class MachineHostTest {
     private final TimerQueue timers = new TimerQueue(clock);
     private final MemoryLog<String> log = new MemoryLog<>();
     private final Words words = new Words();
-    private final MachineHost<String> host =
-            new MachineHost<>(words, log, MachineRefusals.COORDINATOR, clock, timers, Faults.NONE, 4);
+    private final List<Throwable> failures = new ArrayList<>();
+    private final MachineHost<String> host = new MachineHost<>(words, log, MachineRefusals.COORDINATOR, clock, timers,
+            Faults.NONE, UnexpectedFailures.passedTo(failures::add), 4);
 
     @Test
     void aCommandIsAppliedAtOnceAndAnsweredWhenItIsCommitted() {
@@ -341,6 +343,46 @@ class MachineHostTest {
         assertTrue(MachineStage.ACTIVE.canBecome(MachineStage.IDLE));
     }
 
+    @Test
+    void anExceptionInADecisionFailsItsCommandAlone() {
+        lead();
+        Recorder<Integer> failed = submit(at -> {
+            throw new StackOverflowError();
+        });
+        Recorder<Integer> next = say("a");
+        commit();
+
+        assertEquals(ErrorCode.UNKNOWN_SERVER_ERROR, failed.refusal().error());
+        assertEquals(1, next.answer());
+        assertEquals(1, failures.size());
+    }
+
+    @Test
+    void anExceptionInTheDecisionOfATimerIsRetried() {
+        words.deadlineNanos = clock.nanoTime();
+        words.isDefective = true;
+        lead();
+        pass(1);
+        words.isDefective = false;
+        pass(100);
+
+        assertEquals(1, failures.size());
+        assertEquals(List.of("tick"), words.said);
+    }
+
+    @Test
+    void anExceptionAfterTheAppendStopsTheNode() {
+        lead();
+        InvariantViolation violation = assertThrows(InvariantViolation.class, () -> submit(at -> {
+            DecisionBuilder<String> decision = new DecisionBuilder<>(at);
+            decision.append("a");
+            decision.change(() -> words.said.get(7));
+            return decision.atomic(1);
+        }));
+
+        assertEquals("change-complete", violation.id());
+    }
+
     private void lead() {
         host.begin(1);
         host.loaded();
@@ -382,6 +424,7 @@ class MachineHostTest {
         private final List<String> said = new ArrayList<>();
         private long deadlineNanos = NEVER;
         private boolean stuck;
+        private boolean isDefective;
         private long request;
 
         @Override
@@ -410,6 +453,9 @@ class MachineHostTest {
 
         @Override
         public Decision<String, ?> onDeadline(DecisionPoint at) {
+            if (isDefective) {
+                throw new IllegalStateException("a defect");
+            }
             return stuck ? Decision.read(null) : Decision.atomic(List.of("tick"), null);
         }
     }

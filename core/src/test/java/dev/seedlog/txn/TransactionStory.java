@@ -5,6 +5,7 @@ import dev.seedlog.base.TopicPartition;
 import dev.seedlog.env.Faults;
 import dev.seedlog.env.Probes;
 import dev.seedlog.env.TimerQueue;
+import dev.seedlog.env.UnexpectedFailures;
 import dev.seedlog.machine.Command;
 import dev.seedlog.machine.FakeClock;
 import dev.seedlog.machine.MachineHost;
@@ -158,7 +159,8 @@ final class TransactionStory {
                 markers.clear();
             }
         }, Probes.NONE);
-        host = new MachineHost<>(machine, log, MachineRefusals.COORDINATOR, clock, timers, Faults.NONE, 10_000);
+        host = new MachineHost<>(machine, log, MachineRefusals.COORDINATOR, clock, timers, Faults.NONE,
+                UnexpectedFailures.forbidden(), 10_000);
         host.begin(++epoch);
         for (int i = 0; i < log.records().size(); i++) {
             host.replay(reread(log.records().get(i)), i);

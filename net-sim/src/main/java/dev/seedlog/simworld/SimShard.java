@@ -59,7 +59,7 @@ final class SimShard implements NodeControl {
 
     void create(NodeProgram source, TcpNetwork tcp, Probes ofNode) {
         clock.startTurn();
-        probes = new TurnProbes(ofNode);
+        probes = new TurnProbes(ofNode, this::fail);
         ShardEnv env = new ShardEnv(clock, timers, random.fork("program"), new ShardNetwork(tcp, network),
                 new ShardDisk(disk), mail, context.faults(), probes);
         guarded(() -> {
@@ -246,6 +246,10 @@ final class SimShard implements NodeControl {
         }
     }
 
+    private void fail(Throwable cause) {
+        context.fail(new SimFailure(process.name(), index, context.nowNanos(), cause));
+    }
+
     /** An exception of the program ends the run. */
     private void guarded(Runnable code) {
         int before = context.runningNode();
@@ -253,7 +257,7 @@ final class SimShard implements NodeControl {
         try {
             code.run();
         } catch (RuntimeException | Error e) {
-            context.fail(new SimFailure(process.name(), index, context.nowNanos(), e));
+            fail(e);
         } finally {
             context.setRunningNode(before);
         }

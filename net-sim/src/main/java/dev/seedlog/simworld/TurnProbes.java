@@ -4,6 +4,7 @@ import dev.seedlog.base.Uuid;
 import dev.seedlog.env.Probes;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.function.Consumer;
 
 /**
  * Reports new leaders and high watermarks at the end of the turn, when its writes are on disk. A process that dies
@@ -12,10 +13,18 @@ import java.util.Deque;
 final class TurnProbes implements Probes {
 
     private final Probes node;
+    private final Consumer<Throwable> onFailure;
     private final Deque<Runnable> reports = new ArrayDeque<>();
 
-    TurnProbes(Probes node) {
+    TurnProbes(Probes node, Consumer<Throwable> onFailure) {
         this.node = node;
+        this.onFailure = onFailure;
+    }
+
+    /** Ends the run like an exception that the node does not contain, so that containing it hides no bug. */
+    @Override
+    public void requestFailed(Throwable cause) {
+        onFailure.accept(cause);
     }
 
     @Override

@@ -3,6 +3,7 @@ package dev.seedlog.coordinator.txn;
 import dev.seedlog.coordinator.CoordinatorLogSettings;
 import dev.seedlog.coordinator.CoordinatorRuntime;
 import dev.seedlog.coordinator.CoordinatorTools;
+import dev.seedlog.env.RequestFailures;
 import dev.seedlog.env.ShardEnv;
 import dev.seedlog.forwarding.BrokerRequests;
 import dev.seedlog.machine.Reply;
@@ -36,7 +37,8 @@ public final class TransactionCoordinator {
         machines = new CoordinatorRuntime<>(topic, metadata::image,
                 () -> new TransactionMachine(config, ids, markers.newSender(), env.probes()),
                 new TransactionRecordCodec(),
-                new CoordinatorTools(env.clock(), env.timers(), env.faults(), codecs, logs));
+                new CoordinatorTools(env.clock(), env.timers(), env.faults(),
+                        new RequestFailures(env.clock(), env.probes()), codecs, logs));
     }
 
     private void complete(Transaction transaction, Reply<Void> reply) {

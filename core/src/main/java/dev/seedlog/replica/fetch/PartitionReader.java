@@ -1,5 +1,6 @@
 package dev.seedlog.replica.fetch;
 
+import dev.seedlog.base.InvariantViolation;
 import dev.seedlog.log.EpochEnd;
 import dev.seedlog.log.LogRead;
 import dev.seedlog.log.PartitionLog;
@@ -147,8 +148,13 @@ public final class PartitionReader {
         for (FetchedPartition partition : partitions) {
             if (partition.isReadable()) {
                 FetchRequest.FetchPartition wanted = partition.requested().wanted();
-                ((PartitionLeader) partition.served()).followerFetched(reader.brokerId(), reader.brokerEpoch(),
-                        wanted.fetchOffset(), wanted.logStartOffset());
+                PartitionLeader leader = (PartitionLeader) partition.served();
+                try {
+                    leader.followerFetched(reader.brokerId(), reader.brokerEpoch(), wanted.fetchOffset(),
+                            wanted.logStartOffset());
+                } catch (RuntimeException | StackOverflowError e) {
+                    throw InvariantViolation.interrupted("a follower's progress in " + leader.log().partition(), e);
+                }
             }
         }
     }

@@ -2,6 +2,7 @@ package dev.seedlog.replica.leader;
 
 import dev.seedlog.base.BufferSlice;
 import dev.seedlog.base.Invariant;
+import dev.seedlog.base.InvariantViolation;
 import dev.seedlog.env.WorkTime;
 import dev.seedlog.log.LogRead;
 import dev.seedlog.log.PartitionLog;
@@ -576,6 +577,8 @@ public final class PartitionLeader extends ServedPartition {
                     stamped ? result.timestampMs() : -1);
         } catch (LogDirectoryOffline e) {
             return AppendOutcome.refused(ErrorCode.KAFKA_STORAGE_ERROR, e.getMessage());
+        } catch (RuntimeException | StackOverflowError e) {
+            throw InvariantViolation.interrupted("an append to " + log.partition(), e);
         }
     }
 

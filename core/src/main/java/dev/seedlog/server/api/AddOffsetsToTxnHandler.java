@@ -37,7 +37,7 @@ public final class AddOffsetsToTxnHandler {
     }
 
     void handle(RequestContext context, AddOffsetsToTxnRequest request) {
-        Reply<ErrorCode> reply = new Reply<>() {
+        Reply<ErrorCode> reply = context.guard(new Reply<>() {
             @Override
             public void answer(ErrorCode error) {
                 context.respond(AddOffsetsToTxnResponse.builder().errorCode(error.code()).build());
@@ -47,7 +47,7 @@ public final class AddOffsetsToTxnHandler {
             public void refuse(Refusal refusal) {
                 answer(TransactionErrors.known(refusal.error(), context.version() >= FIRST_VERSION_WITH_FENCED));
             }
-        };
+        });
         int partition = groups.partitionFor(request.groupId());
         if (request.transactionalId().isEmpty()) {
             reply.answer(ErrorCode.INVALID_REQUEST);

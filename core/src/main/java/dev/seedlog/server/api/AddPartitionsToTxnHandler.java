@@ -51,13 +51,13 @@ public final class AddPartitionsToTxnHandler {
                     .transactionalId(request.v3AndBelowTransactionalId())
                     .producerId(request.v3AndBelowProducerId()).producerEpoch(request.v3AndBelowProducerEpoch())
                     .topics(request.v3AndBelowTopics()).build();
-            ResultCollector<AddPartitionsToTxnResult> result = new ResultCollector<>(results -> context.respond(
-                    AddPartitionsToTxnResponse.builder().resultsByTopicV3AndBelow(results.get(0).topicResults())
-                            .build()));
+            ResultCollector<AddPartitionsToTxnResult> result = new ResultCollector<>(context,
+                    results -> context.respond(AddPartitionsToTxnResponse.builder()
+                            .resultsByTopicV3AndBelow(results.get(0).topicResults()).build()));
             handle(only, context.version(), result);
             result.allAsked();
         } else {
-            ResultCollector<AddPartitionsToTxnResult> all = new ResultCollector<>(results -> context.respond(
+            ResultCollector<AddPartitionsToTxnResult> all = new ResultCollector<>(context, results -> context.respond(
                     AddPartitionsToTxnResponse.builder().resultsByTransaction(results).build()));
             request.transactions().forEach(transaction -> handle(transaction, context.version(), all));
             all.allAsked();

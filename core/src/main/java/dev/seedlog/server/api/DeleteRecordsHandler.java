@@ -1,5 +1,6 @@
 package dev.seedlog.server.api;
 
+import dev.seedlog.base.InvariantViolation;
 import dev.seedlog.base.Nanos;
 import dev.seedlog.base.Uuid;
 import dev.seedlog.env.Timers;
@@ -36,7 +37,7 @@ public final class DeleteRecordsHandler {
 
     void handle(RequestContext context, DeleteRecordsRequest request) {
         List<PendingDelete.Part> parts = new ArrayList<>();
-        PendingDelete pending = new PendingDelete(() -> context.respond(answer(request, parts)));
+        PendingDelete pending = new PendingDelete(() -> context.resume(() -> context.respond(answer(request, parts))));
         for (DeleteRecordsRequest.DeleteRecordsTopic topic : request.topics()) {
             for (DeleteRecordsRequest.DeleteRecordsPartition partition : topic.partitions()) {
                 parts.add(delete(pending, topic.name(), partition));
@@ -69,6 +70,8 @@ public final class DeleteRecordsHandler {
             return pending.add(leader, offset);
         } catch (LogDirectoryOffline e) {
             return pending.addRefused(ErrorCode.KAFKA_STORAGE_ERROR);
+        } catch (RuntimeException | StackOverflowError e) {
+            throw InvariantViolation.interrupted("a deletion of records in " + leader.log().partition(), e);
         }
     }
 

@@ -30,7 +30,7 @@ public final class EndTxnHandler {
 
     void handle(RequestContext context, EndTxnRequest request) {
         boolean raisesEpoch = context.version() >= FIRST_VERSION_WITH_NEXT_EPOCH;
-        Reply<Producer> reply = new Reply<>() {
+        Reply<Producer> reply = context.guard(new Reply<>() {
             @Override
             public void answer(Producer next) {
                 EndTxnResponse.Builder response = EndTxnResponse.builder();
@@ -45,7 +45,7 @@ public final class EndTxnHandler {
                 context.respond(refused(
                         TransactionErrors.known(refusal.error(), context.version() >= FIRST_VERSION_WITH_FENCED)));
             }
-        };
+        });
         if (request.transactionalId().isEmpty()) {
             reply.refuse(Refusal.of(ErrorCode.INVALID_REQUEST));
         } else {

@@ -2,6 +2,7 @@ package dev.seedlog.server.api;
 
 import dev.seedlog.base.BufferSlice;
 import dev.seedlog.env.CloseReason;
+import dev.seedlog.env.RequestFailures;
 import dev.seedlog.forwarding.Envelope;
 import dev.seedlog.request.ClientInfo;
 import dev.seedlog.request.ForwardedRequest;
@@ -37,10 +38,10 @@ public final class EnvelopeHandler {
      * @param apis the APIs that brokers may forward, with all stages
      * @param isActive whether this node is the active controller
      */
-    public EnvelopeHandler(ApiTable apis, BooleanSupplier isActive) {
+    public EnvelopeHandler(ApiTable apis, BooleanSupplier isActive, RequestFailures failures) {
         this.apis = apis;
         this.isActive = isActive;
-        this.pipeline = new RequestPipeline(apis);
+        this.pipeline = new RequestPipeline(apis, failures);
     }
 
     /** Handles a forwarded request. */
@@ -64,7 +65,7 @@ public final class EnvelopeHandler {
             context.respond(refused(ErrorCode.PRINCIPAL_DESERIALIZATION_FAILURE));
             return;
         }
-        ForwardedRequest origin = new ForwardedRequest(client, new ForwardedRequest.Sender() {
+        ForwardedRequest origin = ForwardedRequest.of(context, client, new ForwardedRequest.Sender() {
             @Override
             public void onResponse(WireMessage response) {
                 context.respond(EnvelopeResponse.builder().responseData(

@@ -39,7 +39,7 @@ public final class GroupAdminHandlers {
     }
 
     void describe(RequestContext context, DescribeGroupsRequest request) {
-        ResultCollector<DescribeGroupsResponse.DescribedGroup> answers = new ResultCollector<>(
+        ResultCollector<DescribeGroupsResponse.DescribedGroup> answers = new ResultCollector<>(context,
                 groups -> context.respond(described(groups, request.includeAuthorizedOperations())));
         for (String groupId : request.groups()) {
             Reply<DescribeGroupsResponse.DescribedGroup> reply = answers.next(
@@ -62,7 +62,8 @@ public final class GroupAdminHandlers {
     }
 
     void list(RequestContext context, ListGroupsRequest request) {
-        ResultCollector<ListGroupsResponse> answers = new ResultCollector<>(parts -> context.respond(listed(parts)));
+        ResultCollector<ListGroupsResponse> answers = new ResultCollector<>(context,
+                parts -> context.respond(listed(parts)));
         coordinators.submitToAll(groups -> groups.list(request.statesFilter(), request.typesFilter()),
                 () -> part(answers.next(GroupAdminHandlers::notListed)));
         answers.allAsked();
@@ -101,7 +102,7 @@ public final class GroupAdminHandlers {
     }
 
     void delete(RequestContext context, DeleteGroupsRequest request) {
-        ResultCollector<List<DeleteGroupsResponse.DeletableGroupResult>> answers = new ResultCollector<>(parts -> {
+        var answers = new ResultCollector<List<DeleteGroupsResponse.DeletableGroupResult>>(context, parts -> {
             List<DeleteGroupsResponse.DeletableGroupResult> results = new ArrayList<>();
             parts.forEach(results::addAll);
             context.respond(DeleteGroupsResponse.builder().results(results).build());

@@ -48,7 +48,7 @@ public final class GroupMembershipHandlers {
     }
 
     void join(RequestContext context, JoinGroupRequest request) {
-        Reply<JoinGroupResponse> reply = new Reply<>() {
+        Reply<JoinGroupResponse> reply = context.guard(new Reply<>() {
             @Override
             public void answer(JoinGroupResponse answer) {
                 boolean nullKnown = context.version() >= FIRST_JOIN_VERSION_WITH_NULL_PROTOCOL;
@@ -61,7 +61,7 @@ public final class GroupMembershipHandlers {
                 answer(JoinGroupResponse.builder().errorCode(refusal.error().code()).memberId(request.memberId())
                         .protocolName(null).build());
             }
-        };
+        });
         String clientId = context.clientId() == null ? "" : context.clientId();
         ClientIdentity client = new ClientIdentity(clientId, "/" + context.connection().remote().host());
         submit(request.groupId(), groups -> groups.join(new JoinCommand(request, context.version(), client)), reply);
@@ -82,7 +82,7 @@ public final class GroupMembershipHandlers {
     }
 
     void heartbeat(RequestContext context, HeartbeatRequest request) {
-        Reply<ErrorCode> reply = new Reply<>() {
+        Reply<ErrorCode> reply = context.guard(new Reply<>() {
             @Override
             public void answer(ErrorCode error) {
                 context.respond(HeartbeatResponse.builder().errorCode(error.code()).build());
@@ -95,7 +95,7 @@ public final class GroupMembershipHandlers {
                         ? ErrorCode.NONE : refusal.error();
                 answer(error);
             }
-        };
+        });
         submit(request.groupId(), groups -> groups.heartbeat(request), reply);
     }
 
@@ -103,7 +103,7 @@ public final class GroupMembershipHandlers {
         boolean many = context.version() >= FIRST_LEAVE_VERSION_OF_MANY;
         List<LeaveGroupRequest.MemberIdentity> leavers = many ? request.members()
                 : List.of(LeaveGroupRequest.MemberIdentity.builder().memberId(request.memberId()).build());
-        Reply<LeaveGroupResponse> reply = new Reply<>() {
+        Reply<LeaveGroupResponse> reply = context.guard(new Reply<>() {
             @Override
             public void answer(LeaveGroupResponse answer) {
                 context.respond(many ? answer
@@ -118,7 +118,7 @@ public final class GroupMembershipHandlers {
                     context.respond(LeaveGroupResponse.builder().errorCode(refusal.error().code()).build());
                 }
             }
-        };
+        });
         submit(request.groupId(), groups -> groups.leave(request.groupId(), leavers), reply);
     }
 

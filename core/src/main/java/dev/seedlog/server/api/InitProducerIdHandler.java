@@ -42,9 +42,10 @@ public final class InitProducerIdHandler {
             return;
         }
         if (request.transactionalId() == null) {
-            ids.await(() -> context.respond(InitProducerIdResponse.builder().producerId(ids.next())
+            Reply<InitProducerIdResponse> reply = new MachineReplies<>(context, refusal -> refused(refusal.error()));
+            ids.await(() -> reply.answer(InitProducerIdResponse.builder().producerId(ids.next())
                             .producerEpoch(FIRST_EPOCH).build()),
-                    () -> context.respond(refused(ErrorCode.COORDINATOR_LOAD_IN_PROGRESS)));
+                    () -> reply.refuse(Refusal.of(ErrorCode.COORDINATOR_LOAD_IN_PROGRESS)));
         } else {
             takeOver(context, request);
         }

@@ -18,11 +18,11 @@ record MachineReplies<A extends WireMessage>(RequestContext context, Function<Re
 
     @Override
     public void answer(A answer) {
-        context.respond(answer);
+        context.resume(() -> context.respond(answer));
     }
 
     @Override
     public void refuse(Refusal refusal) {
-        context.respond(onRefusal.apply(refusal));
+        context.resume(() -> context.respond(onRefusal.apply(refusal)));
     }
 }

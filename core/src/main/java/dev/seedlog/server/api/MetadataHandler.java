@@ -62,7 +62,8 @@ final class MetadataHandler {
         if (missing.isEmpty()) {
             context.respond(answer(context, request));
         } else {
-            autoCreation.create(context, List.copyOf(missing), () -> context.respond(answer(context, request)));
+            autoCreation.create(context, List.copyOf(missing),
+                    () -> context.resume(() -> context.respond(answer(context, request))));
         }
     }
 

@@ -36,7 +36,7 @@ public final class OffsetCommitHandler {
     }
 
     void handle(RequestContext context, OffsetCommitRequest request) {
-        commit(metadata, request, context.version() >= FIRST_VERSION_BY_ID, context::respond,
+        commit(context, metadata, request, context.version() >= FIRST_VERSION_BY_ID, context::respond,
                 (existing, reply) -> coordinators.submit(request.groupId(),
                         groups -> groups.commit(existing, context.version()), reply));
     }
@@ -47,7 +47,7 @@ public final class OffsetCommitHandler {
      * @param respond receives the complete response
      * @param coordinator commits the offsets of existing partitions
      */
-    static void commit(MetadataView metadata, OffsetCommitRequest request, boolean byId,
+    static void commit(RequestContext context, MetadataView metadata, OffsetCommitRequest request, boolean byId,
                        Consumer<OffsetCommitResponse> respond,
                        BiConsumer<OffsetCommitRequest, Reply<OffsetCommitResponse>> coordinator) {
         Sorted sorted = new Sorted(metadata.image().topics(), request, byId);
@@ -55,7 +55,7 @@ public final class OffsetCommitHandler {
             respond.accept(sorted.answer(List.of()));
             return;
         }
-        coordinator.accept(request.toBuilder().topics(sorted.known).build(), new Reply<>() {
+        coordinator.accept(request.toBuilder().topics(sorted.known).build(), context.guard(new Reply<>() {
             @Override
             public void answer(OffsetCommitResponse answer) {
                 respond.accept(sorted.answer(answer.topics()));
@@ -65,7 +65,7 @@ public final class OffsetCommitHandler {
             public void refuse(Refusal refusal) {
                 respond.accept(refused(request, refusal.error()));
             }
-        });
+        }));
     }
 
     private static OffsetCommitResponse refused(OffsetCommitRequest request, ErrorCode error) {

@@ -41,7 +41,7 @@ public final class OffsetDeleteHandler {
         }
         Map<String, List<OffsetDeleteResponse.OffsetDeleteResponsePartition>> results = new LinkedHashMap<>();
         OffsetDeleteRequest existing = sort(request, results);
-        coordinators.submit(request.groupId(), groups -> groups.deleteOffsets(existing), new Reply<>() {
+        coordinators.submit(request.groupId(), groups -> groups.deleteOffsets(existing), context.guard(new Reply<>() {
             @Override
             public void answer(OffsetDeleteResponse answer) {
                 answer.topics().forEach(topic -> results.get(topic.name()).addAll(topic.partitions()));
@@ -52,7 +52,7 @@ public final class OffsetDeleteHandler {
             public void refuse(Refusal refusal) {
                 refusing.refuse(refusal);
             }
-        });
+        }));
     }
 
     /** The request without partitions that do not exist. Their errors are added to {@code results}. */

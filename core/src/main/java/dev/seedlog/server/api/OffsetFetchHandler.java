@@ -40,7 +40,7 @@ public final class OffsetFetchHandler {
     void handle(RequestContext context, OffsetFetchRequest request) {
         if (context.version() < FIRST_VERSION_OF_MANY) {
             OffsetFetchRequest.OffsetFetchRequestGroup group = onlyGroup(request);
-            fetch(identified(group), request.requireStable(), new Reply<>() {
+            fetch(identified(group), request.requireStable(), context.guard(new Reply<>() {
                 @Override
                 public void answer(OffsetFetchResponse.OffsetFetchResponseGroup answer) {
                     context.respond(ofOnlyGroup(answer));
@@ -52,11 +52,11 @@ public final class OffsetFetchHandler {
                     context.respond(hasError ? ofOnlyGroup(refused(group, refusal))
                             : ofOnlyGroup(refusedEach(group, error(refusal))));
                 }
-            });
+            }));
             return;
         }
         boolean byId = context.version() >= FIRST_VERSION_BY_ID;
-        ResultCollector<OffsetFetchResponse.OffsetFetchResponseGroup> answers = new ResultCollector<>(
+        ResultCollector<OffsetFetchResponse.OffsetFetchResponseGroup> answers = new ResultCollector<>(context,
                 groups -> context.respond(OffsetFetchResponse.builder().groups(groups).build()));
         for (OffsetFetchRequest.OffsetFetchRequestGroup group : request.groups()) {
             Reply<OffsetFetchResponse.OffsetFetchResponseGroup> reply =

@@ -138,7 +138,7 @@ final class ProduceHandler {
             this.context = context;
             this.request = request;
             this.acks = acks;
-            this.pending = new PendingProduce(acks == null ? Acks.LEADER : acks, this::send);
+            this.pending = new PendingProduce(acks == null ? Acks.LEADER : acks, () -> context.resume(this::send));
         }
 
         private TransactionProtocol protocol() {
@@ -151,12 +151,12 @@ final class ProduceHandler {
             PartitionLeader leader = replica.leader();
             BufferSlice copy = BufferSlice.of(records.toByteArray());
             undecided++;
-            verification.await(error -> {
+            verification.await(error -> context.resume(() -> {
                 parts.set(place, error == ErrorCode.NONE
                         ? pending.add(leader, leader.append(copy, acks, context.version(), verification))
                         : pending.addRefused(error, "the transaction coordinator has not confirmed the transaction"));
                 oneDecided();
-            });
+            }));
             if (verification.beginAsking()) {
                 questions = questions.isEmpty() ? new ArrayList<>() : questions;
                 questions.add(new TransactionVerifier.Question(replica.topic(), replica.partition(), verification));

@@ -2,6 +2,7 @@ package dev.seedlog.server.api;
 
 import dev.seedlog.machine.Refusal;
 import dev.seedlog.machine.Reply;
+import dev.seedlog.request.RequestContext;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -15,11 +16,13 @@ import java.util.function.Function;
  */
 final class ResultCollector<A> {
 
+    private final RequestContext context;
     private final Consumer<List<A>> whenComplete;
     private final List<A> parts = new ArrayList<>();
     private int missing = 1;
 
-    ResultCollector(Consumer<List<A>> whenComplete) {
+    ResultCollector(RequestContext context, Consumer<List<A>> whenComplete) {
+        this.context = context;
         this.whenComplete = whenComplete;
     }
 
@@ -32,7 +35,7 @@ final class ResultCollector<A> {
         int place = parts.size();
         parts.add(null);
         missing++;
-        return new Reply<>() {
+        return context.guard(new Reply<>() {
             @Override
             public void answer(A part) {
                 parts.set(place, part);
@@ -43,7 +46,7 @@ final class ResultCollector<A> {
             public void refuse(Refusal refusal) {
                 answer(onRefusal.apply(refusal));
             }
-        };
+        });
     }
 
     /** Called after the last {@link #next}. */

@@ -37,8 +37,8 @@ public final class TransactionAdminHandlers {
     }
 
     void describe(RequestContext context, DescribeTransactionsRequest request) {
-        ResultCollector<DescribeTransactionsResponse.TransactionState> answers = new ResultCollector<>(states ->
-                context.respond(DescribeTransactionsResponse.builder().transactionStates(states).build()));
+        ResultCollector<DescribeTransactionsResponse.TransactionState> answers = new ResultCollector<>(context,
+                states -> context.respond(DescribeTransactionsResponse.builder().transactionStates(states).build()));
         for (String transactionalId : request.transactionalIds()) {
             Reply<DescribeTransactionsResponse.TransactionState> reply =
                     answers.next(refusal -> notDescribed(transactionalId, refusal.error()));
@@ -67,7 +67,7 @@ public final class TransactionAdminHandlers {
         }
         List<String> unknown = request.stateFilters().stream().filter(name -> TransactionState.ofName(name) == null)
                 .toList();
-        ResultCollector<ListTransactionsResponse> answers = new ResultCollector<>(parts ->
+        ResultCollector<ListTransactionsResponse> answers = new ResultCollector<>(context, parts ->
                 context.respond(listed(parts).toBuilder().unknownStateFilters(unknown).build()));
         coordinators.submitToAll(machine -> machine.list(request, ids), () -> part(answers.next(refusal ->
                 ListTransactionsResponse.builder().errorCode(refusal.error().code()).build())));

@@ -40,13 +40,13 @@ final class TxnOffsetCommitHandler {
     }
 
     void handle(RequestContext context, TxnOffsetCommitRequest request) {
-        OffsetCommitHandler.commit(lookup::image, asOffsetCommit(request), false,
+        OffsetCommitHandler.commit(context, lookup::image, asOffsetCommit(request), false,
                 committed -> context.respond(response(committed, context.version())),
-                (existing, reply) -> verify(context.version(), request, existing, reply));
+                (existing, reply) -> verify(context, request, existing, reply));
     }
 
     /** The first offsets of a transaction wait until its coordinator has added the group's partition. */
-    private void verify(short version, TxnOffsetCommitRequest request, OffsetCommitRequest existing,
+    private void verify(RequestContext context, TxnOffsetCommitRequest request, OffsetCommitRequest existing,
                         Reply<OffsetCommitResponse> reply) {
         Replica replica = lookup.find(Uuid.ZERO, InternalTopics.CONSUMER_OFFSETS,
                 coordinators.partitionFor(request.groupId()));
@@ -54,7 +54,7 @@ final class TxnOffsetCommitHandler {
             reply.refuse(Refusal.of(ErrorCode.NOT_COORDINATOR));
             return;
         }
-        TransactionProtocol protocol = TransactionProtocol.ofOffsetCommit(version);
+        TransactionProtocol protocol = TransactionProtocol.ofOffsetCommit(context.version());
         PartitionLeader leader = replica.leader();
         TransactionVerification verification = leader.verificationOf(request.producerId(),
                 request.producerEpoch(), protocol == TransactionProtocol.IMPLICIT);
@@ -62,7 +62,7 @@ final class TxnOffsetCommitHandler {
             commit(request, existing, reply);
             return;
         }
-        verification.await(error -> {
+        verification.await(error -> context.resume(() -> {
             if (leader.isEpochEnded()) {
                 // Another coordinator may have ended the transaction since.
                 reply.refuse(Refusal.of(ErrorCode.NOT_COORDINATOR));
@@ -74,7 +74,7 @@ final class TxnOffsetCommitHandler {
                 reply.refuse(Refusal.of(error == ErrorCode.NOT_ENOUGH_REPLICAS
                         ? ErrorCode.COORDINATOR_NOT_AVAILABLE : error));
             }
-        });
+        }));
         if (verification.beginAsking()) {
             verifier.verify(request.transactionalId(), protocol, List.of(
                     new TransactionVerifier.Question(replica.topic(), replica.partition(), verification)));

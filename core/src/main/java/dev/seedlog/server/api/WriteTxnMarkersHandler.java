@@ -52,7 +52,7 @@ final class WriteTxnMarkersHandler {
     }
 
     void handle(RequestContext context, WriteTxnMarkersRequest request) {
-        ResultCollector<ErrorCode> errors = new ResultCollector<>(
+        ResultCollector<ErrorCode> errors = new ResultCollector<>(context,
                 each -> context.respond(response(request, each.iterator()::next)));
         Written written = new Written();
         for (WritableTxnMarker marker : request.markers()) {

@@ -126,10 +126,16 @@ public final class ClientConnection extends RequestOrigin implements ConnectionH
     public void onBytes(DirectBuffer buffer, int offset, int length) {
         lastActiveNanos = host.nanoTime();
         metrics.connections().traffic().read(length);
-        if (!identified) {
-            identify();
+        try {
+            if (!identified) {
+                identify();
+            }
+            frames.onBytes(buffer, offset, length);
+        } catch (RuntimeException | StackOverflowError e) {
+            // No request was decoded that could get an error.
+            host.pipeline().failures().contain("Reading a request", remote(), e);
+            close(CloseReason.PROTOCOL_ERROR);
         }
-        frames.onBytes(buffer, offset, length);
     }
 
     /** Derives the principal of a client without SASL from its certificate, which is known with the first bytes. */

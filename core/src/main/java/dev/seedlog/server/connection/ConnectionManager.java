@@ -26,7 +26,6 @@ import dev.seedlog.server.pipeline.RequestPipeline;
 import dev.seedlog.server.sasl.SaslListeners;
 import dev.seedlog.server.security.CertificatePrincipals;
 import dev.seedlog.wire.Api;
-import dev.seedlog.wire.WireEncodingException;
 import dev.seedlog.wire.WireWriter;
 import dev.seedlog.wire.frame.FrameBuffers;
 import dev.seedlog.wire.message.ResponseHeader;
@@ -195,6 +194,7 @@ public final class ConnectionManager {
     /** Reports the requests of the clients. */
     public void report(MetricReport report) {
         requests.report(report);
+        pipeline.failures().report(report);
         counts.report(report);
         counts.reportSoftware(report, connections);
         for (Api api : List.of(Api.PRODUCE, Api.FETCH)) {
@@ -364,15 +364,21 @@ public final class ConnectionManager {
      * @return false if that fails as well
      */
     private boolean encode(RequestContext context) {
-        while (!tryEncode(context)) {
-            if (!context.replaceResponse()) {
-                return false;
+        while (true) {
+            try {
+                write(context);
+                return true;
+            } catch (RuntimeException | StackOverflowError e) {
+                writer.addTo(outbound.clear());
+                outbound.releaseRegions();
+                if (!context.replaceResponse(e)) {
+                    return false;
+                }
             }
         }
-        return true;
     }
 
-    private boolean tryEncode(RequestContext context) {
+    private void write(RequestContext context) {
         if (encoded.capacity() > KEPT_ENCODING_BYTES) {
             // Releases the buffer of an unusually large response.
             encoded = new ExpandableDirectByteBuffer(KEPT_ENCODING_BYTES);
@@ -380,18 +386,10 @@ public final class ConnectionManager {
         short headerVersion = context.api().responseHeaderVersion(context.version());
         writer.wrap(encoded, 0);
         int frame = writer.beginFrame();
-        try {
-            ResponseHeader.builder().correlationId(context.correlationId()).build().write(writer, headerVersion);
-            context.response().write(writer, context.version());
-        } catch (WireEncodingException e) {
-            LOG.error("The response to {} version {} cannot be encoded", context.api(), context.version(), e);
-            writer.addTo(outbound.clear());
-            outbound.releaseRegions();
-            return false;
-        }
+        ResponseHeader.builder().correlationId(context.correlationId()).build().write(writer, headerVersion);
+        context.response().write(writer, context.version());
         writer.endFrame(frame);
         writer.addTo(outbound.clear());
-        return true;
     }
 
     private void closeIdle() {

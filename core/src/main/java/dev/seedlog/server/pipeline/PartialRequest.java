@@ -21,7 +21,7 @@ public final class PartialRequest {
     @SuppressWarnings("unchecked")
     public static <Q extends WireMessage, A extends WireMessage> void handle(
             RequestContext context, Q part, RequestHandler<Q> handler, UnaryOperator<A> complete) {
-        ForwardedRequest origin = new ForwardedRequest(context.client(), new ForwardedRequest.Sender() {
+        ForwardedRequest origin = ForwardedRequest.of(context, context.client(), new ForwardedRequest.Sender() {
             @Override
             public void onResponse(WireMessage response) {
                 WireMessage whole = complete.apply((A) response);
@@ -38,7 +38,7 @@ public final class PartialRequest {
             }
         });
         context.whenAbandoned(origin::abandon);
-        RequestContext inner = new RequestContext(origin, context.api(), context.header());
+        RequestContext inner = context.part(origin);
         origin.begin(inner);
         handler.handle(inner, part);
     }

@@ -1,8 +1,7 @@
 package dev.seedlog.server.pipeline;
 
 import dev.seedlog.base.BufferSlice;
-import dev.seedlog.base.InvariantViolation;
-import dev.seedlog.env.CloseReason;
+import dev.seedlog.env.RequestFailures;
 import dev.seedlog.request.RequestContext;
 import dev.seedlog.request.RequestOrigin;
 import dev.seedlog.wire.Api;
@@ -14,8 +13,6 @@ import dev.seedlog.wire.message.ApiVersionsResponse;
 import dev.seedlog.wire.message.RequestHeader;
 import java.util.List;
 import org.agrona.DirectBuffer;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Takes a request from its frame to the handler of its API: it reads the header ({@link RequestFrame}), checks the
@@ -29,15 +26,20 @@ import org.slf4j.LoggerFactory;
  */
 public final class RequestPipeline {
 
-    private static final Logger LOG = LoggerFactory.getLogger(RequestPipeline.class);
-
     private final ApiTable apis;
+    private final RequestFailures failures;
     private final WireReader reader = new WireReader();
     private RequestFrame frame;
 
     /** Creates the pipeline. Rows may still be added to the table. */
-    public RequestPipeline(ApiTable apis) {
+    public RequestPipeline(ApiTable apis, RequestFailures failures) {
         this.apis = apis;
+        this.failures = failures;
+    }
+
+    /** The unexpected exceptions of the requests. */
+    public RequestFailures failures() {
+        return failures;
     }
 
     /**
@@ -125,27 +127,14 @@ public final class RequestPipeline {
 
     /** The API determines the type of the request. */
     @SuppressWarnings("unchecked")
-    private static <Q extends WireMessage> void handleUnchecked(RequestContext context, ApiTable.Row<Q> row,
-                                                                WireMessage request) {
+    private <Q extends WireMessage> void handleUnchecked(RequestContext context, ApiTable.Row<Q> row,
+                                                         WireMessage request) {
         handle(context, row, (Q) request);
     }
 
-    private static <Q extends WireMessage> void handle(RequestContext context, ApiTable.Row<Q> row, Q request) {
-        context.whenFailed(() -> row.definition().failure()
+    private <Q extends WireMessage> void handle(RequestContext context, ApiTable.Row<Q> row, Q request) {
+        context.whenFailed(failures, () -> row.definition().failure()
                 .of(request, context.version(), ErrorCode.UNKNOWN_SERVER_ERROR));
-        try {
-            row.handler().handle(context, request);
-        } catch (InvariantViolation e) {
-            throw e;
-        } catch (RuntimeException e) {
-            // A bug must not stop the node: it fails this request, or closes this connection.
-            LOG.error("{} version {} from {} failed", context.api(), context.version(),
-                    context.connection().remote(), e);
-            if (!context.responded()) {
-                context.fail();
-            } else {
-                context.connection().close(CloseReason.PROTOCOL_ERROR);
-            }
-        }
+        context.resume(() -> row.handler().handle(context, request));
     }
 }

@@ -31,10 +31,10 @@ public final class MetadataGateStage implements RequestStage {
     }
 
     private void handle(RequestContext context, WireMessage request) {
-        ForwardedRequest origin = new ForwardedRequest(context.client(), new ForwardedRequest.Sender() {
+        ForwardedRequest origin = ForwardedRequest.of(context, context.client(), new ForwardedRequest.Sender() {
             @Override
             public void onResponse(WireMessage response) {
-                gate.pass(() -> context.respond(response));
+                gate.pass(() -> context.resume(() -> context.respond(response)));
             }
 
             @Override

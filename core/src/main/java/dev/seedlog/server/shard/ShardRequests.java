@@ -104,7 +104,7 @@ public final class ShardRequests {
 
     /** Handles a part of a request on this shard. */
     ForwardedRequest serveHere(RequestContext context, WireMessage request, ForwardedRequest.Sender sender) {
-        ForwardedRequest source = new ForwardedRequest(context.client(), sender);
+        ForwardedRequest source = ForwardedRequest.of(context, context.client(), sender);
         own.serve(source, context.header(), request);
         return source;
     }
@@ -128,7 +128,7 @@ public final class ShardRequests {
         } else if (mail instanceof RequestMessage.Disconnect end) {
             Asked request = asked.remove(end.number());
             if (request != null) {
-                request.sender.onDisconnect(end.why());
+                request.context.resume(() -> request.sender.onDisconnect(end.why()));
             }
         } else if (mail instanceof RequestMessage.Abandon gone) {
             ForwardedRequest source = served.get(from).remove(gone.number());
@@ -145,7 +145,7 @@ public final class ShardRequests {
             ResponseRegions.release(response.response());
         } else {
             request.context.addOtherShard(response.workNanos());
-            request.sender.onResponse(response.response());
+            request.context.resume(() -> request.sender.onResponse(response.response()));
         }
     }
 

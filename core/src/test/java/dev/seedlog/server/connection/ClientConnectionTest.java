@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.seedlog.base.InvariantViolation;
 import dev.seedlog.env.CloseReason;
 import dev.seedlog.server.admission.ConnectionLimits;
 import dev.seedlog.server.admission.ListenerLimits;
@@ -46,8 +45,8 @@ class ClientConnectionTest {
     void aRequestIsAnsweredOnce() {
         client.send(ConnectionFixture.ask(1));
         fixture.asked.get(0).respond(ConnectionFixture.answer());
-        assertThrows(InvariantViolation.class, () -> fixture.asked.get(0).respond(ConnectionFixture.answer()));
-        assertThrows(InvariantViolation.class, () -> fixture.asked.get(0).disconnect(CloseReason.DONE));
+        assertThrows(IllegalStateException.class, () -> fixture.asked.get(0).respond(ConnectionFixture.answer()));
+        assertThrows(IllegalStateException.class, () -> fixture.asked.get(0).disconnect(CloseReason.DONE));
     }
 
     @Test

@@ -13,6 +13,7 @@ import dev.seedlog.env.Probes;
 import dev.seedlog.env.SeededRandom;
 import dev.seedlog.env.ShardEnv;
 import dev.seedlog.env.TimerQueue;
+import dev.seedlog.env.UnexpectedFailures;
 import dev.seedlog.machine.FakeClock;
 import dev.seedlog.request.RequestContext;
 import dev.seedlog.request.RequestHandler;
@@ -52,6 +53,8 @@ public final class ConnectionFixture {
     public final List<RequestContext> asked = new ArrayList<>();
     public RequestHandler<ApiVersionsRequest> onApiVersions = (context, request) -> asked.add(context);
     public RequestHandler<FetchRequest> onFetch = (context, request) -> asked.add(context);
+    /** The exceptions that have failed requests. */
+    public final List<Throwable> failures = new ArrayList<>();
     public final ConnectionManager host;
     private final ListeningNetwork network = new ListeningNetwork();
 
@@ -74,7 +77,10 @@ public final class ConnectionFixture {
         apis.serve(Api.FETCH, FetchRequest::read).failsWith((request, version, error) ->
                 version < FIRST_FETCH_WITH_ERROR ? null : FetchResponse.builder().errorCode(error.code()).build())
                 .handledBy((context, request) -> onFetch.handle(context, request));
-        RequestPipeline pipeline = new RequestPipeline(apis);
+        apis.serve(Api.END_TXN, (in, version) -> {
+            throw new IllegalStateException("a defect of the decoder");
+        }).handledBy((context, request) -> asked.add(context));
+        RequestPipeline pipeline = new RequestPipeline(apis, UnexpectedFailures.passedTo(failures::add));
         ShardEnv env = new ShardEnv(clock, timers, new SeededRandom(1), network, null, null, Faults.NONE, Probes.NONE);
         host = new ConnectionManager(env, limits, pipeline, new ConnectionCounts(network, limits), sasl.apply(env),
                 CertificatePrincipals.NONE);

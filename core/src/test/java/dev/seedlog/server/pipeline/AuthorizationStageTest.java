@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertSame;
 
 import dev.seedlog.env.CloseReason;
+import dev.seedlog.env.UnexpectedFailures;
 import dev.seedlog.metadata.AclOperation;
 import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.ResourceType;
@@ -43,7 +44,7 @@ class AuthorizationStageTest {
             asked.add(who.principal().name() + " " + type + " " + name);
             return allowed ? AclOperation.READ.bit() : AclOperation.DESCRIBE.bit();
         }, () -> MetadataImage.EMPTY));
-        new RequestPipeline(checked).serve(client.origin(Principal.ANONYMOUS),
+        new RequestPipeline(checked, UnexpectedFailures.forbidden()).serve(client.origin(Principal.ANONYMOUS),
                 client.ask(Api.HEARTBEAT, 4).header(), REQUEST);
     }
 

@@ -7,13 +7,19 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.base.InvariantViolation;
 import dev.seedlog.env.CloseReason;
+import dev.seedlog.metric.MetricName;
+import dev.seedlog.metric.MetricReport;
+import dev.seedlog.metric.MetricValue;
 import dev.seedlog.request.RequestContext;
 import dev.seedlog.server.connection.ConnectionFixture;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.ErrorCode;
+import dev.seedlog.wire.WireMessage;
 import dev.seedlog.wire.message.ApiVersionsRequest;
+import dev.seedlog.wire.message.EndTxnRequest;
 import dev.seedlog.wire.message.ListGroupsRequest;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -141,11 +147,70 @@ class RequestPipelineTest {
     }
 
     @Test
-    void propagatesInvariantViolations() {
+    void aStackOverflowFailsItsRequestAndIsCounted() {
+        fixture.onApiVersions = (context, request) -> {
+            throw new StackOverflowError();
+        };
+        client.send(ConnectionFixture.ask(1));
+        assertEquals(ErrorCode.UNKNOWN_SERVER_ERROR.code(), client.connection.error(0));
+        MetricReport report = new MetricReport();
+        fixture.host.report(report);
+        assertEquals(1, ((MetricValue.Rate) report.values().get(
+                MetricName.of("kafka.server", "RequestFailures", "FailedRequestsPerSec"))).count());
+    }
+
+    @Test
+    void anExceptionInALaterTurnFailsItsRequestAndDropsItsWaitingWork() {
+        client.send(ConnectionFixture.ask(1), ConnectionFixture.ask(2));
+        RequestContext first = fixture.asked.get(0);
+        List<String> dropped = new ArrayList<>();
+        first.whenAbandoned(() -> dropped.add("first"));
+        first.resume(RequestPipelineTest::defect);
+        first.respond(ConnectionFixture.answer());
+        fixture.asked.get(1).respond(ConnectionFixture.answer());
+
+        assertEquals(List.of("first"), dropped);
+        assertEquals(List.of(1, 2), client.answered());
+        assertEquals(ErrorCode.UNKNOWN_SERVER_ERROR.code(), client.connection.error(0));
+        assertEquals(0, client.connection.error(1));
+        assertEquals(1, fixture.failures.size());
+    }
+
+    @Test
+    void anExceptionAfterAPartHasRespondedFailsTheWholeRequest() {
+        fixture.onApiVersions = (context, request) -> PartialRequest.handle(context, request,
+                (part, same) -> fixture.asked.add(part), response -> defect());
+        client.send(ConnectionFixture.ask(1));
+        fixture.asked.get(0).respond(ConnectionFixture.answer());
+        assertEquals(ErrorCode.UNKNOWN_SERVER_ERROR.code(), client.connection.error(0));
+    }
+
+    @Test
+    void anExceptionOfTheDecoderEndsTheConnection() {
+        client.send(ConnectionFixture.frame(Api.END_TXN, 0, 1, EndTxnRequest.builder().build()));
+        assertEquals(CloseReason.PROTOCOL_ERROR, client.connection.closedWhy);
+        assertEquals(1, fixture.failures.size());
+    }
+
+    @Test
+    void aSecondResponseEndsTheConnection() {
         fixture.onApiVersions = (context, request) -> {
             context.respond(ConnectionFixture.answer());
             context.respond(ConnectionFixture.answer());
         };
+        client.send(ConnectionFixture.ask(1));
+        assertEquals(CloseReason.PROTOCOL_ERROR, client.connection.closedWhy);
+    }
+
+    private static WireMessage defect() {
+        throw new IllegalStateException("a defect");
+    }
+
+    @Test
+    void propagatesInvariantViolations() {
+        fixture.onApiVersions = (context, request) -> context.resume(() -> {
+            throw InvariantViolation.interrupted("an append", new IllegalStateException("a defect"));
+        });
         assertThrows(InvariantViolation.class, () -> client.send(ConnectionFixture.ask(1)));
     }
 

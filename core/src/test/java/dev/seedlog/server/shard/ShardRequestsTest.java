@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.seedlog.base.HostPort;
 import dev.seedlog.env.CloseReason;
+import dev.seedlog.env.UnexpectedFailures;
 import dev.seedlog.machine.FakeClock;
 import dev.seedlog.request.ClientInfo;
 import dev.seedlog.request.ForwardedRequest;
@@ -55,7 +56,7 @@ class ShardRequestsTest {
             context.addOtherShard(4 * NANOS_PER_MS);
             context.respond(HeartbeatResponse.builder().build());
         });
-        return new ShardRequests(posts[shard], new RequestPipeline(apis), clock);
+        return new ShardRequests(posts[shard], new RequestPipeline(apis, UnexpectedFailures.forbidden()), clock);
     }
 
     private void turn(int shard) {

@@ -4,6 +4,7 @@ import dev.seedlog.base.BufferSlice;
 import dev.seedlog.base.HostPort;
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.base.Uuid;
+import dev.seedlog.env.RequestFailures;
 import dev.seedlog.env.ShardEnv;
 import dev.seedlog.env.ShardMessage;
 import dev.seedlog.env.ShardProgram;
@@ -95,7 +96,7 @@ final class FakeCoordinator implements ShardProgram {
         apis.serve(Api.END_TXN, EndTxnRequest::read).handledBy(this::end);
         apis.serve(Api.PRODUCE, ProduceRequest::read).handledBy(this::produce);
         connections = new ConnectionManager(env, new ConnectionLimits(10_000, 10, 10, 600_000),
-                new RequestPipeline(apis));
+                new RequestPipeline(apis, new RequestFailures(env.clock(), env.probes())));
         connections.listen("PLAINTEXT", new HostPort("0.0.0.0", 9092), false);
     }
 

@@ -10,6 +10,7 @@ import dev.seedlog.client.ClientChannel;
 import dev.seedlog.client.FetchListener;
 import dev.seedlog.client.Fetcher;
 import dev.seedlog.client.FetcherSettings;
+import dev.seedlog.env.RequestFailures;
 import dev.seedlog.env.ShardEnv;
 import dev.seedlog.env.ShardMessage;
 import dev.seedlog.env.ShardProgram;
@@ -125,7 +126,7 @@ class FetcherTest {
             apis.serve(Api.FETCH, FetchRequest::read).handledBy((context, request) ->
                     env.timers().create("wait", () -> answer(context)).startIn(WAIT_MS * 1_000_000L));
             host = new ConnectionManager(env, new ConnectionLimits(10_000, 10, 10, 600_000),
-                    new RequestPipeline(apis));
+                    new RequestPipeline(apis, new RequestFailures(env.clock(), env.probes())));
             host.listen("PLAINTEXT", new HostPort("0.0.0.0", 9092), false);
         }
 

@@ -7,6 +7,8 @@ import dev.seedlog.base.HostPort;
 import dev.seedlog.controller.ControllerCall;
 import dev.seedlog.controller.CreateTopicsHandler;
 import dev.seedlog.controller.NodeRegistrationHandler;
+import dev.seedlog.env.Probes;
+import dev.seedlog.env.RequestFailures;
 import dev.seedlog.env.contract.Script;
 import dev.seedlog.forwarding.ControllerChannels;
 import dev.seedlog.forwarding.ControllerGateway;
@@ -82,7 +84,7 @@ class ForwardingTest {
         world.runFor(SECOND / 100);
         controller[0].submit(env -> {
             host = new ConnectionManager(env, new ConnectionLimits(1_000_000, 100, 100, -1),
-                    new RequestPipeline(apis));
+                    new RequestPipeline(apis, new RequestFailures(env.clock(), Probes.NONE)));
             host.listen("CONTROLLER", CONTROLLER, false);
         });
         broker.submit(env -> channels = new ControllerChannels(env, 2, new ControllerLocation() {

@@ -8,6 +8,7 @@ import dev.seedlog.controller.Controller;
 import dev.seedlog.controller.ControllerCall;
 import dev.seedlog.controller.ControllerSettings;
 import dev.seedlog.env.NodeControl;
+import dev.seedlog.env.RequestFailures;
 import dev.seedlog.env.ShardEnv;
 import dev.seedlog.env.ShardMessage;
 import dev.seedlog.env.ShardProgram;
@@ -111,7 +112,7 @@ final class QuorumNode implements ShardProgram, LogDirectory.Listener, BrokerLif
         ApiTable apis = new ApiTable();
         new QuorumApis(apis).registerReplication(new QuorumHandlers(quorum.driver(), env.probes()));
         connections = new ConnectionManager(env, new ConnectionLimits(10_000_000, 100, 100, -1),
-                new RequestPipeline(apis));
+                new RequestPipeline(apis, new RequestFailures(env.clock(), env.probes())));
         connections.listen(LISTENER, new HostPort(host, PORT), false);
         quorum.start();
     }
