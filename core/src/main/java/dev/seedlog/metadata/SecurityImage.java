@@ -21,6 +21,12 @@ public record SecurityImage(TreePMap<QuotaEntity, TreePMap<String, Double>> quot
     public static final SecurityImage EMPTY = new SecurityImage(TreePMap.empty(), AclsImage.EMPTY,
             TreePMap.empty(), TreePMap.empty());
 
+    /** The delegation token with this id; null if it does not exist or has expired. */
+    public DelegationTokenRecord validToken(String tokenId, long nowMs) {
+        DelegationTokenRecord token = tokens.get(tokenId);
+        return token == null || token.expirationTimestamp() <= nowMs ? null : token;
+    }
+
     SecurityImage withQuotas(TreePMap<QuotaEntity, TreePMap<String, Double>> changed) {
         return new SecurityImage(changed, acls, scram, tokens);
     }

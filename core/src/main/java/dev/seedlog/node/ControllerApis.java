@@ -4,6 +4,7 @@ import dev.seedlog.env.Probes;
 import dev.seedlog.env.RequestFailures;
 import dev.seedlog.quorum.MetadataQuorum;
 import dev.seedlog.quorum.QuorumHandlers;
+import dev.seedlog.request.grant.Authorizer;
 import dev.seedlog.server.api.AdminApis;
 import dev.seedlog.server.api.AdminTools;
 import dev.seedlog.server.api.ApiVersionsHandler;
@@ -17,7 +18,6 @@ import dev.seedlog.server.pipeline.AuthorizationStage;
 import dev.seedlog.server.pipeline.QuotaStage;
 import dev.seedlog.server.pipeline.RequestStage;
 import dev.seedlog.server.quota.ClientQuotas;
-import dev.seedlog.server.security.Authorizer;
 import dev.seedlog.server.security.StandardAuthorizer;
 
 /** The APIs on controller listeners: those of the quorum, and those that the controller decides. */

@@ -10,6 +10,8 @@ import dev.seedlog.replica.PartitionOwners;
 import dev.seedlog.replica.fetch.FetchSessions;
 import dev.seedlog.replica.fetch.PartitionReader;
 import dev.seedlog.replica.fetch.ReplicaSelector;
+import dev.seedlog.request.grant.Authorizer;
+import dev.seedlog.request.grant.Grants;
 import dev.seedlog.server.api.FetchHandler;
 import dev.seedlog.server.api.GroupApis;
 import dev.seedlog.server.api.PartitionApis;
@@ -18,7 +20,6 @@ import dev.seedlog.server.api.TelemetryHandlers;
 import dev.seedlog.server.api.TransactionApis;
 import dev.seedlog.server.pipeline.ApiTable;
 import dev.seedlog.server.quota.ClientQuotas;
-import dev.seedlog.server.security.Authorizer;
 import dev.seedlog.server.shard.PartitionOwnership;
 import dev.seedlog.server.shard.ShardFetches;
 import dev.seedlog.server.shard.ShardMailbox;
@@ -48,7 +49,7 @@ final class DataApis {
         this.env = env;
         this.data = data;
         this.metadata = metadata;
-        this.lookup = new PartitionLookup(data.replicas(), metadata);
+        this.lookup = new PartitionLookup(data.replicas(), metadata, new Grants(authorizer, metadata, env.clock()));
         PartitionOwners owners = data.owners();
         sessions = new FetchSessions(slots(node, owners), owners, env.clock(),
                 env.random().fork("fetch sessions"), env.faults(), env.probes());

@@ -6,27 +6,51 @@ import dev.seedlog.env.Clock;
 import dev.seedlog.env.DiskException;
 import dev.seedlog.log.file.CorruptFileException;
 import dev.seedlog.log.file.LogDirectoryOffline;
+import dev.seedlog.metadata.AclOperation;
 import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.MetadataView;
+import dev.seedlog.metadata.ResourceType;
 import dev.seedlog.metadata.TopicImage;
 import dev.seedlog.replica.metrics.BrokerTopicMetrics;
+import dev.seedlog.request.ClientInfo;
+import dev.seedlog.request.grant.Grant;
+import dev.seedlog.request.grant.Grants;
 import dev.seedlog.wire.ErrorCode;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Finds the partitions named in requests, or the error to return for them. */
+/**
+ * Finds the partitions named in requests, or the error to return for them. It is the way from a client's request to a
+ * replica, and takes a {@link Grant}.
+ */
 public final class PartitionLookup {
 
     private static final Logger LOG = LoggerFactory.getLogger(PartitionLookup.class);
 
     private final Replicas replicas;
     private final MetadataView metadata;
+    private final Grants grants;
     private final RepeatedEvents corruptReads = new RepeatedEvents(LOG::error);
 
+    /**
+     * The result of a lookup.
+     *
+     * @param replica null without a grant, or if this broker has no replica
+     * @param error NONE if this broker is the leader
+     */
+    public record Result(Replica replica, ErrorCode error) {
+    }
+
     /** Searches this broker's replicas and the cluster's topics. */
-    public PartitionLookup(Replicas replicas, MetadataView metadata) {
+    public PartitionLookup(Replicas replicas, MetadataView metadata, Grants grants) {
         this.replicas = replicas;
         this.metadata = metadata;
+        this.grants = grants;
+    }
+
+    /** The grants of this shard. */
+    public Grants grants() {
+        return grants;
     }
 
     /** The latest committed metadata on this shard. */
@@ -44,21 +68,46 @@ public final class PartitionLookup {
         return replicas.tools().clock();
     }
 
-    /** The replica of a partition; null if this broker has none. */
-    public Replica find(Uuid topicId, String topic, int partition) {
-        return byId(topicId, topic) ? replicas.find(topicId, partition) : replicas.find(topic, partition);
+    /** The name of a topic that a request names by id or by name; null if the id is unknown. */
+    public String nameOf(Uuid topicId, String topic) {
+        if (!byId(topicId, topic)) {
+            return topic;
+        }
+        TopicImage known = metadata.image().topics().topic(topicId);
+        return known == null ? null : known.name();
+    }
+
+    /** A grant for an operation on a topic; null if it is denied, or if the name is that of an unknown id. */
+    public Grant authorize(ClientInfo client, AclOperation operation, String topic) {
+        return topic == null ? null : grants.on(client, operation, ResourceType.TOPIC, topic);
     }
 
     /**
-     * The error to return for a partition.
+     * Finds a partition for a client.
      *
-     * @param replica the result of {@link #find}
-     * @return NONE if this broker is the leader
+     * @param grant a grant that was issued or renewed in this turn; null if the client has none
+     * @throws IllegalArgumentException if the grant is for another resource
      */
-    public ErrorCode errorOf(Replica replica, Uuid topicId, String topic, int partition) {
-        if (replica != null) {
-            return replica.unavailable();
+    public Result find(Grant grant, Uuid topicId, String topic, int partition) {
+        if (grant == null) {
+            return new Result(null, errorWithoutGrant(topicId, topic));
         }
+        Replica replica = byId(topicId, topic) ? replicas.find(topicId, partition) : replicas.find(topic, partition);
+        if (replica == null) {
+            return new Result(null, errorWithoutReplica(topicId, topic, partition));
+        }
+        if (!grant.coversTopic(replica.topic())) {
+            throw new IllegalArgumentException("the grant " + grant + " does not cover topic " + replica.topic());
+        }
+        return new Result(replica, replica.unavailable());
+    }
+
+    /** The error for a client without a grant. An unknown topic id has no name, so no ACL can apply to it. */
+    public ErrorCode errorWithoutGrant(Uuid topicId, String topic) {
+        return nameOf(topicId, topic) == null ? ErrorCode.UNKNOWN_TOPIC_ID : ErrorCode.TOPIC_AUTHORIZATION_FAILED;
+    }
+
+    private ErrorCode errorWithoutReplica(Uuid topicId, String topic, int partition) {
         boolean byId = byId(topicId, topic);
         TopicImage known = byId ? metadata.image().topics().topic(topicId) : metadata.image().topics().topic(topic);
         if (known == null) {

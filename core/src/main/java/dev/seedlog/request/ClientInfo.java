@@ -8,6 +8,12 @@ import dev.seedlog.base.HostPort;
  * @param principal the authenticated identity
  * @param address the address of the client
  * @param listenerName the listener that the client is connected to
+ * @param tokenId the delegation token with which the client has logged in to this node, or null
  */
-public record ClientInfo(Principal principal, HostPort address, String listenerName) {
+public record ClientInfo(Principal principal, HostPort address, String listenerName, String tokenId) {
+
+    /** A client that has not logged in to this node with a delegation token. */
+    public ClientInfo(Principal principal, HostPort address, String listenerName) {
+        this(principal, address, listenerName, null);
+    }
 }

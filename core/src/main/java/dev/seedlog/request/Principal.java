@@ -28,6 +28,11 @@ public record Principal(String type, String name, boolean hasDelegationToken) {
         return type + ":" + name;
     }
 
+    /** Whether both are the same user, however they have logged in. */
+    public boolean isSameUser(Principal other) {
+        return name.equals(other.name) && type.equals(other.type);
+    }
+
     /**
      * Whether the client may create, change and describe delegation tokens (KIP-48). That needs an identity, which must
      * not come from such a token: a stolen one could be extended for ever.

@@ -1,8 +1,7 @@
 package dev.seedlog.replica.fetch;
 
+import dev.seedlog.request.ClientInfo;
 import dev.seedlog.wire.message.FetchRequest;
-import java.util.Collections;
-import java.util.Set;
 
 /**
  * The sender of a fetch.
@@ -11,9 +10,9 @@ import java.util.Set;
  * @param brokerEpoch the follower's broker epoch (KIP-903), or -1
  * @param isolationLevel the consumer's {@code isolation.level}
  * @param place the consumer's location if it may fetch from followers (KIP-392), otherwise null
- * @param denied the partitions that the consumer may not read; immutable
+ * @param client its identity
  */
-public record FetchReader(int brokerId, long brokerEpoch, byte isolationLevel, Place place, Set<FetchTarget> denied) {
+public record FetchReader(int brokerId, long brokerEpoch, byte isolationLevel, Place place, ClientInfo client) {
 
     private static final byte READ_COMMITTED = 1;
 
@@ -28,19 +27,14 @@ public record FetchReader(int brokerId, long brokerEpoch, byte isolationLevel, P
     public record Place(String rack, String listener) {
     }
 
-    /** The sender of a request that arrived at this listener. */
-    public static FetchReader of(FetchRequest request, short version, String listener) {
+    /** The sender of a request. */
+    public static FetchReader of(FetchRequest request, short version, ClientInfo client) {
         boolean named = request.replicaState().replicaId() >= 0;
         int brokerId = named ? request.replicaState().replicaId() : request.replicaId();
+        Place place = brokerId < 0 && version >= FIRST_VERSION_WITH_RACK
+                ? new Place(request.rackId(), client.listenerName()) : null;
         return new FetchReader(brokerId, named ? request.replicaState().replicaEpoch() : -1, request.isolationLevel(),
-                brokerId < 0 && version >= FIRST_VERSION_WITH_RACK ? new Place(request.rackId(), listener) : null,
-                Collections.emptySet());
-    }
-
-    /** The same sender without access to these partitions. */
-    public FetchReader without(Set<FetchTarget> newDenied) {
-        return newDenied.isEmpty() ? this
-                : new FetchReader(brokerId, brokerEpoch, isolationLevel, place, newDenied);
+                place, client);
     }
 
     /** Whether a follower sent the request. */

@@ -6,18 +6,15 @@ import dev.seedlog.replica.leader.FollowerLiveness;
 import dev.seedlog.replica.leader.PartitionLeader;
 import dev.seedlog.replica.served.ServedPartition;
 import dev.seedlog.replica.served.Waiter;
+import dev.seedlog.request.Principal;
 import dev.seedlog.wire.message.FetchRequest;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 
 /**
  * A fetch session (KIP-227): a request contains the partitions whose position changed, a response those with new data.
@@ -32,6 +29,7 @@ public final class FetchSession implements FollowerLiveness, Waiter {
 
     private static final int NOT_KEPT = 0;
 
+    private final Principal owner;
     private final boolean byTopicId;
     private final boolean ofFollower;
     private final long createdNanos;
@@ -45,14 +43,13 @@ public final class FetchSession implements FollowerLiveness, Waiter {
     private int epoch = 1;
     private boolean incremental;
     private FetchReader reader;
-    /** The ACLs and the client by which {@code denied} was found; null if it must be found again. */
-    private AclsImage checkedWith;
-    private Object checkedFor;
-    private Set<FetchTarget> denied = Collections.emptySet();
+    /** The ACLs at the last request. */
+    private AclsImage acls;
     /** The requests that wait for new data. There may be several, if the client does not wait for the response. */
     private final List<Waiter> waiting = new ArrayList<>(1);
 
-    FetchSession(boolean byTopicId, boolean ofFollower, long nowNanos) {
+    FetchSession(Principal owner, boolean byTopicId, boolean ofFollower, long nowNanos) {
+        this.owner = owner;
         this.byTopicId = byTopicId;
         this.ofFollower = ofFollower;
         this.createdNanos = nowNanos;
@@ -77,6 +74,10 @@ public final class FetchSession implements FollowerLiveness, Waiter {
     /** The epoch that the next request must have. */
     int epoch() {
         return epoch;
+    }
+
+    boolean belongsTo(Principal principal) {
+        return owner.isSameUser(principal);
     }
 
     boolean byTopicId() {
@@ -112,7 +113,6 @@ public final class FetchSession implements FollowerLiveness, Waiter {
             partition = new SessionPartition(target, wanted, onMoved);
             partition.place(++lastPlace);
             partitions.put(target, partition);
-            checkedWith = null;
         } else {
             partition.want(wanted);
         }
@@ -136,24 +136,6 @@ public final class FetchSession implements FollowerLiveness, Waiter {
         waiting.clear();
     }
 
-    /**
-     * The partitions that the client may not read. They are found again if the session has new partitions, or if the
-     * ACLs or the client have changed.
-     *
-     * @param isKnown whether the topic of a partition exists. Otherwise its name, which ACLs refer to, is unknown
-     */
-    public Set<FetchTarget> denied(AclsImage acls, Object client, Predicate<FetchTarget> isKnown,
-                                   Predicate<FetchTarget> isDenied) {
-        if (acls != checkedWith || !client.equals(checkedFor)) {
-            checkedWith = partitions.keySet().stream().allMatch(isKnown) ? acls : null;
-            checkedFor = client;
-            Set<FetchTarget> found = new LinkedHashSet<>();
-            partitions.keySet().stream().filter(isDenied).forEach(found::add);
-            denied = Collections.unmodifiableSet(found);
-        }
-        return denied;
-    }
-
     /** The partitions to read, in order. */
     List<SessionPartition> active() {
         return new ArrayList<>(active.values());
@@ -174,12 +156,13 @@ public final class FetchSession implements FollowerLiveness, Waiter {
         }
     }
 
-    /** Sets the sender. If it may see other records than the last one, all partitions become active. */
-    void setReader(FetchReader newReader) {
-        if (reader != null && !newReader.equals(reader)) {
+    /** Sets the sender and the current ACLs. If either has changed, all partitions become active. */
+    void setReader(FetchReader newReader, AclsImage newAcls) {
+        if (reader != null && (newAcls != acls || !newReader.equals(reader))) {
             partitions.values().forEach(this::wake);
         }
         reader = newReader;
+        acls = newAcls;
     }
 
     /** Marks a partition as active, because it has changed. */
@@ -187,10 +170,14 @@ public final class FetchSession implements FollowerLiveness, Waiter {
         active.put(partition.place(), partition);
     }
 
-    /** Marks a partition as idle: no fetch reads it until it changes. */
-    void setIdle(FetchedPartition found) {
+    /**
+     * Marks a partition as idle: no fetch reads it until it changes. The result of an earlier request does not count
+     * if a later one has changed the sender or removed the partition.
+     */
+    void setIdle(FetchedPartition found, FetchReader readBy) {
         SessionPartition partition = found.requested();
-        if (id != NOT_KEPT) {
+        if (id != NOT_KEPT && (readBy == reader || readBy.equals(reader))
+                && partitions.get(partition.target()) == partition) {
             partition.watch(found.served(), this);
             Invariant.check(partition.isWatched(), "replica-rest-watched", "an idle partition is not watched");
             active.remove(partition.place());
@@ -215,11 +202,12 @@ public final class FetchSession implements FollowerLiveness, Waiter {
 
     /**
      * A request that completes here removes itself from the list, except the last one, which is done and still in it.
+     * Its response may close the connection, which removes further requests.
      */
     @Override
     public void moved(ServedPartition partition) {
         for (int i = waiting.size() - 1; i >= 0; i--) {
-            if (!waiting.get(i).done()) {
+            if (i < waiting.size() && !waiting.get(i).done()) {
                 waiting.get(i).moved(partition);
             }
         }

@@ -10,6 +10,7 @@ import dev.seedlog.metric.Meter;
 import dev.seedlog.metric.MetricName;
 import dev.seedlog.metric.MetricReport;
 import dev.seedlog.replica.PartitionOwners;
+import dev.seedlog.request.Principal;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.message.FetchRequest;
 import java.util.Comparator;
@@ -20,6 +21,8 @@ import java.util.Map;
  * The fetch sessions of a shard (KIP-227; Kafka's FetchSessionCache). The number of sessions is limited. When all slots
  * are used, a new session evicts one that was not used for two minutes. A follower's session also evicts a consumer's,
  * and a larger session evicts a smaller one that is old enough.
+ *
+ * <p>A session belongs to the user that created it. For all others, it does not exist.
  */
 public final class FetchSessions {
 
@@ -69,7 +72,7 @@ public final class FetchSessions {
      *
      * @return NONE, or an error for the whole request
      */
-    public ErrorCode check(FetchRequest request, short version) {
+    public ErrorCode check(FetchRequest request, short version, Principal principal) {
         if (isFull(request)) {
             return ErrorCode.NONE;
         }
@@ -77,7 +80,7 @@ public final class FetchSessions {
             end(request.sessionId());
         }
         FetchSession session = sessions.get(request.sessionId());
-        if (session == null) {
+        if (session == null || !session.belongsTo(principal)) {
             probes.hit("fetch.session.unknown");
             return ErrorCode.FETCH_SESSION_ID_NOT_FOUND;
         }
@@ -92,10 +95,10 @@ public final class FetchSessions {
      * Returns the session of a valid fetch, after applying the request's changes. A new session is kept for later
      * requests if the client asks for one and a slot is free or can be evicted.
      */
-    public FetchSession open(FetchRequest request, short version) {
+    public FetchSession open(FetchRequest request, short version, Principal principal) {
         if (isFull(request)) {
-            end(request.sessionId());
-            FetchSession session = new FetchSession(byTopicId(version), FetchReader.isFollower(request),
+            close(request.sessionId(), principal);
+            FetchSession session = new FetchSession(principal, byTopicId(version), FetchReader.isFollower(request),
                     clock.nanoTime());
             putAll(session, request, version);
             if (request.sessionEpoch() == FIRST_EPOCH && session.size() > 0 && tryEvict(session)) {
@@ -132,8 +135,16 @@ public final class FetchSessions {
         return request.sessionEpoch() == FIRST_EPOCH || request.sessionEpoch() == LAST_EPOCH;
     }
 
+    /** Removes a session, if it exists and belongs to the principal. */
+    public void close(int sessionId, Principal principal) {
+        FetchSession session = sessions.get(sessionId);
+        if (session != null && session.belongsTo(principal)) {
+            end(sessionId);
+        }
+    }
+
     /** Removes a session, if it exists. */
-    public void end(int sessionId) {
+    void end(int sessionId) {
         FetchSession session = sessions.remove(sessionId);
         if (session != null) {
             session.end();

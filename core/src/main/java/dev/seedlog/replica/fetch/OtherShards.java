@@ -1,5 +1,6 @@
 package dev.seedlog.replica.fetch;
 
+import dev.seedlog.request.Principal;
 import java.util.function.Consumer;
 
 /** The other shards of this node. They own some of the partitions that clients of this shard fetch. */
@@ -36,7 +37,7 @@ public interface OtherShards {
     default void cancel(int shard, long id) {
     }
 
-    /** Removes a session of another shard, because its client starts a new one here. */
-    default void endSession(int sessionId) {
+    /** Removes a session of another shard, if it belongs to the principal that starts a new one here. */
+    default void endSession(int sessionId, Principal principal) {
     }
 }

@@ -7,6 +7,8 @@ import dev.seedlog.log.PartitionLog;
 import dev.seedlog.log.file.CorruptFileException;
 import dev.seedlog.log.file.LogDirectoryOffline;
 import dev.seedlog.log.segment.AbortedTransaction;
+import dev.seedlog.metadata.AclOperation;
+import dev.seedlog.metadata.AclsImage;
 import dev.seedlog.metric.MetricReport;
 import dev.seedlog.replica.PartitionLookup;
 import dev.seedlog.replica.Replica;
@@ -15,6 +17,7 @@ import dev.seedlog.replica.leader.PartitionLeader;
 import dev.seedlog.replica.metrics.BrokerTopicMetrics;
 import dev.seedlog.replica.metrics.TopicMeter;
 import dev.seedlog.replica.served.ServedPartition;
+import dev.seedlog.request.grant.Grant;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.message.FetchRequest;
 import java.util.List;
@@ -82,15 +85,52 @@ public final class PartitionReader {
         return result;
     }
 
+    /** The current ACLs. */
+    AclsImage acls() {
+        return lookup.grants().acls();
+    }
+
+    /**
+     * The reader's current grant for a partition, or null: READ on the topic, or CLUSTER_ACTION for a follower. The
+     * session keeps it, so the authorizer is only asked again after a change.
+     */
+    private Grant authorize(FetchReader reader, SessionPartition partition) {
+        AclOperation operation = reader.isFollower() ? AclOperation.CLUSTER_ACTION : AclOperation.READ;
+        Grant grant = partition.grant();
+        if (grant != null && grant.isFor(reader.client(), operation)) {
+            grant = lookup.grants().renew(grant);
+        } else if (reader.isFollower()) {
+            grant = lookup.grants().onCluster(reader.client(), operation);
+        } else {
+            FetchTarget target = partition.target();
+            grant = lookup.authorize(reader.client(), operation, lookup.nameOf(target.topicId(), target.topic()));
+        }
+        partition.keep(grant);
+        return grant;
+    }
+
+    /**
+     * Checks the result of another shard before it is sent. The fetch may have waited since that shard read it.
+     *
+     * @return the result, or an error if the reader has lost its grant
+     */
+    FetchedPartition ifStillGranted(FetchReader reader, FetchedPartition found) {
+        if (found.topic() == null || authorize(reader, found.requested()) != null) {
+            return found;
+        }
+        found.release();
+        FetchTarget target = found.target();
+        return new FetchedPartition(found.requested(), lookup.errorWithoutGrant(target.topicId(), target.topic()));
+    }
+
     /** Finds a partition and validates the requested offset and epochs. */
     private FetchedPartition locate(FetchReader reader, SessionPartition partition) {
         FetchTarget target = partition.target();
-        if (reader.denied().contains(target)) {
-            return new FetchedPartition(partition, ErrorCode.TOPIC_AUTHORIZATION_FAILED);
-        }
         FetchRequest.FetchPartition wanted = partition.wanted();
-        Replica replica = lookup.find(target.topicId(), target.topic(), target.partition());
-        ErrorCode error = lookup.errorOf(replica, target.topicId(), target.topic(), target.partition());
+        PartitionLookup.Result result = lookup.find(authorize(reader, partition), target.topicId(), target.topic(),
+                target.partition());
+        Replica replica = result.replica();
+        ErrorCode error = result.error();
         PartitionFollower follower = replica == null || !reader.mayReadFollowers() ? null : replica.follower();
         if (error != ErrorCode.NONE && follower == null) {
             return new FetchedPartition(partition, error);

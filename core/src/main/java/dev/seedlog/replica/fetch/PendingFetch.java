@@ -25,6 +25,9 @@ import java.util.function.ObjLongConsumer;
  * client with a small limit can continue.
  * </ol>
  *
+ * <p>Each read of a partition takes a current grant. A later request may add partitions to the session while this one
+ * waits, and the ACLs may change.
+ *
  * <p>Records that are not in memory are prefetched by another thread. A fetch with fewer than min_bytes waits for the
  * disk for at least {@link #COLD_WAIT_MS}.
  */
@@ -79,7 +82,7 @@ public final class PendingFetch implements Waiter {
      * @return true if the fetch is complete
      */
     public boolean begin() {
-        session.setReader(reader);
+        session.setReader(reader, partitions.acls());
         if (shards.count() > 1) {
             askOthers();
         }
@@ -200,7 +203,7 @@ public final class PendingFetch implements Waiter {
 
     private void restIfRead(FetchedPartition found) {
         if (partitions.canBeIdle(reader, found)) {
-            session.setIdle(found);
+            session.setIdle(found, reader);
         }
     }
 
@@ -231,7 +234,9 @@ public final class PendingFetch implements Waiter {
 
     private List<FetchedPartition> inOrder(ShardFetchResult own) {
         List<FetchedPartition> found = new ArrayList<>(own.partitions());
-        others.forEach(other -> found.addAll(other.newest.partitions()));
+        for (OtherShard other : others) {
+            other.newest.partitions().forEach(partition -> found.add(partitions.ifStillGranted(reader, partition)));
+        }
         found.sort(Comparator.comparingLong(partition -> partition.requested().place()));
         return found;
     }

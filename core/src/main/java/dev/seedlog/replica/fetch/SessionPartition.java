@@ -2,6 +2,7 @@ package dev.seedlog.replica.fetch;
 
 import dev.seedlog.replica.served.ServedPartition;
 import dev.seedlog.replica.served.Waiter;
+import dev.seedlog.request.grant.Grant;
 import dev.seedlog.wire.message.FetchRequest;
 import java.util.function.Consumer;
 
@@ -19,6 +20,8 @@ public final class SessionPartition {
     private long place;
     /** Whether another shard owns the partition. */
     private boolean elsewhere;
+    /** The grant of the last read, or null. */
+    private Grant grant;
     /** Null while the partition is not watched. */
     private Watch watch;
 
@@ -37,6 +40,7 @@ public final class SessionPartition {
     SessionPartition copy() {
         SessionPartition copy = new SessionPartition(target, wanted, null);
         copy.recordResponse(sentHighWatermark, sentLogStartOffset);
+        copy.grant = grant;
         return copy;
     }
 
@@ -60,6 +64,14 @@ public final class SessionPartition {
 
     private boolean sendsOffsets() {
         return wanted.highWatermark() != Long.MAX_VALUE;
+    }
+
+    Grant grant() {
+        return grant;
+    }
+
+    void keep(Grant newGrant) {
+        grant = newGrant;
     }
 
     boolean isElsewhere() {

@@ -5,11 +5,13 @@ import dev.seedlog.base.Nanos;
 import dev.seedlog.base.Uuid;
 import dev.seedlog.env.Timers;
 import dev.seedlog.log.file.LogDirectoryOffline;
+import dev.seedlog.metadata.AclOperation;
 import dev.seedlog.replica.PartitionLookup;
 import dev.seedlog.replica.Replica;
 import dev.seedlog.replica.leader.PartitionLeader;
 import dev.seedlog.replica.leader.PendingDelete;
 import dev.seedlog.request.RequestContext;
+import dev.seedlog.request.grant.Grant;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.WireMessage;
 import dev.seedlog.wire.message.DeleteRecordsRequest;
@@ -39,20 +41,22 @@ public final class DeleteRecordsHandler {
         List<PendingDelete.Part> parts = new ArrayList<>();
         PendingDelete pending = new PendingDelete(() -> context.resume(() -> context.respond(answer(request, parts))));
         for (DeleteRecordsRequest.DeleteRecordsTopic topic : request.topics()) {
+            Grant grant = lookup.authorize(context.client(), AclOperation.DELETE, topic.name());
             for (DeleteRecordsRequest.DeleteRecordsPartition partition : topic.partitions()) {
-                parts.add(delete(pending, topic.name(), partition));
+                parts.add(delete(pending, grant, topic.name(), partition));
             }
         }
         pending.begin(timers, Nanos.ofMillis(Math.max(0, request.timeoutMs())));
     }
 
-    private PendingDelete.Part delete(PendingDelete pending, String topic,
+    private PendingDelete.Part delete(PendingDelete pending, Grant grant, String topic,
                                       DeleteRecordsRequest.DeleteRecordsPartition asked) {
         if (InternalTopics.contains(topic)) {
             return pending.addRefused(ErrorCode.INVALID_TOPIC_EXCEPTION);
         }
-        Replica replica = lookup.find(Uuid.ZERO, topic, asked.partitionIndex());
-        ErrorCode error = lookup.errorOf(replica, Uuid.ZERO, topic, asked.partitionIndex());
+        PartitionLookup.Result result = lookup.find(grant, Uuid.ZERO, topic, asked.partitionIndex());
+        Replica replica = result.replica();
+        ErrorCode error = result.error();
         if (error != ErrorCode.NONE) {
             return pending.addRefused(error);
         }

@@ -3,9 +3,11 @@ package dev.seedlog.server.api;
 import dev.seedlog.base.Uuid;
 import dev.seedlog.controller.TopicNames;
 import dev.seedlog.log.producer.ProducerEntry;
+import dev.seedlog.metadata.AclOperation;
 import dev.seedlog.replica.PartitionLookup;
 import dev.seedlog.replica.Replica;
 import dev.seedlog.request.RequestContext;
+import dev.seedlog.request.grant.Grant;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.WireMessage;
 import dev.seedlog.wire.message.DescribeProducersRequest;
@@ -26,9 +28,10 @@ public final class DescribeProducersHandler {
     void handle(RequestContext context, DescribeProducersRequest request) {
         List<DescribeProducersResponse.TopicResponse> topics = new ArrayList<>();
         for (DescribeProducersRequest.TopicRequest topic : request.topics()) {
+            Grant grant = lookup.authorize(context.client(), AclOperation.READ, topic.name());
             List<DescribeProducersResponse.PartitionResponse> partitions = new ArrayList<>();
             for (int i = 0; i < topic.partitionIndexes().size(); i++) {
-                partitions.add(describe(topic.name(), topic.partitionIndexes().getInt(i)));
+                partitions.add(describe(grant, topic.name(), topic.partitionIndexes().getInt(i)));
             }
             topics.add(DescribeProducersResponse.TopicResponse.builder().name(topic.name()).partitions(partitions)
                     .build());
@@ -36,13 +39,14 @@ public final class DescribeProducersHandler {
         context.respond(DescribeProducersResponse.builder().topics(topics).build());
     }
 
-    private DescribeProducersResponse.PartitionResponse describe(String topic, int partition) {
+    private DescribeProducersResponse.PartitionResponse describe(Grant grant, String topic, int partition) {
         String problem = TopicNames.problem(topic);
         if (problem != null) {
             return answer(partition, ErrorCode.INVALID_TOPIC_EXCEPTION, problem, List.of());
         }
-        Replica replica = lookup.find(Uuid.ZERO, topic, partition);
-        ErrorCode error = lookup.errorOf(replica, Uuid.ZERO, topic, partition);
+        PartitionLookup.Result result = lookup.find(grant, Uuid.ZERO, topic, partition);
+        Replica replica = result.replica();
+        ErrorCode error = result.error();
         if (error == ErrorCode.NOT_LEADER_OR_FOLLOWER && replica != null && replica.log() != null) {
             // kafka-transactions asks a broker for all its replicas, not only for those that lead.
             error = ErrorCode.NONE;

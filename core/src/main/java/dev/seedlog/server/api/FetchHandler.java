@@ -13,18 +13,17 @@ import dev.seedlog.replica.fetch.FetchedPartition;
 import dev.seedlog.replica.fetch.OtherShards;
 import dev.seedlog.replica.fetch.PartitionReader;
 import dev.seedlog.replica.fetch.PendingFetch;
+import dev.seedlog.request.Principal;
 import dev.seedlog.request.RequestContext;
+import dev.seedlog.request.grant.Authorizer;
 import dev.seedlog.server.quota.ClientQuotas;
 import dev.seedlog.server.quota.LimitedClient;
-import dev.seedlog.server.security.Authorizer;
-import dev.seedlog.server.security.ClientAccess;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.WireMessage;
 import dev.seedlog.wire.message.FetchRequest;
 import dev.seedlog.wire.message.FetchResponse;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 
 /**
  * Handles Fetch, versions 4 to 18, for consumers and followers. {@link PendingFetch} has the details.
@@ -66,18 +65,16 @@ public final class FetchHandler {
     }
 
     void handle(RequestContext context, FetchRequest request) {
-        ErrorCode refused = sessions.check(request, context.version());
+        Principal principal = context.client().principal();
+        ErrorCode refused = sessions.check(request, context.version(), principal);
         if (refused != ErrorCode.NONE) {
             context.respond(FetchResponse.builder().errorCode(refused.code()).build());
             return;
         }
-        FetchSession session = sessions.open(request, context.version());
+        FetchSession session = sessions.open(request, context.version(), principal);
         int sessionId = session.id();
-        shards.endSession(request.sessionId());
-        FetchReader reader = FetchReader.of(request, context.version(), context.connection().listenerName());
-        if (authorizer != Authorizer.NONE && !reader.isFollower()) {
-            reader = reader.without(denied(context, session));
-        }
+        shards.endSession(request.sessionId(), principal);
+        FetchReader reader = FetchReader.of(request, context.version(), context.client());
         context.isOfFollower(reader.isFollower());
         PendingFetch fetch = new PendingFetch(partitions, shards, timers, session, request, reader,
                 Math.min(request.maxBytes(), mostBytes(context, reader)),
@@ -96,14 +93,13 @@ public final class FetchHandler {
         return client == null ? maxBytes : Math.min(maxBytes, client.mostFetchBytes());
     }
 
-    /** The partitions of a session that the client may not read. */
-    private Set<FetchTarget> denied(RequestContext context, FetchSession session) {
-        ClientAccess access = new ClientAccess(authorizer, lookup::image, context);
-        return session.denied(lookup.image().security().acls(), context.client(),
-                target -> access.nameOf(target.topicId(), target.topic()) != null, target -> {
-                    String name = access.nameOf(target.topicId(), target.topic());
-                    return name != null && !access.allows(AclOperation.READ, ResourceType.TOPIC, name);
-                });
+    private void logIfDenied(RequestContext context, FetchedPartition found) {
+        FetchTarget target = found.target();
+        String name = found.error() == ErrorCode.TOPIC_AUTHORIZATION_FAILED
+                ? lookup.nameOf(target.topicId(), target.topic()) : null;
+        if (name != null) {
+            authorizer.denied(context, AclOperation.READ, ResourceType.TOPIC, name);
+        }
     }
 
     private FetchResponse response(RequestContext context, int sessionId, List<FetchedPartition> found) {
@@ -115,6 +111,7 @@ public final class FetchHandler {
             ofTopic.add(hints == null ? found.get(i).toData() : withLeader(found.get(i), hints));
             FetchTarget topic = found.get(i).target();
             if (i + 1 == found.size() || !topic.isOfSameTopic(found.get(i + 1).target())) {
+                logIfDenied(context, found.get(i));
                 topics.add(FetchResponse.FetchableTopicResponse.builder().topicId(topic.topicId())
                         .topic(topic.topic() == null ? "" : topic.topic()).partitions(ofTopic).build());
                 ofTopic = new ArrayList<>();

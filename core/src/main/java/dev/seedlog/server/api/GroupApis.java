@@ -27,7 +27,7 @@ public final class GroupApis {
 
     /** Adds the rows. */
     public static void register(ApiTable apis, ShardTools tools) {
-        registerMembership(apis, new GroupMembershipHandlers(tools.groups()));
+        registerMembership(apis, new GroupMembershipHandlers(tools.groups(), tools.partitions().grants()));
         registerOffsets(apis, tools);
         GroupAdminHandlers admin = new GroupAdminHandlers(tools.groups());
         apis.serve(Api.DESCRIBE_GROUPS, DescribeGroupsRequest::read)

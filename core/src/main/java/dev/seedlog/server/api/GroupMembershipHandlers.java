@@ -8,7 +8,10 @@ import dev.seedlog.group.machine.GroupMachine;
 import dev.seedlog.machine.Command;
 import dev.seedlog.machine.Refusal;
 import dev.seedlog.machine.Reply;
+import dev.seedlog.metadata.AclOperation;
+import dev.seedlog.metadata.ResourceType;
 import dev.seedlog.request.RequestContext;
+import dev.seedlog.request.grant.Grants;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.WireMessage;
 import dev.seedlog.wire.message.HeartbeatRequest;
@@ -41,10 +44,12 @@ public final class GroupMembershipHandlers {
     private static final short FIRST_LEAVE_VERSION_OF_MANY = 3;
 
     private final CoordinatorRuntime<GroupRecord, GroupMachine> coordinators;
+    private final Grants grants;
 
     /** Creates the handlers. */
-    public GroupMembershipHandlers(CoordinatorRuntime<GroupRecord, GroupMachine> coordinators) {
+    public GroupMembershipHandlers(CoordinatorRuntime<GroupRecord, GroupMachine> coordinators, Grants grants) {
         this.coordinators = coordinators;
+        this.grants = grants;
     }
 
     void join(RequestContext context, JoinGroupRequest request) {
@@ -64,7 +69,8 @@ public final class GroupMembershipHandlers {
         });
         String clientId = context.clientId() == null ? "" : context.clientId();
         ClientIdentity client = new ClientIdentity(clientId, "/" + context.connection().remote().host());
-        submit(request.groupId(), groups -> groups.join(new JoinCommand(request, context.version(), client)), reply);
+        submit(request.groupId(), groups -> groups.join(new JoinCommand(request, context.version(), client)),
+                ifStillGranted(context, request.groupId(), reply));
     }
 
     void sync(RequestContext context, SyncGroupRequest request) {
@@ -78,7 +84,26 @@ public final class GroupMembershipHandlers {
             reply.refuse(Refusal.of(ErrorCode.INCONSISTENT_GROUP_PROTOCOL));
             return;
         }
-        submit(request.groupId(), groups -> groups.sync(request), reply);
+        submit(request.groupId(), groups -> groups.sync(request), ifStillGranted(context, request.groupId(), reply));
+    }
+
+    /** A deferred response has the subscriptions or the assignment of members, so it needs a grant when it is sent. */
+    private <A> Reply<A> ifStillGranted(RequestContext context, String groupId, Reply<A> reply) {
+        return new Reply<>() {
+            @Override
+            public void answer(A answer) {
+                if (grants.on(context.client(), AclOperation.READ, ResourceType.GROUP, groupId) == null) {
+                    reply.refuse(Refusal.of(ErrorCode.GROUP_AUTHORIZATION_FAILED));
+                } else {
+                    reply.answer(answer);
+                }
+            }
+
+            @Override
+            public void refuse(Refusal refusal) {
+                reply.refuse(refusal);
+            }
+        };
     }
 
     void heartbeat(RequestContext context, HeartbeatRequest request) {

@@ -5,12 +5,15 @@ import dev.seedlog.base.Uuid;
 import dev.seedlog.env.DiskException;
 import dev.seedlog.log.file.CorruptFileException;
 import dev.seedlog.log.file.LogDirectoryOffline;
+import dev.seedlog.metadata.AclOperation;
+import dev.seedlog.metadata.ResourceType;
 import dev.seedlog.replica.OffsetFound;
 import dev.seedlog.replica.OffsetSearch;
 import dev.seedlog.replica.PartitionLookup;
 import dev.seedlog.replica.Replica;
 import dev.seedlog.replica.leader.PartitionLeader;
 import dev.seedlog.request.RequestContext;
+import dev.seedlog.request.grant.Grant;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.WireMessage;
 import dev.seedlog.wire.message.ListOffsetsRequest;
@@ -58,6 +61,8 @@ final class ListOffsetsHandler {
         List<ListOffsetsResponse.ListOffsetsTopicResponse> topics = new ArrayList<>(request.topics().size());
         short version = context.version();
         for (ListOffsetsRequest.ListOffsetsTopic topic : request.topics()) {
+            Grant grant = lookup.grants().asNodeOr(context.client(), AclOperation.DESCRIBE, ResourceType.TOPIC,
+                    topic.name());
             List<ListOffsetsResponse.ListOffsetsPartitionResponse> partitions = new ArrayList<>();
             for (ListOffsetsRequest.ListOffsetsPartition partition : topic.partitions()) {
                 if (named.get(new TopicPartition(topic.name(), partition.partitionIndex())) > 1) {
@@ -65,7 +70,7 @@ final class ListOffsetsHandler {
                 } else if (!isKnown(partition.timestamp(), version)) {
                     partitions.add(answer(partition, ErrorCode.UNSUPPORTED_VERSION, OffsetFound.NOTHING, version));
                 } else {
-                    partitions.add(list(topic.name(), partition, request, version));
+                    partitions.add(list(grant, topic.name(), partition, request, version));
                 }
             }
             topics.add(ListOffsetsResponse.ListOffsetsTopicResponse.builder().name(topic.name())
@@ -83,11 +88,12 @@ final class ListOffsetsHandler {
         return number < FIRST_VERSIONS.size() && version >= FIRST_VERSIONS.get((int) number);
     }
 
-    private ListOffsetsResponse.ListOffsetsPartitionResponse list(String topic,
+    private ListOffsetsResponse.ListOffsetsPartitionResponse list(Grant grant, String topic,
                                                                   ListOffsetsRequest.ListOffsetsPartition asked,
                                                                   ListOffsetsRequest request, short version) {
-        Replica replica = lookup.find(Uuid.ZERO, topic, asked.partitionIndex());
-        ErrorCode error = lookup.errorOf(replica, Uuid.ZERO, topic, asked.partitionIndex());
+        PartitionLookup.Result result = lookup.find(grant, Uuid.ZERO, topic, asked.partitionIndex());
+        Replica replica = result.replica();
+        ErrorCode error = result.error();
         if (error == ErrorCode.NONE) {
             error = PartitionLookup.checkEpoch(asked.currentLeaderEpoch(), replica.leader().leaderEpoch());
         }

@@ -2,9 +2,12 @@ package dev.seedlog.server.api;
 
 import dev.seedlog.base.Uuid;
 import dev.seedlog.log.EpochEnd;
+import dev.seedlog.metadata.AclOperation;
+import dev.seedlog.metadata.ResourceType;
 import dev.seedlog.replica.PartitionLookup;
 import dev.seedlog.replica.Replica;
 import dev.seedlog.request.RequestContext;
+import dev.seedlog.request.grant.Grant;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.WireMessage;
 import dev.seedlog.wire.message.OffsetForLeaderEpochRequest;
@@ -28,9 +31,11 @@ public final class OffsetForLeaderEpochHandler {
     void handle(RequestContext context, OffsetForLeaderEpochRequest request) {
         List<OffsetForLeaderEpochResponse.OffsetForLeaderTopicResult> topics = new ArrayList<>();
         for (OffsetForLeaderEpochRequest.OffsetForLeaderTopic topic : request.topics()) {
+            Grant grant = lookup.grants().asNodeOr(context.client(), AclOperation.DESCRIBE, ResourceType.TOPIC,
+                    topic.topic());
             List<OffsetForLeaderEpochResponse.EpochEndOffset> partitions = new ArrayList<>();
             for (OffsetForLeaderEpochRequest.OffsetForLeaderPartition partition : topic.partitions()) {
-                partitions.add(find(topic.topic(), partition));
+                partitions.add(find(grant, topic.topic(), partition));
             }
             topics.add(OffsetForLeaderEpochResponse.OffsetForLeaderTopicResult.builder().topic(topic.topic())
                     .partitions(partitions).build());
@@ -39,9 +44,10 @@ public final class OffsetForLeaderEpochHandler {
     }
 
     private OffsetForLeaderEpochResponse.EpochEndOffset find(
-            String topic, OffsetForLeaderEpochRequest.OffsetForLeaderPartition asked) {
-        Replica replica = lookup.find(Uuid.ZERO, topic, asked.partition());
-        ErrorCode error = lookup.errorOf(replica, Uuid.ZERO, topic, asked.partition());
+            Grant grant, String topic, OffsetForLeaderEpochRequest.OffsetForLeaderPartition asked) {
+        PartitionLookup.Result result = lookup.find(grant, Uuid.ZERO, topic, asked.partition());
+        Replica replica = result.replica();
+        ErrorCode error = result.error();
         if (error == ErrorCode.NONE) {
             error = PartitionLookup.checkEpoch(asked.currentLeaderEpoch(), replica.leader().leaderEpoch());
         }

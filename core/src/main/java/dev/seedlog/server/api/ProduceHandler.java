@@ -4,6 +4,7 @@ import dev.seedlog.base.BufferSlice;
 import dev.seedlog.base.Nanos;
 import dev.seedlog.env.CloseReason;
 import dev.seedlog.env.Timers;
+import dev.seedlog.metadata.AclOperation;
 import dev.seedlog.metadata.MetadataView;
 import dev.seedlog.metadata.PartitionImage;
 import dev.seedlog.record.RecordDefect;
@@ -14,6 +15,7 @@ import dev.seedlog.replica.leader.PartitionLeader;
 import dev.seedlog.replica.leader.PendingProduce;
 import dev.seedlog.replica.leader.TransactionVerification;
 import dev.seedlog.request.RequestContext;
+import dev.seedlog.request.grant.Grant;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.Payload;
 import dev.seedlog.wire.WireMessage;
@@ -52,8 +54,10 @@ final class ProduceHandler {
         Acks acks = Acks.forValue(request.acks());
         Answer answer = new Answer(context, request, acks);
         for (ProduceRequest.TopicProduceData topic : request.topicData()) {
+            String name = lookup.nameOf(topic.topicId(), topic.name());
+            Grant grant = lookup.authorize(context.client(), AclOperation.WRITE, name);
             for (ProduceRequest.PartitionProduceData partition : topic.partitionData()) {
-                answer.parts.add(append(answer, topic, partition));
+                answer.parts.add(append(answer, grant, name, topic, partition));
             }
         }
         if (!answer.questions.isEmpty()) {
@@ -62,12 +66,11 @@ final class ProduceHandler {
         answer.oneDecided();
     }
 
-    private PendingProduce.Part append(Answer answer, ProduceRequest.TopicProduceData topic,
+    private PendingProduce.Part append(Answer answer, Grant grant, String name, ProduceRequest.TopicProduceData topic,
                                        ProduceRequest.PartitionProduceData partition) {
         if (answer.acks == null) {
             return answer.pending.addRefused(ErrorCode.INVALID_REQUIRED_ACKS, null);
         }
-        String name = nameOf(topic);
         if (name != null && InternalTopics.contains(name) && !ADMIN_CLIENT.equals(answer.context.clientId())) {
             return answer.pending.addRefused(ErrorCode.INVALID_TOPIC_EXCEPTION,
                     "Cannot append to internal topic " + name);
@@ -75,17 +78,17 @@ final class ProduceHandler {
         if (answer.context.version() >= FIRST_VERSION_BY_ID && topic.topicId().isZero()) {
             return answer.pending.addRefused(ErrorCode.UNKNOWN_TOPIC_ID, null);
         }
-        Replica replica = lookup.find(topic.topicId(), topic.name(), partition.index());
-        ErrorCode error = lookup.errorOf(replica, topic.topicId(), topic.name(), partition.index());
-        if (error != ErrorCode.NONE) {
-            return answer.pending.addRefused(error, null);
+        PartitionLookup.Result result = lookup.find(grant, topic.topicId(), topic.name(), partition.index());
+        if (result.error() != ErrorCode.NONE) {
+            return answer.pending.addRefused(result.error(), null);
         }
+        Replica replica = result.replica();
         BufferSlice records = partition.records() instanceof Payload.Bytes bytes ? bytes.slice() : BufferSlice.EMPTY;
         if (answer.request.transactionalId() != null) {
             TransactionVerification verification = replica.leader().verificationOf(records,
                     answer.protocol() == TransactionProtocol.IMPLICIT);
             if (verification != null) {
-                answer.appendLater(replica, records, verification);
+                answer.appendLater(grant, replica, records, verification);
                 return null;
             }
         } else if (replica.leader().isTransactional(records)) {
@@ -95,14 +98,6 @@ final class ProduceHandler {
         }
         return answer.pending.add(replica.leader(),
                 replica.leader().append(records, answer.acks, answer.context.version()));
-    }
-
-    private String nameOf(ProduceRequest.TopicProduceData topic) {
-        if (topic.topicId().isZero()) {
-            return topic.name();
-        }
-        var known = metadata.image().topics().topic(topic.topicId());
-        return known == null ? null : known.name();
     }
 
     private static ProduceResponse.PartitionProduceResponse withLeader(
@@ -145,16 +140,22 @@ final class ProduceHandler {
             return TransactionProtocol.ofProduce(context.version());
         }
 
-        /** Appends records after their transaction was verified. */
-        private void appendLater(Replica replica, BufferSlice records, TransactionVerification verification) {
+        /** Appends records after their transaction was verified, unless the grant was revoked meanwhile. */
+        private void appendLater(Grant grant, Replica replica, BufferSlice records,
+                                 TransactionVerification verification) {
             int place = parts.size();
             PartitionLeader leader = replica.leader();
             BufferSlice copy = BufferSlice.of(records.toByteArray());
             undecided++;
             verification.await(error -> context.resume(() -> {
-                parts.set(place, error == ErrorCode.NONE
-                        ? pending.add(leader, leader.append(copy, acks, context.version(), verification))
-                        : pending.addRefused(error, "the transaction coordinator has not confirmed the transaction"));
+                if (lookup.grants().renew(grant) == null) {
+                    parts.set(place, pending.addRefused(ErrorCode.TOPIC_AUTHORIZATION_FAILED, null));
+                } else if (error == ErrorCode.NONE) {
+                    parts.set(place, pending.add(leader, leader.append(copy, acks, context.version(), verification)));
+                } else {
+                    parts.set(place, pending.addRefused(error,
+                            "the transaction coordinator has not confirmed the transaction"));
+                }
                 oneDecided();
             }));
             if (verification.beginAsking()) {

@@ -1,17 +1,20 @@
 package dev.seedlog.server.api;
 
-import dev.seedlog.base.Uuid;
 import dev.seedlog.coordinator.CoordinatorRuntime;
 import dev.seedlog.group.GroupRecord;
 import dev.seedlog.group.machine.GroupMachine;
 import dev.seedlog.machine.Producer;
 import dev.seedlog.machine.Refusal;
 import dev.seedlog.machine.Reply;
-import dev.seedlog.replica.PartitionLookup;
+import dev.seedlog.metadata.AclOperation;
+import dev.seedlog.metadata.MetadataView;
+import dev.seedlog.metadata.ResourceType;
 import dev.seedlog.replica.Replica;
+import dev.seedlog.replica.Replicas;
 import dev.seedlog.replica.leader.PartitionLeader;
 import dev.seedlog.replica.leader.TransactionVerification;
 import dev.seedlog.request.RequestContext;
+import dev.seedlog.request.grant.Grants;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.WireMessage;
 import dev.seedlog.wire.message.OffsetCommitRequest;
@@ -30,17 +33,21 @@ final class TxnOffsetCommitHandler {
     private static final short FIRST_VERSION_WITH_LOADING = 2;
 
     private final CoordinatorRuntime<GroupRecord, GroupMachine> coordinators;
-    private final PartitionLookup lookup;
+    private final MetadataView metadata;
+    private final Replicas replicas;
+    private final Grants grants;
     private final TransactionVerifier verifier;
 
     TxnOffsetCommitHandler(ShardTools tools) {
         this.coordinators = tools.groups();
-        this.lookup = tools.partitions();
+        this.metadata = tools.metadata();
+        this.replicas = tools.replicas();
+        this.grants = tools.partitions().grants();
         this.verifier = tools.verifier();
     }
 
     void handle(RequestContext context, TxnOffsetCommitRequest request) {
-        OffsetCommitHandler.commit(context, lookup::image, asOffsetCommit(request), false,
+        OffsetCommitHandler.commit(context, metadata, asOffsetCommit(request), false,
                 committed -> context.respond(response(committed, context.version())),
                 (existing, reply) -> verify(context, request, existing, reply));
     }
@@ -48,8 +55,7 @@ final class TxnOffsetCommitHandler {
     /** The first offsets of a transaction wait until its coordinator has added the group's partition. */
     private void verify(RequestContext context, TxnOffsetCommitRequest request, OffsetCommitRequest existing,
                         Reply<OffsetCommitResponse> reply) {
-        Replica replica = lookup.find(Uuid.ZERO, InternalTopics.CONSUMER_OFFSETS,
-                coordinators.partitionFor(request.groupId()));
+        Replica replica = replicas.find(InternalTopics.CONSUMER_OFFSETS, coordinators.partitionFor(request.groupId()));
         if (replica == null || replica.unavailable() != ErrorCode.NONE) {
             reply.refuse(Refusal.of(ErrorCode.NOT_COORDINATOR));
             return;
@@ -63,7 +69,9 @@ final class TxnOffsetCommitHandler {
             return;
         }
         verification.await(error -> context.resume(() -> {
-            if (leader.isEpochEnded()) {
+            if (grants.on(context.client(), AclOperation.READ, ResourceType.GROUP, request.groupId()) == null) {
+                reply.refuse(Refusal.of(ErrorCode.GROUP_AUTHORIZATION_FAILED));
+            } else if (leader.isEpochEnded()) {
                 // Another coordinator may have ended the transaction since.
                 reply.refuse(Refusal.of(ErrorCode.NOT_COORDINATOR));
             } else if (error == ErrorCode.NONE) {

@@ -9,6 +9,8 @@ import dev.seedlog.group.GroupRecord;
 import dev.seedlog.group.machine.GroupMachine;
 import dev.seedlog.machine.Refusal;
 import dev.seedlog.machine.Reply;
+import dev.seedlog.metadata.AclOperation;
+import dev.seedlog.metadata.ResourceType;
 import dev.seedlog.replica.PartitionLookup;
 import dev.seedlog.replica.Replica;
 import dev.seedlog.replica.leader.Acks;
@@ -16,6 +18,8 @@ import dev.seedlog.replica.leader.AppendOutcome;
 import dev.seedlog.replica.leader.PendingProduce;
 import dev.seedlog.replica.leader.TransactionMarker;
 import dev.seedlog.request.RequestContext;
+import dev.seedlog.request.grant.Grant;
+import dev.seedlog.server.security.Permission;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.WireMessage;
 import dev.seedlog.wire.message.WriteTxnMarkersRequest;
@@ -52,6 +56,12 @@ final class WriteTxnMarkersHandler {
     }
 
     void handle(RequestContext context, WriteTxnMarkersRequest request) {
+        Grant grant = lookup.grants().asNodeOr(context.client(), AclOperation.ALTER, ResourceType.CLUSTER,
+                Permission.CLUSTER_NAME);
+        if (grant == null) {
+            context.respond(failed(request, context.version(), ErrorCode.CLUSTER_AUTHORIZATION_FAILED));
+            return;
+        }
         ResultCollector<ErrorCode> errors = new ResultCollector<>(context,
                 each -> context.respond(response(request, each.iterator()::next)));
         Written written = new Written();
@@ -64,7 +74,7 @@ final class WriteTxnMarkersHandler {
                     if (topic.name().equals(InternalTopics.CONSUMER_OFFSETS)) {
                         groups.endTransaction(partition, wanted, reply);
                     } else {
-                        written.add(write(topic.name(), partition, wanted, written.pending), reply);
+                        written.add(write(grant, topic.name(), partition, wanted, written.pending), reply);
                     }
                 }
             }
@@ -100,9 +110,11 @@ final class WriteTxnMarkersHandler {
         };
     }
 
-    private PendingProduce.Part write(String topic, int partition, TransactionMarker marker, PendingProduce pending) {
-        Replica replica = lookup.find(Uuid.ZERO, topic, partition);
-        ErrorCode error = lookup.errorOf(replica, Uuid.ZERO, topic, partition);
+    private PendingProduce.Part write(Grant grant, String topic, int partition, TransactionMarker marker,
+                                      PendingProduce pending) {
+        PartitionLookup.Result result = lookup.find(grant, Uuid.ZERO, topic, partition);
+        Replica replica = result.replica();
+        ErrorCode error = result.error();
         if (error != ErrorCode.NONE) {
             return pending.addRefused(error, null);
         }

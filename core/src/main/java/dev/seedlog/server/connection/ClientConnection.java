@@ -77,9 +77,9 @@ public final class ClientConnection extends RequestOrigin implements ConnectionH
         return metrics;
     }
 
-    /** The client has logged in with SASL. */
-    void loggedIn(Principal principal) {
-        client = new ClientInfo(principal, client.address(), client.listenerName());
+    /** The client has logged in with SASL, with a delegation token unless its id is null. */
+    void loggedIn(Principal principal, String tokenId) {
+        client = new ClientInfo(principal, client.address(), client.listenerName(), tokenId);
         frames.limit(host.frameBuffers(), host.limits().largestRequestBytes());
     }
 

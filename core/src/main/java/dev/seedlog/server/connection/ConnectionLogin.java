@@ -58,9 +58,11 @@ final class ConnectionLogin implements SaslLogin {
         return state == LoginState.FAILED;
     }
 
-    /** Whether the client has logged in, and its session has not expired. */
+    /** Whether the client has logged in, and neither its session nor its delegation token has ended. */
     boolean isValid(long nowNanos) {
-        return principal != null && (sessionNanos == NEVER || nowNanos - loggedInNanos < sessionNanos);
+        String tokenId = connection.client().tokenId();
+        return principal != null && (sessionNanos == NEVER || nowNanos - loggedInNanos < sessionNanos)
+                && (tokenId == null || listener.isValidDelegationToken(tokenId));
     }
 
     /** Whether the client has logged in, but did not do so again in time. */
@@ -138,14 +140,14 @@ final class ConnectionLogin implements SaslLogin {
     private byte[] respondTo(byte[] message) throws SaslException {
         byte[] response = exchange.respondTo(message);
         if (exchange.user() != null) {
-            loggedIn(new Principal(Principal.ANONYMOUS.type(), exchange.user(),
-                    exchange.isByDelegationToken()));
+            String tokenId = exchange.delegationTokenId();
+            loggedIn(new Principal(Principal.ANONYMOUS.type(), exchange.user(), tokenId != null), tokenId);
         }
         return response;
     }
 
-    private void loggedIn(Principal user) throws SaslException {
-        if (principal != null && !principal.name().equals(user.name())) {
+    private void loggedIn(Principal user, String tokenId) throws SaslException {
+        if (principal != null && !principal.isSameUser(user)) {
             throw new SaslException("the client logs in again as another user");
         }
         count();
@@ -154,7 +156,7 @@ final class ConnectionLogin implements SaslLogin {
         sessionNanos = lifetimeNanos();
         exchange = null;
         state = LoginState.LOGGED_IN;
-        connection.loggedIn(user);
+        connection.loggedIn(user, tokenId);
     }
 
     private void count() {

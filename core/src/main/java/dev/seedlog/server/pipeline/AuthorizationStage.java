@@ -4,7 +4,7 @@ import dev.seedlog.env.CloseReason;
 import dev.seedlog.metadata.MetadataView;
 import dev.seedlog.request.RequestContext;
 import dev.seedlog.request.RequestHandler;
-import dev.seedlog.server.security.Authorizer;
+import dev.seedlog.request.grant.Authorizer;
 import dev.seedlog.server.security.ClientAccess;
 import dev.seedlog.server.security.Permission;
 import dev.seedlog.wire.WireMessage;

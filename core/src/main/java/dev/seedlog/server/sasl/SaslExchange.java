@@ -19,9 +19,9 @@ public interface SaslExchange {
     /** The name of the user after a successful login; null before. */
     String user();
 
-    /** Whether the client has logged in with a delegation token of the user. */
-    default boolean isByDelegationToken() {
-        return false;
+    /** The id of the user's delegation token with which the client has logged in, or null. */
+    default String delegationTokenId() {
+        return null;
     }
 
     /** The wall-clock time in milliseconds at which the user's credential expires, or {@link #NEVER}. */

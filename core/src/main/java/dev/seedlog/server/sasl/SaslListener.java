@@ -38,6 +38,11 @@ public final class SaslListener {
         return mechanism != SaslMechanism.OAUTHBEARER || tokens.isReady();
     }
 
+    /** Whether a delegation token was neither revoked nor has expired. */
+    public boolean isValidDelegationToken(String tokenId) {
+        return credentials.validToken(tokenId) != null;
+    }
+
     /** Starts a login with one of the mechanisms of the listener. */
     public SaslExchange start(SaslMechanism mechanism) {
         return switch (mechanism) {

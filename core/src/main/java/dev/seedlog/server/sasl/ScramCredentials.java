@@ -79,8 +79,8 @@ final class ScramCredentials {
         if (tokenKey == null) {
             throw new SaslException("delegation tokens are disabled, because delegation.token.secret.key is not set");
         }
-        DelegationTokenRecord token = metadata.image().security().tokens().get(tokenId);
-        if (token == null || token.expirationTimestamp() <= clock.epochMillis()) {
+        DelegationTokenRecord token = validToken(tokenId);
+        if (token == null) {
             return inventToken(hash, tokenId);
         }
         if (ofTokens.size() >= MOST_TOKENS) {
@@ -90,6 +90,11 @@ final class ScramCredentials {
         // The expiration can change.
         return new Credential(token.owner().substring(token.owner().indexOf(':') + 1), token.expirationTimestamp(),
                 kept.salt(), kept.iterations(), kept.storedKey(), kept.serverKey());
+    }
+
+    /** A delegation token; null if it was revoked or has expired. */
+    DelegationTokenRecord validToken(String tokenId) {
+        return metadata.image().security().validToken(tokenId, clock.epochMillis());
     }
 
     private Credential salted(ScramHash hash, String tokenId) {

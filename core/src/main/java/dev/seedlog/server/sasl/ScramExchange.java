@@ -16,7 +16,7 @@ final class ScramExchange implements SaslExchange {
     private final ScramHash hash;
     private final ScramCredentials credentials;
     private final String serverNonce;
-    private boolean isByToken;
+    private String tokenId;
     private String user;
     private ScramCredentials.Credential credential;
     private String header;
@@ -56,9 +56,9 @@ final class ScramExchange implements SaslExchange {
         if (!id.isEmpty() && !id.equals("a=" + message.value(0, 'n'))) {
             throw new SaslException("the client requests an authorization id that is not its user name");
         }
-        isByToken = message.attributes().contains("tokenauth=true");
+        tokenId = message.attributes().contains("tokenauth=true") ? claimed : null;
         nonce = message.nonce(1) + serverNonce;
-        credential = isByToken ? credentials.ofToken(hash, claimed) : credentials.ofUser(hash, claimed);
+        credential = tokenId == null ? credentials.ofUser(hash, claimed) : credentials.ofToken(hash, tokenId);
         String response = "r=" + nonce + ",s=" + ScramMessage.base64(credential.salt()) + ",i="
                 + credential.iterations();
         firstMessages = bare + "," + response;
@@ -87,8 +87,8 @@ final class ScramExchange implements SaslExchange {
     }
 
     @Override
-    public boolean isByDelegationToken() {
-        return isByToken;
+    public String delegationTokenId() {
+        return tokenId;
     }
 
     @Override

@@ -8,6 +8,7 @@ import dev.seedlog.metadata.ResourceType;
 import dev.seedlog.metadata.TopicImage;
 import dev.seedlog.request.Principal;
 import dev.seedlog.request.RequestContext;
+import dev.seedlog.request.grant.Authorizer;
 
 /** The permissions of the client of a request. */
 public final class ClientAccess {

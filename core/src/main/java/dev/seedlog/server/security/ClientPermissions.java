@@ -4,6 +4,7 @@ import dev.seedlog.metadata.AclOperation;
 import dev.seedlog.metadata.AclResource;
 import dev.seedlog.metadata.AclsImage;
 import dev.seedlog.metadata.ResourceType;
+import dev.seedlog.request.grant.Authorizer;
 import dev.seedlog.wire.metadata.AccessControlEntryRecord;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;

@@ -10,6 +10,7 @@ import dev.seedlog.metadata.ResourceType;
 import dev.seedlog.request.ClientInfo;
 import dev.seedlog.request.Principal;
 import dev.seedlog.request.RequestContext;
+import dev.seedlog.request.grant.Authorizer;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;

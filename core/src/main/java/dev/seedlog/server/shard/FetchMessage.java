@@ -3,6 +3,7 @@ package dev.seedlog.server.shard;
 import dev.seedlog.env.ShardMessage;
 import dev.seedlog.replica.fetch.ShardFetchRequest;
 import dev.seedlog.replica.fetch.ShardFetchResult;
+import dev.seedlog.request.Principal;
 
 /** Messages between shards about fetches that involve several of them. */
 sealed interface FetchMessage extends ShardMessage {
@@ -20,6 +21,6 @@ sealed interface FetchMessage extends ShardMessage {
     }
 
     /** Closes a session, because its client has started a new one on another shard. */
-    record EndSession(int sessionId) implements FetchMessage {
+    record EndSession(int sessionId, Principal principal) implements FetchMessage {
     }
 }

@@ -8,6 +8,7 @@ import dev.seedlog.replica.fetch.PartitionReader;
 import dev.seedlog.replica.fetch.ShardFetch;
 import dev.seedlog.replica.fetch.ShardFetchRequest;
 import dev.seedlog.replica.fetch.ShardFetchResult;
+import dev.seedlog.request.Principal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -73,10 +74,10 @@ public final class ShardFetches implements OtherShards {
     }
 
     @Override
-    public void endSession(int sessionId) {
+    public void endSession(int sessionId, Principal principal) {
         int shard = sessionId % mailbox.count();
         if (sessionId > 0 && shard != mailbox.self()) {
-            mailbox.send(shard, new FetchMessage.EndSession(sessionId));
+            mailbox.send(shard, new FetchMessage.EndSession(sessionId, principal));
         }
     }
 
@@ -94,7 +95,7 @@ public final class ShardFetches implements OtherShards {
                 fetch.cancel();
             }
         } else if (message instanceof FetchMessage.EndSession end) {
-            sessions.end(end.sessionId());
+            sessions.close(end.sessionId(), end.principal());
         }
     }
 

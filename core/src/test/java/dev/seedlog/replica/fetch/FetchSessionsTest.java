@@ -11,6 +11,7 @@ import dev.seedlog.env.Faults;
 import dev.seedlog.env.Probes;
 import dev.seedlog.env.SeededRandom;
 import dev.seedlog.log.LogRead;
+import dev.seedlog.request.Principal;
 import dev.seedlog.server.connection.CountedRegion;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.IntList;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.Test;
 
 class FetchSessionsTest {
 
+    private static final Principal ALICE = new Principal("User", "alice");
     private static final short VERSION = 12;
     private static final short VERSION_BY_ID = 13;
 
@@ -84,12 +86,12 @@ class FetchSessionsTest {
     @Test
     void anUnknownSessionAWrongEpochAndAnotherNamingAreRefused() {
         assertEquals(ErrorCode.FETCH_SESSION_ID_NOT_FOUND,
-                sessions.check(request(77, 1), VERSION));
+                sessions.check(request(77, 1), VERSION, ALICE));
         int id = open(request(0, 0, 0)).id();
-        assertEquals(ErrorCode.INVALID_FETCH_SESSION_EPOCH, sessions.check(request(id, 2), VERSION));
+        assertEquals(ErrorCode.INVALID_FETCH_SESSION_EPOCH, sessions.check(request(id, 2), VERSION, ALICE));
         assertEquals(ErrorCode.FETCH_SESSION_TOPIC_ID_ERROR,
-                sessions.check(request(id, 1), VERSION_BY_ID));
-        assertEquals(ErrorCode.NONE, sessions.check(request(id, 1), VERSION),
+                sessions.check(request(id, 1), VERSION_BY_ID, ALICE));
+        assertEquals(ErrorCode.NONE, sessions.check(request(id, 1), VERSION, ALICE),
                 "a rejected request does not change the session");
     }
 
@@ -103,7 +105,7 @@ class FetchSessionsTest {
         open(request(oldest, 1));
         clock.nanos = Nanos.ofSeconds(121);
         assertNotEquals(0, open(request(0, 0, 2)).id());
-        assertEquals(ErrorCode.NONE, sessions.check(request(oldest, 2), VERSION),
+        assertEquals(ErrorCode.NONE, sessions.check(request(oldest, 2), VERSION, ALICE),
                 "the session in use was not evicted");
     }
 
@@ -113,12 +115,12 @@ class FetchSessionsTest {
         assertNotEquals(0, open(request(id, 0, 1)).id());
         assertEquals(1, sessions.size());
         assertEquals(ErrorCode.FETCH_SESSION_ID_NOT_FOUND,
-                sessions.check(request(id, 1), VERSION));
+                sessions.check(request(id, 1), VERSION, ALICE));
     }
 
     private FetchSession open(FetchRequest request) {
-        assertEquals(ErrorCode.NONE, sessions.check(request, VERSION));
-        return sessions.open(request, VERSION);
+        assertEquals(ErrorCode.NONE, sessions.check(request, VERSION, ALICE));
+        return sessions.open(request, VERSION, ALICE);
     }
 
     /** Whether a response contains a partition. If so, the session records its offsets. */

@@ -2,6 +2,7 @@ package dev.seedlog.replica.fetch;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.seedlog.base.HostPort;
 import dev.seedlog.base.config.Config;
 import dev.seedlog.base.config.NodeConfig;
 import dev.seedlog.base.config.StandaloneDefaults;
@@ -11,19 +12,24 @@ import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metric.MetricReport;
 import dev.seedlog.replica.LedTopic;
 import dev.seedlog.replica.PartitionLookup;
+import dev.seedlog.request.ClientInfo;
+import dev.seedlog.request.Principal;
+import dev.seedlog.request.grant.Authorizer;
+import dev.seedlog.request.grant.Grants;
 import dev.seedlog.server.connection.CountedRegion;
 import dev.seedlog.wire.ErrorCode;
 import java.util.List;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class PartitionReaderTest {
 
-    private static final FetchReader CONSUMER = new FetchReader(-1, -1, (byte) 0, null, Set.of());
+    private static final ClientInfo CLIENT = new ClientInfo(Principal.ANONYMOUS, new HostPort("client", 1), "");
+    private static final FetchReader CONSUMER = new FetchReader(-1, -1, (byte) 0, null, CLIENT);
 
     private final LedTopic topic = new LedTopic(1, 1);
     private MetadataImage image = topic.image();
-    private final PartitionLookup lookup = new PartitionLookup(topic.replicas(), () -> image);
+    private final PartitionLookup lookup = new PartitionLookup(topic.replicas(), () -> image,
+            new Grants(Authorizer.NONE, () -> image, topic.clock()));
     private final PartitionReader reader = new PartitionReader(lookup, new ReplicaSelector(
             NodeConfig.of(Config.of(StandaloneDefaults.entries())), () -> image, Probes.NONE));
 

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.seedlog.base.HostPort;
 import dev.seedlog.base.config.Config;
 import dev.seedlog.base.config.NodeConfig;
 import dev.seedlog.base.config.StandaloneDefaults;
@@ -15,11 +16,14 @@ import dev.seedlog.log.LogRead;
 import dev.seedlog.replica.LedTopic;
 import dev.seedlog.replica.PartitionLookup;
 import dev.seedlog.replica.leader.PartitionLeader;
+import dev.seedlog.request.ClientInfo;
+import dev.seedlog.request.Principal;
+import dev.seedlog.request.grant.Authorizer;
+import dev.seedlog.request.grant.Grants;
 import dev.seedlog.server.connection.CountedRegion;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.message.FetchRequest;
 import java.util.List;
-import java.util.Set;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
@@ -27,6 +31,7 @@ import org.junit.jupiter.api.Test;
 class PendingFetchTest {
 
     private static final short VERSION = 17;
+    private static final ClientInfo CLIENT = new ClientInfo(Principal.ANONYMOUS, new HostPort("client", 1), "");
     private static final int MANY = 3_000;
     private static final int FOLLOWER = 2;
     private static final int MAX_WAIT_MS = 500;
@@ -53,7 +58,8 @@ class PendingFetchTest {
         topic = new LedTopic(partitionCount, brokers);
         sessions = new FetchSessions(10, topic.clock(), new SeededRandom(1), Faults.NONE, Probes.NONE);
         NodeConfig node = NodeConfig.of(Config.of(StandaloneDefaults.entries()));
-        partitions = new PartitionReader(new PartitionLookup(topic.replicas(), topic::image),
+        Grants grants = new Grants(Authorizer.NONE, topic::image, topic.clock());
+        partitions = new PartitionReader(new PartitionLookup(topic.replicas(), topic::image, grants),
                 new ReplicaSelector(node, topic::image, Probes.NONE));
     }
 
@@ -309,10 +315,6 @@ class PendingFetchTest {
         public void cancel(int shard, long id) {
             cancelled++;
         }
-
-        @Override
-        public void endSession(int sessionId) {
-        }
     }
 
     /** Sends the next fetch of the session. Returns the partitions in the response, or null if the fetch waits. */
@@ -323,11 +325,11 @@ class PendingFetchTest {
 
     private PendingFetch pending(FetchRequest.FetchPartition... changed) {
         FetchRequest request = request(sessionId, epoch++, changed);
-        assertEquals(ErrorCode.NONE, sessions.check(request, VERSION));
-        session = sessions.open(request, VERSION);
+        assertEquals(ErrorCode.NONE, sessions.check(request, VERSION, CLIENT.principal()));
+        session = sessions.open(request, VERSION, CLIENT.principal());
         sessionId = session.id();
-        FetchReader reader = new FetchReader(brokerId, brokerId < 0 ? -1 : 100 + brokerId, (byte) 0, null, Set.of());
-        session.setReader(reader);
+        FetchReader reader = new FetchReader(brokerId, brokerId < 0 ? -1 : 100 + brokerId, (byte) 0, null, CLIENT);
+        session.setReader(reader, partitions.acls());
         reads = session.active().size();
         response = null;
         return new PendingFetch(partitions, shards == null ? OtherShards.NONE : shards, topic.timers(), session,

@@ -12,7 +12,7 @@ import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.ResourceType;
 import dev.seedlog.request.Principal;
 import dev.seedlog.request.RequestHandler;
-import dev.seedlog.server.security.Authorizer;
+import dev.seedlog.request.grant.Authorizer;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.message.HeartbeatRequest;

@@ -107,7 +107,8 @@ public final class ServerNode {
             settings.put("listener.name.guests.sasl.enabled.mechanisms", "PLAIN,SCRAM-SHA-256");
             settings.put("listener.name.guests.plain.sasl.jaas.config",
                     "org.apache.kafka.common.security.plain.PlainLoginModule required user_" + GuestUser.NAME + "="
-                            + GuestUser.PASSWORD + " user_" + HostileUser.NAME + "=" + HostileUser.PASSWORD + ";");
+                            + GuestUser.PASSWORD + " user_" + HostileUser.NAME + "=" + HostileUser.PASSWORD
+                            + " user_" + HostileUser.FORMER_READER + "=" + HostileUser.PASSWORD + ";");
         }
     }
 

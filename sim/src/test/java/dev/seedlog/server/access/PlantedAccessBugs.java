@@ -26,17 +26,6 @@ public final class PlantedAccessBugs {
         }
     }
 
-    /** Names no resource, so that the request needs no permission. */
-    public static final class NoResource {
-        private NoResource() {
-        }
-
-        @Advice.OnMethodExit
-        static void exit(@Advice.Return(readOnly = false) String name) {
-            name = null;
-        }
-    }
-
     /** Processes a denied request before it is answered with the error. */
     public static final class DeniedButDone {
         private DeniedButDone() {

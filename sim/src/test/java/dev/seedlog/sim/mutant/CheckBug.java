@@ -1,5 +1,6 @@
 package dev.seedlog.sim.mutant;
 
+import dev.seedlog.replica.fetch.PlantedGrantBugs;
 import dev.seedlog.server.access.PlantedAccessBugs;
 import dev.seedlog.server.sasl.PlantedLoginBugs;
 import dev.seedlog.sim.draw.SwarmDraw;
@@ -128,8 +129,8 @@ enum CheckBug {
     /** A fenced transactional producer gets INVALID_PRODUCER_ID_MAPPING. */
     FENCED_AS_UNKNOWN("transaction-refused", VerdictOfSeed.NONE,
             Bug.in("machine.Producer", "require/1", PlantedTransactionBugs.FencedAsUnknown.class)),
-    /** Each topic of a request is allowed, whatever the ACLs say. */
-    EACH_TOPIC_ALLOWED("acl-ignored", VerdictOfSeed.NONE,
+    /** The permissions in the API table are not checked. */
+    TABLE_PERMISSIONS_IGNORED("acl-ignored", VerdictOfSeed.NONE,
             Bug.in("server.security.Permission", "isGranted/2", PlantedBugs.Always.class)),
     /** No ACL allows to write. */
     WRITE_NEVER_GRANTED("denied-wrongly", VerdictOfSeed.NONE,
@@ -140,9 +141,15 @@ enum CheckBug {
     /** Some denied requests are processed before the client gets the error. */
     DENIED_BUT_DONE("acl-ignored", VerdictOfSeed.NONE,
             Bug.in("server.access.ItemFilter", "handle/5", PlantedAccessBugs.DeniedButDone.class)),
-    /** Any client may fetch as a follower. */
-    ANY_CLIENT_FOLLOWS("denied-read", VerdictOfSeed.NONE,
-            Bug.in("server.api.PartitionApis", "clusterIfFollower/1", PlantedAccessBugs.NoResource.class)),
+    /** A fetch that has waited reads the partitions that later requests have added to its session, unchecked. */
+    CHECKED_BEFORE_THE_WAIT("denied-read", VerdictOfSeed.NONE,
+            Bug.in("replica.fetch.PartitionReader", "readAgain/1", PlantedGrantBugs.CheckedBeforeTheWait.class)),
+    /** A waiting fetch keeps its grant after the ACL was removed. */
+    GRANT_NEVER_RENEWED("denied-read", VerdictOfSeed.NONE,
+            Bug.in("request.Grants", "renew/1", PlantedGrantBugs.NeverRenewed.class)),
+    /** Any client may continue any fetch session. */
+    SESSION_OF_ANY_USER("acl-ignored", VerdictOfSeed.NONE,
+            Bug.in("replica.fetch.FetchSession", "belongsTo/1", PlantedBugs.Always.class)),
     /** A controller that does not know the latest ACLs yet checks forwarded requests. */
     ANY_CONTROLLER_CHECKS("denied-wrongly", VerdictOfSeed.ALL,
             Bug.in("quorum.MetadataQuorum", "isActive/0", PlantedBugs.Always.class)),

@@ -1,8 +1,10 @@
 package dev.seedlog.specs.broker;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import dev.seedlog.base.BufferSlice;
+import dev.seedlog.base.Nanos;
 import dev.seedlog.base.Uuid;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.ErrorCode;
@@ -15,6 +17,10 @@ import dev.seedlog.wire.message.DeleteAclsRequest;
 import dev.seedlog.wire.message.DeleteAclsResponse;
 import dev.seedlog.wire.message.FetchRequest;
 import dev.seedlog.wire.message.FetchResponse;
+import dev.seedlog.wire.message.FindCoordinatorRequest;
+import dev.seedlog.wire.message.FindCoordinatorResponse;
+import dev.seedlog.wire.message.JoinGroupRequest;
+import dev.seedlog.wire.message.JoinGroupResponse;
 import dev.seedlog.wire.message.ListOffsetsRequest;
 import dev.seedlog.wire.message.ListOffsetsResponse;
 import dev.seedlog.wire.message.MetadataRequest;
@@ -37,7 +43,10 @@ class AclTest extends BrokerTest {
 
     private static final String AUTHORIZER = "org.apache.kafka.metadata.authorizer.StandardAuthorizer";
     private static final int DENIED = ErrorCode.TOPIC_AUTHORIZATION_FAILED.code();
+    /** With several shards, these topics are on different ones. */
+    private static final List<String> READABLE = List.of("a", "b", "c", "d");
     private static final byte TOPIC = 2;
+    private static final byte GROUP = 3;
     private static final byte READ = 3;
     private static final byte WRITE = 4;
     private static final byte CREATE = 5;
@@ -74,16 +83,20 @@ class AclTest extends BrokerTest {
     }
 
     private void allow(TestClient admin, String topic, byte operation) {
+        allow(admin, TOPIC, topic, operation);
+    }
+
+    private void allow(TestClient admin, byte type, String name, byte operation) {
         assertEquals(0, admin.call(Api.CREATE_ACLS, 3, CreateAclsRequest.builder().creations(List.of(
-                CreateAclsRequest.AclCreation.builder().resourceType(TOPIC).resourceName(topic)
+                CreateAclsRequest.AclCreation.builder().resourceType(type).resourceName(name)
                         .resourcePatternType((byte) 3).principal("User:alice").host("*").operation(operation)
                         .permissionType((byte) 3).build())).build(), CreateAclsResponse::read)
                 .results().get(0).errorCode());
     }
 
-    private void forbid(TestClient admin, String topic) {
+    private void forbid(TestClient admin, String name) {
         assertEquals(1, admin.call(Api.DELETE_ACLS, 3, DeleteAclsRequest.builder().filters(List.of(
-                DeleteAclsRequest.DeleteAclsFilter.builder().resourceTypeFilter(TOPIC).resourceNameFilter(topic)
+                DeleteAclsRequest.DeleteAclsFilter.builder().resourceTypeFilter((byte) 1).resourceNameFilter(name)
                         .patternTypeFilter((byte) 3).principalFilter(null).hostFilter(null).operation((byte) 1)
                         .permissionType((byte) 1).build())).build(), DeleteAclsResponse::read)
                 .filterResults().get(0).matchingAcls().size());
@@ -137,11 +150,13 @@ class AclTest extends BrokerTest {
     }
 
     private FetchResponse fetch(TestClient client, int session, int epoch, String... topics) {
-        return client.call(Api.FETCH, 12, FetchRequest.builder().maxWaitMs(0).minBytes(0).maxBytes(1_000)
-                .sessionId(session).sessionEpoch(epoch).topics(Arrays.stream(topics).map(topic ->
-                        FetchRequest.FetchTopic.builder().topic(topic).partitions(List.of(
-                                DataPath.from(0, 0)))
-                                .build()).toList()).build(), FetchResponse::read);
+        return client.call(Api.FETCH, 12, fetchRequest(session, epoch, topics).build(), FetchResponse::read);
+    }
+
+    private static FetchRequest.Builder fetchRequest(int session, int epoch, String... topics) {
+        return FetchRequest.builder().maxWaitMs(0).minBytes(0).maxBytes(1_000).sessionId(session).sessionEpoch(epoch)
+                .topics(Arrays.stream(topics).map(topic -> FetchRequest.FetchTopic.builder().topic(topic)
+                        .partitions(List.of(DataPath.from(0, 0))).build()).toList());
     }
 
     @Test
@@ -164,6 +179,95 @@ class AclTest extends BrokerTest {
         assertEquals(List.of(0), produce(admin, "d"));
         assertEquals(List.of("a 29", "b 29", "d 0"), fetch(alice, first.sessionId(), 2).responses().stream()
                 .map(topic -> topic.topic() + " " + topic.partitions().get(0).errorCode()).sorted().toList());
+    }
+
+    /** Restarts with an authorizer and creates topics, of which Alice may read "a" to "d". Returns a super user. */
+    private TestClient withReadableTopics() {
+        restartWith("authorizer.class.name", AUTHORIZER, "super.users", "User:admin;User:ANONYMOUS");
+        TestClient admin = login("admin");
+        assertEquals(0, create(admin, "secret"));
+        for (String topic : READABLE) {
+            assertEquals(0, create(admin, topic));
+            allow(admin, topic, READ);
+        }
+        return admin;
+    }
+
+    /** Sends a fetch that waits a second for more bytes than any test appends. */
+    private void sendWaitingFetch(TestClient client, int session, int epoch, String... topics) {
+        client.send(Api.FETCH, 12, fetchRequest(session, epoch, topics).maxWaitMs(1_000).minBytes(1_000).build());
+        world().runFor(Nanos.ofMillis(100));
+    }
+
+    private static List<String> topicsWithRecords(FetchResponse response) {
+        return response.responses().stream().filter(topic -> topic.partitions().get(0).records().sizeBytes() > 0)
+                .map(FetchResponse.FetchableTopicResponse::topic).toList();
+    }
+
+    @Test
+    void aWaitingFetchDoesNotReadADeniedTopicThatALaterRequestAddsToItsSession() {
+        assertEquals(List.of(0), produce(withReadableTopics(), "secret"));
+        TestClient alice = login("alice");
+        for (String topic : READABLE) {
+            int session = fetch(alice, 0, 0, topic).sessionId();
+            sendWaitingFetch(alice, session, 1);
+            sendWaitingFetch(alice, session, 2, "secret");
+            assertEquals(List.of(), topicsWithRecords(alice.answer(Api.FETCH, 12, FetchResponse::read)));
+            assertEquals(List.of(DENIED), errors(alice.answer(Api.FETCH, 12, FetchResponse::read)));
+        }
+    }
+
+    /** With several shards, some of the records were read before the ACL was removed. */
+    @Test
+    void aWaitingFetchIsDeniedAfterItsAclWasRemoved() {
+        TestClient admin = withReadableTopics();
+        TestClient alice = login("alice");
+        for (String topic : READABLE) {
+            assertEquals(List.of(0), produce(admin, topic));
+            sendWaitingFetch(alice, 0, -1, topic);
+            forbid(admin, topic);
+            FetchResponse response = alice.answer(Api.FETCH, 12, FetchResponse::read);
+            assertEquals(List.of(DENIED), errors(response));
+            assertEquals(List.of(), topicsWithRecords(response));
+            assertEquals(-1, DataPath.partitions(response).get(0).highWatermark());
+        }
+    }
+
+    @Test
+    void anotherUserCanNeitherContinueNorCloseAFetchSession() {
+        TestClient admin = withReadableTopics();
+        int session = fetch(admin, 0, 0, "secret").sessionId();
+        // Connections are spread over the shards.
+        for (int i = 0; i < shards(); i++) {
+            TestClient alice = login("alice");
+            for (int epoch : List.of(1, 2)) {
+                assertEquals(ErrorCode.FETCH_SESSION_ID_NOT_FOUND.code(), fetch(alice, session, epoch).errorCode());
+            }
+            fetch(alice, session, -1, "a");
+            fetch(alice, session, 0, "a");
+        }
+        assertEquals(0, fetch(login("admin"), session, 1).errorCode());
+    }
+
+    @Test
+    void aDeferredJoinIsDeniedAfterItsAclWasRemoved() {
+        restartWith("authorizer.class.name", AUTHORIZER, "super.users", "User:admin;User:ANONYMOUS",
+                "group.initial.rebalance.delay.ms", "3000", "offsets.topic.num.partitions", "1");
+        TestClient admin = login("admin");
+        allow(admin, GROUP, "g", READ);
+        admin.call(Api.FIND_COORDINATOR, 1, FindCoordinatorRequest.builder().key("g").build(),
+                FindCoordinatorResponse::read);
+        world().runFor(Nanos.ofSeconds(1));
+        TestClient alice = login("alice");
+        alice.send(Api.JOIN_GROUP, 3, JoinGroupRequest.builder().groupId("g").sessionTimeoutMs(10_000)
+                .rebalanceTimeoutMs(10_000).protocolType("consumer").protocols(List.of(
+                        JoinGroupRequest.JoinGroupRequestProtocol.builder().name("range").build())).build());
+        world().runFor(Nanos.ofSeconds(1));
+        assertFalse(alice.hasFrame());
+        forbid(admin, "g");
+        JoinGroupResponse response = alice.answer(Api.JOIN_GROUP, 3, JoinGroupResponse::read);
+        assertEquals(ErrorCode.GROUP_AUTHORIZATION_FAILED.code(), response.errorCode());
+        assertEquals(List.of(), response.members());
     }
 
     /** Followers see uncommitted records and have no quotas. */

@@ -13,12 +13,15 @@ import dev.seedlog.wire.message.CreateAclsResponse;
 import dev.seedlog.wire.message.CreateDelegationTokenRequest;
 import dev.seedlog.wire.message.CreateDelegationTokenRequest.CreatableRenewers;
 import dev.seedlog.wire.message.CreateDelegationTokenResponse;
+import dev.seedlog.wire.message.CreateTopicsRequest;
+import dev.seedlog.wire.message.CreateTopicsResponse;
 import dev.seedlog.wire.message.DescribeDelegationTokenRequest;
 import dev.seedlog.wire.message.DescribeDelegationTokenRequest.DescribeDelegationTokenOwner;
 import dev.seedlog.wire.message.DescribeDelegationTokenResponse;
 import dev.seedlog.wire.message.DescribeDelegationTokenResponse.DescribedDelegationToken;
 import dev.seedlog.wire.message.ExpireDelegationTokenRequest;
 import dev.seedlog.wire.message.ExpireDelegationTokenResponse;
+import dev.seedlog.wire.message.FetchResponse;
 import dev.seedlog.wire.message.ListGroupsRequest;
 import dev.seedlog.wire.message.RenewDelegationTokenRequest;
 import dev.seedlog.wire.message.RenewDelegationTokenResponse;
@@ -160,6 +163,28 @@ class DelegationTokenTest extends BrokerTest {
         assertEquals(0, expire(alice, token.hmac(), -1).errorCode());
         assertError(ErrorCode.SASL_AUTHENTICATION_FAILED, login(connect(), token.tokenId(), hmac).errorCode());
         world().runFor(Nanos.ofMillis(MINUTE_MS));
+        worker.send(Api.LIST_GROUPS, 1, ListGroupsRequest.builder().build());
+        worker.awaitClosed();
+        assertFalse(worker.hasFrame());
+    }
+
+    @Test
+    void aRevokedTokenDeniesAWaitingFetchAndEndsItsSession() throws Exception {
+        TestClient alice = login("alice");
+        assertEquals(0, alice.call(Api.CREATE_TOPICS, 7, CreateTopicsRequest.builder().timeoutMs(30_000).topics(List.of(
+                CreateTopicsRequest.CreatableTopic.builder().name("a").numPartitions(1).replicationFactor((short) 1)
+                        .build())).build(), CreateTopicsResponse::read).topics().get(0).errorCode());
+        CreateDelegationTokenResponse token = create(alice);
+        TestClient worker = connect();
+        assertEquals(0, login(worker, token.tokenId(), token.hmac().toByteArray()).errorCode());
+        worker.send(Api.FETCH, DataPath.FETCH_VERSION,
+                DataPath.fetchRequest("a", DataPath.from(0, 0)).minBytes(1).maxWaitMs(10_000).build());
+        world().runFor(Nanos.ofMillis(100));
+
+        assertEquals(0, expire(alice, token.hmac(), -1).errorCode());
+        assertEquals(0, DataPath.produce(alice, "a", 0, DataPath.batch(1)).errorCode());
+        assertError(ErrorCode.TOPIC_AUTHORIZATION_FAILED, DataPath.partitions(
+                worker.answer(Api.FETCH, DataPath.FETCH_VERSION, FetchResponse::read)).get(0).errorCode());
         worker.send(Api.LIST_GROUPS, 1, ListGroupsRequest.builder().build());
         worker.awaitClosed();
         assertFalse(worker.hasFrame());

@@ -8,6 +8,8 @@ import java.util.List;
 /** Builds the Fetch requests of hostile actions. They are valid in every version. */
 final class Fetches {
 
+    static final short FIRST_VERSION_WITH_SESSIONS = 7;
+
     private static final int MAX_BYTES = 10_000;
 
     private Fetches() {
@@ -16,12 +18,17 @@ final class Fetches {
     /** A consumer's request for partitions from offset 0, without a session and without waiting. */
     static FetchRequest.Builder of(HostileTopics topics, TopicPartition... partitions) {
         return FetchRequest.builder().replicaId(-1).minBytes(1).maxBytes(MAX_BYTES).sessionEpoch(-1)
-                .topics(Arrays.stream(partitions).map(partition -> topic(topics, partition)).toList());
+                .topics(Arrays.stream(partitions).map(partition -> topic(topics, partition, 0)).toList());
     }
 
-    private static FetchRequest.FetchTopic topic(HostileTopics topics, TopicPartition partition) {
+    /** The same for one partition from an offset. */
+    static FetchRequest.Builder from(HostileTopics topics, TopicPartition partition, long offset) {
+        return of(topics).topics(List.of(topic(topics, partition, offset)));
+    }
+
+    private static FetchRequest.FetchTopic topic(HostileTopics topics, TopicPartition partition, long offset) {
         return FetchRequest.FetchTopic.builder().topic(partition.topic()).topicId(topics.id(partition.topic()))
                 .partitions(List.of(FetchRequest.FetchPartition.builder().partition(partition.partition())
-                        .partitionMaxBytes(MAX_BYTES).build())).build();
+                        .fetchOffset(offset).partitionMaxBytes(MAX_BYTES).build())).build();
     }
 }

@@ -16,8 +16,6 @@ import java.util.List;
 final class HostileClient {
 
     private final ShardEnv env;
-    /** Its connections log in as the hostile user. */
-    private final ShardEnv user;
     private final Workload workload;
     private final HostileTopics topics;
     private final RandomSource random;
@@ -28,8 +26,6 @@ final class HostileClient {
         this.workload = workload;
         this.topics = topics;
         this.random = env.random().fork(HostileUser.NAME);
-        this.user = SaslNetwork.of(env,
-                new SaslCredentials(SaslMechanism.PLAIN, HostileUser.NAME, HostileUser.PASSWORD, random));
     }
 
     /** Aims new connections at the leader of the denied topic. Returns false if it is unknown. */
@@ -41,6 +37,13 @@ final class HostileClient {
 
     /** Opens a connection that logs in as the hostile user. */
     HostileConnection connect() {
+        return connectAs(HostileUser.NAME);
+    }
+
+    /** Opens a connection that logs in as one of the users in {@link HostileUser}. */
+    HostileConnection connectAs(String name) {
+        ShardEnv user = SaslNetwork.of(env,
+                new SaslCredentials(SaslMechanism.PLAIN, name, HostileUser.PASSWORD, random));
         return new HostileConnection(user, new HostPort(broker.host(), GuestUser.PORT), workload.recorder(), false);
     }
 

@@ -30,6 +30,9 @@ public final class HostileProgram implements NodeProgram {
     private static List<HostileAction> actions() {
         List<HostileAction> actions = new ArrayList<>();
         actions.add(new DeniedFetch());
+        actions.add(new InterleavedFetches());
+        actions.add(new ForeignSession());
+        actions.add(new RevokedFetch());
         return actions;
     }
 

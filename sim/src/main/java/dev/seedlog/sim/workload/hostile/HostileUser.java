@@ -6,7 +6,10 @@ public final class HostileUser {
     /** The name of the user and of its client, and the prefix of the resources that it may use. */
     public static final String NAME = "hostile";
 
-    /** The password. */
+    /** A second user, who is granted READ and loses it again. */
+    public static final String FORMER_READER = "former";
+
+    /** The password of both. */
     public static final String PASSWORD = "known";
 
     private HostileUser() {

@@ -1,4 +1,4 @@
-package dev.seedlog.server.security;
+package dev.seedlog.request.grant;
 
 import dev.seedlog.metadata.AclOperation;
 import dev.seedlog.metadata.ResourceType;

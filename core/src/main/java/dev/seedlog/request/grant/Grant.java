@@ -1,0 +1,64 @@
+package dev.seedlog.request.grant;
+
+import dev.seedlog.metadata.AclOperation;
+import dev.seedlog.metadata.AclsImage;
+import dev.seedlog.metadata.ResourceType;
+import dev.seedlog.request.ClientInfo;
+
+/**
+ * The proof that a client may perform an operation on a resource. Only {@link Grants} creates one.
+ *
+ * <p>A grant is immutable, so it can be sent to other shards. It is valid for the ACLs that decided it: work that has
+ * waited must {@linkplain Grants#renew renew} it.
+ */
+public final class Grant {
+
+    private final ClientInfo client;
+    private final AclOperation operation;
+    private final ResourceType resourceType;
+    private final String resourceName;
+    private final AclsImage acls;
+
+    Grant(ClientInfo client, AclOperation operation, ResourceType resourceType, String resourceName, AclsImage acls) {
+        this.client = client;
+        this.operation = operation;
+        this.resourceType = resourceType;
+        this.resourceName = resourceName;
+        this.acls = acls;
+    }
+
+    /** Whether it was given to this client for this operation. */
+    public boolean isFor(ClientInfo other, AclOperation otherOperation) {
+        return operation == otherOperation && (client == other || client.equals(other));
+    }
+
+    /** Whether it applies to a topic: it names the topic, or the cluster. */
+    public boolean coversTopic(String topic) {
+        return resourceType == ResourceType.CLUSTER || resourceType == ResourceType.TOPIC && resourceName.equals(topic);
+    }
+
+    ClientInfo client() {
+        return client;
+    }
+
+    AclOperation operation() {
+        return operation;
+    }
+
+    ResourceType resourceType() {
+        return resourceType;
+    }
+
+    String resourceName() {
+        return resourceName;
+    }
+
+    AclsImage acls() {
+        return acls;
+    }
+
+    @Override
+    public String toString() {
+        return operation + " on " + resourceType + " " + resourceName + " for " + client.principal().inAcls();
+    }
+}
