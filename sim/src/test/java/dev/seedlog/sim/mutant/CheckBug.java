@@ -146,7 +146,7 @@ enum CheckBug {
             Bug.in("replica.fetch.PartitionReader", "readAgain/1", PlantedGrantBugs.CheckedBeforeTheWait.class)),
     /** A waiting fetch keeps its grant after the ACL was removed. */
     GRANT_NEVER_RENEWED("denied-read", VerdictOfSeed.NONE,
-            Bug.in("request.Grants", "renew/1", PlantedGrantBugs.NeverRenewed.class)),
+            Bug.in("request.grant.Grants", "renew/1", PlantedGrantBugs.NeverRenewed.class)),
     /** Any client may continue any fetch session. */
     SESSION_OF_ANY_USER("acl-ignored", VerdictOfSeed.NONE,
             Bug.in("replica.fetch.FetchSession", "belongsTo/1", PlantedBugs.Always.class)),
