@@ -53,6 +53,14 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.instance }} cannot use {{ $labels.logDirectory }}"
+      - alert: SeedlogCommittedRecordsSetAside
+        expr: >
+          kafka_server_replicamanager_setasidecommittedrecords > 0 unless
+          kafka_server_replicamanager_setasidecommittedrecords == kafka_server_replicamanager_setasidecommittedrecords offset 1d
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }} has truncated {{ $value }} committed records to follow a leader"
+          description: "They are in files named *.truncated-*-stray, which may be the only copy. See OPERATION.md."
       - alert: SeedlogDiskFull
         expr: kafka_log_logmanager_usablebytes / kafka_log_logmanager_totalbytes < 0.1
         for: 5m

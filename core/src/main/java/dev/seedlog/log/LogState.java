@@ -61,6 +61,8 @@ public final class LogState {
      * of records that the truncation removes.
      */
     public long compactedBelow;
+    /** The number of committed offsets that truncations have set aside since the start. */
+    public long setAsideCommittedRecords;
     /** Counts truncations: the result of a flush that began before one is void. */
     long truncations;
     /** The log was truncated, but its files still have the old records after the log's end. */
@@ -106,6 +108,7 @@ public final class LogState {
         config = other.config;
         compactedBelow = other.compactedBelow;
         highWatermark = other.highWatermark;
+        setAsideCommittedRecords = other.setAsideCommittedRecords;
         // The new name of the directory is not durable yet: after a power failure, the former files count.
         flushedEndOffset = Math.min(flushedEndOffset, other.flushedEndOffset);
         recoveryPoint = Math.min(recoveryPoint, other.recoveryPoint);

@@ -18,7 +18,8 @@ import org.slf4j.LoggerFactory;
  * producer state is rebuilt.
  *
  * <p>If the new end is below the recovery point, the recovery point is lowered on disk before the files are truncated.
- * Otherwise recovery would trust a file that a power cut left half truncated.
+ * Otherwise recovery would trust a file that a power cut left half truncated. Records that may have
+ * been committed are set aside before the files are truncated ({@link TruncatedRecords}).
  */
 final class LogTruncation {
 
@@ -26,7 +27,7 @@ final class LogTruncation {
     enum Stage {
         /** The log can be appended to. */
         NONE,
-        /** The files are unchanged; the lower recovery point or a snapshot is being written. Then FORCING. */
+        /** The segments are unchanged; the lower recovery point, a snapshot or a copy is written. Then FORCING. */
         LOWERING,
         /** The files are truncated; flushes, producer state and cleaner checkpoint are pending. Then NONE. */
         FORCING
@@ -37,19 +38,25 @@ final class LogTruncation {
 
     private final LogState log;
     private final FlushTracker flushes;
+    private final LogAppender appender;
     private final Retention retention;
+    private final TruncatedRecords truncated;
     private final Runnable onTruncated;
     private final Timer stepTimer;
     private Stage stage = Stage.NONE;
+    /** Whether the pending truncation removes all segments. */
+    private boolean full;
     private int waitingFor;
     private ProducerReplay replay;
     private Runnable step;
 
     /** Creates it without a truncation. {@code onTruncated} is called when one is durable. */
-    LogTruncation(LogState log, FlushTracker flushes, Retention retention, Runnable onTruncated) {
+    LogTruncation(LogState log, FlushTracker flushes, LogAppender appender, Retention retention, Runnable onTruncated) {
         this.log = log;
         this.flushes = flushes;
+        this.appender = appender;
         this.retention = retention;
+        this.truncated = new TruncatedRecords(log);
         this.onTruncated = onTruncated;
         this.stepTimer = log.context.timers().create("log truncation", () -> step.run());
     }
@@ -58,66 +65,135 @@ final class LogTruncation {
         return stage != Stage.NONE;
     }
 
-    /** Logs a truncation that is about to start. */
-    void announce(long endOffset) {
+    /** See {@link PartitionLog#truncateTo}. */
+    boolean truncateTo(long offset) {
+        if (offset >= log.logEndOffset) {
+            log.epochs.truncateFromEnd(log.logEndOffset);
+            appender.dropQueued();
+            return false;
+        }
+        if (log.mustDropAllToTruncateTo(offset)) {
+            truncateFullyAndStartAt(Math.min(offset, log.logStartOffset));
+            return true;
+        }
+        try {
+            long end = offset;
+            Segment segment = log.segments.get(log.segments.floor(offset));
+            if (offset > segment.baseOffset() && segment.locate(offset, 0)) {
+                end = Math.min(offset, log.context.scan().batch().baseOffset());
+            }
+            endAt(end, log.logStartOffset, false);
+        } catch (DiskException e) {
+            throw log.context.health().fail("truncating " + log.directory, e);
+        }
+        return true;
+    }
+
+    /** See {@link PartitionLog#truncateFullyAndStartAt}. */
+    void truncateFullyAndStartAt(long offset) {
+        log.missingFrom = LogState.NOTHING_MISSING;
+        log.epochs.clear();
+        endAt(offset, offset, true);
+    }
+
+    private void endAt(long endOffset, long startOffset, boolean removesAll) {
+        long checkpointedEnd = Math.max(log.recoveryPoint, log.highWatermark);
+        boolean lowersFirst = isPending() || endOffset < checkpointedEnd || startOffset != log.logStartOffset;
+        // The files of a pending full truncation are still there, and do not belong to the log.
+        full = removesAll || full && stage == Stage.LOWERING;
+        log.truncations++;
         LOGGER.info("Partition {}: truncated from offset {} to {}, high watermark {}", log.partition,
                 log.logEndOffset, endOffset, log.highWatermark);
+        truncated.onTruncating(endOffset);
+        log.logEndOffset = endOffset;
+        log.logStartOffset = Math.min(startOffset, endOffset);
+        log.highWatermark = Math.max(log.logStartOffset, Math.min(log.highWatermark, endOffset));
+        log.epochs.truncateFromEnd(endOffset);
+        flushes.onTruncated(endOffset);
+        appender.dropQueued();
+        begin(lowersFirst);
     }
 
     /**
      * Makes a truncation durable; the log's state has the new end already.
      *
      * @param lowersFirst whether the new end may be below the recovery point or high watermark on disk
-     * @param cut truncates the files
      */
-    void begin(boolean lowersFirst, Runnable cut) {
+    private void begin(boolean lowersFirst) {
         long generation = log.truncations;
         stepTimer.stop();
         stage = Stage.LOWERING;
         log.truncationDeferred = true;
         log.onTruncated();
         if (!lowersFirst) {
-            flushes.whenMetadataRests(() -> cutIfCurrent(generation, cut));
+            onLowered(generation, null);
             return;
         }
         try {
             // Without the marker, a crash before the files are truncated would look like lost records.
             TruncationMarker.put(log.context.disk(), log.directory);
             log.context.checkpoints().checkpoint(log.partition, log.checkpointedOffsets(),
-                    failure -> onLowered(generation, failure, cut));
+                    failure -> onLowered(generation, failure));
         } catch (DiskException e) {
             throw log.context.health().fail("truncating " + log.directory, e);
         }
     }
 
-    private void onLowered(long generation, DiskException failure, Runnable cut) {
-        if (failure != null) {
-            log.context.health().fail("truncating " + log.directory, failure);
+    private void onLowered(long generation, DiskException failure) {
+        if (failure == null && truncated.isPending()) {
+            runIfCurrent(generation, () -> setAside(generation));
         } else {
-            flushes.whenMetadataRests(() -> cutIfCurrent(generation, cut));
+            onPrepared(generation, failure);
         }
     }
 
-    private void cutIfCurrent(long generation, Runnable cut) {
+    private void setAside(long generation) {
+        try {
+            truncated.flush(continuedSegment(), failure -> onPrepared(generation, failure));
+        } catch (DiskException e) {
+            throw log.context.health().fail("truncating " + log.directory, e);
+        }
+    }
+
+    /** The segment whose file has the log's next records, or null if that is a new file. */
+    private Segment continuedSegment() {
+        boolean exists = !full || log.segments.hasBase(log.logEndOffset);
+        return exists ? log.segments.get(log.segments.floor(log.logEndOffset)) : null;
+    }
+
+    private void onPrepared(long generation, DiskException failure) {
+        if (failure != null) {
+            log.context.health().fail("truncating " + log.directory, failure);
+        } else {
+            flushes.whenMetadataRests(() -> runIfCurrent(generation, () -> cut(generation)));
+        }
+    }
+
+    private void runIfCurrent(long generation, Runnable action) {
         if (generation == log.truncations && log.context.health().isOnline() && !log.closed) {
             try {
-                cut(generation, cut);
+                action.run();
             } catch (LogDirectoryOffline e) {
                 // The directory's listener knows. The truncation stays pending, so nothing is appended any more.
                 stage = Stage.LOWERING;
             } catch (CorruptFileException e) {
                 stage = Stage.LOWERING;
-                tryAgain(e, () -> cutIfCurrent(generation, cut));
+                tryAgain(e, () -> runIfCurrent(generation, action));
             }
         }
     }
 
-    private void cut(long generation, Runnable cut) {
+    private void cut(long generation) {
         stage = Stage.FORCING;
         waitingFor = 3;
         try {
             TruncationMarker.put(log.context.disk(), log.directory);
-            cut.run();
+            truncated.renameSegments(continuedSegment()).forEach(flushes::onRemoved);
+            if (full) {
+                replaceSegments();
+            } else {
+                truncateFiles();
+            }
             log.truncationDeferred = false;
             log.segments.active().file().force((truncation, end, failure) -> onDone(generation, failure));
             log.context.disk().forceDirectory(log.directory, failure -> onDone(generation, failure));
@@ -128,7 +204,7 @@ final class LogTruncation {
     }
 
     /** Truncates the files to the log's end. */
-    void truncateFiles() {
+    private void truncateFiles() {
         while (log.segments.active().baseOffset() > log.logEndOffset) {
             retention.remove(log.segments.removeLast());
         }
@@ -139,7 +215,7 @@ final class LogTruncation {
     }
 
     /** Removes all segments, and starts an empty one at the log's end. */
-    void replaceSegments() {
+    private void replaceSegments() {
         while (!log.segments.isEmpty()) {
             retention.remove(log.segments.removeLast());
         }
@@ -218,6 +294,7 @@ final class LogTruncation {
     }
 
     void stop() {
+        truncated.stop();
         stepTimer.stop();
     }
 }

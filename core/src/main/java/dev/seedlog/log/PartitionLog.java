@@ -76,7 +76,7 @@ public final class PartitionLog {
         this.appender = new LogAppender(log, flushes, turnWrites, () -> holder.log.listener.onWritten(holder.log));
         this.deletes = new DelayedDeletes(log);
         this.retention = new Retention(log, flushes, deletes, () -> !holder.log.isAppendable());
-        this.truncation = new LogTruncation(log, flushes, retention, () -> holder.log.onTruncated());
+        this.truncation = new LogTruncation(log, flushes, appender, retention, () -> holder.log.onTruncated());
         this.reader = new LogReader(log, () -> holder.log.listener.onPrefetched(holder.log));
         log.producers.onHighWatermark(log.highWatermark);
     }
@@ -244,58 +244,29 @@ public final class PartitionLog {
     /**
      * Removes the records from {@code offset} on, and the whole batch that contains it. {@link #logEndOffset} then
      * returns the actual end. The append queue must be empty. If anything was removed, nothing may be appended until
-     * {@link PartitionLog.Listener#onAppendable}.
+     * {@link PartitionLog.Listener#onAppendable}. Records that may have been committed are {@linkplain TruncatedRecords
+     * set aside} first.
      *
      * @return whether anything was removed
      */
     public boolean truncateTo(long offset) {
-        log.context.health().check();
-        Invariant.check(appender.isQueueEmpty(), "log-truncate-written", log.partition,
-                "truncated records were written before");
-        if (offset >= log.logEndOffset) {
-            log.epochs.truncateFromEnd(log.logEndOffset);
-            appender.dropQueued();
-            return false;
-        }
-        if (log.mustDropAllToTruncateTo(offset)) {
-            truncateFullyAndStartAt(Math.min(offset, log.logStartOffset));
-            return true;
-        }
-        try {
-            long end = offset;
-            if (log.segments.get(log.segments.floor(offset)).locate(offset, 0)) {
-                end = Math.min(offset, log.context.scan().batch().baseOffset());
-            }
-            endAt(end, log.logStartOffset, truncation::truncateFiles);
-        } catch (DiskException e) {
-            throw log.context.health().fail("truncating " + log.directory, e);
-        }
-        return true;
+        checkWritten();
+        return truncation.truncateTo(offset);
     }
 
-    /** Removes all records. The log then starts and ends at {@code offset}. Otherwise like {@link #truncateTo}. */
+    /**
+     * Removes all records. The log then starts and ends at {@code offset}. Records below it are deleted; otherwise like
+     * {@link #truncateTo}.
+     */
     public void truncateFullyAndStartAt(long offset) {
+        checkWritten();
+        truncation.truncateFullyAndStartAt(offset);
+    }
+
+    private void checkWritten() {
         log.context.health().check();
         Invariant.check(appender.isQueueEmpty(), "log-truncate-written", log.partition,
                 "truncated records were written before");
-        log.missingFrom = LogState.NOTHING_MISSING;
-        log.epochs.clear();
-        endAt(offset, offset, truncation::replaceSegments);
-    }
-
-    private void endAt(long endOffset, long startOffset, Runnable truncateFiles) {
-        long checkpointedEnd = Math.max(log.recoveryPoint, log.highWatermark);
-        boolean lowersFirst = truncation.isPending() || endOffset < checkpointedEnd
-                || startOffset != log.logStartOffset;
-        log.truncations++;
-        truncation.announce(endOffset);
-        log.logEndOffset = endOffset;
-        log.logStartOffset = Math.min(startOffset, endOffset);
-        log.highWatermark = Math.max(log.logStartOffset, Math.min(log.highWatermark, endOffset));
-        log.epochs.truncateFromEnd(endOffset);
-        flushes.onTruncated(endOffset);
-        appender.dropQueued();
-        truncation.begin(lowersFirst, truncateFiles);
     }
 
     private void onTruncated() {

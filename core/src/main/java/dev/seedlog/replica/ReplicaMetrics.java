@@ -92,6 +92,7 @@ public final class ReplicaMetrics {
         private int atMinIsr;
         private int reassigned;
         private long producerIds;
+        private long setAsideRecords;
         private int lateTransactions;
         private final long lateBeforeMs;
 
@@ -104,6 +105,7 @@ public final class ReplicaMetrics {
             offline += count(replica.unavailable() == ErrorCode.KAFKA_STORAGE_ERROR);
             if (replica.log() != null) {
                 producerIds += replica.log().producers().size();
+                setAsideRecords += replica.log().state().setAsideCommittedRecords;
             }
             if (isr != null) {
                 leaders++;
@@ -125,6 +127,7 @@ public final class ReplicaMetrics {
             report.gauge(name("ReassigningPartitions"), reassigned);
             report.gauge(name("ProducerIdCount"), producerIds);
             report.gauge(name("PartitionsWithLateTransactionsCount"), lateTransactions);
+            report.gauge(name("SetAsideCommittedRecords"), setAsideRecords);
         }
 
         private static MetricName name(String metric) {

@@ -1,15 +1,13 @@
 package dev.seedlog.log.recovery;
 
-import dev.seedlog.base.BufferSlice;
 import dev.seedlog.env.DiskFile;
-import dev.seedlog.env.OpenMode;
 import dev.seedlog.log.LogState;
 import dev.seedlog.log.file.LogFileNames;
 import dev.seedlog.log.segment.BatchSearch;
 import dev.seedlog.log.segment.Segment;
+import dev.seedlog.log.segment.SegmentTailCopy;
 import java.util.ArrayList;
 import java.util.List;
-import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * The part of a log after a damaged batch or a missing segment. Recovery truncates the log there; valid batches in
@@ -20,8 +18,6 @@ import org.agrona.concurrent.UnsafeBuffer;
  */
 final class DamagedTail {
 
-    private static final int COPY_BYTES = 4 * 1_024 * 1_024;
-
     private final LogState log;
     private final String ending;
     private final List<Segment> searched = new ArrayList<>();
@@ -31,10 +27,7 @@ final class DamagedTail {
     private final Segment shared;
     private final int sharedPosition;
     private BatchSearch search;
-    private DiskFile copy;
-    private String copyPath;
-    private long copied;
-    private long copyFrom;
+    private SegmentTailCopy copy;
     private long setAsideBytes;
 
     /**
@@ -84,24 +77,15 @@ final class DamagedTail {
             setAsideBytes += segment.sizeBytes();
             return;
         }
-        copyFrom = search.found();
-        copied = 0;
-        copyPath = LogFileNames.file(log.directory, log.context.scan().batch().baseOffset(), LogFileNames.LOG) + ending;
-        copy = log.context.disk().open(copyPath + LogFileNames.TEMPORARY, OpenMode.CREATE_NEW);
-        copies.add(copy);
+        String path = LogFileNames.file(log.directory, log.context.scan().batch().baseOffset(), LogFileNames.LOG);
+        copy = new SegmentTailCopy(log.context.disk(), shared, search.found(), path + ending);
+        copies.add(copy.file());
     }
 
     private void copyOn() {
-        int length = (int) Math.min(COPY_BYTES, shared.sizeBytes() - copyFrom - copied);
-        UnsafeBuffer bytes = new UnsafeBuffer(new byte[length]);
-        shared.file().read(copyFrom + copied, bytes, 0, length);
-        copy.write(copied, new BufferSlice[] {new BufferSlice(bytes, 0, length)}, 1);
-        copied += length;
-        if (copyFrom + copied == shared.sizeBytes()) {
-            setAsideBytes += copied;
+        if (copy.advance()) {
+            setAsideBytes += copy.sizeBytes();
             copy = null;
-            // The next start deletes an unfinished copy. Otherwise, each start on a full disk would leave another one.
-            log.context.disk().rename(copyPath + LogFileNames.TEMPORARY, copyPath);
         }
     }
 

@@ -312,20 +312,17 @@ public final class Segment {
         }
     }
 
-    /**
-     * Removes the batch with {@code offset} and all later ones.
-     *
-     * @return the new end of the segment, which is below {@code offset} if that was within a batch
-     */
-    public long truncateTo(long offset) {
-        long end = offset;
-        int position = sizeBytes;
-        if (locate(offset, 0)) {
-            position = (int) context.scan().position();
-            end = Math.min(offset, context.scan().batch().baseOffset());
+    /** The position of the batch with {@code offset} or the next one, or the size. The base offset needs no read. */
+    public int positionOf(long offset) {
+        if (offset <= baseOffset) {
+            return 0;
         }
-        cutAt(position, end);
-        return end;
+        return locate(offset, 0) ? (int) context.scan().position() : sizeBytes;
+    }
+
+    /** Removes the batches from {@code endOffset} on, which is not within a batch. */
+    public void truncateTo(long endOffset) {
+        cutAt(positionOf(endOffset), endOffset);
     }
 
     /** Truncates the file to {@code position}, which is the end of the batch before {@code endOffset}. */

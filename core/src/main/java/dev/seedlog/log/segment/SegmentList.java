@@ -43,6 +43,11 @@ public final class SegmentList {
         return segments.remove(segments.size() - 1);
     }
 
+    /** Removes the segment with this number. */
+    public void remove(int number) {
+        segments.remove(number);
+    }
+
     /** Removes the first segment. */
     public Segment removeFirst() {
         return segments.remove(0);

@@ -1,0 +1,177 @@
+package dev.seedlog.log;
+
+import dev.seedlog.env.DiskDone;
+import dev.seedlog.env.DiskException;
+import dev.seedlog.env.DiskFile;
+import dev.seedlog.env.Timer;
+import dev.seedlog.log.file.LogFileNames;
+import dev.seedlog.log.segment.Segment;
+import dev.seedlog.log.segment.SegmentTailCopy;
+import java.util.ArrayList;
+import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Sets aside the records that a truncation removes, if they may have been committed. A follower does what its leader
+ * says, but the leader may have lost records; then these files are the only copy.
+ *
+ * <p>Records below the high watermark were committed. Records from before the start of this process may have been,
+ * because the checkpoint of high watermarks is some seconds old after a crash.
+ *
+ * <p>The segment in which the log continues is copied from the new end on. Later segments are only renamed.
+ */
+final class TruncatedRecords {
+
+    private static final Logger LOGGER = LoggerFactory.getLogger(TruncatedRecords.class);
+    private static final long NOTHING = Long.MAX_VALUE;
+
+    private final LogState log;
+    private final Timer sliceTimer;
+    /** The end of the records that were loaded at the start and have not been truncated since. */
+    private long loadedEndOffset;
+    /** The first offset that the pending truncation sets aside, or {@link #NOTHING}. */
+    private long fromOffset = NOTHING;
+    private long flushedEndOffset = NOTHING;
+    private String ending;
+    private Flush flush;
+
+    TruncatedRecords(LogState log) {
+        this.log = log;
+        this.loadedEndOffset = log.logEndOffset;
+        this.sliceTimer = log.context.timers().create("log set aside", () -> flush.advance());
+    }
+
+    /**
+     * Decides whether the records from {@code offset} on are set aside. The log's offsets have not changed yet. A voter
+     * never truncates committed metadata, and the copy of a log has no records of its own.
+     */
+    void onTruncating(long offset) {
+        stop();
+        long first = Math.max(offset, log.logStartOffset);
+        boolean mayBeCommitted = first < Math.max(log.highWatermark, loadedEndOffset);
+        loadedEndOffset = Math.min(loadedEndOffset, offset);
+        if (!mayBeCommitted || log.isCopy() || log.partition.isMetadata()) {
+            return;
+        }
+        fromOffset = Math.min(fromOffset, first);
+        flushedEndOffset = Math.min(flushedEndOffset, log.flushedEndOffset);
+        if (first < log.highWatermark) {
+            log.setAsideCommittedRecords += log.highWatermark - first;
+            LOGGER.error("Partition {}: truncating the committed offsets {} to {} to follow the leader. They are set"
+                    + " aside in {}/*.truncated-*-stray; check whether the leader has lost them (OPERATION.md)",
+                    log.partition, first, log.highWatermark - 1, log.directory);
+        } else {
+            LOGGER.warn("Partition {}: truncating the offsets {} to {}, which were written before the last start and"
+                    + " are not known to be committed. They are set aside in {}/*.truncated-*-stray", log.partition,
+                    first, log.logEndOffset - 1, log.directory);
+        }
+    }
+
+    /** Whether the pending truncation sets records aside. */
+    boolean isPending() {
+        return fromOffset != NOTHING;
+    }
+
+    /**
+     * Makes the records durable outside the segment in which the log continues. {@code done} is not called if another
+     * truncation begins before.
+     *
+     * @param continued the segment whose file is truncated or replaced; null if the log continues in a new one
+     */
+    void flush(Segment continued, DiskDone done) {
+        ending = log.context.newStrayEnding(log.directory, "truncated");
+        SegmentTailCopy copy = null;
+        int position = continued == null ? 0 : continued.positionOf(fromOffset);
+        if (continued != null && position < continued.sizeBytes()) {
+            String path = LogFileNames.file(log.directory, log.logEndOffset, LogFileNames.LOG);
+            copy = new SegmentTailCopy(log.context.disk(), continued, position, path + ending);
+        }
+        flush = new Flush(copy, done);
+        flush.advance();
+    }
+
+    /**
+     * Renames the segments with such records and takes them out of the log, the last one first.
+     *
+     * @param continued as in {@link #flush}; it stays
+     * @return the renamed segments
+     */
+    List<Segment> renameSegments(Segment continued) {
+        List<Segment> renamed = new ArrayList<>();
+        int first = Math.max(0, log.segments.floor(fromOffset));
+        for (int number = log.segments.size() - 1; isPending() && number >= first; number--) {
+            Segment segment = log.segments.get(number);
+            if (segment != continued && segment.sizeBytes() > 0) {
+                segment.setAside(ending);
+                log.segments.remove(number);
+                log.snapshots.delete(segment.baseOffset());
+                renamed.add(segment);
+            }
+        }
+        if (isPending()) {
+            log.context.probes().hit("log.truncation.set-aside");
+        }
+        fromOffset = NOTHING;
+        flushedEndOffset = NOTHING;
+        return renamed;
+    }
+
+    /** Abandons a running flush. */
+    void stop() {
+        sliceTimer.stop();
+        if (flush != null) {
+            flush.close();
+        }
+    }
+
+    /** Completes the copy, and then flushes it together with the unflushed segments that will be renamed. */
+    private final class Flush {
+        private final SegmentTailCopy copy;
+        private final DiskDone done;
+        private int operations = 1;
+
+        private Flush(SegmentTailCopy copy, DiskDone done) {
+            this.copy = copy;
+            this.done = done;
+        }
+
+        private void advance() {
+            try {
+                if (copy != null && !copy.advance()) {
+                    sliceTimer.startIn(0);
+                    return;
+                }
+                if (copy != null) {
+                    force(copy.file());
+                }
+                int first = Math.max(0, log.segments.floor(Math.max(fromOffset, flushedEndOffset)));
+                log.segments.all().subList(first, log.segments.size()).forEach(segment -> force(segment.file()));
+                log.context.disk().forceDirectory(log.directory, this::onOperation);
+            } catch (DiskException e) {
+                onOperation(e);
+            }
+        }
+
+        private void force(DiskFile file) {
+            operations++;
+            file.force((generation, end, failure) -> onOperation(failure));
+        }
+
+        private void onOperation(DiskException failure) {
+            if (flush == this && (failure != null || --operations == 0)) {
+                close();
+                done.onDone(failure);
+            } else if (failure != null && !log.closed) {
+                log.context.health().fail("flushing " + log.directory, failure);
+            }
+        }
+
+        private void close() {
+            flush = null;
+            if (copy != null) {
+                copy.file().close();
+            }
+        }
+    }
+}

@@ -1,0 +1,57 @@
+package dev.seedlog.log.segment;
+
+import dev.seedlog.base.BufferSlice;
+import dev.seedlog.env.Disk;
+import dev.seedlog.env.DiskFile;
+import dev.seedlog.env.OpenMode;
+import dev.seedlog.log.file.LogFileNames;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/**
+ * Copies the end of a segment to another file in slices, before the segment is truncated. The copy has a temporary name
+ * until it is complete, and the next start deletes such files. Otherwise, each start on a full disk would leave one.
+ */
+public final class SegmentTailCopy {
+
+    private static final int SLICE_BYTES = 4 * 1_024 * 1_024;
+
+    private final Disk disk;
+    private final Segment segment;
+    private final long fromPosition;
+    private final String path;
+    private final DiskFile file;
+    private long copiedBytes;
+
+    /** Creates the empty file. */
+    public SegmentTailCopy(Disk disk, Segment segment, long fromPosition, String path) {
+        this.disk = disk;
+        this.segment = segment;
+        this.fromPosition = fromPosition;
+        this.path = path;
+        this.file = disk.open(path + LogFileNames.TEMPORARY, OpenMode.CREATE_NEW);
+    }
+
+    /** Copies a slice; true if the copy is complete and has its name. */
+    public boolean advance() {
+        int length = (int) Math.min(SLICE_BYTES, sizeBytes() - copiedBytes);
+        UnsafeBuffer bytes = new UnsafeBuffer(new byte[length]);
+        segment.file().read(fromPosition + copiedBytes, bytes, 0, length);
+        file.write(copiedBytes, new BufferSlice[] {new BufferSlice(bytes, 0, length)}, 1);
+        copiedBytes += length;
+        if (copiedBytes < sizeBytes()) {
+            return false;
+        }
+        disk.rename(path + LogFileNames.TEMPORARY, path);
+        return true;
+    }
+
+    /** The size of the complete copy. */
+    public long sizeBytes() {
+        return segment.sizeBytes() - fromPosition;
+    }
+
+    /** The copy, which the caller must flush and close. */
+    public DiskFile file() {
+        return file;
+    }
+}

@@ -1,0 +1,107 @@
+package dev.seedlog.log;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.seedlog.env.SeededRandom;
+import dev.seedlog.log.compaction.CompactedLog;
+import dev.seedlog.log.file.LogFileNames;
+import dev.seedlog.record.BatchCursor;
+import java.util.List;
+import java.util.TreeSet;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Test;
+
+/** A truncation sets aside the records that may have been committed. The log has the offsets 0 to 5, two a segment. */
+class TruncatedRecordsTest {
+
+    private MemoryDisk disk;
+    private CompactedLog writer;
+
+    private PartitionLog logCommittedUpTo(long highWatermark) {
+        disk = new MemoryDisk();
+        writer = CompactedLog.on(disk, 1_000_000);
+        for (int offset = 0; offset < 6; offset++) {
+            LogWorld.append(writer.log, Batches.at(offset).keyed().records(1, 10), 0);
+            writer.log.write();
+            if (offset == 1 || offset == 3) {
+                writer.log.skipTo(offset + 1);
+            }
+        }
+        writer.log.highWatermark(highWatermark);
+        return writer.log;
+    }
+
+    private List<Long> offsetsIn(String... suffixes) {
+        TreeSet<Long> offsets = new TreeSet<>();
+        disk.all(LogWorld.PATH).forEach((path, bytes) -> {
+            if (List.of(suffixes).stream().anyMatch(path::endsWith)) {
+                BatchCursor cursor = new BatchCursor().wrap(new UnsafeBuffer(bytes), 0, bytes.length);
+                while (cursor.next() == BatchCursor.Step.BATCH && cursor.batch().isCrcValid()) {
+                    offsets.add(cursor.batch().baseOffset());
+                }
+            }
+        });
+        return List.copyOf(offsets);
+    }
+
+    private List<Long> setAside() {
+        writer.world.turns(20);
+        assertTrue(writer.log.isAppendable());
+        disk.cutPower(new SeededRandom(1));
+        return offsetsIn(LogFileNames.STRAY);
+    }
+
+    @Test
+    void uncommittedRecordsAreDeleted() {
+        logCommittedUpTo(3).truncateTo(3);
+        assertEquals(List.of(), setAside());
+    }
+
+    @Test
+    void committedRecordsAreSetAsideWithAllLaterOnes() {
+        logCommittedUpTo(3).truncateTo(1);
+        assertEquals(List.of(1L, 2L, 3L, 4L, 5L), setAside());
+        assertEquals(2, writer.log.state().setAsideCommittedRecords);
+    }
+
+    @Test
+    void aFullTruncationDeletesOnlyTheSegmentsBelowTheNewStart() {
+        logCommittedUpTo(6).truncateFullyAndStartAt(2);
+        assertEquals(List.of(2L, 3L, 4L, 5L), setAside());
+        logCommittedUpTo(6).truncateFullyAndStartAt(6);
+        assertEquals(List.of(), setAside());
+    }
+
+    @Test
+    void aSecondTruncationTakesOverFromThePendingOne() {
+        for (int turns = 0; turns < 10; turns++) {
+            logCommittedUpTo(6).truncateTo(3);
+            writer.world.turns(turns);
+            writer.log.truncateTo(0);
+            assertEquals(List.of(0L, 1L, 2L, 3L, 4L, 5L), setAside());
+        }
+    }
+
+    @Test
+    void recordsAreSetAsideAfterAKillThatCameBeforeTheCheckpoint() {
+        logCommittedUpTo(6);
+        disk.kill();
+        writer.log = writer.world.start().load();
+        assertEquals(0, writer.log.highWatermark());
+        writer.log.truncateTo(3);
+        assertEquals(List.of(3L, 4L, 5L), setAside());
+    }
+
+    @Test
+    void aPowerCutDuringTheTruncationLosesNoFlushedRecord() {
+        for (int seed = 0; seed < 100; seed++) {
+            logCommittedUpTo(6).requestForce();
+            writer.world.turns(10);
+            writer.log.truncateTo(seed % 2);
+            writer.world.turns(seed / 10);
+            disk.cutPower(new SeededRandom(seed));
+            assertEquals(List.of(0L, 1L, 2L, 3L, 4L, 5L), offsetsIn(LogFileNames.LOG, LogFileNames.STRAY));
+        }
+    }
+}
