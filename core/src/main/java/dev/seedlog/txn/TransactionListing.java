@@ -5,13 +5,11 @@ import dev.seedlog.machine.RefusedException;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.IntList;
 import dev.seedlog.wire.message.DescribeTransactionsResponse;
-import dev.seedlog.wire.message.ListTransactionsRequest;
 import dev.seedlog.wire.message.ListTransactionsResponse;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.Predicate;
 
 /** Describes and lists transactions for administrators (KIP-664). */
 final class TransactionListing {
@@ -42,24 +40,15 @@ final class TransactionListing {
                 .build();
     }
 
-    List<ListTransactionsResponse.TransactionState> list(ListTransactionsRequest request, Predicate<String> ids,
-                                                         long nowMs) {
+    List<ListTransactionsResponse.TransactionState> list(TransactionFilter filter, long nowMs) {
         List<ListTransactionsResponse.TransactionState> listed = new ArrayList<>();
         for (Transaction transaction : transactions.all()) {
-            if (ids.test(transaction.transactionalId()) && isWanted(transaction, request, nowMs)) {
+            if (filter.accepts(transaction, nowMs)) {
                 listed.add(ListTransactionsResponse.TransactionState.builder()
                         .transactionalId(transaction.transactionalId()).producerId(transaction.producer().id())
                         .transactionState(transaction.state().toString()).build());
             }
         }
         return listed;
-    }
-
-    private static boolean isWanted(Transaction transaction, ListTransactionsRequest request, long nowMs) {
-        return (request.stateFilters().isEmpty() || request.stateFilters().contains(transaction.state().toString()))
-                && (request.producerIdFilters().isEmpty()
-                        || request.producerIdFilters().contains(transaction.producer().id()))
-                && (request.durationFilter() < 0
-                        || nowMs - transaction.value().transactionStartTimestampMs() > request.durationFilter());
     }
 }

@@ -14,11 +14,9 @@ import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.message.DescribeTransactionsResponse;
 import dev.seedlog.wire.message.InitProducerIdResponse;
-import dev.seedlog.wire.message.ListTransactionsRequest;
 import dev.seedlog.wire.message.ListTransactionsResponse;
 import java.util.List;
 import java.util.SortedSet;
-import java.util.function.Predicate;
 
 /** The transactional ids of one partition of {@code __transaction_state}, and the commands for them. */
 public final class TransactionMachine implements CoordinatorMachine<TransactionRecord> {
@@ -116,10 +114,9 @@ public final class TransactionMachine implements CoordinatorMachine<TransactionR
         return at -> Decision.read(listing.describe(transactionalId));
     }
 
-    /** ListTransactions, for the ids that the request's pattern matches. */
-    public Command<TransactionRecord, List<ListTransactionsResponse.TransactionState>> list(
-            ListTransactionsRequest request, Predicate<String> ids) {
-        return at -> Decision.read(listing.list(request, ids, at.epochMillis()));
+    /** ListTransactions. */
+    public Command<TransactionRecord, List<ListTransactionsResponse.TransactionState>> list(TransactionFilter filter) {
+        return at -> Decision.read(listing.list(filter, at.epochMillis()));
     }
 
     /** Decides nothing, because the marker sender detects deleted partitions. */

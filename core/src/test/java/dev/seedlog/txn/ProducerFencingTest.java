@@ -172,7 +172,7 @@ class ProducerFencingTest {
     }
 
     private int listed(ListTransactionsRequest request) {
-        return story.submit(coordinator -> coordinator.list(request, id -> true)).answer().size();
+        return story.submit(coordinator -> coordinator.list(new TransactionFilter(request))).answer().size();
     }
 
     private static void assertConcurrent(Recorder<InitProducerIdResponse> reply) {

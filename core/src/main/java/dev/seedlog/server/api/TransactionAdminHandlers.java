@@ -1,11 +1,12 @@
 package dev.seedlog.server.api;
 
-import com.google.re2j.Pattern;
-import com.google.re2j.PatternSyntaxException;
 import dev.seedlog.coordinator.CoordinatorRuntime;
+import dev.seedlog.env.Timers;
 import dev.seedlog.machine.Refusal;
 import dev.seedlog.machine.Reply;
+import dev.seedlog.request.ClientPattern;
 import dev.seedlog.request.RequestContext;
+import dev.seedlog.txn.TransactionFilter;
 import dev.seedlog.txn.TransactionMachine;
 import dev.seedlog.txn.TransactionRecord;
 import dev.seedlog.txn.TransactionState;
@@ -17,7 +18,6 @@ import dev.seedlog.wire.message.ListTransactionsRequest;
 import dev.seedlog.wire.message.ListTransactionsResponse;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Predicate;
 
 /**
  * Serves the administration of transactions (KIP-664):
@@ -30,10 +30,13 @@ import java.util.function.Predicate;
 public final class TransactionAdminHandlers {
 
     private final CoordinatorRuntime<TransactionRecord, TransactionMachine> coordinators;
+    private final Timers timers;
 
     /** Creates the handlers. */
-    public TransactionAdminHandlers(CoordinatorRuntime<TransactionRecord, TransactionMachine> coordinators) {
+    public TransactionAdminHandlers(CoordinatorRuntime<TransactionRecord, TransactionMachine> coordinators,
+                                    Timers timers) {
         this.coordinators = coordinators;
+        this.timers = timers;
     }
 
     void describe(RequestContext context, DescribeTransactionsRequest request) {
@@ -58,29 +61,28 @@ public final class TransactionAdminHandlers {
     }
 
     void list(RequestContext context, ListTransactionsRequest request) {
-        Predicate<String> ids;
+        String expression = request.transactionalIdPattern();
+        ClientPattern pattern;
         try {
-            ids = idFilter(request.transactionalIdPattern());
-        } catch (PatternSyntaxException e) {
+            pattern = expression == null || expression.isEmpty() ? null : ClientPattern.compile(expression);
+        } catch (IllegalArgumentException e) {
             context.respond(listFailed(request, context.version(), ErrorCode.INVALID_REGULAR_EXPRESSION));
             return;
         }
         List<String> unknown = request.stateFilters().stream().filter(name -> TransactionState.ofName(name) == null)
                 .toList();
-        ResultCollector<ListTransactionsResponse> answers = new ResultCollector<>(context, parts ->
-                context.respond(listed(parts).toBuilder().unknownStateFilters(unknown).build()));
-        coordinators.submitToAll(machine -> machine.list(request, ids), () -> part(answers.next(refusal ->
+        ResultCollector<ListTransactionsResponse> answers = new ResultCollector<>(context, parts -> {
+            ListTransactionsResponse all = listed(parts).toBuilder().unknownStateFilters(unknown).build();
+            if (pattern == null) {
+                context.respond(all);
+            } else {
+                new PendingIdFilter(context, pattern, all, timers).advance();
+            }
+        });
+        TransactionFilter filter = new TransactionFilter(request);
+        coordinators.submitToAll(machine -> machine.list(filter), () -> part(answers.next(refusal ->
                 ListTransactionsResponse.builder().errorCode(refusal.error().code()).build())));
         answers.allAsked();
-    }
-
-    /** Uses RE2/J, because other expressions may take exponential time. An empty one matches all ids. */
-    private static Predicate<String> idFilter(String expression) {
-        if (expression == null || expression.isEmpty()) {
-            return id -> true;
-        }
-        Pattern pattern = Pattern.compile(expression);
-        return id -> pattern.matcher(id).matches();
     }
 
     private static Reply<List<ListTransactionsResponse.TransactionState>> part(Reply<ListTransactionsResponse> reply) {

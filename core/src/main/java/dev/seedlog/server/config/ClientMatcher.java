@@ -1,12 +1,11 @@
 package dev.seedlog.server.config;
 
 import dev.seedlog.machine.RefusedException;
+import dev.seedlog.request.ClientPattern;
 import dev.seedlog.wire.ErrorCode;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
-import java.util.regex.PatternSyntaxException;
 
 /**
  * The clients that a metrics subscription applies to: those whose attributes match all of its regular expressions
@@ -30,10 +29,10 @@ public final class ClientMatcher {
     private static final List<String> ATTRIBUTES = List.of(CLIENT_INSTANCE_ID, CLIENT_ID, CLIENT_SOFTWARE_NAME,
             CLIENT_SOFTWARE_VERSION, CLIENT_SOURCE_ADDRESS, CLIENT_SOURCE_PORT);
 
-    /** Java's regular expressions use stack for each repetition of a group. */
+    /** Bounds the time of a match. */
     private static final int LONGEST_VALUE = 256;
 
-    private final Map<String, Pattern> patterns = new TreeMap<>();
+    private final Map<String, ClientPattern> patterns = new TreeMap<>();
 
     private ClientMatcher() {
     }
@@ -51,9 +50,9 @@ public final class ClientMatcher {
                 throw illegal(item);
             }
             try {
-                matcher.patterns.put(parts[0].strip(), Pattern.compile(parts[1].strip()));
-            } catch (PatternSyntaxException e) {
-                throw illegal(item);
+                matcher.patterns.put(parts[0].strip(), ClientPattern.compile(parts[1].strip()));
+            } catch (IllegalArgumentException e) {
+                throw illegal(item + " (" + e.getMessage() + ")");
             }
         }
         return matcher;
@@ -71,7 +70,7 @@ public final class ClientMatcher {
         return patterns.entrySet().stream().allMatch(each -> matches(each.getValue(), attributes.get(each.getKey())));
     }
 
-    private static boolean matches(Pattern pattern, String value) {
-        return value != null && value.length() <= LONGEST_VALUE && pattern.matcher(value).matches();
+    private static boolean matches(ClientPattern pattern, String value) {
+        return value != null && value.length() <= LONGEST_VALUE && pattern.matches(value);
     }
 }

@@ -19,4 +19,10 @@ class ClientMatcherTest {
         assertFalse(matches("ab".repeat(128) + "a"));
         assertFalse(matches("a".repeat(32_767)));
     }
+
+    @Test
+    void anExpressionThatBacktracksTakesLinearTime() {
+        assertFalse(ClientMatcher.parse(List.of("client_id=(.*a){20}b"))
+                .matches(Map.of(ClientMatcher.CLIENT_ID, "a".repeat(256))));
+    }
 }

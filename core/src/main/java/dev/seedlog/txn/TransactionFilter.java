@@ -1,0 +1,26 @@
+package dev.seedlog.txn;
+
+import dev.seedlog.wire.message.ListTransactionsRequest;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** The states, producer ids and duration that ListTransactions asks for. Long lists do not make a test slow. */
+public final class TransactionFilter {
+
+    private final Set<String> states;
+    private final Set<Long> producerIds;
+    private final long minDurationMs;
+
+    /** Creates the filter of a request, without its pattern. */
+    public TransactionFilter(ListTransactionsRequest request) {
+        this.states = new TreeSet<>(request.stateFilters());
+        this.producerIds = new TreeSet<>(request.producerIdFilters());
+        this.minDurationMs = request.durationFilter();
+    }
+
+    boolean accepts(Transaction transaction, long nowMs) {
+        return (states.isEmpty() || states.contains(transaction.state().toString()))
+                && (producerIds.isEmpty() || producerIds.contains(transaction.producer().id()))
+                && (minDurationMs < 0 || nowMs - transaction.value().transactionStartTimestampMs() > minDurationMs);
+    }
+}
