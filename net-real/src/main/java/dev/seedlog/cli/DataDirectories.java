@@ -3,6 +3,7 @@ package dev.seedlog.cli;
 import dev.seedlog.base.config.BrokerConfigKeys;
 import dev.seedlog.base.config.ConfigException;
 import dev.seedlog.base.config.NodeConfig;
+import dev.seedlog.real.disk.FileAccess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,10 +27,11 @@ final class DataDirectories {
      */
     static List<String> prepare(NodeConfig config, boolean namedByOption) {
         boolean mayCreate = namedByOption || !config.namesLogDirs();
+        FileAccess access = FileAccess.of(config.config());
         List<String> problems = new ArrayList<>();
         for (String directory : config.logDirs()) {
             try {
-                prepare(Path.of(directory), mayCreate, "log.dirs");
+                prepare(Path.of(directory), mayCreate, "log.dirs", access);
             } catch (ConfigException e) {
                 if (directory.equals(config.metadataLogDir())) {
                     throw e;
@@ -41,19 +43,19 @@ final class DataDirectories {
             throw new ConfigException(problems);
         }
         if (!config.logDirs().contains(config.metadataLogDir())) {
-            prepare(Path.of(config.metadataLogDir()), false, BrokerConfigKeys.METADATA_LOG_DIR.name());
+            prepare(Path.of(config.metadataLogDir()), false, BrokerConfigKeys.METADATA_LOG_DIR.name(), access);
         }
         return problems;
     }
 
-    private static void prepare(Path directory, boolean mayCreate, String key) {
+    private static void prepare(Path directory, boolean mayCreate, String key, FileAccess access) {
         if (!Files.exists(directory)) {
             if (!mayCreate) {
                 throw new ConfigException("The directory '" + directory + "' of " + key
                         + " does not exist. If its disk is mounted and the node is new, create it");
             }
             try {
-                Files.createDirectories(directory);
+                access.createDirectories(directory);
             } catch (IOException e) {
                 throw new ConfigException("The data directory '" + directory + "' cannot be created (" + e + ")");
             }

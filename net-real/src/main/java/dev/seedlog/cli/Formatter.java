@@ -10,6 +10,7 @@ import dev.seedlog.node.FormatProgram;
 import dev.seedlog.real.NodeListener;
 import dev.seedlog.real.RealNode;
 import dev.seedlog.real.RealNodeOptions;
+import dev.seedlog.real.disk.FileAccess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,7 +33,9 @@ final class Formatter {
      */
     static void format(NodeConfig config, FormatProgram program) throws IOException {
         Ending ending = new Ending();
-        try (RealNode node = RealNode.start(RealNodeOptions.named("format-" + config.nodeId()), program, ending)) {
+        RealNodeOptions options = RealNodeOptions.named("format-" + config.nodeId())
+                .withFileAccess(FileAccess.of(config.config()));
+        try (RealNode node = RealNode.start(options, program, ending)) {
             if (!node.awaitEnd(TIMEOUT_MS)) {
                 throw new IOException("formatting did not end in time");
             }

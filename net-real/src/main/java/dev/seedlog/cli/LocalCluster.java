@@ -11,6 +11,7 @@ import dev.seedlog.metadata.ScramCredentialText;
 import dev.seedlog.node.FormatOptions;
 import dev.seedlog.node.FormatProgram;
 import dev.seedlog.real.SystemRandom;
+import dev.seedlog.real.disk.FileAccess;
 import dev.seedlog.record.CodecInstances;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -172,7 +173,7 @@ public final class LocalCluster implements AutoCloseable {
 
     private NodeConfig prepare(int node) throws IOException {
         Path data = folder(node).resolve("data");
-        Files.createDirectories(data);
+        Files.createDirectories(folder(node));
         // With three replicas and two of them in sync, any single node may fail.
         int replicas = Math.min(ports.nodes(), MOST_REPLICAS);
         List<String> lines = new ArrayList<>(List.of(
@@ -202,7 +203,9 @@ public final class LocalCluster implements AutoCloseable {
         lines.addAll(overrides);
         Path file = folder(node).resolve("server.properties");
         Files.write(file, lines);
-        return NodeConfig.of(Config.of(PropertiesParser.parse(Files.readString(file), file.toString())));
+        Config config = Config.of(PropertiesParser.parse(Files.readString(file), file.toString()));
+        FileAccess.of(config).createDirectories(data);
+        return NodeConfig.of(config);
     }
 
     /**

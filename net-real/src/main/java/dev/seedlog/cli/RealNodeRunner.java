@@ -9,6 +9,7 @@ import dev.seedlog.node.BrokerProgram;
 import dev.seedlog.real.NodeListener;
 import dev.seedlog.real.RealNode;
 import dev.seedlog.real.RealNodeOptions;
+import dev.seedlog.real.disk.FileAccess;
 import dev.seedlog.real.network.SocketSettings;
 import dev.seedlog.record.CodecInstances;
 import java.io.IOException;
@@ -88,6 +89,7 @@ final class RealNodeRunner implements NodeRunner {
         Config config = node.config();
         return RealNodeOptions.named("node-" + node.nodeId())
                 .withShards(node.shards().orElseGet(RealNodeRunner::shardsOfThisMachine))
+                .withFileAccess(FileAccess.of(config))
                 .withSockets(new SocketSettings(config.getInt(BrokerConfigKeys.SOCKET_SEND_BUFFER_BYTES),
                         config.getInt(BrokerConfigKeys.SOCKET_RECEIVE_BUFFER_BYTES),
                         config.getInt(BrokerConfigKeys.SOCKET_LISTEN_BACKLOG_SIZE)));

@@ -1,5 +1,6 @@
 package dev.seedlog.real;
 
+import dev.seedlog.real.disk.FileAccess;
 import dev.seedlog.real.network.SocketSettings;
 
 /**
@@ -12,9 +13,10 @@ import dev.seedlog.real.network.SocketSettings;
  * @param sendLimitBytes the limit of queued bytes of a connection
  * @param forceThreads the number of threads for flushes
  * @param sockets the socket options
+ * @param fileAccess the permissions of new files and directories
  */
 public record RealNodeOptions(String name, int shards, int mailboxSlots, int receiveSlabBytes, int sendLimitBytes,
-                              int forceThreads, SocketSettings sockets) {
+                              int forceThreads, SocketSettings sockets, FileAccess fileAccess) {
 
     private static final int KIBI = 1024;
     /**
@@ -34,34 +36,43 @@ public record RealNodeOptions(String name, int shards, int mailboxSlots, int rec
     /** The defaults: one shard, 1,024 mailbox slots, a receive buffer and a send limit of 1 MiB, 16 flush threads. */
     public static RealNodeOptions named(String name) {
         return new RealNodeOptions(name, 1, KIBI, KIBI * KIBI, KIBI * KIBI, FORCE_THREADS,
-                SocketSettings.DEFAULT);
+                SocketSettings.DEFAULT, FileAccess.OWNER);
     }
 
     /** These options with another number of shards. */
     public RealNodeOptions withShards(int newShards) {
         return new RealNodeOptions(name, newShards, mailboxSlots, receiveSlabBytes, sendLimitBytes, forceThreads,
-                sockets);
+                sockets, fileAccess);
     }
 
     /** These options with other mailboxes. */
     public RealNodeOptions withMailboxSlots(int newSlots) {
-        return new RealNodeOptions(name, shards, newSlots, receiveSlabBytes, sendLimitBytes, forceThreads, sockets);
+        return new RealNodeOptions(name, shards, newSlots, receiveSlabBytes, sendLimitBytes, forceThreads, sockets,
+                fileAccess);
     }
 
     /** These options with another receive buffer. */
     public RealNodeOptions withReceiveSlabBytes(int newBytes) {
-        return new RealNodeOptions(name, shards, mailboxSlots, newBytes, sendLimitBytes, forceThreads, sockets);
+        return new RealNodeOptions(name, shards, mailboxSlots, newBytes, sendLimitBytes, forceThreads, sockets,
+                fileAccess);
     }
 
     /** These options with another send limit. */
     public RealNodeOptions withSendLimitBytes(int newBytes) {
-        return new RealNodeOptions(name, shards, mailboxSlots, receiveSlabBytes, newBytes, forceThreads, sockets);
+        return new RealNodeOptions(name, shards, mailboxSlots, receiveSlabBytes, newBytes, forceThreads, sockets,
+                fileAccess);
     }
 
     /** These options with other socket options. */
     public RealNodeOptions withSockets(SocketSettings newSockets) {
         return new RealNodeOptions(name, shards, mailboxSlots, receiveSlabBytes, sendLimitBytes, forceThreads,
-                newSockets);
+                newSockets, fileAccess);
+    }
+
+    /** These options with other permissions of new files. */
+    public RealNodeOptions withFileAccess(FileAccess newAccess) {
+        return new RealNodeOptions(name, shards, mailboxSlots, receiveSlabBytes, sendLimitBytes, forceThreads, sockets,
+                newAccess);
     }
 
     private static void requirePositive(String what, int value) {

@@ -72,7 +72,7 @@ final class ShardLoop {
         this.sockets = new ShardSockets(selector, new Inbox(parking), timers, options.sockets(),
                 options.sendLimitBytes(), options.receiveSlabBytes(), services.network());
         this.diskTasks = new DiskTasks(services.lanes(), new Inbox(parking));
-        this.disk = new RealDisk(services.lanes(), diskTasks, services.openFiles());
+        this.disk = new RealDisk(services.lanes(), diskTasks, services.openFiles(), options.fileAccess());
     }
 
     /** Requests a clean shutdown; from any thread. */

@@ -164,6 +164,7 @@ public final class BrokerConfigKeys {
     public static final ConfigKey SASL_OAUTHBEARER_TOKEN_ENDPOINT_URL = key("sasl.oauthbearer.token.endpoint.url");
     public static final ConfigKey SASL_SERVER_MAX_RECEIVE_SIZE = key("sasl.server.max.receive.size");
     public static final ConfigKey SECURITY_INTER_BROKER_PROTOCOL = key("security.inter.broker.protocol");
+    public static final ConfigKey SEEDLOG_FILE_ACCESS = key("seedlog.file.access");
     public static final ConfigKey SEEDLOG_FSYNC_ACKS = key("seedlog.fsync.acks");
     public static final ConfigKey SEEDLOG_LOG_OPEN_FILES = key("seedlog.log.open.files");
     public static final ConfigKey SEEDLOG_METRICS_HOST = key("seedlog.metrics.host");

@@ -34,15 +34,17 @@ public final class RealDisk implements Disk {
     private final DiskLanes lanes;
     private final DiskTasks tasks;
     private final OpenFiles openFiles;
+    private final FileAccess access;
     private final NioViews views = new NioViews();
     /** The pending flush of each directory. */
     private final Map<String, DirectoryForce> directoryForces = new HashMap<>();
 
     /** Creates the disk of a shard. */
-    public RealDisk(DiskLanes lanes, DiskTasks tasks, OpenFiles openFiles) {
+    public RealDisk(DiskLanes lanes, DiskTasks tasks, OpenFiles openFiles, FileAccess access) {
         this.lanes = lanes;
         this.tasks = tasks;
         this.openFiles = openFiles;
+        this.access = access;
     }
 
     @Override
@@ -53,7 +55,7 @@ public final class RealDisk implements Disk {
             throw new DiskException(Kind.IO_ERROR, path, "opening failed, it is a directory", null);
         }
         try {
-            return opened(path, FileChannel.open(at, optionsOf(mode)));
+            return opened(path, access.open(at, optionsOf(mode)));
         } catch (IOException e) {
             throw DiskErrors.of(path, "opening", e);
         }
@@ -97,7 +99,7 @@ public final class RealDisk implements Disk {
     @Override
     public void createDirectories(String directory) {
         try {
-            Files.createDirectories(pathOf(directory));
+            access.createDirectories(pathOf(directory));
         } catch (IOException e) {
             throw DiskErrors.of(directory, "creating the directory", e);
         }
@@ -165,7 +167,7 @@ public final class RealDisk implements Disk {
     @Override
     public DiskLock tryLock(String path) {
         try {
-            return RealDiskLock.tryLock(pathOf(path), openFiles);
+            return RealDiskLock.tryLock(pathOf(path), openFiles, access);
         } catch (IOException e) {
             throw DiskErrors.of(path, "locking", e);
         }

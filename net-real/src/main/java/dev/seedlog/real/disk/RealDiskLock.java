@@ -38,7 +38,7 @@ final class RealDiskLock implements DiskLock, OpenFiles.Entry {
      *
      * @return null if it is locked already
      */
-    static RealDiskLock tryLock(Path file, OpenFiles openFiles) throws IOException {
+    static RealDiskLock tryLock(Path file, OpenFiles openFiles, FileAccess access) throws IOException {
         Path absolute = file.toAbsolutePath();
         Path path = absolute.getParent().toRealPath().resolve(absolute.getFileName());
         if (!HELD_BY_THIS_PROCESS.add(path)) {
@@ -47,7 +47,7 @@ final class RealDiskLock implements DiskLock, OpenFiles.Entry {
         FileChannel channel = null;
         boolean locked = false;
         try {
-            channel = FileChannel.open(path, StandardOpenOption.WRITE, StandardOpenOption.CREATE);
+            channel = access.open(path, Set.of(StandardOpenOption.WRITE, StandardOpenOption.CREATE));
             FileLock lock = channel.tryLock();
             locked = lock != null;
             return locked ? new RealDiskLock(path, channel, openFiles) : null;
