@@ -79,10 +79,16 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "One of 100 Produce requests to {{ $labels.instance }} takes {{ $value }} ms"
+      - alert: SeedlogMemoryBudget
+        expr: increase(kafka_network_socketserver_memorypoolevictions[10m]) > 0
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} closes connections or drops fetch sessions, because its memory is short"
+          description: "Its log names the largest user. Stop that client, or give the node a larger heap."
       - alert: SeedlogGarbageCollection
         expr: sum by (instance) (rate(jvm_gc_collection_seconds_sum{job="seedlog"}[5m])) > 0.1
         for: 10m
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} spends {{ $value | humanizePercentage }} of its time on garbage collection"
-          description: "Give it more memory: KAFKA_HEAP_OPTS=-Xmx1g."
+          description: "Give it more memory: KAFKA_HEAP_OPTS=-Xmx4g."

@@ -14,11 +14,13 @@ public enum CloseReason {
     TLS_FAILED,
     /** No request arrived within {@code connections.max.idle.ms}. */
     IDLE,
+    /** A login, a request or a response made no progress in time. */
+    STALLED,
     /** The peer violated the protocol. */
     PROTOCOL_ERROR,
     /** The peer could not prove its identity. */
     AUTHENTICATION_FAILED,
-    /** A limit for connections or queued bytes was reached. */
+    /** A limit for connections, queued bytes or memory was reached. */
     OVER_LIMIT,
     /** A file region was truncated while its response was being sent. */
     REGION_TRUNCATED,

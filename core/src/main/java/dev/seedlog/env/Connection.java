@@ -39,11 +39,27 @@ public interface Connection {
     /** The queued bytes that were not passed to the operating system yet. */
     long queuedBytes();
 
+    /**
+     * The memory of this process that the connection keeps: the buffers of queued messages, and the state of TLS. It
+     * can grow at the end of a turn, if the socket does not take all that is queued.
+     */
+    default long memoryBytes() {
+        return queuedBytes();
+    }
+
     /** Stops reading after this turn, which puts back-pressure on the peer, until {@link #resumeReads()}. */
     void pauseReads();
 
     /** Continues reading after {@link #pauseReads()}. */
     void resumeReads();
+
+    /**
+     * Asks for at most about so many bytes in one {@link ConnectionHandler#onBytes}, except for those of {@link
+     * #receiveInto}. The rest stays with the operating system, where it takes no memory of this process.
+     */
+    default void limitReads(int maxBytes) {
+        // Larger pieces are only less frugal.
+    }
 
     /**
      * Receives the next {@code length} bytes directly into {@code target}, to avoid a copy of a large frame. {@link

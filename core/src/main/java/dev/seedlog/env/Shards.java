@@ -6,11 +6,19 @@ package dev.seedlog.env;
  */
 public interface Shards {
 
+    /** The memory of a process that has no limits of its own, such as a simulated one. */
+    long DEFAULT_MEMORY_BYTES = 512L * 1024 * 1024;
+
     /** The number of this shard, from 0. */
     int self();
 
     /** The number of shards. */
     int count();
+
+    /** The memory that the shards share: the maximum of the heap or of direct memory, whichever is smaller. */
+    default long memoryBytes() {
+        return DEFAULT_MEMORY_BYTES;
+    }
 
     /**
      * Sends a request. It reserves a slot for the reply in this shard's mailbox, so that two full mailboxes cannot

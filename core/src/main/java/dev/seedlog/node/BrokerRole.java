@@ -143,7 +143,7 @@ final class BrokerRole {
         if (current != limited || image.security().quotas() != quotas) {
             limited = current;
             quotas = image.security().quotas();
-            node.admission().limits(NodeListeners.limits(config, current, env.shards().count()),
+            node.admission().limits(NodeListeners.limits(config, current),
                     ConnectionRateLimits.of(config, current, quotas));
         }
     }

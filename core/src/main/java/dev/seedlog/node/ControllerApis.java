@@ -15,6 +15,7 @@ import dev.seedlog.server.api.SaslHandlers;
 import dev.seedlog.server.pipeline.AccessStage;
 import dev.seedlog.server.pipeline.ApiTable;
 import dev.seedlog.server.pipeline.AuthorizationStage;
+import dev.seedlog.server.pipeline.NodeRequestStage;
 import dev.seedlog.server.pipeline.QuotaStage;
 import dev.seedlog.server.pipeline.RequestStage;
 import dev.seedlog.server.quota.ClientQuotas;
@@ -32,7 +33,8 @@ final class ControllerApis {
         MetadataQuorum quorum = tools.quorum();
         Authorizer authorizer = StandardAuthorizer.of(tools.node(), quorum::image, quorum.driver().clock());
         RequestStage[] stages = {new QuotaStage(ClientQuotas.NONE, quorum.driver().clock()),
-            new AuthorizationStage(authorizer, quorum::image), new AccessStage(authorizer, quorum::image)};
+            new AuthorizationStage(authorizer, quorum::image), new NodeRequestStage(),
+            new AccessStage(authorizer, quorum::image)};
         ApiTable here = new ApiTable();
         AdminApis.register(here, tools);
         ApiTable forwarded = new ApiTable();

@@ -70,9 +70,10 @@ final class ControllerRole {
         this.listeners = node.listeners();
         this.logLevels = node.logLevels();
         this.watches = new BrokerWatches(env, config.nodeId(), config.interBrokerListenerName(), this::onBrokerGone);
-        ConnectionLimits limits = NodeListeners.limits(config, config.config(), env.shards().count());
+        ConnectionLimits limits = NodeListeners.limits(config, config.config());
         this.failures = new RequestFailures(env.clock(), env.probes());
-        this.connections = new ConnectionManager(env, limits, new RequestPipeline(apis, failures),
+        this.connections = new ConnectionManager(env, limits, MemoryBudgets.ofController(env, config),
+                new RequestPipeline(apis, failures),
                 new ConnectionCounts(env.network(), limits),
                 SaslListeners.of(config, env, () -> MetadataImage.EMPTY), CertificatePrincipals.of(config));
         connections.hold();

@@ -9,6 +9,7 @@ import dev.seedlog.base.config.NodeConfig;
 import dev.seedlog.base.config.ProcessRole;
 import dev.seedlog.env.Network;
 import dev.seedlog.server.admission.ConnectionLimits;
+import dev.seedlog.server.admission.ConnectionTimeouts;
 import dev.seedlog.server.admission.ListenerLimits;
 import dev.seedlog.server.connection.ConnectionManager;
 import java.util.LinkedHashMap;
@@ -30,13 +31,12 @@ final class NodeListeners {
     }
 
     /**
-     * The limits for client connections. Each shard gets an equal part of the memory.
+     * The limits for client connections.
      *
      * @param config the current configuration, which may differ from that of the start
      */
-    static ConnectionLimits limits(NodeConfig node, Config config, int shards) {
+    static ConnectionLimits limits(NodeConfig node, Config config) {
         int largest = config.getInt(BrokerConfigKeys.SOCKET_REQUEST_MAX_BYTES);
-        long queued = config.getLong(BrokerConfigKeys.QUEUED_MAX_REQUEST_BYTES);
         Map<String, Integer> perListener = new LinkedHashMap<>();
         node.listeners().forEach(listener -> perListener.put(listener.name(),
                 config.forListener(listener.name()).getInt(BrokerConfigKeys.MAX_CONNECTIONS)));
@@ -44,9 +44,11 @@ final class NodeListeners {
                 new ListenerLimits(perListener, node.protectedListener()),
                 config.getInt(BrokerConfigKeys.MAX_CONNECTIONS_PER_IP),
                 HostLimits.parse(config.getString(BrokerConfigKeys.MAX_CONNECTIONS_PER_IP_OVERRIDES)),
-                config.getLong(BrokerConfigKeys.CONNECTIONS_MAX_IDLE_MS),
-                config.getInt(BrokerConfigKeys.QUEUED_MAX_REQUESTS),
-                ConnectionLimits.frameMemoryBytes(queued, largest, shards));
+                new ConnectionTimeouts(config.getLong(BrokerConfigKeys.CONNECTIONS_MAX_IDLE_MS),
+                        config.getLong(BrokerConfigKeys.SEEDLOG_LOGIN_TIMEOUT_MS),
+                        config.getLong(BrokerConfigKeys.SEEDLOG_REQUEST_RECEIVE_TIMEOUT_MS),
+                        config.getLong(BrokerConfigKeys.SEEDLOG_RESPONSE_SEND_TIMEOUT_MS)),
+                config.getInt(BrokerConfigKeys.QUEUED_MAX_REQUESTS));
     }
 
     /**

@@ -7,6 +7,7 @@ import dev.seedlog.env.ShardMessage;
 import dev.seedlog.metadata.MetadataView;
 import dev.seedlog.metric.MetricReport;
 import dev.seedlog.request.grant.Authorizer;
+import dev.seedlog.request.memory.MemoryBudget;
 import dev.seedlog.server.admission.ConnectionAdmission;
 import dev.seedlog.server.api.ApiVersionsHandler;
 import dev.seedlog.server.api.FeatureFacts;
@@ -16,6 +17,7 @@ import dev.seedlog.server.pipeline.AccessStage;
 import dev.seedlog.server.pipeline.ApiDefinition;
 import dev.seedlog.server.pipeline.ApiTable;
 import dev.seedlog.server.pipeline.AuthorizationStage;
+import dev.seedlog.server.pipeline.NodeRequestStage;
 import dev.seedlog.server.pipeline.QuotaStage;
 import dev.seedlog.server.pipeline.RequestPipeline;
 import dev.seedlog.server.quota.QuotaWindows;
@@ -45,6 +47,7 @@ final class ShardServing {
     private final DataApis dataApis;
     private final ApiTable localApis = new ApiTable();
     private final ApiTable forClients = new ApiTable();
+    private final MemoryBudget memory;
     private final ShardQuotas quotas;
     private final QuotaStage quotaStage;
     private final AuthorizationStage authorization;
@@ -62,6 +65,7 @@ final class ShardServing {
         this.metadata = metadata;
         this.post = post;
         this.failures = new RequestFailures(env.clock(), env.probes());
+        this.memory = MemoryBudgets.ofBrokerShard(env, config);
         this.quotas = new ShardQuotas(env, metadata, QuotaWindows.ofClients(config.config()),
                 post::sendToOthers);
         this.quotaStage = new QuotaStage(quotas, env.clock());
@@ -104,10 +108,10 @@ final class ShardServing {
         RequestPipeline pipeline = new RequestPipeline(forClients, failures);
         ShardRequests requests = new ShardRequests(post, new RequestPipeline(own, failures), env.clock());
         PartitionOwnership partitions = new PartitionOwnership(data.owners(), metadata);
-        forClients.addAll(apis, own, quotaStage, authorization, new ApiRouting(requests,
+        forClients.addAll(apis, own, quotaStage, authorization, new NodeRequestStage(), new ApiRouting(requests,
                 new RequestOwnership(data.owners(), partitions, data.coordinators().groups(),
                         data.coordinators().transactions()), pipeline));
-        clients = new ConnectionManager(env, NodeListeners.limits(config, config.config(), post.count()), pipeline,
+        clients = new ConnectionManager(env, NodeListeners.limits(config, config.config()), memory, pipeline,
                 admission, SaslListeners.of(config, env, metadata), CertificatePrincipals.of(config));
         clients.hold();
         work = new ShardWork(post, requests, dataApis.fetches(), clients);

@@ -16,4 +16,9 @@ public record ClientInfo(Principal principal, HostPort address, String listenerN
     public ClientInfo(Principal principal, HostPort address, String listenerName) {
         this(principal, address, listenerName, null);
     }
+
+    /** The name under which the client's use of the node is added up: its principal, or else its address. */
+    public String user() {
+        return principal.equals(Principal.ANONYMOUS) ? address.host() : principal.inAcls();
+    }
 }

@@ -38,6 +38,7 @@ public final class RequestContext {
     private int throttleTimeMs;
     private RequestTimes times;
     private long otherShardsNanos;
+    private long heldBytes;
 
     /** Creates the context of a request that another shard has read. */
     public RequestContext(RequestOrigin connection, Api api, RequestHeader header) {
@@ -128,6 +129,17 @@ public final class RequestContext {
     /** The time that other shards have worked on the request. */
     public long otherShardsNanos() {
         return otherShardsNanos;
+    }
+
+    /** Charges memory to the client until the response is sent or dropped. */
+    public void hold(long bytes) {
+        heldBytes += bytes;
+        connection.charge(bytes);
+    }
+
+    /** The memory that is charged for this request. */
+    public long heldBytes() {
+        return heldBytes;
     }
 
     /** Whether the client has disconnected. */

@@ -75,6 +75,21 @@ public abstract class RequestOrigin {
         close(CloseReason.PROTOCOL_ERROR);
     }
 
+    /** Charges memory to the client's account. A negative number releases it. */
+    public void charge(long bytes) {
+        // Only an origin that can be evicted has an account.
+    }
+
+    /** The most memory that one decoded request or one response may take. */
+    public long maxRequestBytes() {
+        return Long.MAX_VALUE;
+    }
+
+    /** Notes that the client is a node of the cluster. */
+    public void markAsNode() {
+        // Only a connection has a reserve to use.
+    }
+
     /** Adds a request to the order of responses. */
     public abstract void begin(RequestContext context);
 

@@ -9,7 +9,8 @@ import org.agrona.DirectBuffer;
 
 /**
  * Reads the protocol's types from a buffer. Each length and count is checked against the remaining bytes before memory
- * is allocated, so a frame never takes more memory than in proportion to its size.
+ * is allocated, so a frame never takes more memory than in proportion to its size. The factor can exceed 100, so the
+ * reader also estimates that memory, and can limit it.
  *
  * <p>Every method throws {@link WireFormatException} with the field's name if the bytes are invalid. Numbers are
  * big-endian. In {@code flexible} versions (KIP-482), lengths are varints of length + 1, and 0 means null.
@@ -26,10 +27,17 @@ public final class WireReader {
     private static final int VARINT_MORE = 0x80;
     private static final int MIN_TAGGED_FIELD_BYTES = 2;
 
+    /** The estimate for an element of an array: its object, what a handler makes of it, its part of the response. */
+    private static final int ELEMENT_BYTES = 256;
+    /** The estimate for a byte of a string or of a field of bytes, which handlers copy and responses repeat. */
+    private static final int COPIES = 4;
+
     private DirectBuffer buffer;
     private int start;
     private int position;
     private int limit;
+    private long memoryBytes;
+    private long maxMemoryBytes;
 
     /**
      * Starts to read {@code lengthBytes} bytes at {@code offset}.
@@ -42,7 +50,20 @@ public final class WireReader {
         start = offset;
         position = offset;
         limit = offset + lengthBytes;
+        memoryBytes = 0;
+        maxMemoryBytes = Long.MAX_VALUE;
         return this;
+    }
+
+    /** Rejects the message as soon as {@link #memoryBytes()} would exceed a limit, until the next {@code wrap}. */
+    public WireReader limitMemory(long maxBytes) {
+        maxMemoryBytes = maxBytes;
+        return this;
+    }
+
+    /** The estimated memory for handling what was read. Records do not count, because they stay in their buffer. */
+    public long memoryBytes() {
+        return memoryBytes;
     }
 
     /** Starts to read a slice. */
@@ -141,6 +162,7 @@ public final class WireReader {
             return length == 0 ? "" : null;
         }
         int at = take(length, field);
+        count((long) COPIES * length, field);
         byte[] utf8 = new byte[length];
         buffer.getBytes(at, utf8);
         String text = new String(utf8, StandardCharsets.UTF_8);
@@ -152,6 +174,12 @@ public final class WireReader {
 
     /** Reads bytes as a view of the buffer. */
     public BufferSlice readBytes(boolean flexible, boolean nullable, String field) {
+        BufferSlice bytes = readView(flexible, nullable, field);
+        count(bytes == null ? 0 : (long) COPIES * bytes.lengthBytes(), field);
+        return bytes;
+    }
+
+    private BufferSlice readView(boolean flexible, boolean nullable, String field) {
         int length = checkedLength(flexible ? compactLength(field) : readInt32(field), nullable, field);
         if (length <= 0) {
             return length == 0 ? BufferSlice.EMPTY : null;
@@ -161,7 +189,7 @@ public final class WireReader {
 
     /** Reads records as a view of the buffer. */
     public Payload readRecords(boolean flexible, boolean nullable, String field) {
-        BufferSlice bytes = readBytes(flexible, nullable, field);
+        BufferSlice bytes = readView(flexible, nullable, field);
         return bytes == null ? null : Payload.of(bytes);
     }
 
@@ -188,6 +216,7 @@ public final class WireReader {
         if (count > remaining() / minElementBytes) {
             throw malformed(field, count + " elements do not fit in the " + remaining() + " bytes that are left");
         }
+        count((long) ELEMENT_BYTES * count, field);
         return count;
     }
 
@@ -276,6 +305,7 @@ public final class WireReader {
             throw malformed(field, Integer.toUnsignedString(count) + " tagged fields do not fit in the "
                     + remaining() + " bytes that are left");
         }
+        count((long) ELEMENT_BYTES * count, field);
         return count;
     }
 
@@ -314,6 +344,7 @@ public final class WireReader {
 
     /** Reads the value of an unknown tagged field. */
     public UnknownTaggedField readUnknownTag(int tag) {
+        count((long) COPIES * remaining(), "an unknown tagged field");
         byte[] value = new byte[remaining()];
         buffer.getBytes(position, value);
         position = limit;
@@ -323,6 +354,14 @@ public final class WireReader {
     /** An exception with the field and the current position. */
     public WireFormatException malformed(String field, String what) {
         return new WireFormatException(field, position(), what);
+    }
+
+    private void count(long moreMemoryBytes, String field) {
+        memoryBytes += moreMemoryBytes;
+        if (memoryBytes > maxMemoryBytes) {
+            throw malformed(field, "needs more than the " + maxMemoryBytes + " bytes of memory that one request may"
+                    + " take; send smaller requests, or give the node a larger heap");
+        }
     }
 
     private int compactLength(String field) {

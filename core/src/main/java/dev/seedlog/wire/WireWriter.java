@@ -27,6 +27,7 @@ public final class WireWriter {
     private MutableDirectBuffer buffer;
     private int start;
     private int position;
+    private long maxBufferedBytes = Integer.MAX_VALUE;
     private final List<FileRegion> regions = new ArrayList<>(0);
     private int[] regionPositions = new int[0];
 
@@ -42,6 +43,19 @@ public final class WireWriter {
         position = offset;
         regions.clear();
         return this;
+    }
+
+    /** Rejects messages with more than about so many {@link #bufferedBytes()}, before the buffer grows for them. */
+    public WireWriter limitMemory(long maxBytes) {
+        maxBufferedBytes = Math.min(maxBytes, Integer.MAX_VALUE);
+        return this;
+    }
+
+    private void checkRoom(int moreBytes, String field) {
+        if ((long) bufferedBytes() + moreBytes > maxBufferedBytes) {
+            throw new WireEncodingException(field, "the message needs more than the " + maxBufferedBytes
+                    + " bytes of memory that it may take");
+        }
     }
 
     /** The number of bytes written, including file regions. */
@@ -186,6 +200,7 @@ public final class WireWriter {
             throw new WireEncodingException(field, "a string of " + length + " bytes is longer than "
                     + WireReader.MAX_STRING_BYTES);
         }
+        checkRoom(length, field);
         if (flexible) {
             writeUnsignedVarint(length + 1);
         } else {
@@ -204,6 +219,7 @@ public final class WireWriter {
         if (value == null) {
             writeNullLength(flexible, nullable, Integer.BYTES, field);
         } else {
+            checkRoom(value.lengthBytes(), field);
             writeLength(flexible, value.lengthBytes());
             copy(value);
         }
@@ -257,6 +273,7 @@ public final class WireWriter {
             writeNullLength(flexible, nullable, Integer.BYTES, field);
             return 0;
         }
+        checkRoom(elements.size(), field);
         writeLength(flexible, elements.size());
         return elements.size();
     }

@@ -7,6 +7,7 @@ import dev.seedlog.base.config.NodeConfig;
 import dev.seedlog.monitor.MonitorServer;
 import dev.seedlog.node.BrokerProgram;
 import dev.seedlog.real.NodeListener;
+import dev.seedlog.real.ProcessMemory;
 import dev.seedlog.real.RealNode;
 import dev.seedlog.real.RealNodeOptions;
 import dev.seedlog.real.disk.FileAccess;
@@ -25,6 +26,8 @@ final class RealNodeRunner implements NodeRunner {
     private static final long BYTES_PER_MIB = 1024 * 1024;
     /** Flushing thousands of logs to a slow disk takes minutes. Service managers have shorter limits of their own. */
     private static final long STOP_TIMEOUT_MS = 600_000;
+    /** With so much memory, the budget of a shard holds a request of the default socket.request.max.bytes. */
+    private static final long SHARD_MEMORY_BYTES = 244 * BYTES_PER_MIB;
     private static final int SMALL_MACHINE_CORES = 4;
 
     private final PrintStream out;
@@ -95,10 +98,11 @@ final class RealNodeRunner implements NodeRunner {
                         config.getInt(BrokerConfigKeys.SOCKET_LISTEN_BACKLOG_SIZE)));
     }
 
-    /** The default number of shards: half of the cores of a small machine; otherwise all but two. */
+    /** The default number of shards: half of the cores of a small machine, or all but two; fewer with a small heap. */
     private static int shardsOfThisMachine() {
         int cores = Runtime.getRuntime().availableProcessors();
-        return cores > SMALL_MACHINE_CORES ? cores - 2 : Math.max(1, cores / 2);
+        int ofCores = cores > SMALL_MACHINE_CORES ? cores - 2 : cores / 2;
+        return (int) Math.max(1, Math.min(ofCores, ProcessMemory.maxBytes() / SHARD_MEMORY_BYTES));
     }
 
     /** Prints when the node is ready or why it has failed, and waits for its end. */

@@ -63,6 +63,11 @@ final class RealShards implements Shards {
     }
 
     @Override
+    public long memoryBytes() {
+        return ProcessMemory.maxBytes();
+    }
+
+    @Override
     public int capacity() {
         return slots;
     }

@@ -16,6 +16,7 @@ final class SendQueue {
 
     private final Deque<Part> parts = new ArrayDeque<>();
     private long sizeBytes;
+    private long memoryBytes;
     private CloseReason failure;
 
     /** A byte range or a file region, with the number of bytes sent. */
@@ -34,6 +35,11 @@ final class SendQueue {
 
     long sizeBytes() {
         return sizeBytes;
+    }
+
+    /** The size of the byte ranges that are not sent completely. */
+    long memoryBytes() {
+        return memoryBytes;
     }
 
     boolean isEmpty() {
@@ -77,6 +83,7 @@ final class SendQueue {
             at += message.lengthBytes(part);
         }
         parts.add(new Part(bytes, null, length));
+        memoryBytes += length;
         return end;
     }
 
@@ -86,6 +93,7 @@ final class SendQueue {
         if (head != null && parts.size() == 1 && head.bytes != null && head.from == 0 && head.length <= atMost) {
             parts.poll();
             sizeBytes = 0;
+            memoryBytes = 0;
             return head.bytes;
         }
         byte[] taken = new byte[(int) Math.min(atMost, sizeBytes)];
@@ -112,6 +120,8 @@ final class SendQueue {
             parts.poll();
             if (part.region != null) {
                 part.region.release();
+            } else {
+                memoryBytes -= part.length;
             }
         }
         return count;
@@ -137,6 +147,7 @@ final class SendQueue {
             }
         }
         parts.clear();
+        memoryBytes = 0;
         sizeBytes = 0;
     }
 }

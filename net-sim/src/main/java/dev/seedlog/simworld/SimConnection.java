@@ -8,6 +8,7 @@ import dev.seedlog.env.ConnectionHandler;
 import dev.seedlog.env.Outbound;
 import dev.seedlog.env.RandomSource;
 import java.util.ArrayDeque;
+import java.util.Arrays;
 import java.util.Deque;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -65,6 +66,7 @@ final class SimConnection implements Connection, Endpoint {
     private boolean silenced;
     private boolean lostPower;
     private boolean sentIntoTheVoid;
+    private int maxReadBytes = Integer.MAX_VALUE;
     private int unacknowledged;
     private long lastArrival;
     private MutableDirectBuffer target;
@@ -141,6 +143,11 @@ final class SimConnection implements Connection, Endpoint {
     }
 
     @Override
+    public long memoryBytes() {
+        return queue.memoryBytes();
+    }
+
+    @Override
     public void pauseReads() {
         readsPaused = true;
     }
@@ -153,6 +160,11 @@ final class SimConnection implements Connection, Endpoint {
                 io.addInput(this::deliverNext);
             }
         }
+    }
+
+    @Override
+    public void limitReads(int maxBytes) {
+        maxReadBytes = maxBytes;
     }
 
     @Override
@@ -376,6 +388,11 @@ final class SimConnection implements Connection, Endpoint {
         if (bytes == END) {
             tellClosed(CloseReason.PEER_CLOSED);
             return;
+        }
+        if (bytes.length - targetLeft > maxReadBytes) {
+            unread.addFirst(Arrays.copyOfRange(bytes, targetLeft + maxReadBytes, bytes.length));
+            io.addInput(this::deliverNext);
+            bytes = Arrays.copyOf(bytes, targetLeft + maxReadBytes);
         }
         UnsafeBuffer buffer = new UnsafeBuffer(bytes);
         trace.note(Trace.Kind.BYTES, id, buffer);

@@ -167,9 +167,12 @@ public final class BrokerConfigKeys {
     public static final ConfigKey SEEDLOG_FILE_ACCESS = key("seedlog.file.access");
     public static final ConfigKey SEEDLOG_FSYNC_ACKS = key("seedlog.fsync.acks");
     public static final ConfigKey SEEDLOG_LOG_OPEN_FILES = key("seedlog.log.open.files");
+    public static final ConfigKey SEEDLOG_LOGIN_TIMEOUT_MS = key("seedlog.login.timeout.ms");
     public static final ConfigKey SEEDLOG_METRICS_HOST = key("seedlog.metrics.host");
     public static final ConfigKey SEEDLOG_METRICS_PARTITIONS = key("seedlog.metrics.partitions");
     public static final ConfigKey SEEDLOG_METRICS_PORT = key("seedlog.metrics.port");
+    public static final ConfigKey SEEDLOG_REQUEST_RECEIVE_TIMEOUT_MS = key("seedlog.request.receive.timeout.ms");
+    public static final ConfigKey SEEDLOG_RESPONSE_SEND_TIMEOUT_MS = key("seedlog.response.send.timeout.ms");
     public static final ConfigKey SEEDLOG_SHARDS = key("seedlog.shards");
     public static final ConfigKey SOCKET_LISTEN_BACKLOG_SIZE = key("socket.listen.backlog.size");
     public static final ConfigKey SOCKET_RECEIVE_BUFFER_BYTES = key("socket.receive.buffer.bytes");

@@ -10,6 +10,9 @@ import dev.seedlog.request.ClientInfo;
 import dev.seedlog.request.Principal;
 import dev.seedlog.request.RequestContext;
 import dev.seedlog.request.RequestOrigin;
+import dev.seedlog.request.memory.MemoryAccount;
+import dev.seedlog.request.memory.ResponseMemory;
+import dev.seedlog.server.admission.ConnectionTimeouts;
 import dev.seedlog.server.metrics.ListenerMetrics;
 import dev.seedlog.server.sasl.SaslListener;
 import dev.seedlog.wire.Api;
@@ -23,26 +26,40 @@ import org.agrona.DirectBuffer;
  * The connection of a client. It reads requests and sends responses in the same order.
  *
  * <p>It stops reading while too many requests wait for a response, or while the client does not read its responses.
+ * All its memory is charged to an account of the shard's memory budget, which may close it.
  */
 public final class ClientConnection extends RequestOrigin implements ConnectionHandler {
+
+    /** The estimated memory of a connection without TLS that waits for a request. */
+    private static final int CONNECTION_BYTES = 4 * 1024;
+    /** The estimated memory of a request that waits, apart from its content. */
+    private static final int REQUEST_BYTES = 1024;
 
     private final ConnectionManager host;
     private final Connection connection;
     private final ListenerMetrics metrics;
     private final ConnectionLogin login;
+    private final MemoryAccount account;
+    private final ConnectionMemory memory;
     private final FrameAssembler frames;
+    private final Transfer input = new Transfer();
+    private final Transfer output = new Transfer();
     private final ArrayDeque<RequestContext> inFlight = new ArrayDeque<>();
 
     private ClientInfo client;
     private boolean identified;
     private boolean admitted;
     private boolean sendRefused;
+    private boolean waitsForMemory;
+    private boolean readsHeld;
     private boolean draining;
     private boolean closed;
     private Timer muted;
     private long mutedUntilNanos;
     private long lastActiveNanos;
     private long lastQueuedBytes;
+    private long servedSinceNanos;
+    private int maxClientIdLength;
 
     ClientConnection(ConnectionManager host, Connection connection, String listenerName) {
         this.host = host;
@@ -51,9 +68,15 @@ public final class ClientConnection extends RequestOrigin implements ConnectionH
         SaslListener sasl = host.sasl().find(listenerName);
         this.login = sasl == null ? null : new ConnectionLogin(this, host, sasl);
         this.client = new ClientInfo(sasl == null ? Principal.ANONYMOUS : null, connection.remote(), listenerName);
-        int largest = host.limits().largestRequestBytes();
-        this.frames = new FrameAssembler(connection, sasl == null ? host.frameBuffers() : host.loginBuffers(),
+        this.account = host.budget().open(new Owner());
+        this.memory = new ConnectionMemory(account, host.frameBuffers(), () -> {
+            input.restart(host.nanoTime());
+            measure();
+        });
+        int largest = host.maxFrameBytes();
+        this.frames = new FrameAssembler(connection, memory,
                 sasl == null ? largest : Math.min(largest, sasl.config().largestMessageBytes()), new Requests());
+        this.servedSinceNanos = host.nanoTime();
         this.lastActiveNanos = host.nanoTime();
     }
 
@@ -72,6 +95,21 @@ public final class ClientConnection extends RequestOrigin implements ConnectionH
         return login == null || login.isValid(host.nanoTime());
     }
 
+    @Override
+    public void charge(long bytes) {
+        account.charge(bytes);
+    }
+
+    @Override
+    public long maxRequestBytes() {
+        return account.maxRequestBytes();
+    }
+
+    @Override
+    public void markAsNode() {
+        account.markAsNode();
+    }
+
     /** The metrics of the connection's listener. */
     ListenerMetrics metrics() {
         return metrics;
@@ -80,7 +118,7 @@ public final class ClientConnection extends RequestOrigin implements ConnectionH
     /** The client has logged in with SASL, with a delegation token unless its id is null. */
     void loggedIn(Principal principal, String tokenId) {
         client = new ClientInfo(principal, client.address(), client.listenerName(), tokenId);
-        frames.limit(host.frameBuffers(), host.limits().largestRequestBytes());
+        frames.limit(host.maxFrameBytes());
     }
 
     /** Sends a message of SASL without a response header. */
@@ -88,6 +126,7 @@ public final class ClientConnection extends RequestOrigin implements ConnectionH
         if (!host.sendBare(connection, metrics.connections().traffic(), message)) {
             close(CloseReason.OVER_LIMIT);
         }
+        host.sent(this);
     }
 
     @Override
@@ -136,6 +175,61 @@ public final class ClientConnection extends RequestOrigin implements ConnectionH
             host.pipeline().failures().contain("Reading a request", remote(), e);
             close(CloseReason.PROTOCOL_ERROR);
         }
+        measure();
+        host.budget().enforce();
+    }
+
+    /** Brings the account and the progress of input and output up to date. */
+    void measure() {
+        if (closed) {
+            return;
+        }
+        long nameChars = maxClientIdLength + software().name().length() + software().version().length();
+        memory.update(connection.memoryBytes(), CONNECTION_BYTES + Character.BYTES * nameChars + frames.waitingBytes()
+                + (login == null ? 0 : login.memoryBytes()));
+        input.update(frames.missingBytes(), host.nanoTime());
+        output.update(connection.queuedBytes(), host.nanoTime());
+        if (input.isActive() || output.isActive() || readsHeld || isLoggingIn()) {
+            host.watchDeadlines();
+        }
+    }
+
+    void limitReads(int maxBytes) {
+        connection.limitReads(maxBytes);
+    }
+
+    ConnectionMemory memory() {
+        return memory;
+    }
+
+    private boolean isLoggingIn() {
+        return login != null && !login.hasSucceeded();
+    }
+
+    /** Closes the connection if its login, its frame or its responses have missed their deadline. */
+    void checkDeadlines() {
+        // The budget may no longer be short.
+        holdBackOrGoOn();
+        measure();
+        long nowNanos = host.nanoTime();
+        ConnectionTimeouts timeouts = host.limits().timeouts();
+        if (!admitted || host.holding()) {
+            servedSinceNanos = nowNanos;
+        }
+        if (isLoggingIn() && nowNanos - servedSinceNanos >= Nanos.ofMillis(timeouts.loginMs())) {
+            timeOut("it has not logged in within seedlog.login.timeout.ms");
+        } else if (!readsHeld && input.hasTimedOut(nowNanos, timeouts.receiveMs())) {
+            timeOut("its request has stalled for seedlog.request.receive.timeout.ms");
+        } else if (output.hasTimedOut(nowNanos, timeouts.sendMs())) {
+            timeOut("it has not read its responses for seedlog.response.send.timeout.ms");
+        }
+    }
+
+    private void timeOut(String why) {
+        if (!closed) {
+            host.logRejection("Closing a connection of " + remote().host() + ": " + why);
+            close(CloseReason.STALLED);
+        }
     }
 
     /** Derives the principal of a client without SASL from its certificate, which is known with the first bytes. */
@@ -173,6 +267,9 @@ public final class ClientConnection extends RequestOrigin implements ConnectionH
     @Override
     public void begin(RequestContext context) {
         inFlight.add(context);
+        context.hold(REQUEST_BYTES);
+        // The lookup of quotas keeps the client id.
+        maxClientIdLength = Math.max(maxClientIdLength, context.clientId() == null ? 0 : context.clientId().length());
         host.requests().begin(context);
     }
 
@@ -181,14 +278,23 @@ public final class ClientConnection extends RequestOrigin implements ConnectionH
         host.requests().responded(context);
         if (closed) {
             host.discard(context);
-        } else {
-            drain();
+            return;
+        }
+        drain();
+        if (!closed && context.heldBytes() > 0) {
+            // The response waits for earlier ones, or for the client.
+            context.hold(ResponseMemory.of(context.response(), context.version(), maxRequestBytes()));
         }
     }
 
     /** The connection was accepted: starts to read. */
     void admit() {
         admitted = true;
+    }
+
+    /** Releases a connection that was not accepted. */
+    void discard() {
+        account.close();
     }
 
     boolean admitted() {
@@ -213,9 +319,12 @@ public final class ClientConnection extends RequestOrigin implements ConnectionH
         return waiting;
     }
 
-    /** Whether the connection waits for the client: for a request, or for the client to read responses. */
+    /**
+     * Whether the connection can become idle: it waits for a request, or for the client to read responses. With the
+     * maximum of waiting requests it is not read, so it would not notice that the client is gone.
+     */
     boolean quiet() {
-        return inFlight.isEmpty() || sendRefused;
+        return inFlight.isEmpty() || sendRefused || inFlight.size() >= host.limits().mostRequestsInFlight();
     }
 
     private void drain() {
@@ -223,7 +332,8 @@ public final class ClientConnection extends RequestOrigin implements ConnectionH
             return;
         }
         draining = true;
-        while (!closed && !sendRefused && !inFlight.isEmpty() && inFlight.peek().responded()) {
+        while (!closed && !sendRefused && !inFlight.isEmpty() && inFlight.peek().responded() && hasMemoryToSend()) {
+            output.update(connection.queuedBytes(), host.nanoTime());
             // Removed first: if the response cannot be encoded, the connection is closed, which would find it again.
             RequestContext head = inFlight.poll();
             if (head.response() != null && !host.send(connection, metrics.connections().traffic(), head)) {
@@ -231,6 +341,9 @@ public final class ClientConnection extends RequestOrigin implements ConnectionH
                 sendRefused = true;
             } else {
                 lastActiveNanos = host.nanoTime();
+                head.hold(-head.heldBytes());
+                measure();
+                host.sent(this);
                 host.requests().sent(head);
                 if (head.throttleTimeMs() > 0) {
                     mute(head.throttleTimeMs());
@@ -239,6 +352,18 @@ public final class ClientConnection extends RequestOrigin implements ConnectionH
         }
         draining = false;
         holdBackOrGoOn();
+    }
+
+    /** An exhausted budget delays responses until it has evicted accounts, because encoding them takes memory. */
+    private boolean hasMemoryToSend() {
+        if (!waitsForMemory && account.isExhausted()) {
+            waitsForMemory = true;
+            account.await(0, () -> {
+                waitsForMemory = false;
+                drain();
+            });
+        }
+        return !waitsForMemory;
     }
 
     /** Stops reading for a throttle time, which the response contains. */
@@ -259,8 +384,15 @@ public final class ClientConnection extends RequestOrigin implements ConnectionH
 
     /** Pauses or resumes reading. */
     void holdBackOrGoOn() {
-        frames.holdReads(sendRefused || inFlight.size() >= host.limits().mostRequestsInFlight() || host.holding()
-                || !admitted || muted != null || login != null && login.hasFailed());
+        boolean hold = sendRefused || inFlight.size() >= host.limits().mostRequestsInFlight() || host.holding()
+                || !admitted || muted != null || login != null && login.hasFailed()
+                || !inFlight.isEmpty() && !account.hasRoom(0);
+        if (readsHeld != hold) {
+            input.restart(host.nanoTime());
+            host.watchDeadlines();
+        }
+        readsHeld = hold;
+        frames.holdReads(hold);
     }
 
     private void ended() {
@@ -272,6 +404,7 @@ public final class ClientConnection extends RequestOrigin implements ConnectionH
             login.close();
         }
         frames.close();
+        account.close();
         host.forget(this);
         for (RequestContext waiting = inFlight.poll(); waiting != null; waiting = inFlight.poll()) {
             if (waiting.responded()) {
@@ -282,16 +415,39 @@ public final class ClientConnection extends RequestOrigin implements ConnectionH
         }
     }
 
+    /** The connection as its account sees it. */
+    private final class Owner implements MemoryAccount.Owner {
+        /** Clients without an identity are one user, so that they cannot outweigh others with many addresses. */
+        @Override
+        public String user() {
+            return !identified || client.principal() == null ? "clients that have not logged in" : client.user();
+        }
+
+        @Override
+        public long movingBytes() {
+            measure();
+            return (input.isMoving(host.nanoTime()) ? memory.frameBytes() : 0)
+                    + (output.isMoving(host.nanoTime()) ? memory.networkBytes() : 0);
+        }
+
+        @Override
+        public void evict() {
+            host.logEviction(user(), remote().host(), account.bytes());
+            close(CloseReason.OVER_LIMIT);
+        }
+    }
+
     /** Handles the frames. */
     private final class Requests implements FrameHandler {
         @Override
         public boolean onFrame(DirectBuffer buffer, int offset, int lengthBytes) {
             metrics.connections().traffic().received();
+            input.update(0, host.nanoTime());
             if (login != null && login.hasFailed()) {
                 return true;
             }
             if (login != null && login.expectsBareMessage()) {
-                login.onBareMessage(new BufferSlice(buffer, offset, lengthBytes).toByteArray());
+                login.onBareMessage(new BufferSlice(buffer, offset, lengthBytes));
                 return !closed;
             }
             host.requests().received(lengthBytes);
@@ -300,6 +456,7 @@ public final class ClientConnection extends RequestOrigin implements ConnectionH
             if (!continueReading && login != null && login.hasExpired(host.nanoTime())) {
                 metrics.expired();
             }
+            host.budget().enforce();
             holdBackOrGoOn();
             return continueReading && !closed;
         }

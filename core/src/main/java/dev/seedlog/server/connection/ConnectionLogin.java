@@ -27,6 +27,8 @@ final class ConnectionLogin implements SaslLogin {
     private static final long NEVER = Long.MAX_VALUE;
     /** Clients may log in again at most once in this time, as in Kafka. */
     private static final long SHORTEST_SESSION_NANOS = Nanos.ofSeconds(1);
+    /** An exchange keeps up to three copies of a message, with two bytes a character. This leaves a margin. */
+    private static final int MESSAGE_COPIES = 12;
 
     private final ClientConnection connection;
     private final ConnectionManager host;
@@ -37,6 +39,7 @@ final class ConnectionLogin implements SaslLogin {
     private Principal principal;
     private boolean canLogInAgain;
     private boolean hasLoggedInAgain;
+    private long exchangedBytes;
     private long startNanos;
     private long loggedInNanos;
     private long sessionNanos = NEVER;
@@ -68,6 +71,16 @@ final class ConnectionLogin implements SaslLogin {
     /** Whether the client has logged in, but did not do so again in time. */
     boolean hasExpired(long nowNanos) {
         return principal != null && !isValid(nowNanos);
+    }
+
+    /** Whether the client has logged in at least once. */
+    boolean hasSucceeded() {
+        return principal != null;
+    }
+
+    /** The estimated memory of an unfinished login. */
+    long memoryBytes() {
+        return exchange == null ? 0 : MESSAGE_COPIES * exchangedBytes;
     }
 
     void close() {
@@ -102,6 +115,7 @@ final class ConnectionLogin implements SaslLogin {
             hasLoggedInAgain = again;
             mechanism = chosen;
             exchange = listener.start(chosen);
+            exchangedBytes = 0;
             state = context.version() == 0 ? LoginState.BARE_MESSAGES : LoginState.MESSAGES;
             context.respond(response.build());
         }
@@ -116,7 +130,7 @@ final class ConnectionLogin implements SaslLogin {
         }
         canLogInAgain = context.version() > 0;
         try {
-            byte[] response = respondTo(request.authBytes().toByteArray());
+            byte[] response = respondTo(request.authBytes());
             context.respond(SaslAuthenticateResponse.builder().authBytes(BufferSlice.of(response))
                     .sessionLifetimeMs(sessionNanos == NEVER || state != LoginState.LOGGED_IN ? 0
                             : Nanos.toMillis(sessionNanos)).build());
@@ -129,7 +143,7 @@ final class ConnectionLogin implements SaslLogin {
     }
 
     /** Handles a message without a request header. The response has none either; after a failure there is none. */
-    void onBareMessage(byte[] message) {
+    void onBareMessage(BufferSlice message) {
         try {
             connection.sendBare(respondTo(message));
         } catch (SaslException e) {
@@ -137,8 +151,13 @@ final class ConnectionLogin implements SaslLogin {
         }
     }
 
-    private byte[] respondTo(byte[] message) throws SaslException {
-        byte[] response = exchange.respondTo(message);
+    private byte[] respondTo(BufferSlice message) throws SaslException {
+        // The frames of a client that logs in again have the limit of requests.
+        if (message.lengthBytes() > listener.config().largestMessageBytes()) {
+            throw new SaslException("a message is larger than sasl.server.max.receive.size");
+        }
+        exchangedBytes += message.lengthBytes();
+        byte[] response = exchange.respondTo(message.toByteArray());
         if (exchange.user() != null) {
             String tokenId = exchange.delegationTokenId();
             loggedIn(new Principal(Principal.ANONYMOUS.type(), exchange.user(), tokenId != null), tokenId);

@@ -11,11 +11,13 @@ import dev.seedlog.env.ConnectionHandler;
 import dev.seedlog.env.Listener;
 import dev.seedlog.env.Outbound;
 import dev.seedlog.env.ShardEnv;
+import dev.seedlog.env.Shards;
 import dev.seedlog.env.Timer;
 import dev.seedlog.metric.MetricName;
 import dev.seedlog.metric.MetricReport;
 import dev.seedlog.metric.TrafficMeter;
 import dev.seedlog.request.RequestContext;
+import dev.seedlog.request.memory.MemoryBudget;
 import dev.seedlog.server.admission.ConnectionAdmission;
 import dev.seedlog.server.admission.ConnectionCounts;
 import dev.seedlog.server.admission.ConnectionLimits;
@@ -38,21 +40,26 @@ import org.agrona.ExpandableDirectByteBuffer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The client connections of a shard. It accepts them within the limits, closes idle ones, and encodes responses. */
+/**
+ * The client connections of a shard. It accepts them within the limits, closes idle and stalled ones, and encodes
+ * responses.
+ */
 public final class ConnectionManager {
 
     private static final Logger LOG = LoggerFactory.getLogger(ConnectionManager.class);
 
     /** The number of idle checks in {@code connections.max.idle.ms}. */
     private static final int IDLE_CHECKS = 4;
+    private static final long DEADLINE_CHECK_NANOS = Nanos.ofSeconds(1);
     private static final int KEPT_ENCODING_BYTES = 64 * 1024;
 
     private final ShardEnv env;
     private final ConnectionLimits limits;
     private final RequestPipeline pipeline;
     private final FrameBuffers frameBuffers;
-    private final FrameBuffers loginBuffers;
+    private final MemoryBudget budget;
     private final Timer idleCheck;
+    private final Timer deadlineCheck;
     private final List<Listener> listeners = new ArrayList<>();
     private final Set<ClientConnection> connections = new LinkedHashSet<>();
     private final ConnectionAdmission admission;
@@ -66,23 +73,28 @@ public final class ConnectionManager {
     private final MemoryPoolMetrics memory;
     private final RepeatedEvents rejected = new RepeatedEvents(LOG::info);
     private final RepeatedEvents limited = new RepeatedEvents(LOG::warn);
+    /** The connections that have queued responses in this turn, and in the one before. */
+    private List<ClientConnection> sending = new ArrayList<>();
+    private List<ClientConnection> sentBefore = new ArrayList<>();
+    private int maxReadBytes = Integer.MAX_VALUE;
     private boolean holding;
     private boolean heldBack;
     private ExpandableDirectByteBuffer encoded = new ExpandableDirectByteBuffer(KEPT_ENCODING_BYTES);
 
     /** Creates it without listeners, on a node with one shard. */
     public ConnectionManager(ShardEnv env, ConnectionLimits limits, RequestPipeline pipeline) {
-        this(env, limits, pipeline, new ConnectionCounts(env.network(), limits), SaslListeners.NONE,
-                CertificatePrincipals.NONE);
+        this(env, limits, new MemoryBudget(Shards.DEFAULT_MEMORY_BYTES, env.timers(), env.probes()), pipeline,
+                new ConnectionCounts(env.network(), limits), SaslListeners.NONE, CertificatePrincipals.NONE);
     }
 
     /**
      * Creates it without listeners.
      *
+     * @param budget the memory of the connections
      * @param sasl the listeners whose clients log in with SASL
      * @param certificates the principals of other clients
      */
-    public ConnectionManager(ShardEnv env, ConnectionLimits limits, RequestPipeline pipeline,
+    public ConnectionManager(ShardEnv env, ConnectionLimits limits, MemoryBudget budget, RequestPipeline pipeline,
                              ConnectionAdmission admission, SaslListeners sasl, CertificatePrincipals certificates) {
         this.admission = admission;
         this.sasl = sasl;
@@ -94,11 +106,21 @@ public final class ConnectionManager {
         this.memory = new MemoryPoolMetrics(env.clock()::nanoTime);
         this.limits = limits;
         this.pipeline = pipeline;
-        this.frameBuffers = new FrameBuffers(limits.frameMemoryBytes(), env.timers());
-        this.loginBuffers = new FrameBuffers(limits.loginMemoryBytes(), ConnectionLimits.LOGIN_MESSAGE_BYTES,
-                env.timers());
+        this.budget = budget;
+        this.frameBuffers = new FrameBuffers(Long.MAX_VALUE, env.timers());
         this.loans = new FrameLoans(frameBuffers);
         this.idleCheck = env.timers().create("idle connections", this::closeIdle);
+        this.deadlineCheck = env.timers().create("stalled connections", this::closeStalled);
+    }
+
+    /** The smallest budget in which a frame of so many bytes can be received. */
+    public static long minBudgetBytes(int frameBytes) {
+        return ConnectionMemory.minBudgetBytes(frameBytes);
+    }
+
+    /** The largest frame that can be received in a budget of so many bytes. */
+    public static long maxFrameBytes(long budgetBytes) {
+        return ConnectionMemory.maxFrameBytes(budgetBytes);
     }
 
     /**
@@ -165,6 +187,7 @@ public final class ConnectionManager {
         listeners.forEach(Listener::close);
         listeners.clear();
         idleCheck.stop();
+        deadlineCheck.stop();
         for (ClientConnection connection : new ArrayList<>(connections)) {
             connection.finish(CloseReason.SHUTDOWN);
         }
@@ -174,8 +197,32 @@ public final class ConnectionManager {
     public void endTurn() {
         loans.endTurn();
         frameBuffers.endTurn();
-        loginBuffers.endTurn();
-        memory.endTurn(frameBuffers.isDepleted());
+        memory.endTurn(budget.hasWaiters());
+        if (budget.hasWaiters()) {
+            limitReads(FrameBuffers.MIN_BYTES);
+        }
+        // Sockets are written after this call, so what they did not take is only known a turn later.
+        List<ClientConnection> written = sentBefore;
+        for (int i = 0; i < written.size(); i++) {
+            written.get(i).measure();
+        }
+        written.clear();
+        sentBefore = sending;
+        sending = written;
+    }
+
+    /** The first piece of a frame is read before it is known whether the frame must wait for memory. */
+    private void limitReads(int maxBytes) {
+        if (maxBytes != maxReadBytes) {
+            maxReadBytes = maxBytes;
+            connections.forEach(connection -> connection.limitReads(maxBytes));
+            watchDeadlines();
+        }
+    }
+
+    /** A connection has queued a response. */
+    void sent(ClientConnection connection) {
+        sending.add(connection);
     }
 
     /** The number of connections. */
@@ -207,7 +254,8 @@ public final class ConnectionManager {
                         api.apiName()), waiting);
             }
         }
-        memory.report(report, frameBuffers.usedBytes(), limits.frameMemoryBytes());
+        connections.forEach(ClientConnection::measure);
+        memory.report(report, budget, connections.stream().mapToLong(each -> each.memory().requestBytes()).sum());
     }
 
     ConnectionMetrics counts() {
@@ -222,9 +270,13 @@ public final class ConnectionManager {
         return frameBuffers;
     }
 
-    /** The memory for clients that have not logged in, so that they cannot use up that of the others. */
-    FrameBuffers loginBuffers() {
-        return loginBuffers;
+    MemoryBudget budget() {
+        return budget;
+    }
+
+    /** The size limit of a request: {@code socket.request.max.bytes}, if the budget can hold that. */
+    int maxFrameBytes() {
+        return (int) Math.min(limits.largestRequestBytes(), ConnectionMemory.maxFrameBytes(budget.limitBytes()));
     }
 
     ConnectionLimits limits() {
@@ -238,6 +290,11 @@ public final class ConnectionManager {
     /** Logs a mistake of a client, or an attack. */
     void logRejection(String event) {
         rejected.add(nanoTime(), event, "");
+    }
+
+    void logEviction(String user, String host, long bytes) {
+        limited.add(nanoTime(), "Closing a connection of " + user + ", who uses the most memory while it is short",
+                ": " + host + " had " + bytes + " of this shard's " + budget.limitBytes() + " bytes");
     }
 
     long nanoTime() {
@@ -315,15 +372,19 @@ public final class ConnectionManager {
         });
         if (decision == ConnectionAdmission.Decision.REFUSED) {
             refused(client);
+            client.discard();
             return null;
         }
         connections.add(client);
+        client.limitReads(maxReadBytes);
         client.metrics().connections().created();
         if (decision != ConnectionAdmission.Decision.LATER) {
             admit(client, decision);
         }
         client.holdBackOrGoOn();
-        return client;
+        client.measure();
+        budget.enforce();
+        return client.closed() ? null : client;
     }
 
     private void admitted(ClientConnection client, ConnectionAdmission.Decision decision) {
@@ -384,7 +445,7 @@ public final class ConnectionManager {
             encoded = new ExpandableDirectByteBuffer(KEPT_ENCODING_BYTES);
         }
         short headerVersion = context.api().responseHeaderVersion(context.version());
-        writer.wrap(encoded, 0);
+        writer.wrap(encoded, 0).limitMemory(context.connection().maxRequestBytes());
         int frame = writer.beginFrame();
         ResponseHeader.builder().correlationId(context.correlationId()).build().write(writer, headerVersion);
         context.response().write(writer, context.version());
@@ -392,8 +453,22 @@ public final class ConnectionManager {
         writer.addTo(outbound.clear());
     }
 
+    /** Checks the deadlines of the connections soon. The checks end when no connection has one. */
+    void watchDeadlines() {
+        if (!deadlineCheck.armed()) {
+            deadlineCheck.startIn(DEADLINE_CHECK_NANOS);
+        }
+    }
+
+    private void closeStalled() {
+        new ArrayList<>(connections).forEach(ClientConnection::checkDeadlines);
+        if (!budget.hasWaiters()) {
+            limitReads(Integer.MAX_VALUE);
+        }
+    }
+
     private void closeIdle() {
-        long oldest = nanoTime() - Nanos.ofMillis(limits.idleTimeoutMs());
+        long oldest = nanoTime() - Nanos.ofMillis(limits.timeouts().idleMs());
         for (ClientConnection connection : new ArrayList<>(connections)) {
             if (connection.quiet() && connection.lastActiveNanos() <= oldest) {
                 connection.close(CloseReason.IDLE);
@@ -403,8 +478,8 @@ public final class ConnectionManager {
     }
 
     private void armIdleCheck() {
-        if (limits.idleTimeoutMs() > 0) {
-            idleCheck.startIn(Nanos.ofMillis(limits.idleTimeoutMs()) / IDLE_CHECKS);
+        if (limits.timeouts().idleMs() > 0) {
+            idleCheck.startIn(Nanos.ofMillis(limits.timeouts().idleMs()) / IDLE_CHECKS);
         }
     }
 }

@@ -1,6 +1,7 @@
 package dev.seedlog.server.connection;
 
 import dev.seedlog.base.BufferSlice;
+import dev.seedlog.request.RequestOrigin;
 import dev.seedlog.wire.frame.FrameBuffers;
 import java.util.ArrayList;
 import java.util.List;
@@ -10,15 +11,12 @@ import org.agrona.MutableDirectBuffer;
  * Lends received frames to other shards. A frame with its own buffer is lent without a copy. A small frame in the
  * shared receive buffer is copied, because the buffer is needed for the next reads.
  *
- * <p>The number of lent bytes is limited. At the limit, the shard stops reading requests.
+ * <p>Lent bytes are charged to the client that sent them.
  */
 public final class FrameLoans {
 
-    private static final long LIMIT_BYTES = 8L * 1024 * 1024;
-
     private final FrameBuffers buffers;
     private final List<Loan> ofTurn = new ArrayList<>();
-    private long lentBytes;
 
     /** Starts without loans. */
     FrameLoans(FrameBuffers buffers) {
@@ -35,7 +33,7 @@ public final class FrameLoans {
     }
 
     /** Lends bytes of a frame that was received in this turn. */
-    public Lent lend(BufferSlice bytes) {
+    public Lent lend(RequestOrigin client, BufferSlice bytes) {
         for (int i = 0; i < ofTurn.size(); i++) {
             if (ofTurn.get(i).buffer() == bytes.buffer()) {
                 ofTurn.get(i).lendAgain();
@@ -44,31 +42,26 @@ public final class FrameLoans {
         }
         MutableDirectBuffer own = buffers.keepReleased(bytes.buffer());
         if (own != null) {
-            Loan loan = begin(own);
+            Loan loan = begin(client, own);
             ofTurn.add(loan);
             return new Lent(bytes, loan);
         }
         MutableDirectBuffer copy = buffers.take(bytes.lengthBytes());
         copy.putBytes(0, bytes.buffer(), bytes.offset(), bytes.lengthBytes());
-        return new Lent(new BufferSlice(copy, 0, bytes.lengthBytes()), begin(copy));
+        return new Lent(new BufferSlice(copy, 0, bytes.lengthBytes()), begin(client, copy));
     }
 
-    private Loan begin(MutableDirectBuffer buffer) {
-        lentBytes += buffer.capacity();
-        return new Loan(buffer);
+    private static Loan begin(RequestOrigin client, MutableDirectBuffer buffer) {
+        client.charge(buffer.capacity());
+        return new Loan(client, buffer);
     }
 
     /** A borrower has returned a loan. */
     public void returned(Loan loan) {
         if (loan.returnedByOne()) {
-            lentBytes -= loan.buffer().capacity();
+            loan.client().charge(-loan.buffer().capacity());
             buffers.release(loan.buffer());
         }
-    }
-
-    /** Whether the limit is reached, so that reads have to pause. */
-    public boolean atLimit() {
-        return lentBytes >= LIMIT_BYTES;
     }
 
     /** Ends the turn. Its frames cannot be lent afterwards. */

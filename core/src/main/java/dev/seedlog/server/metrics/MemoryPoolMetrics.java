@@ -4,9 +4,10 @@ import dev.seedlog.metric.Meter;
 import dev.seedlog.metric.MetricName;
 import dev.seedlog.metric.MetricReport;
 import dev.seedlog.metric.MetricValue;
+import dev.seedlog.request.memory.MemoryBudget;
 import java.util.function.LongSupplier;
 
-/** The memory of a shard for requests that arrive in several pieces, and for how long some had to wait for it. */
+/** The metrics of a memory budget: its use, the time for which clients had to wait for it, and evictions. */
 public final class MemoryPoolMetrics {
 
     private static final double NANOS_PER_SECOND = 1e9;
@@ -37,10 +38,12 @@ public final class MemoryPoolMetrics {
     }
 
     /** Reports the memory. The share of time without memory is that of the last minute, averaged over the shards. */
-    public void report(MetricReport report, long usedBytes, long limitBytes) {
-        report.gauge(MetricName.of("kafka.network", "SocketServer", "MemoryPoolUsed"), usedBytes);
+    public void report(MetricReport report, MemoryBudget budget, long requestBytes) {
+        report.gauge(MetricName.of("kafka.network", "SocketServer", "MemoryPoolUsedByRequests"), requestBytes);
+        report.gauge(MetricName.of("kafka.network", "SocketServer", "MemoryPoolUsed"), budget.usedBytes());
         report.gauge(MetricName.of("kafka.network", "SocketServer", "MemoryPoolAvailable"),
-                Math.max(0, limitBytes - usedBytes));
+                Math.max(0, budget.limitBytes() - budget.usedBytes()));
+        report.gauge(MetricName.of("kafka.network", "SocketServer", "MemoryPoolEvictions"), budget.evictions());
         MetricName bean = MetricName.attribute("kafka.server", "socket-server-metrics", "");
         report.average(bean.named("MemoryPoolAvgDepletedPercent"), depletedNanos.perSecond() / NANOS_PER_SECOND, 1);
         report.gauge(bean.named("MemoryPoolDepletedTimeTotal"), depletedNanos.count() / NANOS_PER_MS,

@@ -90,7 +90,8 @@ public final class RequestPipeline {
         RequestHeader header;
         Q body;
         try {
-            reader.wrap(request.buffer(), request.offset(), request.lengthBytes());
+            reader.wrap(request.buffer(), request.offset(), request.lengthBytes())
+                    .limitMemory(connection.maxRequestBytes());
             header = RequestHeader.read(reader, api.requestHeaderVersion(request.version()));
             // As in Kafka, bytes after the body are ignored: librdkafka 2.1 and later appends some to Metadata
             // requests.
@@ -101,6 +102,7 @@ public final class RequestPipeline {
         }
         RequestContext context = new RequestContext(connection, api, header, request.lengthBytes());
         connection.begin(context);
+        context.hold(reader.memoryBytes());
         handle(context, row, body);
     }
 

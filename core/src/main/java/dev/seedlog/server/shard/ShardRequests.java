@@ -90,7 +90,7 @@ public final class ShardRequests {
     /** Forwards the frame of a request to another shard. */
     long forward(int shard, RequestContext context, BufferSlice frame, ForwardedRequest.Sender sender) {
         long number = register(context, sender);
-        FrameLoans.Lent lent = loans.lend(frame);
+        FrameLoans.Lent lent = loans.lend(context.connection(), frame);
         post.send(shard, new RequestMessage.Frame(number, context.client(), lent.bytes(), lent.loan()));
         return number;
     }

@@ -45,7 +45,7 @@ public final class ShardWork {
      * Pauses the clients while another shard is congested. Called after the messages of the turn were sent or queued.
      */
     public void mailLeft() {
-        clients.holdBack(post.congested() || clients.loans().atLimit());
+        clients.holdBack(post.congested());
     }
 
     /** Stops handling requests of other shards, because the logs are closed next. */

@@ -87,7 +87,7 @@ final class SplitHandler<Q extends WireMessage, A extends WireMessage> implement
         private void ask(int shard, Q part) {
             List<Loan> loans = new ArrayList<>(0);
             Q lent = splitter.lend(part, bytes -> {
-                FrameLoans.Lent taken = requests.loans().lend(bytes);
+                FrameLoans.Lent taken = requests.loans().lend(context.connection(), bytes);
                 loans.add(taken.loan());
                 return taken.bytes();
             });

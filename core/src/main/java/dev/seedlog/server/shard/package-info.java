@@ -11,8 +11,8 @@
  *
  * <p><b>Requests.</b> A request for one shard is forwarded as the frame that came in. A request that names partitions
  * or groups of several shards is split, each part is served by the unchanged handler, and the responses are merged.
- * Records for another shard are lent for its turn ({@code FrameLoans}); with 8 MiB lent a shard reads no more
- * requests.
+ * Records for another shard are lent for its turn ({@code FrameLoans}), and charged to their client
+ * until they are returned.
  *
  * <p><b>Metadata.</b> Each committed image goes to the other shards in order. A response that may reveal new metadata
  * waits until every shard has applied it ({@code MetadataGate}).

@@ -9,8 +9,8 @@ import org.agrona.concurrent.UnsafeBuffer;
  * Splits the byte stream of a connection into frames.
  *
  * <p>A frame that lies completely in the receive buffer is passed on without a copy. For any other, the first bytes are
- * copied to a buffer of the frame's size, which receives the rest directly. The size is validated before memory is
- * allocated.
+ * copied to a buffer of the {@link FrameMemory}, which receives the rest directly. If that is smaller than the frame, a
+ * larger one replaces it when it is full. The size is validated before memory is allocated.
  */
 public final class FrameAssembler {
 
@@ -19,17 +19,16 @@ public final class FrameAssembler {
     private static final int TLS_ALERT = 0x1503;
 
     private final Connection connection;
-    private FrameBuffers buffers;
+    private final FrameMemory buffers;
     private int largestBytes;
     private final FrameHandler handler;
 
-    /** The size of the incomplete frame, and the number of bytes received. */
+    /** The size of the incomplete frame, and how many bytes of this size were received. */
     private int size;
     private int sizeFilled;
 
-    /** The buffer of the incomplete frame, or null, and where it comes from. */
+    /** The buffer of the incomplete frame, or null, and the number of bytes in it. */
     private MutableDirectBuffer partial;
-    private FrameBuffers partialSource;
     private int partialFilled;
 
     /** Received bytes that are split later, because reads are held or a frame waits for memory; or null. */
@@ -49,17 +48,26 @@ public final class FrameAssembler {
      *
      * @param largestBytes the size limit of a frame
      */
-    public FrameAssembler(Connection connection, FrameBuffers buffers, int largestBytes, FrameHandler handler) {
+    public FrameAssembler(Connection connection, FrameMemory buffers, int largestBytes, FrameHandler handler) {
         this.connection = connection;
         this.buffers = buffers;
         this.largestBytes = largestBytes;
         this.handler = handler;
     }
 
-    /** Changes the source of memory and the size limit for the next frames. */
-    public void limit(FrameBuffers newBuffers, int newLargestBytes) {
-        buffers = newBuffers;
+    /** Changes the size limit for the next frames. */
+    public void limit(int newLargestBytes) {
         largestBytes = newLargestBytes;
+    }
+
+    /** The bytes that the incomplete frame lacks, or that its size lacks; 0 between frames. */
+    public int missingBytes() {
+        return sizeFilled == SIZE_BYTES ? size - partialFilled : (SIZE_BYTES - sizeFilled) % SIZE_BYTES;
+    }
+
+    /** The memory of received bytes that are split later. It does not come from the {@link FrameMemory}. */
+    public int waitingBytes() {
+        return waiting == null ? 0 : waiting.byteArray().length;
     }
 
     /** Processes received bytes. */
@@ -69,7 +77,11 @@ public final class FrameAssembler {
         }
         if (buffer == partial) {
             partialFilled += length;
-            finishPartial();
+            if (partialFilled == size) {
+                finishPartial();
+            } else if (partialFilled == partial.capacity()) {
+                collect(buffer, 0, 0);
+            }
         } else if (waiting != null) {
             waiting = joined(waiting, buffer, offset, length);
         } else {
@@ -102,7 +114,7 @@ public final class FrameAssembler {
         closed = true;
         waiting = null;
         if (partial != null) {
-            partialSource.release(partial);
+            buffers.release(partial);
             partial = null;
         }
     }
@@ -116,14 +128,17 @@ public final class FrameAssembler {
                     refuseSize();
                     return;
                 }
-            } else if (to - at < size) {
-                begin(buffer, at, to - at);
-                return;
             } else {
-                sizeFilled = 0;
-                int end = at + size;
-                handOn(buffer, at, size);
-                at = end;
+                int missing = size - partialFilled;
+                if (partial == null && to - at >= missing) {
+                    sizeFilled = 0;
+                    handOn(buffer, at, missing);
+                } else if (collect(buffer, at, to - at) && partialFilled == size) {
+                    finishPartial();
+                } else {
+                    return;
+                }
+                at += missing;
                 if (held && !closed && at < to) {
                     keep(buffer, at, to - at);
                     return;
@@ -181,37 +196,57 @@ public final class FrameAssembler {
         }
     }
 
-    /** Allocates the buffer of an incomplete frame, or waits for memory. */
-    private void begin(DirectBuffer buffer, int offset, int available) {
-        MutableDirectBuffer frame;
+    /**
+     * Copies bytes to the buffer of the incomplete frame, at most up to its end.
+     *
+     * @return false if they wait for memory, or the frame was rejected
+     */
+    private boolean collect(DirectBuffer buffer, int offset, int available) {
+        int copied = Math.min(available, size - partialFilled);
+        int arrived = partialFilled + copied;
+        if ((partial == null || partial.capacity() < Math.min(size, arrived + 1)) && !grow(arrived)) {
+            if (!closed) {
+                needsMemory = true;
+                keep(buffer, offset, available);
+                pauseOrResume();
+            }
+            return false;
+        }
+        partial.putBytes(partialFilled, buffer, offset, copied);
+        partialFilled = arrived;
+        if (arrived < size) {
+            connection.receiveInto(partial, arrived, Math.min(size, partial.capacity()) - arrived);
+        }
+        return true;
+    }
+
+    private boolean grow(int arrived) {
+        MutableDirectBuffer larger;
         try {
-            frame = buffers.acquire(size, this::memoryIsFree);
+            larger = buffers.acquire(size, arrived, this::memoryIsFree);
         } catch (FrameSizeException e) {
             close();
             handler.onBadSize(e);
-            return;
+            return false;
         }
-        if (frame == null) {
-            needsMemory = true;
-            keep(buffer, offset, available);
-            pauseOrResume();
-            return;
+        if (larger == null) {
+            return false;
         }
-        sizeFilled = 0;
-        frame.putBytes(0, buffer, offset, available);
-        partial = frame;
-        partialSource = buffers;
-        partialFilled = available;
-        connection.receiveInto(frame, available, size - available);
+        if (partial != null) {
+            larger.putBytes(0, partial, 0, partialFilled);
+            buffers.release(partial);
+        }
+        partial = larger;
+        return true;
     }
 
     private void finishPartial() {
-        if (partialFilled == size) {
-            MutableDirectBuffer frame = partial;
-            partial = null;
-            partialSource.release(frame);
-            handOn(frame, 0, size);
-        }
+        MutableDirectBuffer frame = partial;
+        partial = null;
+        partialFilled = 0;
+        sizeFilled = 0;
+        buffers.release(frame);
+        handOn(frame, 0, size);
     }
 
     private void handOn(DirectBuffer buffer, int offset, int length) {

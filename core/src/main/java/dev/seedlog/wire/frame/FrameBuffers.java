@@ -13,19 +13,22 @@ import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * The buffers of a shard for frames that arrived in several pieces. Their total size is limited; requests above the
- * limit wait until buffers are released. Small frames never wait, because their memory is limited by the number of
- * connections. Sizes are powers of two, and common ones are reused.
+ * The buffers of a shard for frames that arrive in several pieces. Sizes are powers of two, and common ones are reused.
+ *
+ * <p>As a {@link FrameMemory} it grants the whole frame at once, which suits responses that this node has asked for.
+ * Frames above the limit wait until buffers are released. The smallest never wait, because their memory is limited by
+ * the number of connections.
  */
-public final class FrameBuffers {
+public final class FrameBuffers implements FrameMemory {
 
-    private static final int SMALLEST_BYTES = 4 * 1024;
+    /** The size of the smallest buffer. */
+    public static final int MIN_BYTES = 4 * 1024;
+
     private static final int LARGEST_KEPT_BYTES = 1024 * 1024;
     private static final long RETRY_NANOS = 10_000_000_000L;
     private static final long KEPT_BYTES = 8L * 1024 * 1024;
 
     private final long budgetBytes;
-    private final int smallBytes;
     private final List<ArrayDeque<MutableDirectBuffer>> kept = new ArrayList<>();
     private final ArrayDeque<Runnable> waiters = new ArrayDeque<>();
     private final ArrayDeque<Runnable> callbacks = new ArrayDeque<>(0);
@@ -39,26 +42,21 @@ public final class FrameBuffers {
 
     /** Creates the pool. The last frame may exceed {@code budgetBytes}, so that large ones do not wait for ever. */
     public FrameBuffers(long budgetBytes, Timers timers) {
-        this(budgetBytes, SMALLEST_BYTES, timers);
+        this(budgetBytes, timers, ByteBuffer::allocateDirect);
     }
 
-    /**
-     * Creates a pool with its own limit for small frames.
-     *
-     * @param smallBytes frames up to this size never wait for others
-     */
-    public FrameBuffers(long budgetBytes, int smallBytes, Timers timers) {
-        this(budgetBytes, smallBytes, timers, ByteBuffer::allocateDirect);
-    }
-
-    FrameBuffers(long budgetBytes, int smallBytes, Timers timers, IntFunction<ByteBuffer> memory) {
+    FrameBuffers(long budgetBytes, Timers timers, IntFunction<ByteBuffer> memory) {
         this.budgetBytes = budgetBytes;
-        this.smallBytes = smallBytes;
         this.memory = memory;
         this.wake = timers.create("frame memory", this::wakeWaiters);
-        for (int size = SMALLEST_BYTES; size <= LARGEST_KEPT_BYTES; size *= 2) {
+        for (int size = MIN_BYTES; size <= LARGEST_KEPT_BYTES; size *= 2) {
             kept.add(new ArrayDeque<>());
         }
+    }
+
+    @Override
+    public MutableDirectBuffer acquire(int frameBytes, int arrivedBytes, Runnable onFree) {
+        return acquire(frameBytes, onFree);
     }
 
     /**
@@ -69,7 +67,7 @@ public final class FrameBuffers {
      */
     public MutableDirectBuffer acquire(int sizeBytes, Runnable onFree) {
         int capacity = capacityFor(sizeBytes);
-        if (capacity > smallBytes && isFull()) {
+        if (capacity > MIN_BYTES && isFull()) {
             waiters.add(onFree);
             return null;
         }
@@ -109,7 +107,7 @@ public final class FrameBuffers {
         }
     }
 
-    /** Releases a buffer. It is reused after the end of the turn, because its frame is valid until then. */
+    @Override
     public void release(MutableDirectBuffer buffer) {
         freedThisTurn.add(buffer);
     }
@@ -166,18 +164,13 @@ public final class FrameBuffers {
         }
     }
 
-    /** Whether frames wait for memory. */
-    public boolean isDepleted() {
-        return !waiters.isEmpty();
-    }
-
     /** The total size of the buffers in use. */
     public long usedBytes() {
         return usedBytes;
     }
 
-    /** Calls back in a later turn. */
-    void later(Runnable callback) {
+    @Override
+    public void later(Runnable callback) {
         callbacks.add(callback);
         wake.startIn(0);
     }
@@ -208,12 +201,12 @@ public final class FrameBuffers {
 
     private ArrayDeque<MutableDirectBuffer> shelf(int capacity) {
         return capacity > LARGEST_KEPT_BYTES
-                ? null : kept.get(Integer.numberOfTrailingZeros(capacity / SMALLEST_BYTES));
+                ? null : kept.get(Integer.numberOfTrailingZeros(capacity / MIN_BYTES));
     }
 
-    /** The next power of two; the exact size above the largest reused size. */
-    private static int capacityFor(int sizeBytes) {
+    /** The capacity of a buffer: the next power of two; the exact size above the largest reused size. */
+    public static int capacityFor(int sizeBytes) {
         return sizeBytes > LARGEST_KEPT_BYTES
-                ? sizeBytes : Math.max(SMALLEST_BYTES, BitUtil.findNextPositivePowerOfTwo(sizeBytes));
+                ? sizeBytes : Math.max(MIN_BYTES, BitUtil.findNextPositivePowerOfTwo(sizeBytes));
     }
 }

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.env.CloseReason;
 import dev.seedlog.server.admission.ConnectionLimits;
+import dev.seedlog.server.admission.ConnectionTimeouts;
 import dev.seedlog.server.admission.ListenerLimits;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -19,8 +20,9 @@ class ClientConnectionTest {
     private static final int MOST_IN_FLIGHT = 7;
 
     private final ConnectionFixture fixture = new ConnectionFixture(new ConnectionLimits(
-            ConnectionFixture.LARGEST_REQUEST_BYTES, 3, ListenerLimits.NONE, 2, Map.of(), ConnectionFixture.IDLE_MS,
-            MOST_IN_FLIGHT, 2 * ConnectionFixture.LARGEST_REQUEST_BYTES));
+            ConnectionFixture.LARGEST_REQUEST_BYTES, 3, ListenerLimits.NONE, 2, Map.of(),
+            new ConnectionTimeouts(ConnectionFixture.IDLE_MS, Long.MAX_VALUE, Long.MAX_VALUE, Long.MAX_VALUE),
+            MOST_IN_FLIGHT));
     private final ConnectionFixture.Client client = fixture.connect("10.0.0.1");
 
     @Test
@@ -164,8 +166,8 @@ class ClientConnectionTest {
         roomy.asked.get(0).respond(ConnectionFixture.answer());
         assertTrue(reader.connection.readsPaused, "the client does not read");
         // Another client has all memory for partial frames, so the frame of this one has to wait.
-        roomy.host.frameBuffers().acquire(2 * largest, () -> { });
-        reader.send(ByteBuffer.allocate(30).putInt(largest).array());
+        ((ClientConnection) roomy.connect("10.0.0.2").handler).charge(roomy.budget.limitBytes() - 2 * largest);
+        reader.send(ByteBuffer.allocate(1_000).putInt(largest).array());
 
         reader.connection.refusing = false;
         reader.handler.onWritable();

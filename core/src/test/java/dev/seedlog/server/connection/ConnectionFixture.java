@@ -12,11 +12,13 @@ import dev.seedlog.env.Network;
 import dev.seedlog.env.Probes;
 import dev.seedlog.env.SeededRandom;
 import dev.seedlog.env.ShardEnv;
+import dev.seedlog.env.Shards;
 import dev.seedlog.env.TimerQueue;
 import dev.seedlog.env.UnexpectedFailures;
 import dev.seedlog.machine.FakeClock;
 import dev.seedlog.request.RequestContext;
 import dev.seedlog.request.RequestHandler;
+import dev.seedlog.request.memory.MemoryBudget;
 import dev.seedlog.server.admission.ConnectionCounts;
 import dev.seedlog.server.admission.ConnectionLimits;
 import dev.seedlog.server.api.SaslHandlers;
@@ -49,6 +51,7 @@ public final class ConnectionFixture {
 
     final FakeClock clock = new FakeClock();
     final TimerQueue timers = new TimerQueue(clock);
+    final MemoryBudget budget = new MemoryBudget(Shards.DEFAULT_MEMORY_BYTES, timers, Probes.NONE);
     /** The received requests. The test responds to them. */
     public final List<RequestContext> asked = new ArrayList<>();
     public RequestHandler<ApiVersionsRequest> onApiVersions = (context, request) -> asked.add(context);
@@ -82,8 +85,8 @@ public final class ConnectionFixture {
         }).handledBy((context, request) -> asked.add(context));
         RequestPipeline pipeline = new RequestPipeline(apis, UnexpectedFailures.passedTo(failures::add));
         ShardEnv env = new ShardEnv(clock, timers, new SeededRandom(1), network, null, null, Faults.NONE, Probes.NONE);
-        host = new ConnectionManager(env, limits, pipeline, new ConnectionCounts(network, limits), sasl.apply(env),
-                CertificatePrincipals.NONE);
+        host = new ConnectionManager(env, limits, budget, pipeline, new ConnectionCounts(network, limits),
+                sasl.apply(env), CertificatePrincipals.NONE);
         host.listen("PLAINTEXT", new HostPort("here", 9_092), false);
     }
 

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.seedlog.base.HostPort;
 import dev.seedlog.env.CloseReason;
 import dev.seedlog.server.admission.ConnectionLimits;
+import dev.seedlog.server.admission.ConnectionTimeouts;
 import dev.seedlog.server.admission.ListenerLimits;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -55,7 +56,8 @@ class ConnectionManagerTest {
     @Test
     void aBrokerAboveTheLimitReplacesTheLeastRecentlyUsedClient() {
         ConnectionFixture full = new ConnectionFixture(new ConnectionLimits(1_000, 3,
-                new ListenerLimits(Map.of("BROKERS", 2), "BROKERS"), 9, Map.of(), -1, 9, 10_000));
+                new ListenerLimits(Map.of("BROKERS", 2), "BROKERS"), 9, Map.of(),
+                new ConnectionTimeouts(-1, 1_000, 1_000, 1_000), 9));
         ConnectionFixture.Client busy = full.connect("10.0.0.1");
         ConnectionFixture.Client silent = full.connect("10.0.0.2");
         ConnectionFixture.Client last = full.connect("10.0.0.3");

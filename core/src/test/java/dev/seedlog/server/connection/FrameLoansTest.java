@@ -1,17 +1,13 @@
 package dev.seedlog.server.connection;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotSame;
 import static org.junit.jupiter.api.Assertions.assertSame;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.base.BufferSlice;
 import dev.seedlog.env.TimerQueue;
 import dev.seedlog.machine.FakeClock;
 import dev.seedlog.wire.frame.FrameBuffers;
-import java.util.ArrayList;
-import java.util.List;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
@@ -22,6 +18,8 @@ class FrameLoansTest {
 
     private final FrameBuffers buffers = new FrameBuffers(1 << 26, new TimerQueue(new FakeClock()));
     private final FrameLoans loans = new FrameLoans(buffers);
+    private final ConnectionFixture fixture = new ConnectionFixture();
+    private final ClientConnection client = (ClientConnection) fixture.connect("10.0.0.1").handler;
 
     /** A frame in a receive buffer of its own. */
     private MutableDirectBuffer ownFrame() {
@@ -38,7 +36,7 @@ class FrameLoansTest {
     @Test
     void lendsALargeFrameWithoutACopy() {
         BufferSlice bytes = new BufferSlice(ownFrame(), 10, 20);
-        FrameLoans.Lent lent = loans.lend(bytes);
+        FrameLoans.Lent lent = loans.lend(client, bytes);
         assertSame(bytes, lent.bytes());
         endTurn();
         assertEquals(SIZE, buffers.usedBytes(), "a lent buffer is not reused");
@@ -50,8 +48,8 @@ class FrameLoansTest {
     @Test
     void releasesASharedFrameAfterTheLastReturn() {
         MutableDirectBuffer frame = ownFrame();
-        FrameLoans.Lent one = loans.lend(new BufferSlice(frame, 0, 5));
-        FrameLoans.Lent other = loans.lend(new BufferSlice(frame, 5, 5));
+        FrameLoans.Lent one = loans.lend(client, new BufferSlice(frame, 0, 5));
+        FrameLoans.Lent other = loans.lend(client, new BufferSlice(frame, 5, 5));
         assertSame(one.loan(), other.loan());
         loans.returned(one.loan());
         endTurn();
@@ -64,21 +62,18 @@ class FrameLoansTest {
     @Test
     void aFrameInTheReceiveSlabIsCopied() {
         UnsafeBuffer slab = new UnsafeBuffer(new byte[] {1, 2, 3, 4});
-        FrameLoans.Lent lent = loans.lend(new BufferSlice(slab, 1, 2));
+        FrameLoans.Lent lent = loans.lend(client, new BufferSlice(slab, 1, 2));
         assertNotSame(slab, lent.bytes().buffer());
         slab.setMemory(0, 4, (byte) 9);
         assertEquals(BufferSlice.of(new byte[] {2, 3}), lent.bytes());
     }
 
     @Test
-    void limitsLentBytes() {
-        List<Loan> lent = new ArrayList<>();
-        UnsafeBuffer slab = new UnsafeBuffer(new byte[1 << 20]);
-        while (!loans.atLimit()) {
-            lent.add(loans.lend(new BufferSlice(slab, 0, 1 << 20)).loan());
-            assertTrue(lent.size() < 100, "there is a limit");
-        }
-        loans.returned(lent.get(0));
-        assertFalse(loans.atLimit());
+    void lentBytesAreChargedToTheirClient() {
+        long before = fixture.budget.usedBytes();
+        Loan loan = loans.lend(client, new BufferSlice(new UnsafeBuffer(new byte[SIZE]), 0, SIZE)).loan();
+        assertEquals(before + SIZE, fixture.budget.usedBytes());
+        loans.returned(loan);
+        assertEquals(before, fixture.budget.usedBytes());
     }
 }

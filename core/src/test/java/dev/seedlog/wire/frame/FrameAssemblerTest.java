@@ -103,7 +103,7 @@ class FrameAssemblerTest {
 
     @Test
     void aFrameThatTheProcessHasNoMemoryForIsRefused() {
-        buffers = new FrameBuffers(2 * LARGEST_BYTES, 0, timers, FrameAssemblerTest::memoryOfTenThousand);
+        buffers = new FrameBuffers(2 * LARGEST_BYTES, timers, FrameAssemblerTest::memoryOfTenThousand);
         byte[] header = ByteBuffer.allocate(4).putInt(20_000).array();
         FrameSizeException e = assertThrows(FrameSizeException.class,
                 () -> assembler().onBytes(new UnsafeBuffer(header), 0, 4));
@@ -113,7 +113,7 @@ class FrameAssemblerTest {
 
     @Test
     void aFrameWaitsForMemoryThatOthersOfTheProcessUse() {
-        buffers = new FrameBuffers(2 * LARGEST_BYTES, 0, timers, FrameAssemblerTest::memoryOfTenThousand);
+        buffers = new FrameBuffers(2 * LARGEST_BYTES, timers, FrameAssemblerTest::memoryOfTenThousand);
         FrameAssembler first = assembler();
         first.onBytes(new UnsafeBuffer(stream("a".repeat(8_000))), 0, 100);
         assembler = assembler();
@@ -130,7 +130,7 @@ class FrameAssemblerTest {
     @Test
     void aFailedAllocationIsOnlyRepeatedAfterARelease() {
         List<Integer> wanted = new ArrayList<>();
-        buffers = new FrameBuffers(2 * LARGEST_BYTES, 0, timers, sizeBytes -> {
+        buffers = new FrameBuffers(2 * LARGEST_BYTES, timers, sizeBytes -> {
             wanted.add(sizeBytes);
             return memoryOfTenThousand(sizeBytes);
         });

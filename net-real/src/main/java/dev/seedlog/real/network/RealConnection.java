@@ -5,7 +5,6 @@ import dev.seedlog.base.Invariant;
 import dev.seedlog.env.CloseReason;
 import dev.seedlog.env.Connection;
 import dev.seedlog.env.ConnectionHandler;
-import dev.seedlog.env.FileRegion;
 import dev.seedlog.env.Outbound;
 import dev.seedlog.env.Timer;
 import java.io.IOException;
@@ -23,7 +22,6 @@ import org.agrona.MutableDirectBuffer;
  */
 class RealConnection implements Connection, SelectableConnection {
 
-    private static final HostPort UNKNOWN = new HostPort("0.0.0.0", 0);
     /** How long a closed connection may wait for a peer that does not read. */
     private static final long DRAIN_NANOS = TimeUnit.SECONDS.toNanos(30);
     private static final long LINGER_NANOS = TimeUnit.SECONDS.toNanos(2);
@@ -33,7 +31,7 @@ class RealConnection implements Connection, SelectableConnection {
     private final long id;
     private final HostPort remote;
     private final SendQueue sends;
-    private HostPort local = UNKNOWN;
+    private HostPort local = SocketAddresses.UNKNOWN;
     private ConnectionHandler handler;
     private ConnectionState state = ConnectionState.NEW;
     private CloseReason failure;
@@ -48,6 +46,7 @@ class RealConnection implements Connection, SelectableConnection {
     /** No more callbacks. */
     private boolean silent;
     private boolean readsPaused;
+    private int maxReadBytes = Integer.MAX_VALUE;
     private boolean starved;
     private long lastReadTurn;
     private boolean flushQueued;
@@ -80,15 +79,11 @@ class RealConnection implements Connection, SelectableConnection {
         this.buffers = sockets.buffers();
         this.id = id;
         this.channel = accepted;
-        this.remote = addressOf((InetSocketAddress) accepted.getRemoteAddress());
-        this.local = addressOf((InetSocketAddress) accepted.getLocalAddress());
+        this.remote = SocketAddresses.of(accepted.getRemoteAddress());
+        this.local = SocketAddresses.of(accepted.getLocalAddress());
         this.sends = new SendQueue(buffers.arena());
         this.key = sockets.register(accepted, 0, this);
         become(ConnectionState.OPEN);
-    }
-
-    private static HostPort addressOf(InetSocketAddress address) {
-        return address == null ? UNKNOWN : new HostPort(address.getAddress().getHostAddress(), address.getPort());
     }
 
     /** Sets the handler of an accepted connection; null closes it. */
@@ -122,9 +117,14 @@ class RealConnection implements Connection, SelectableConnection {
     }
 
     @Override
+    public long memoryBytes() {
+        return sends.memoryBytes();
+    }
+
+    @Override
     public boolean trySend(Outbound message) {
         if (silent || state == ConnectionState.FAILED) {
-            drop(message);
+            message.releaseRegions();
             return true;
         }
         if (sends.queuedBytes() > 0 && sends.queuedBytes() + message.sizeBytes() > sockets.sendLimitBytes()) {
@@ -134,15 +134,6 @@ class RealConnection implements Connection, SelectableConnection {
         sends.append(message);
         flushLater();
         return true;
-    }
-
-    private static void drop(Outbound message) {
-        for (int i = 0; i < message.parts(); i++) {
-            FileRegion region = message.region(i);
-            if (region != null) {
-                region.release();
-            }
-        }
     }
 
     @Override
@@ -155,6 +146,11 @@ class RealConnection implements Connection, SelectableConnection {
     public void resumeReads() {
         readsPaused = false;
         updateInterest();
+    }
+
+    @Override
+    public void limitReads(int maxBytes) {
+        maxReadBytes = maxBytes;
     }
 
     @Override
@@ -259,7 +255,8 @@ class RealConnection implements Connection, SelectableConnection {
         boolean toTarget = targetLeft > 0;
         int from = toTarget ? targetOffset : buffers.slab().used();
         try {
-            read = toTarget ? channel.read(buffers.views().of(target, from, targetLeft)) : buffers.slab().read(channel);
+            read = toTarget ? channel.read(buffers.views().of(target, from, targetLeft))
+                    : buffers.slab().read(channel, maxReadBytes);
         } catch (IOException e) {
             fail(NetworkErrors.ofTransfer(e));
             return;
@@ -308,7 +305,7 @@ class RealConnection implements Connection, SelectableConnection {
 
     private void established() {
         try {
-            local = addressOf((InetSocketAddress) channel.getLocalAddress());
+            local = SocketAddresses.of(channel.getLocalAddress());
             if (channel.getLocalAddress().equals(channel.getRemoteAddress())) {
                 // Connecting to a free local port may result in a connection to itself.
                 fail(CloseReason.REFUSED);

@@ -64,8 +64,8 @@ final class ReceiveSlab {
      *
      * @return the number of bytes, or -1 at the end of the stream
      */
-    int read(SocketChannel channel) throws IOException {
-        memory.limit(Math.min(memory.capacity(), used + MOST_PER_READ_BYTES)).position(used);
+    int read(SocketChannel channel, int maxBytes) throws IOException {
+        memory.limit(Math.min(memory.capacity(), used + Math.min(maxBytes, MOST_PER_READ_BYTES))).position(used);
         int read = channel.read(memory);
         used += Math.max(read, 0);
         return read;

@@ -14,18 +14,26 @@ final class SendArena {
     /** Smaller file regions are read into a chunk, because a transfer of their own would cost more. */
     static final int SMALL_REGION_BYTES = 32 * 1024;
     static final int MOST_VIEWS = 64;
+    static final int CHUNK_BYTES = 64 * 1024;
 
-    private static final int CHUNK_BYTES = 64 * 1024;
+    private static final int CROWDED_CHUNKS = 512;
     private static final int MOST_FREE_CHUNKS = 64;
 
     private final ArrayDeque<SendChunk> freeChunks = new ArrayDeque<>();
     private final ArrayDeque<RegionPart> freeRegionParts = new ArrayDeque<>();
     private final ByteBuffer[] views = new ByteBuffer[MOST_VIEWS];
     private SendChunk current = new SendChunk(CHUNK_BYTES);
+    private int usedChunks = 1;
+
+    /** Whether many chunks have unsent bytes. */
+    boolean isCrowded() {
+        return usedChunks > CROWDED_CHUNKS;
+    }
 
     /** A chunk with room for so many bytes. */
     SendChunk withRoom(int bytes) {
         if (current.room() < bytes) {
+            usedChunks++;
             SendChunk free = freeChunks.poll();
             current = free != null ? free : new SendChunk(CHUNK_BYTES);
         }
@@ -58,6 +66,7 @@ final class SendArena {
 
     private void freePartOf(SendChunk chunk) {
         if (chunk.freePart() && chunk != current) {
+            usedChunks--;
             if (freeChunks.size() < MOST_FREE_CHUNKS) {
                 freeChunks.push(chunk);
             } else {

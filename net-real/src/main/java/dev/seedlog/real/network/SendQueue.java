@@ -17,12 +17,22 @@ final class SendQueue {
     /** The limit of a connection for each turn. */
     private static final int TURN_BYTES = 4 * 1024 * 1024;
     private static final int INITIAL_PARTS = 4;
+    private static final int KEPT_PARTS = 256;
+    /** The estimated size of the objects of a part. */
+    private static final int PART_BYTES = 256;
 
     private final SendArena arena;
     private SendPart[] ring = new SendPart[INITIAL_PARTS];
     private int head;
     private int count;
     private long queuedBytes;
+    /** Whether the last flush has left something. */
+    private boolean backlogged;
+    /** The bytes that were copied to a queue without a backlog, which the next flush will probably send. */
+    private long copiedBytes;
+    /** The chunks that the queue keeps from being reused, because a flush has left parts in them; and the last one. */
+    private int keptChunks;
+    private SendChunk lastKept;
 
     SendQueue(SendArena arena) {
         this.arena = arena;
@@ -30,6 +40,18 @@ final class SendQueue {
 
     long queuedBytes() {
         return queuedBytes;
+    }
+
+    /** The memory of the queue. A few bytes that the socket does not take can keep a whole chunk. */
+    long memoryBytes() {
+        return copiedBytes + (long) keptChunks * SendArena.CHUNK_BYTES + (long) count * PART_BYTES;
+    }
+
+    private void keep(SendChunk chunk) {
+        if (chunk != lastKept) {
+            lastKept = chunk;
+            keptChunks++;
+        }
     }
 
     boolean isEmpty() {
@@ -68,6 +90,11 @@ final class SendQueue {
             }
             int taken = Math.min(left, chunk.room());
             part.append(source, from, taken);
+            if (backlogged) {
+                keep(chunk);
+            } else {
+                copiedBytes += taken;
+            }
             from += taken;
             left -= taken;
         }
@@ -88,6 +115,28 @@ final class SendQueue {
      * @throws RegionFailure if a file region failed
      */
     boolean flush(SocketOutput output) throws IOException, RegionFailure {
+        boolean done = send(output);
+        countKeptChunks();
+        return done;
+    }
+
+    private void countKeptChunks() {
+        backlogged = count > 0;
+        copiedBytes = 0;
+        keptChunks = 0;
+        lastKept = null;
+        for (int i = 0; i < count; i++) {
+            if (at(i) instanceof SendChunk.Part part) {
+                keep(part.chunk());
+            }
+        }
+        if (count == 0 && ring.length > KEPT_PARTS) {
+            ring = new SendPart[KEPT_PARTS];
+            head = 0;
+        }
+    }
+
+    private boolean send(SocketOutput output) throws IOException, RegionFailure {
         for (int budget = TURN_BYTES; count > 0 && budget > 0;) {
             int wanted;
             int sent;
@@ -121,17 +170,20 @@ final class SendQueue {
      */
     private int gather() throws RegionFailure {
         ByteBuffer[] views = arena.views();
+        boolean readAhead = false;
         int gathered = 0;
         int bytes = 0;
         while (gathered < count && gathered < SendArena.MOST_VIEWS && bytes < GATHERED_BYTES) {
             SendPart part = at(gathered);
             if (part instanceof RegionPart region) {
-                if (isLarge(region)) {
+                // Many peers that stop reading in one turn must not each keep what was read ahead for them.
+                if (isLarge(region) || readAhead && arena.isCrowded()) {
                     break;
                 }
                 part = readIntoChunk(region);
                 ring[(head + gathered) & (ring.length - 1)] = part;
                 arena.free(region);
+                readAhead = true;
             }
             views[gathered++] = ((SendChunk.Part) part).view();
             bytes += part.remaining();
@@ -181,6 +233,7 @@ final class SendQueue {
             removeFirst();
         }
         queuedBytes = 0;
+        countKeptChunks();
     }
 
     private SendPart at(int index) {

@@ -14,6 +14,8 @@ import javax.net.ssl.SSLException;
 final class TlsConnection extends RealConnection {
 
     private static final long ALERT_NANOS = TimeUnit.SECONDS.toNanos(2);
+    /** The estimated memory of an engine with its handshake, and of an incomplete record. */
+    private static final int SESSION_BYTES = 64 * 1024;
 
     private final ShardSockets sockets;
     private final ReceiveSlab slab;
@@ -22,6 +24,7 @@ final class TlsConnection extends RealConnection {
     private TlsSession tls;
     private Timer handshakeLimit;
     private boolean unreadInput;
+    private int maxReadBytes = Integer.MAX_VALUE;
 
     /** A connection to open at the end of the turn. */
     TlsConnection(ShardSockets sockets, long id, HostPort to, TlsContext context, ConnectionHandler handler) {
@@ -44,6 +47,16 @@ final class TlsConnection extends RealConnection {
     @Override
     public String peerName() {
         return tls == null ? null : tls.peerName();
+    }
+
+    @Override
+    public long memoryBytes() {
+        return super.memoryBytes() + SESSION_BYTES + (tls == null ? 0 : tls.bufferedBytes());
+    }
+
+    @Override
+    public void limitReads(int maxBytes) {
+        maxReadBytes = maxBytes;
     }
 
     @Override
@@ -113,7 +126,7 @@ final class TlsConnection extends RealConnection {
         boolean shaking = isShakingHands();
         int inTarget;
         try {
-            inTarget = tls.receive(target(), targetOffset(), targetLeft(), super.wantsInput());
+            inTarget = tls.receive(target(), targetOffset(), targetLeft(), super.wantsInput(), maxReadBytes);
         } catch (SSLException e) {
             refuse(e);
             return;

@@ -95,6 +95,11 @@ final class TlsSession implements SocketOutput {
         return kept != null;
     }
 
+    /** The memory of encrypted bytes that the socket did not take. */
+    long bufferedBytes() {
+        return unsent.memoryBytes();
+    }
+
     /** The distinguished name of the peer's certificate, or null. */
     String peerName() {
         try {
@@ -109,16 +114,19 @@ final class TlsSession implements SocketOutput {
      *
      * @param target the preferred destination, or null
      * @param wanted whether decrypted bytes are accepted; otherwise only the handshake continues
+     * @param maxBytes the limit for the rest; a whole record is read in any case
      * @return the number of bytes in {@code target}
      * @throws SSLException if the peer violates the protocol or is not trusted
      * @throws IOException if the connection failed
      */
-    int receive(MutableDirectBuffer target, int offset, int lengthBytes, boolean wanted) throws IOException {
+    int receive(MutableDirectBuffer target, int offset, int lengthBytes, boolean wanted, int maxBytes)
+            throws IOException {
         if (working) {
             return 0;
         }
         ByteBuffer in = buffers.received();
-        in.limit(open ? Math.min(in.capacity(), slab.roomBytes()) : TlsBuffers.RECORD_BYTES);
+        long allowed = Math.max(TlsBuffers.RECORD_BYTES, (long) lengthBytes + maxBytes);
+        in.limit(open ? (int) Math.min(allowed, Math.min(in.capacity(), slab.roomBytes())) : TlsBuffers.RECORD_BYTES);
         if (kept != null) {
             in.put(kept.flip());
             buffers.free(kept);

@@ -253,6 +253,14 @@ abstract class BrokerTest extends WorldTest {
             world().runUntil("the node closes the connection", peer::closed);
         }
 
+        void pauseReads() {
+            run(clients, env -> peer.connection().pauseReads());
+        }
+
+        void resumeReads() {
+            run(clients, env -> peer.connection().resumeReads());
+        }
+
         boolean closed() {
             return peer.closed();
         }

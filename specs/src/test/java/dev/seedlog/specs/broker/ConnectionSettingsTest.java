@@ -121,10 +121,10 @@ class ConnectionSettingsTest extends BrokerTest {
 
     @Test
     void requestsInSeveralPiecesWaitForMemory() {
-        restartWith("socket.request.max.bytes", "100000", "queued.max.request.bytes", "100000");
+        restartWith("socket.request.max.bytes", "130000", "queued.max.request.bytes", "130000");
         assertFalse(isServedBesideAnother());
         String memory = "kafka.server:type=socket-server-metrics.MemoryPool";
-        assertEquals(200, metrics().get(memory + "DepletedTimeTotal"), 50);
+        assertEquals(100, metrics().get(memory + "DepletedTimeTotal"), 50);
         world().runFor(Nanos.ofSeconds(10));
         assertTrue(metrics().get(memory + "AvgDepletedPercent") > 0);
         restartWith("queued.max.request.bytes", "1000000");
@@ -134,7 +134,7 @@ class ConnectionSettingsTest extends BrokerTest {
     /** Whether a request is received while another client sends only the beginning of one. */
     private boolean isServedBesideAnother() {
         TestClient slow = connect();
-        slow.sendRaw(ByteBuffer.allocate(100).putInt(90_000).array());
+        slow.sendRaw(ByteBuffer.allocate(10_000).putInt(90_000).array());
         world().runFor(Nanos.ofMillis(100));
         byte[] request = frame(Api.PRODUCE, DataPath.PRODUCE_VERSION, 1,
                 DataPath.produceRequest("none", Uuid.ZERO, 0, DataPath.ALL, DataPath.batch(1_000)));

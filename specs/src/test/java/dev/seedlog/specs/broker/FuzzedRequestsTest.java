@@ -108,7 +108,7 @@ class FuzzedRequestsTest extends BrokerTest {
         world().runFor(Nanos.ofSeconds(1));
         assertTrue(node().running(), node().fatalReason());
         Map<String, Double> metrics = metrics();
-        assertEquals(0, metrics.get("kafka.network:type=SocketServer,name=MemoryPoolUsed"));
+        assertEquals(0, metrics.get("kafka.network:type=SocketServer,name=MemoryPoolUsedByRequests"));
         metrics.forEach((name, count) -> assertTrue(count == 0 || !name.contains("error=UNKNOWN_SERVER_ERROR"), name));
         TestClient admin = login();
         assertEquals(0, createTopic(admin, "valid").errorCode());

@@ -18,6 +18,7 @@ import dev.seedlog.wire.message.SaslHandshakeRequest;
 import dev.seedlog.wire.message.SaslHandshakeResponse;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -173,6 +174,39 @@ class SaslLoginTest extends BrokerTest {
         inPieces.sendRaw(Arrays.copyOfRange(login, 10, login.length));
         assertEquals(ErrorCode.SASL_AUTHENTICATION_FAILED.code(),
                 inPieces.answer(Api.SASL_AUTHENTICATE, 2, SaslAuthenticateResponse::read).errorCode());
+    }
+
+    @Test
+    void unfinishedLoginsStayWithinTheBudget() {
+        restartWith("socket.request.max.bytes", "1000000", "queued.max.request.bytes", "1000000");
+        assertEquals(0, login(client(), "alice", "secret").errorCode());
+        List<TestClient> unfinished = new ArrayList<>();
+        for (int i = 0; i < 20 * shards(); i++) {
+            unfinished.add(connect());
+            choose(unfinished.get(i), 1, "SCRAM-SHA-256");
+            unfinished.get(i).send(Api.SASL_AUTHENTICATE, 2, SaslAuthenticateRequest.builder()
+                    .authBytes(BufferSlice.of(bytes("n,,n=unknown,r=" + "x".repeat(30_000)))).build());
+        }
+        world().runFor(Nanos.ofMillis(100));
+        assertTrue(unfinished.stream().filter(each -> !each.closed()).count() <= 4L * shards());
+        assertTrue(isServed(client()));
+        assertEquals(0, login(connect(), "bob", "other").errorCode());
+    }
+
+    @Test
+    void aLoginHasADeadline() {
+        restartWith("seedlog.login.timeout.ms", "5000");
+        login(client(), "alice", "secret");
+        TestClient silent = connect();
+        TestClient talking = connect();
+        for (int second = 0; second < 4; second++) {
+            talking.call(Api.API_VERSIONS, 0, ApiVersionsRequest.builder().build(), ApiVersionsResponse::read);
+            world().runFor(Nanos.ofSeconds(1));
+        }
+        assertFalse(silent.closed());
+        world().runFor(Nanos.ofSeconds(3));
+        assertTrue(silent.closed() && talking.closed());
+        assertTrue(isServed(client()));
     }
 
     @Test

@@ -1,0 +1,52 @@
+package dev.seedlog.node;
+
+import dev.seedlog.base.config.BrokerConfigKeys;
+import dev.seedlog.base.config.NodeConfig;
+import dev.seedlog.base.config.ProcessRole;
+import dev.seedlog.env.ShardEnv;
+import dev.seedlog.request.memory.MemoryBudget;
+import dev.seedlog.server.connection.ConnectionManager;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Divides the memory budget of a node, which is half of its memory. Each shard has an equal part, so that charging
+ * needs no lock. The controller listeners have a part of their own, which the broker's clients cannot take.
+ */
+final class MemoryBudgets {
+
+    private static final Logger LOG = LoggerFactory.getLogger(MemoryBudgets.class);
+
+    /** The controller listeners of a broker get this part of the budget, in addition to it. */
+    private static final int CONTROLLER_PART = 4;
+
+    private MemoryBudgets() {
+    }
+
+    /** The budget for the clients of one shard of a broker. */
+    static MemoryBudget ofBrokerShard(ShardEnv env, NodeConfig node) {
+        int shards = env.shards().count();
+        long limitBytes = nodeBytes(env) / shards;
+        long configuredBytes = node.config().getLong(BrokerConfigKeys.QUEUED_MAX_REQUEST_BYTES);
+        int frameBytes = node.config().getInt(BrokerConfigKeys.SOCKET_REQUEST_MAX_BYTES);
+        if (configuredBytes > 0) {
+            limitBytes = Math.min(limitBytes,
+                    Math.max(configuredBytes / shards, ConnectionManager.minBudgetBytes(frameBytes)));
+        }
+        if (env.shards().self() == 0) {
+            LOG.info("Memory budget for clients: {} bytes on each of {} shard(s); requests of up to {} bytes",
+                    limitBytes, shards, Math.min(frameBytes, ConnectionManager.maxFrameBytes(limitBytes)));
+        }
+        return new MemoryBudget(limitBytes, env.timers(), env.probes());
+    }
+
+    /** The budget for the controller listeners. */
+    static MemoryBudget ofController(ShardEnv env, NodeConfig node) {
+        return new MemoryBudget(nodeBytes(env) / (node.has(ProcessRole.BROKER) ? CONTROLLER_PART : 1), env.timers(),
+                env.probes());
+    }
+
+    private static long nodeBytes(ShardEnv env) {
+        return env.shards().memoryBytes() / 2;
+    }
+}

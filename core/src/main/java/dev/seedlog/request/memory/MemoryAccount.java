@@ -1,0 +1,109 @@
+package dev.seedlog.request.memory;
+
+/** The memory of one connection, fetch session or cache in a {@link MemoryBudget}. A closed account ignores charges. */
+public final class MemoryAccount {
+
+    /** The object whose memory an account counts. */
+    public interface Owner {
+
+        /** The name under which accounts are added up to find the largest user, such as a principal. */
+        String user();
+
+        /** The bytes that will be free soon, because they are being received or sent. The rest is stalled. */
+        default long movingBytes() {
+            return 0;
+        }
+
+        /** Frees all memory of the account, at once. */
+        void evict();
+    }
+
+    private final MemoryBudget budget;
+    private final Owner owner;
+    private long bytes;
+    private int waiters;
+    private boolean ofNode;
+    private boolean closed;
+
+    MemoryAccount(MemoryBudget budget, Owner owner) {
+        this.budget = budget;
+        this.owner = owner;
+    }
+
+    /** The bytes that are charged. */
+    public long bytes() {
+        return bytes;
+    }
+
+    /** Charges memory that is in use already. A negative number releases memory. */
+    public void charge(long moreBytes) {
+        if (!closed && moreBytes != 0) {
+            bytes += moreBytes;
+            budget.add(ofNode, moreBytes);
+        }
+    }
+
+    /** Whether so many bytes may be allocated. With 0 bytes: whether the budget is not short for this account. */
+    public boolean hasRoom(long moreBytes) {
+        return budget.hasRoom(ofNode, moreBytes);
+    }
+
+    /** Whether the budget is above its limit, so that work which needs memory must wait for evictions. */
+    public boolean isExhausted() {
+        return !ofNode && budget.isExhausted();
+    }
+
+    /**
+     * Calls back once, in a later turn, when there is room; not after {@link #close}.
+     *
+     * @param moreBytes 0 to wait until the budget is no longer exhausted
+     */
+    public void await(long moreBytes, Runnable onRoom) {
+        budget.await(this, moreBytes, onRoom);
+    }
+
+    /** The most that one decoded request or one response may take. */
+    public long maxRequestBytes() {
+        return budget.maxRequestBytes(ofNode);
+    }
+
+    /** Lets the account use the reserve, because it serves another node of the cluster. */
+    public void markAsNode() {
+        if (!ofNode) {
+            long held = bytes;
+            charge(-held);
+            ofNode = true;
+            charge(held);
+        }
+    }
+
+    /** Releases all bytes. */
+    public void close() {
+        if (!closed) {
+            charge(-bytes);
+            closed = true;
+            budget.close(this);
+        }
+    }
+
+    /** Counts the calls of {@link #await} that have not been called back. */
+    void waits(int change) {
+        waiters += change;
+    }
+
+    boolean isWaiting() {
+        return waiters > 0;
+    }
+
+    boolean isClosed() {
+        return closed;
+    }
+
+    boolean isOfNode() {
+        return ofNode;
+    }
+
+    Owner owner() {
+        return owner;
+    }
+}

@@ -1,0 +1,199 @@
+package dev.seedlog.request.memory;
+
+import dev.seedlog.base.Nanos;
+import dev.seedlog.env.Probes;
+import dev.seedlog.env.Timer;
+import dev.seedlog.env.Timers;
+import dev.seedlog.request.memory.MemorySurvey.Usage;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/**
+ * The memory that clients can make a shard use. Each connection, fetch session or cache has a {@link MemoryAccount}.
+ *
+ * <ul>
+ * <li>The budget is <em>short</em> when seven eighths are in use. Frames then wait for memory, and each connection has
+ * one request at a time. Clients only notice a delay, because frames and responses that move free their memory soon.
+ * <li>Waiting does not help against memory that does not move. While a frame waits and more than half of the memory is
+ * stalled, the largest users are evicted. So they are if the waiting frames themselves have nearly all of it.
+ * <li>The size of a decoded request or a response is only known when it exists, so these can exceed the limit. The
+ * budget is then <em>exhausted</em>, and accounts are evicted before the next request is handled.
+ * </ul>
+ *
+ * <p>Other nodes have a reserve beyond the limit, so that clients cannot stop replication or the quorum.
+ */
+public final class MemoryBudget {
+
+    private static final int HEADROOM_PART = 8;
+    private static final int RESERVE_PART = 8;
+    private static final int REQUEST_PART = 4;
+    private static final long RETRY_NANOS = Nanos.ofMillis(100);
+
+    private final long limitBytes;
+    private final long shortBytes;
+    /** The part of the last eighth that small users may wait for, so that large ones cannot starve them. */
+    private final long spareBytes;
+    private final long reserveBytes;
+    private final Probes probes;
+    private final Timer wake;
+    private final Timer retry;
+    private final Set<MemoryAccount> accounts = new LinkedHashSet<>();
+    private List<Waiter> waiters = new ArrayList<>();
+    private long usedBytes;
+    private long nodeBytes;
+    private long evictions;
+
+    /** An account that continues when there is room for so many bytes. */
+    private record Waiter(MemoryAccount account, long bytes, Runnable onRoom) {
+    }
+
+    /** Creates a budget without accounts. */
+    public MemoryBudget(long limitBytes, Timers timers, Probes probes) {
+        this.limitBytes = limitBytes;
+        this.shortBytes = grantableBytes(limitBytes);
+        this.spareBytes = (limitBytes - shortBytes) / 2;
+        this.reserveBytes = limitBytes / RESERVE_PART;
+        this.probes = probes;
+        this.wake = timers.create("memory budget", () -> serveWaiters(waiter -> false));
+        this.retry = timers.create("stalled memory", this::evictStalled);
+    }
+
+    /** The most that a budget with this limit grants to clients that ask. */
+    public static long grantableBytes(long limitBytes) {
+        return limitBytes - limitBytes / HEADROOM_PART;
+    }
+
+    /** Opens an empty account. */
+    public MemoryAccount open(MemoryAccount.Owner owner) {
+        MemoryAccount account = new MemoryAccount(this, owner);
+        accounts.add(account);
+        return account;
+    }
+
+    /** The limit for clients. */
+    public long limitBytes() {
+        return limitBytes;
+    }
+
+    /** The bytes that count towards the limit: all except those in the reserve. */
+    public long usedBytes() {
+        return usedBytes - Math.min(nodeBytes, reserveBytes);
+    }
+
+    /** The number of accounts that were evicted. */
+    public long evictions() {
+        return evictions;
+    }
+
+    /** Whether an account waits for memory. */
+    public boolean hasWaiters() {
+        return !waiters.isEmpty();
+    }
+
+    /**
+     * Evicts accounts if the budget is exhausted. An eviction closes connections and cancels their requests, so this
+     * must not be called while a request is handled.
+     */
+    public void enforce() {
+        if (isExhausted()) {
+            probes.hit("memory.exhausted");
+            // Frees more than is needed, so that a flood of small charges does not sort all accounts for each.
+            MemorySurvey survey = new MemorySurvey(accounts, areNodesProtected());
+            evict(survey.largest(Usage::bytes, usedBytes() - shortBytes - spareBytes));
+        }
+    }
+
+    long maxRequestBytes(boolean ofNode) {
+        return ofNode ? limitBytes : limitBytes / REQUEST_PART;
+    }
+
+    boolean hasRoom(boolean forNode, long bytes) {
+        return forNode && areNodesProtected() ? usedBytes + bytes <= limitBytes + reserveBytes
+                : usedBytes() + bytes <= shortBytes;
+    }
+
+    boolean isExhausted() {
+        return usedBytes() > limitBytes;
+    }
+
+    /** Without an authorizer any client can claim to be a node, so the protection must end somewhere. */
+    private boolean areNodesProtected() {
+        return nodeBytes <= limitBytes / 2;
+    }
+
+    void add(boolean ofNode, long bytes) {
+        usedBytes += bytes;
+        if (ofNode) {
+            nodeBytes += bytes;
+        }
+        if ((bytes > 0 ? usedBytes > limitBytes && isExhausted() : !waiters.isEmpty()) && !wake.armed()) {
+            wake.startIn(0);
+        }
+    }
+
+    void await(MemoryAccount account, long bytes, Runnable onRoom) {
+        probes.hit("memory.waited");
+        account.waits(1);
+        waiters.add(new Waiter(account, bytes, onRoom));
+        if (!retry.armed()) {
+            retry.startIn(0);
+        }
+    }
+
+    void close(MemoryAccount account) {
+        accounts.remove(account);
+    }
+
+    /** Runs when the first account waits, and then periodically, because memory stalls as time passes. */
+    private void evictStalled() {
+        if (waiters.isEmpty()) {
+            return;
+        }
+        retry.startIn(RETRY_NANOS);
+        MemorySurvey survey = new MemorySurvey(accounts, areNodesProtected());
+        waiters.sort(Comparator.comparingLong(waiter -> survey.userBytes(waiter.account)));
+        long stalledExcess = survey.total(Usage::stalledBytes) - shortBytes / 2;
+        long restingExcess = survey.total(Usage::restingBytes) - grantableBytes(shortBytes);
+        if (stalledExcess > 0) {
+            evict(survey.largest(Usage::stalledBytes, stalledExcess));
+        } else if (restingExcess > 0) {
+            evict(survey.largest(Usage::restingBytes, restingExcess));
+        }
+        serveWaiters(waiter -> survey.userBytes(waiter.account) + waiter.bytes <= spareBytes
+                && usedBytes() + waiter.bytes <= shortBytes + spareBytes);
+    }
+
+    private void evict(List<MemoryAccount> victims) {
+        for (MemoryAccount victim : victims) {
+            // The eviction of one account can close others.
+            if (victim.bytes() > 0) {
+                probes.hit("memory.evicted");
+                evictions++;
+                victim.owner().evict();
+            }
+        }
+    }
+
+    /** A waiter that does not fit lets later ones pass, so that a large frame does not block small ones. */
+    private void serveWaiters(Predicate<Waiter> fitsIntoSpare) {
+        enforce();
+        List<Waiter> earlier = waiters;
+        waiters = new ArrayList<>();
+        for (Waiter waiter : earlier) {
+            if (waiter.account.isClosed()) {
+                continue;
+            }
+            if (waiter.bytes == 0 ? !isExhausted()
+                    : waiter.account.hasRoom(waiter.bytes) || fitsIntoSpare.test(waiter)) {
+                waiter.account.waits(-1);
+                waiter.onRoom.run();
+            } else {
+                waiters.add(waiter);
+            }
+        }
+    }
+}

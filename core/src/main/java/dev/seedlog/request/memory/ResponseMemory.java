@@ -1,0 +1,34 @@
+package dev.seedlog.request.memory;
+
+import dev.seedlog.wire.WireEncodingException;
+import dev.seedlog.wire.WireMessage;
+import dev.seedlog.wire.WireWriter;
+
+/** Estimates the memory of a response that is not encoded yet. */
+public final class ResponseMemory {
+
+    /** Objects take about four times their encoded size. This leaves a margin. */
+    private static final int OBJECT_FACTOR = 8;
+
+    private ResponseMemory() {
+    }
+
+    /**
+     * The memory of a response or of a part of one, without its file regions.
+     *
+     * @param response null takes no memory
+     * @param maxEncodedBytes the encoded size at which measuring stops
+     */
+    public static long of(WireMessage response, short version, long maxEncodedBytes) {
+        if (response == null) {
+            return 0;
+        }
+        WireWriter measure = WireWriter.measuring().limitMemory(maxEncodedBytes);
+        try {
+            response.write(measure, version);
+        } catch (WireEncodingException e) {
+            // The request fails when its response is sent. Until then, the part that was measured counts.
+        }
+        return (long) OBJECT_FACTOR * measure.bufferedBytes();
+    }
+}

@@ -1,0 +1,5 @@
+/**
+ * The memory that clients can make a shard use, and who is evicted when it is short. Begin with
+ * {@link dev.seedlog.request.memory.MemoryBudget}. Stored state has limits of its own.
+ */
+package dev.seedlog.request.memory;

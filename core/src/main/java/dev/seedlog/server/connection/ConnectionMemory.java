@@ -1,0 +1,107 @@
+package dev.seedlog.server.connection;
+
+import dev.seedlog.request.memory.MemoryAccount;
+import dev.seedlog.request.memory.MemoryBudget;
+import dev.seedlog.wire.frame.FrameBuffers;
+import dev.seedlog.wire.frame.FrameMemory;
+import org.agrona.MutableDirectBuffer;
+
+/**
+ * Charges the buffers of a connection to its account. The buffer of a frame grows as bytes arrive, by a factor of 16.
+ * So a client must send a 16th of the memory that it gets, and at most a 15th of a frame is copied.
+ */
+final class ConnectionMemory implements FrameMemory {
+
+    private static final int GROWTH = 16;
+    private static final int MARGIN_PART = 4;
+
+    private final MemoryAccount account;
+    private final FrameBuffers buffers;
+    private final Runnable onResumed;
+    private long frameBytes;
+    private long networkBytes;
+    private long stateBytes;
+
+    /**
+     * Starts without buffers.
+     *
+     * @param onResumed runs when a frame no longer waits for memory
+     */
+    ConnectionMemory(MemoryAccount account, FrameBuffers buffers, Runnable onResumed) {
+        this.onResumed = onResumed;
+        this.account = account;
+        this.buffers = buffers;
+    }
+
+    /** The largest frame that fits into a budget, together with the buffer that it grows from. */
+    static long maxFrameBytes(long budgetBytes) {
+        return MemoryBudget.grantableBytes(budgetBytes) / (GROWTH + 1) * GROWTH;
+    }
+
+    /** The smallest budget for a frame, with a margin for other connections. */
+    static long minBudgetBytes(int frameBytes) {
+        return frameBytes + frameBytes / MARGIN_PART;
+    }
+
+    @Override
+    public MutableDirectBuffer acquire(int sizeBytes, int arrivedBytes, Runnable onFree) {
+        int wantedBytes = sizeBytes;
+        while (wantedBytes > FrameBuffers.MIN_BYTES && wantedBytes / GROWTH > arrivedBytes) {
+            wantedBytes /= GROWTH;
+        }
+        int capacity = FrameBuffers.capacityFor(wantedBytes);
+        // The smallest buffer costs no more than the bytes that would wait for it.
+        if (capacity > FrameBuffers.MIN_BYTES && !account.hasRoom(capacity)) {
+            account.await(capacity, () -> {
+                onFree.run();
+                onResumed.run();
+            });
+            return null;
+        }
+        MutableDirectBuffer buffer = buffers.acquire(capacity, onFree);
+        if (buffer != null) {
+            frameBytes += capacity;
+            account.charge(capacity);
+        }
+        return buffer;
+    }
+
+    @Override
+    public void release(MutableDirectBuffer buffer) {
+        frameBytes -= buffer.capacity();
+        account.charge(-buffer.capacity());
+        buffers.release(buffer);
+    }
+
+    @Override
+    public void later(Runnable callback) {
+        buffers.later(callback);
+    }
+
+    /**
+     * Charges the change of the memory that is not granted in advance.
+     *
+     * @param newNetworkBytes the memory of queued responses and of TLS
+     * @param newStateBytes all other memory that the connection keeps between requests
+     */
+    void update(long newNetworkBytes, long newStateBytes) {
+        account.charge(newNetworkBytes - networkBytes + newStateBytes - stateBytes);
+        networkBytes = newNetworkBytes;
+        stateBytes = newStateBytes;
+    }
+
+    /** The memory of frames and requests, which returns to 0 when all are complete. */
+    long requestBytes() {
+        return account.bytes() - networkBytes - stateBytes;
+    }
+
+    /** The buffer of the incomplete frame. */
+    long frameBytes() {
+        return frameBytes;
+    }
+
+    /** The memory of queued responses and of TLS. */
+    long networkBytes() {
+        return networkBytes;
+    }
+}

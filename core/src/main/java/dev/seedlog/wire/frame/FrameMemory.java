@@ -1,0 +1,22 @@
+package dev.seedlog.wire.frame;
+
+import org.agrona.MutableDirectBuffer;
+
+/** The source of buffers for a connection's frames that arrive in several pieces. */
+public interface FrameMemory {
+
+    /**
+     * Returns a buffer for a frame. It has room for the whole frame, or for more than has arrived.
+     *
+     * @param arrivedBytes the bytes of the frame that have arrived
+     * @return null if there is no memory; then {@code onFree} is called once, in a later turn
+     * @throws FrameSizeException if the process does not have enough memory at all
+     */
+    MutableDirectBuffer acquire(int frameBytes, int arrivedBytes, Runnable onFree);
+
+    /** Releases a buffer. Its bytes are valid until the end of the turn. */
+    void release(MutableDirectBuffer buffer);
+
+    /** Calls back in a later turn. */
+    void later(Runnable callback);
+}

@@ -1,0 +1,144 @@
+package dev.seedlog.request.memory;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.seedlog.env.Probes;
+import dev.seedlog.env.TimerQueue;
+import dev.seedlog.machine.FakeClock;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+class MemoryBudgetTest {
+
+    private final FakeClock clock = new FakeClock();
+    private final TimerQueue timers = new TimerQueue(clock);
+    private final MemoryBudget budget = new MemoryBudget(8_000, timers, Probes.NONE);
+    private final List<String> events = new ArrayList<>();
+
+    @Test
+    void manySmallAccountsDoNotProtectTheirUser() {
+        new Holder("alice", 2_000);
+        for (int i = 0; i < 70; i++) {
+            new Holder("mallory", 100);
+        }
+        budget.enforce();
+        assertEquals(Set.of("mallory evicted"), Set.copyOf(events));
+        assertTrue(budget.usedBytes() <= 8_000);
+    }
+
+    @Test
+    void anExhaustedBudgetIsEnforcedInTheNextTurn() {
+        Holder holder = new Holder("mallory", 9_000);
+        assertTrue(holder.account.isExhausted());
+        passMillis(1);
+        assertEquals(0, budget.usedBytes());
+        holder.account.charge(100);
+        assertEquals(0, budget.usedBytes(), "a closed account ignores charges");
+    }
+
+    @Test
+    void memoryThatMovesIsWaitedForUntilItStalls() {
+        Holder holder = new Holder("bob", 7_000);
+        holder.moving = true;
+        new Holder("alice", 0).await(1_000);
+        passMillis(1_000);
+        assertEquals(List.of(), events);
+        holder.moving = false;
+        passMillis(100);
+        assertEquals(List.of("bob evicted", "alice served"), events);
+    }
+
+    @Test
+    void theSmallestUserIsServedFirstAndSmallWaitersPassLargeOnes() {
+        Holder holder = new Holder("bob", 6_000);
+        holder.moving = true;
+        new Holder("mallory", 1_000).await(1_000);
+        new Holder("carol", 0).await(5_000);
+        new Holder("alice", 0).await(1_000);
+        passMillis(1);
+        holder.account.charge(-1_000);
+        passMillis(1);
+        assertEquals(List.of("alice served"), events);
+    }
+
+    @Test
+    void aSmallUserNeedNotWaitForALargeOne() {
+        new Holder("bob", 7_000).moving = true;
+        new Holder("bob", 0).await(400);
+        new Holder("alice", 0).await(400);
+        passMillis(1);
+        assertEquals(List.of("alice served"), events);
+    }
+
+    @Test
+    void waitersThatBlockEachOtherAreEvicted() {
+        new Holder("bob", 3_000).await(2_000);
+        new Holder("carol", 3_500).await(2_000);
+        passMillis(1);
+        assertEquals(List.of("carol evicted", "bob served"), events);
+    }
+
+    @Test
+    void nodesHaveAReserve() {
+        Holder node = new Holder("node", 0);
+        node.account.markAsNode();
+        Holder client = new Holder("mallory", 8_000);
+        assertFalse(client.account.hasRoom(0));
+        assertTrue(node.account.hasRoom(1_000));
+        node.account.charge(3_000);
+        budget.enforce();
+        assertEquals(List.of("mallory evicted"), events);
+    }
+
+    @Test
+    void clientsThatClaimToBeNodesCannotExceedTheBudget() {
+        new Holder("alice", 100);
+        new Holder("mallory", 10_000).account.markAsNode();
+        budget.enforce();
+        assertEquals(List.of("mallory evicted"), events);
+    }
+
+    private void passMillis(long millis) {
+        clock.advanceMillis(millis);
+        timers.expire();
+    }
+
+    /** The owner of an account, which records what happens to it. */
+    private final class Holder implements MemoryAccount.Owner {
+        private final String user;
+        private final MemoryAccount account = budget.open(this);
+        private boolean moving;
+
+        private Holder(String user, long bytes) {
+            this.user = user;
+            account.charge(bytes);
+        }
+
+        private void await(long bytes) {
+            account.await(bytes, () -> {
+                account.charge(bytes);
+                events.add(user + " served");
+            });
+        }
+
+        @Override
+        public String user() {
+            return user;
+        }
+
+        @Override
+        public long movingBytes() {
+            return moving ? account.bytes() : 0;
+        }
+
+        @Override
+        public void evict() {
+            events.add(user + " evicted");
+            account.close();
+        }
+    }
+}
