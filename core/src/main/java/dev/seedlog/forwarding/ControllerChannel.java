@@ -1,12 +1,15 @@
 package dev.seedlog.forwarding;
 
 import dev.seedlog.base.HostPort;
+import dev.seedlog.base.Uuid;
 import dev.seedlog.controller.ControllerCall;
 import dev.seedlog.env.CloseReason;
 import dev.seedlog.env.ShardEnv;
 import dev.seedlog.env.Timer;
 import dev.seedlog.machine.Refusal;
 import dev.seedlog.machine.Reply;
+import dev.seedlog.metadata.AclsImage;
+import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metric.TrafficMeter;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.ErrorCode;
@@ -19,6 +22,7 @@ import dev.seedlog.wire.frame.FrameBuffers;
 import dev.seedlog.wire.frame.RequestChannel;
 import dev.seedlog.wire.frame.ResponseHandler;
 import dev.seedlog.wire.message.EnvelopeResponse;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.slf4j.Logger;
@@ -285,6 +289,9 @@ public final class ControllerChannel implements ControllerGateway {
         private final long deadlineNanos;
         private final Reply<A> reply;
         private final long submittedNanos = env.clock().nanoTime();
+        /** The ACLs and the names of topics by which this node has authorized the client. */
+        private final AclsImage acls = location.image().security().acls();
+        private final Map<String, Uuid> topicIds = location.image().topics().idByName();
         private long sentNanos;
         private boolean done;
 
@@ -298,7 +305,18 @@ public final class ControllerChannel implements ControllerGateway {
             this.reply = reply;
         }
 
+        /**
+         * Submits the request to the controller on this node, which does not authorize a client again. If this node
+         * has become the controller while the request waited, it may have authorized it by outdated metadata.
+         */
         void decide(ControllerGateway controller) {
+            MetadataImage image = location.image();
+            if (call.client() != null
+                    && (acls != image.security().acls() || !topicIds.equals(image.topics().idByName()))) {
+                refuse(new Refusal(ErrorCode.NOT_CONTROLLER, "ACLs or topics have changed while the request waited"
+                        + " for a controller. Send it again."));
+                return;
+            }
             asked.put(number, this);
             sentNanos = env.clock().nanoTime();
             long leftNanos = Math.max(0, deadlineNanos - env.clock().nanoTime());

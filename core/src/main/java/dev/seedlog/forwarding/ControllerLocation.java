@@ -1,6 +1,7 @@
 package dev.seedlog.forwarding;
 
 import dev.seedlog.base.HostPort;
+import dev.seedlog.metadata.MetadataImage;
 import java.util.Optional;
 
 /** The location of the active controller, which is the leader of the metadata quorum. */
@@ -11,4 +12,7 @@ public interface ControllerLocation {
 
     /** The address of the active controller on another node, or null. */
     HostPort remoteAddress();
+
+    /** The committed metadata of this node, by which it authorizes its clients. */
+    MetadataImage image();
 }

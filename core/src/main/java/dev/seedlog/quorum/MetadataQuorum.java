@@ -115,7 +115,7 @@ public final class MetadataQuorum implements ControllerLocation {
         return driver;
     }
 
-    /** The committed metadata. */
+    @Override
     public MetadataImage image() {
         return loader.image();
     }

@@ -59,7 +59,7 @@ public final class MetadataFilter implements AccessFilter<MetadataRequest> {
                 all ? request : request.toBuilder().topics(allowed).build(), next, response -> {
                     List<MetadataResponseTopic> topics = new ArrayList<>(denied);
                     if (!none) {
-                        response.topics().forEach(topic -> addVisible(access, topic, all, topics));
+                        response.topics().forEach(topic -> addVisible(access, topic, allowed, topics));
                     }
                     return response.toBuilder().topics(topics).clusterAuthorizedOperations(
                             Checks.clusterOperations(access, response.clusterAuthorizedOperations())).build();
@@ -90,13 +90,23 @@ public final class MetadataFilter implements AccessFilter<MetadataRequest> {
                 .topicAuthorizedOperations(Integer.MIN_VALUE).build();
     }
 
-    private static void addVisible(ClientAccess access, MetadataResponseTopic topic, boolean all,
-                                   List<MetadataResponseTopic> visible) {
+    /**
+     * Checks a topic of the response again. While the request waited for the creation of topics, its ACL may have been
+     * removed, or its id may have become known.
+     *
+     * @param requested the topics that the request names
+     */
+    private static void addVisible(ClientAccess access, MetadataResponseTopic topic,
+                                   List<MetadataRequestTopic> requested, List<MetadataResponseTopic> visible) {
         if (topic.name() == null) {
             visible.add(topic);
-        } else if (!all || access.has(AclOperation.DESCRIBE, ResourceType.TOPIC, topic.name())) {
+        } else if (topic.errorCode() != ErrorCode.NONE.code()
+                || access.has(AclOperation.DESCRIBE, ResourceType.TOPIC, topic.name())) {
             visible.add(topic.toBuilder().topicAuthorizedOperations(Checks.operations(access,
                     topic.topicAuthorizedOperations(), ResourceType.TOPIC, topic.name())).build());
+        } else {
+            requested.stream().filter(each -> topic.name().equals(access.nameOf(each.topicId(), each.name())))
+                    .findFirst().ifPresent(each -> visible.add(denied(each)));
         }
     }
 }

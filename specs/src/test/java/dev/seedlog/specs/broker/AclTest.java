@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import dev.seedlog.base.BufferSlice;
 import dev.seedlog.base.Nanos;
 import dev.seedlog.base.Uuid;
+import dev.seedlog.log.Batches;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.Payload;
@@ -47,6 +48,7 @@ class AclTest extends BrokerTest {
     private static final List<String> READABLE = List.of("a", "b", "c", "d");
     private static final byte TOPIC = 2;
     private static final byte GROUP = 3;
+    private static final byte TRANSACTIONAL_ID = 5;
     private static final byte READ = 3;
     private static final byte WRITE = 4;
     private static final byte CREATE = 5;
@@ -268,6 +270,25 @@ class AclTest extends BrokerTest {
         JoinGroupResponse response = alice.answer(Api.JOIN_GROUP, 3, JoinGroupResponse::read);
         assertEquals(ErrorCode.GROUP_AUTHORIZATION_FAILED.code(), response.errorCode());
         assertEquals(List.of(), response.members());
+    }
+
+    /** There is no transaction coordinator, so the verification is retried for two seconds. */
+    @Test
+    void aProduceThatWaitsForItsVerificationIsDeniedAfterItsAclWasRemoved() {
+        restartWith("authorizer.class.name", AUTHORIZER, "super.users", "User:admin;User:ANONYMOUS",
+                "add.partitions.to.txn.retry.backoff.max.ms", "2000");
+        TestClient admin = login("admin");
+        assertEquals(0, create(admin, "a"));
+        allow(admin, "a", WRITE);
+        allow(admin, TRANSACTIONAL_ID, "t", WRITE);
+        TestClient alice = login("alice");
+        byte[] batch = DataPath.bytes(Batches.at(DataPath.NOW).producer(7, 0, 0).transactional().records(1, 1));
+        alice.send(Api.PRODUCE, 12, DataPath.produceRequest("a", Uuid.ZERO, 0, DataPath.ALL, batch).toBuilder()
+                .transactionalId("t").build());
+        world().runFor(Nanos.ofSeconds(1));
+        assertFalse(alice.hasFrame());
+        forbid(admin, "a");
+        assertEquals(DENIED, DataPath.only(alice.answer(Api.PRODUCE, 12, ProduceResponse::read)).errorCode());
     }
 
     /** Followers see uncommitted records and have no quotas. */

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.base.HostPort;
+import dev.seedlog.controller.ClientCall;
 import dev.seedlog.controller.ControllerCall;
 import dev.seedlog.controller.CreateTopicsHandler;
 import dev.seedlog.controller.NodeRegistrationHandler;
@@ -16,6 +17,9 @@ import dev.seedlog.forwarding.ControllerLocation;
 import dev.seedlog.forwarding.QuorumCalls;
 import dev.seedlog.machine.Refusal;
 import dev.seedlog.machine.Reply;
+import dev.seedlog.metadata.AclsImage;
+import dev.seedlog.metadata.MetadataImage;
+import dev.seedlog.metadata.SecurityImage;
 import dev.seedlog.request.RequestContext;
 import dev.seedlog.request.RequestHandler;
 import dev.seedlog.server.admission.ConnectionLimits;
@@ -33,6 +37,7 @@ import dev.seedlog.wire.message.CreateTopicsRequest;
 import dev.seedlog.wire.message.CreateTopicsResponse;
 import dev.seedlog.wire.message.DescribeQuorumRequest;
 import dev.seedlog.wire.message.DescribeQuorumResponse;
+import dev.seedlog.wire.message.RequestHeader;
 import dev.seedlog.wire.message.UnregisterBrokerRequest;
 import java.util.ArrayList;
 import java.util.List;
@@ -55,6 +60,9 @@ class ForwardingTest {
     private Script broker;
     private ControllerChannels channels;
     private ConnectionManager host;
+    private HostPort remote = CONTROLLER;
+    private ControllerGateway local;
+    private MetadataImage image = MetadataImage.EMPTY;
 
     /** A response that no version can encode. */
     private static DescribeQuorumResponse withoutEncoding() {
@@ -90,12 +98,17 @@ class ForwardingTest {
         broker.submit(env -> channels = new ControllerChannels(env, 2, new ControllerLocation() {
             @Override
             public Optional<ControllerGateway> localController() {
-                return Optional.empty();
+                return Optional.ofNullable(local);
             }
 
             @Override
             public HostPort remoteAddress() {
-                return CONTROLLER;
+                return remote;
+            }
+
+            @Override
+            public MetadataImage image() {
+                return image;
             }
         }, 9_000));
         world.runFor(SECOND / 100);
@@ -170,6 +183,34 @@ class ForwardingTest {
         start();
         askQuorumThenTopics();
         assertEquals(List.of("topics answered"), outcomes, "this controller does not know DescribeQuorum");
+    }
+
+    @Test
+    void aClientsRequestIsNotDecidedByOutdatedAclsWhenItsNodeBecomesTheController() {
+        start();
+        remote = null;
+        RequestContext client = new RequestContext(null, Api.CREATE_TOPICS, RequestHeader.builder().build());
+        var call = new ClientCall<>(CreateTopicsHandler.CALL, client);
+        CreateTopicsRequest request = CreateTopicsRequest.builder().build();
+        broker.submit(env -> ask("before", channels.requests(), call, request));
+        world.runFor(SECOND / 10);
+        SecurityImage security = image.security();
+        image = new MetadataImage(image.features(), image.cluster(), image.topics(), image.configs(), -1,
+                new SecurityImage(security.quotas(), new AclsImage(security.acls().byId(),
+                        security.acls().byResource()), security.scram(), security.tokens()));
+        broker.submit(env -> ask("after", channels.requests(), call, request));
+        world.runFor(SECOND / 10);
+
+        local = new ControllerGateway() {
+            @Override
+            public <Q extends WireMessage, A extends WireMessage> void submit(
+                    ControllerCall<Q, A> any, short version, Q decided, long timeoutMs, Reply<A> reply) {
+                reply.answer(null);
+            }
+        };
+        world.runFor(SECOND);
+        assertEquals(List.of("after answered", "before " + ErrorCode.NOT_CONTROLLER),
+                outcomes.stream().sorted().toList());
     }
 
     @Test

@@ -118,6 +118,14 @@ class BrokenRulesTest {
     }
 
     @Test
+    void aHandlerThatFindsAReplicaWithoutAGrantIsRefused() {
+        snippets.writeClass("dev.seedlog.replica.Replicas", "public Object find() { return null; }");
+        snippets.writeClass("dev.seedlog.server.api.CarelessHandler",
+                "Object read(dev.seedlog.replica.Replicas replicas) { return replicas.find(); }");
+        assertRefused(HouseRules.replicasNeedAGrant(), "CarelessHandler");
+    }
+
+    @Test
     void aClassCalledFutureIsRefused() {
         snippets.writeClass("dev.seedlog.base.AppendFuture", "");
         assertRefused(HouseRules.nothingCalledFuture(), "AppendFuture");

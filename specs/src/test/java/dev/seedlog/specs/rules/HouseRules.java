@@ -60,6 +60,19 @@ final class HouseRules {
                 .because("a class that knows so many others has more than one task");
     }
 
+    /**
+     * Code that serves clients finds replicas with a grant, by {@code PartitionLookup}. The exceptions neither read nor
+     * append records: two handlers of log directories, and one that needs the leader of a group's partition.
+     */
+    static ArchRule replicasNeedAGrant() {
+        return noClasses().that().resideInAnyPackage("dev.seedlog.server..", "dev.seedlog.replica.fetch..")
+                .and().haveNameNotMatching(".*\\.(DescribeLogDirs|AlterReplicaLogDirs|TxnOffsetCommit)Handler")
+                .should().accessTargetWhere(DescribedPredicate.describe("a replica is found without a grant",
+                        access -> access.getTargetOwner().getName().equals("dev.seedlog.replica.Replicas")
+                                && access.getName().matches("find|all")))
+                .allowEmptyShould(true).because("a forgotten check must not expose a partition");
+    }
+
     /** No class is a future: work that waits is an object with a name and an end. */
     static ArchRule nothingCalledFuture() {
         return noClasses().should().haveSimpleNameContaining("Future").allowEmptyShould(true)

@@ -54,6 +54,11 @@ class HouseRulesTest {
     }
 
     @Test
+    void handlersFindReplicasWithAGrant() {
+        HouseRules.replicasNeedAGrant().check(CORE);
+    }
+
+    @Test
     void nothingInCoreIsCalledFuture() {
         HouseRules.nothingCalledFuture().check(CORE);
     }
