@@ -92,3 +92,21 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} spends {{ $value | humanizePercentage }} of its time on garbage collection"
           description: "Give it more memory: KAFKA_HEAP_OPTS=-Xmx4g."
+      - alert: SeedlogBudgetNearlyUsed
+        expr: kafka_server_budget_used / kafka_server_budget_max > 0.7
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} uses {{ $value | humanizePercentage }} of the budget {{ $labels.resource }}"
+          description: "The section Budgets of OPERATION.md names the setting of each budget."
+      - alert: SeedlogBudgetRejects
+        expr: increase(kafka_server_budget_rejections[10m]) > 0
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} rejects requests or connections that exceed the budget {{ $labels.resource }}"
+      - alert: SeedlogRequestsWaitForTurns
+        expr: min_over_time(kafka_server_budget_waiting{resource="turn-work"}[5m]) > 0
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} has had more batches to decompress than it can for five minutes"
+          description: "Look for batches with extreme compression ratios, and for topics that recompress them."

@@ -34,6 +34,7 @@ public final class Controller implements ReplicatedMachine<MetadataRecord>, Cont
     private final RandomSource random;
     private final List<MetadataRecord> bootstrap;
     private final SupportedFeatures supported;
+    private final MetadataBudget budget;
     private final RecordApplier applier;
     private final BrokerSessions sessions;
     private final Map<Integer, Long> registrationOffsets = new TreeMap<>();
@@ -41,6 +42,8 @@ public final class Controller implements ReplicatedMachine<MetadataRecord>, Cont
     private DelegationTokens delegationTokens = new DelegationTokens(DelegationTokenSettings.DISABLED);
     private MetadataImage image = MetadataImage.EMPTY;
     private MetadataImage beforeTransaction;
+    private MetadataUsage usage = MetadataUsage.EMPTY;
+    private MetadataUsage usageBeforeTransaction;
     private boolean active;
     private long nextRebalanceNanos = NEVER;
     private long nextUncleanElectionNanos = NEVER;
@@ -53,7 +56,8 @@ public final class Controller implements ReplicatedMachine<MetadataRecord>, Cont
      * @param bootstrap the records of {@code bootstrap.checkpoint}, for an empty log
      */
     public Controller(ControllerSettings settings, ConfigSchema schema, RandomSource random,
-                      List<MetadataRecord> bootstrap, SupportedFeatures supported) {
+                      List<MetadataRecord> bootstrap, SupportedFeatures supported, MetadataBudget budget) {
+        this.budget = budget;
         this.settings = settings;
         this.schema = schema;
         this.random = random;
@@ -87,6 +91,7 @@ public final class Controller implements ReplicatedMachine<MetadataRecord>, Cont
     @Override
     public void reset() {
         image = MetadataImage.EMPTY;
+        usage = MetadataUsage.EMPTY;
         beforeTransaction = null;
         registrationOffsets.clear();
         sessions.clear();
@@ -99,13 +104,21 @@ public final class Controller implements ReplicatedMachine<MetadataRecord>, Cont
     @Override
     public void apply(MetadataRecord record, long offset) {
         switch (record.type()) {
-            case BEGIN_TRANSACTION -> beforeTransaction = image;
+            case BEGIN_TRANSACTION -> {
+                beforeTransaction = image;
+                usageBeforeTransaction = usage;
+            }
             case END_TRANSACTION -> beforeTransaction = null;
             case ABORT_TRANSACTION -> {
+                usage = beforeTransaction == null ? usage : usageBeforeTransaction;
                 image = beforeTransaction == null ? image : beforeTransaction;
                 beforeTransaction = null;
             }
-            default -> image = applier.apply(image, record, offset);
+            default -> {
+                MetadataImage before = image;
+                image = applier.apply(before, record, offset);
+                usage = usage.after(before, record);
+            }
         }
         if (record.value() instanceof RegisterBrokerRecord registration) {
             Long before = registrationOffsets.put(registration.brokerId(), offset);
@@ -117,6 +130,11 @@ public final class Controller implements ReplicatedMachine<MetadataRecord>, Cont
             registrationOffsets.remove(gone.brokerId());
             sessions.end(gone.brokerId());
         }
+    }
+
+    @Override
+    public void admit(Decision<MetadataRecord, ?> decision) {
+        budget.admit(image, usage, decision.records());
     }
 
     /**
@@ -210,10 +228,11 @@ public final class Controller implements ReplicatedMachine<MetadataRecord>, Cont
         return intervalNanos == 0 ? NEVER : at.nowNanos() + intervalNanos;
     }
 
-    /** Reports the heartbeats of brokers, and the clients that have a quota. */
+    /** Reports the heartbeats of brokers, the clients that have a quota, and the budgets. */
     public void report(MetricReport report, long nowNanos) {
         sessions.report(report, nowNanos);
         mutations.report(report, nowNanos);
+        budget.report(report, usage);
     }
 
     /** Sets the time over which clients accumulate unused {@code controller_mutation_rate}. */

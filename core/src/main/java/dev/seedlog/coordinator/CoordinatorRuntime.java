@@ -74,6 +74,11 @@ public final class CoordinatorRuntime<T, M extends CoordinatorMachine<T>> implem
                 ? NO_PARTITION : partitionFor(key, found.partitionCount());
     }
 
+    /** The size of the largest state of a partition on this shard. */
+    public long maxSizeBytes() {
+        return led.values().stream().mapToLong(partition -> partition.machine().sizeBytes()).max().orElse(0);
+    }
+
     /** Kafka's mapping: the absolute value of the hash modulo the number of partitions; 0 for the smallest int. */
     public static int partitionFor(String key, int partitions) {
         return Math.max(0, Math.abs(key.hashCode())) % partitions;

@@ -13,6 +13,11 @@ import java.util.List;
  */
 public interface Disk {
 
+    /** The number of files and sockets that the process may have open at once. */
+    default int maxOpenFiles() {
+        return Integer.MAX_VALUE;
+    }
+
     /** Opens a file. */
     DiskFile open(String path, OpenMode mode);
 

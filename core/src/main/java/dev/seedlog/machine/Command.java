@@ -10,4 +10,9 @@ public interface Command<T, A> {
      * @throws RefusedException if the whole command is rejected
      */
     Decision<T, A> decide(DecisionPoint at);
+
+    /** A command that only completes work that was admitted before. No {@link StateBudget} rejects it. */
+    @FunctionalInterface
+    interface Admitted<T, A> extends Command<T, A> {
+    }
 }

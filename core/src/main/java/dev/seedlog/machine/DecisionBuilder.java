@@ -3,6 +3,7 @@ package dev.seedlog.machine;
 import dev.seedlog.wire.ErrorCode;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 
 /**
  * Builds a decision that changes volatile state or responds to deferred requests. Nothing takes effect before the
@@ -34,6 +35,15 @@ public final class DecisionBuilder<T> {
     /** Adds a change of volatile state. Changes run in the order in which they were added. */
     public void change(Runnable change) {
         changes.add(change);
+    }
+
+    /**
+     * Adds a change of volatile state whose size a client decides.
+     *
+     * @param growth called when the decision is complete, before any change has run
+     */
+    public void change(Supplier<Growth> growth, Runnable change) {
+        changes.add(new Growth.Change(growth, change));
     }
 
     /**

@@ -145,7 +145,11 @@ public final class MachineHost<T> {
         long request = ++lastRequest;
         Batched<T, A> decided;
         try {
-            decided = batched(command.decide(point(request)));
+            Decision<T, A> decision = command.decide(point(request));
+            if (!(command instanceof Command.Admitted)) {
+                machine.admit(decision);
+            }
+            decided = batched(decision);
         } catch (RefusedException e) {
             // The reason may be uncommitted state, so the error waits for its commit.
             queue.holdRefusal(log.endOffset(), deadlineNanos, e.refusal(), reply);

@@ -13,6 +13,14 @@ public interface ReplicatedMachine<T> {
     void apply(T record, long offset);
 
     /**
+     * Checks a command's decision against the {@link StateBudget} of the machine, before anything is appended.
+     * Decisions of timers are not checked.
+     *
+     * @throws RefusedException if the state would grow beyond its limit
+     */
+    void admit(Decision<T, ?> decision);
+
+    /**
      * This node became the active leader: the whole log is applied and committed. Sessions restart with their full
      * timeouts, since no node received heartbeats in the meantime.
      *

@@ -228,6 +228,7 @@ final class BrokerRole {
     /** Reports the partitions and requests of this shard. */
     void report(MetricReport report) {
         data.report(report);
+        node.admission().report(report);
         if (serving != null) {
             serving.report(report);
         }

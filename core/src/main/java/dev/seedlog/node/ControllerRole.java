@@ -7,6 +7,7 @@ import dev.seedlog.base.config.ProcessRole;
 import dev.seedlog.controller.Controller;
 import dev.seedlog.controller.ControllerSettings;
 import dev.seedlog.controller.DelegationTokenSettings;
+import dev.seedlog.controller.MetadataBudget;
 import dev.seedlog.env.LogLevels;
 import dev.seedlog.env.RequestFailures;
 import dev.seedlog.env.ShardEnv;
@@ -52,6 +53,7 @@ final class ControllerRole {
     private final ApiTable apis = new ApiTable();
     private final RequestFailures failures;
     private final ConnectionManager connections;
+    private final ConnectionCounts counts;
     private final BrokerWatches watches;
     /** Null until the quorum has started, as are the controller and the registration. */
     private MetadataQuorum quorum;
@@ -72,9 +74,10 @@ final class ControllerRole {
         this.watches = new BrokerWatches(env, config.nodeId(), config.interBrokerListenerName(), this::onBrokerGone);
         ConnectionLimits limits = NodeListeners.limits(config, config.config());
         this.failures = new RequestFailures(env.clock(), env.probes());
+        this.counts = new ConnectionCounts(env.network(), limits,
+                NodeLimits.of(env, config).connections(ProcessRole.CONTROLLER));
         this.connections = new ConnectionManager(env, limits, MemoryBudgets.ofController(env, config),
-                new RequestPipeline(apis, failures),
-                new ConnectionCounts(env.network(), limits),
+                new RequestPipeline(apis, failures), counts,
                 SaslListeners.of(config, env, () -> MetadataImage.EMPTY), CertificatePrincipals.of(config));
         connections.hold();
         listeners.open(connections, true);
@@ -89,9 +92,10 @@ final class ControllerRole {
 
     /** The state machine of the controller; {@code firstRecords} are appended if this node founds the cluster. */
     Controller controller(List<MetadataRecord> firstRecords) {
+        NodeLimits limits = NodeLimits.of(env, config);
         Controller made = new Controller(ControllerSettings.of(clusterId, config.config()),
                 new BrokerConfigSchema(config), env.random().fork("controller"), firstRecords,
-                SupportedFeatures.CURRENT);
+                SupportedFeatures.CURRENT, new MetadataBudget(limits.metadataBytes(), limits.replicas(), env.clock()));
         made.saveMutationsFor(Nanos.ofSeconds(config.config().getInt(BrokerConfigKeys.CONTROLLER_QUOTA_WINDOW_NUM)
                 * config.config().getLong(BrokerConfigKeys.CONTROLLER_QUOTA_WINDOW_SIZE_SECONDS)));
         made.createDelegationTokens(DelegationTokenSettings.of(config.config()));
@@ -121,6 +125,7 @@ final class ControllerRole {
     /** Reports the requests of controller listeners. */
     void report(MetricReport report) {
         connections.report(report);
+        counts.report(report, "controller-connections");
     }
 
     /** Whether the controller follows or leads the metadata log. */

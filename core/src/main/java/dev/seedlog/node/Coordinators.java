@@ -18,9 +18,11 @@ import dev.seedlog.group.GroupCoordinatorMetrics;
 import dev.seedlog.group.GroupRecord;
 import dev.seedlog.group.GroupRecordCodec;
 import dev.seedlog.group.machine.GroupMachine;
+import dev.seedlog.machine.StateBudget;
 import dev.seedlog.metadata.BrokerImage;
 import dev.seedlog.metadata.MetadataDelta;
 import dev.seedlog.metadata.MetadataView;
+import dev.seedlog.metadata.TopicImage;
 import dev.seedlog.metric.MetricReport;
 import dev.seedlog.record.Codecs;
 import dev.seedlog.record.Compression;
@@ -30,6 +32,7 @@ import dev.seedlog.txn.TransactionConfig;
 import dev.seedlog.txn.TransactionMachine;
 import dev.seedlog.txn.TransactionRecord;
 import dev.seedlog.wire.message.AllocateProducerIdsRequest;
+import java.util.function.LongSupplier;
 
 /** The group and transaction coordinators of a shard, and its producer ids. */
 final class Coordinators {
@@ -43,17 +46,33 @@ final class Coordinators {
     private final GroupCoordinatorMetrics groupMetrics;
     private final TransactionCoordinator transactions;
     private final ProducerIdBlocks producerIds;
+    private final StateBudget groupBudget;
+    private final StateBudget transactionBudget;
 
     /** Creates the coordinators without partitions. */
     Coordinators(ShardEnv env, NodeConfig config, MetadataView metadata, Codecs codecs, BrokerRequests brokers,
                  ShardControllerRequests controller) {
         groupMetrics = new GroupCoordinatorMetrics(env.clock()::nanoTime);
-        groups = groups(env, config.config(), metadata, codecs, groupMetrics);
+        NodeLimits limits = NodeLimits.of(env, config);
+        groupBudget = new StateBudget("group-bytes", BrokerConfigKeys.SEEDLOG_GROUP_STATE_MAX_BYTES,
+                perPartition(limits.groupBytes(), InternalTopics.CONSUMER_OFFSETS, metadata), env.clock());
+        transactionBudget = new StateBudget("transaction-bytes", BrokerConfigKeys.SEEDLOG_TRANSACTION_STATE_MAX_BYTES,
+                perPartition(limits.transactionBytes(), InternalTopics.TRANSACTION_STATE, metadata), env.clock());
+        groups = groups(env, config.config(), metadata, codecs);
         producerIds = new ProducerIdBlocks(reply -> controller.allocateProducerIds(
                 AllocateProducerIdsRequest.builder().brokerId(config.nodeId())
                         .brokerEpoch(brokerEpoch(config.nodeId(), metadata)).build(), reply));
-        transactions = new TransactionCoordinator(InternalTopics.TRANSACTION_STATE, env, metadata, codecs,
-                producerIds, brokers, transactionConfig(config.config()), transactionLogs(config.config()));
+        transactions = new TransactionCoordinator(InternalTopics.TRANSACTION_STATE, env, metadata, producerIds, brokers,
+                transactionConfig(config.config()), tools(env, codecs, transactionLogs(config.config())),
+                transactionBudget);
+    }
+
+    /** The partitions of an internal topic get equal shares, because failovers can make one broker lead all. */
+    private static LongSupplier perPartition(long maxBytes, String topic, MetadataView metadata) {
+        return () -> {
+            TopicImage found = metadata.image().topics().topic(topic);
+            return found == null ? maxBytes : maxBytes / Math.max(1, found.partitionCount());
+        };
     }
 
     private static long brokerEpoch(int brokerId, MetadataView metadata) {
@@ -79,6 +98,8 @@ final class Coordinators {
         groups.report(report, "group-coordinator-metrics");
         groupMetrics.report(report);
         transactions.report(report);
+        groupBudget.report(report, groups.maxSizeBytes());
+        transactionBudget.report(report, transactions.machines().maxSizeBytes());
     }
 
     /** Starts to coordinate on the partitions that this shard leads. */
@@ -93,15 +114,18 @@ final class Coordinators {
         transactions.machines().onMetadata(delta);
     }
 
-    private static CoordinatorRuntime<GroupRecord, GroupMachine> groups(ShardEnv env, Config config,
-                                                                        MetadataView metadata, Codecs codecs,
-                                                                        GroupCoordinatorMetrics metrics) {
+    private CoordinatorRuntime<GroupRecord, GroupMachine> groups(ShardEnv env, Config config, MetadataView metadata,
+                                                                 Codecs codecs) {
         GroupConfig groupConfig = groupConfig(config);
         RandomSource random = env.random().fork("groups");
         return new CoordinatorRuntime<>(InternalTopics.CONSUMER_OFFSETS, metadata::image,
-                () -> new GroupMachine(groupConfig, random, metrics), new GroupRecordCodec(),
-                new CoordinatorTools(env.clock(), env.timers(), env.faults(),
-                        new RequestFailures(env.clock(), env.probes()), codecs, offsetLogs(config)));
+                () -> new GroupMachine(groupConfig, random, groupMetrics, groupBudget), new GroupRecordCodec(),
+                tools(env, codecs, offsetLogs(config)));
+    }
+
+    private static CoordinatorTools tools(ShardEnv env, Codecs codecs, CoordinatorLogSettings logs) {
+        return new CoordinatorTools(env.clock(), env.timers(), env.faults(),
+                new RequestFailures(env.clock(), env.probes()), codecs, logs);
     }
 
     private static CoordinatorLogSettings offsetLogs(Config config) {

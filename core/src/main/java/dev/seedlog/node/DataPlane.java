@@ -8,9 +8,11 @@ import dev.seedlog.coordinator.metrics.GroupMetrics;
 import dev.seedlog.env.ShardEnv;
 import dev.seedlog.forwarding.BrokerConnections;
 import dev.seedlog.forwarding.BrokerRequests;
+import dev.seedlog.log.PartitionLog;
 import dev.seedlog.log.compaction.LogCleaner;
 import dev.seedlog.log.config.CleanerConfig;
 import dev.seedlog.log.directory.LogStore;
+import dev.seedlog.log.producer.ProducerStates;
 import dev.seedlog.metadata.ConfigResource;
 import dev.seedlog.metadata.MetadataDelta;
 import dev.seedlog.metadata.MetadataImage;
@@ -23,11 +25,14 @@ import dev.seedlog.replica.LogDirectories;
 import dev.seedlog.replica.LogMaintenance;
 import dev.seedlog.replica.LogsRecovery;
 import dev.seedlog.replica.PartitionOwners;
+import dev.seedlog.replica.Replica;
 import dev.seedlog.replica.ReplicaMetrics;
 import dev.seedlog.replica.Replicas;
 import dev.seedlog.replica.Replication;
 import dev.seedlog.replica.ReplicationThrottles;
 import dev.seedlog.replica.leader.AppendTools;
+import dev.seedlog.replica.leader.ProducerBudget;
+import dev.seedlog.replica.leader.TurnBudget;
 import dev.seedlog.server.api.TransactionVerifier;
 import dev.seedlog.server.config.EffectiveBrokerConfigs;
 import dev.seedlog.server.config.ImageTopicConfigs;
@@ -61,11 +66,16 @@ final class DataPlane {
         owners = new PartitionOwners(env.shards().self(), env.shards().count());
         ShardEnv toBrokers = PeerNetwork.toBrokers(env, config);
         throttles = ReplicationThrottles.of(env, config, owners);
-        AppendTools tools = new AppendTools(env.clock(), codecs);
+        ProducerBudget producers =
+                new ProducerBudget(NodeLimits.of(env, config).producerBytes() / owners.count(), env.clock());
+        TurnBudget turns = new TurnBudget(config.config().getLong(BrokerConfigKeys.SEEDLOG_TURN_MAX_WORK),
+                env.timers(), env.faults(), env.probes());
+        AppendTools tools = new AppendTools(env.clock(), codecs, turns, producers);
         Replication replication =
                 Replication.of(toBrokers, config, metadata, controller, throttles, tools.topics());
         moves = new DirectoryMoves(all, replication.directories(), config.config(), env.clock(), env.timers());
         replicas = new Replicas(config.nodeId(), all, configs, tools, owners, replication, moves);
+        producers.countIn(this::producerStates);
         metrics = new ReplicaMetrics(replicas, config.config().getBoolean(BrokerConfigKeys.SEEDLOG_METRICS_PARTITIONS),
                 config.config().getInt(BrokerConfigKeys.TRANSACTION_MAX_TIMEOUT_MS));
         isrChecks = new IsrChecks(replicas, replication.lagNanos(), env.timers());
@@ -85,6 +95,11 @@ final class DataPlane {
                 new EndOffsets(replicas, metadata, brokers, env.timers()),
                 config.config().getBoolean(BrokerConfigKeys.SEEDLOG_METRICS_PARTITIONS));
         coordinators.follow(replicas);
+    }
+
+    private List<ProducerStates> producerStates() {
+        return replicas.all().stream().map(Replica::log).filter(log -> log != null).map(PartitionLog::producers)
+                .toList();
     }
 
     /** Applies the first complete metadata image. */
@@ -164,6 +179,7 @@ final class DataPlane {
         maintenance.stop();
         isrChecks.stop();
         cleaner.stop();
+        replicas.tools().budget().stop();
         replicas.stop();
         brokers.close();
     }
@@ -171,6 +187,7 @@ final class DataPlane {
     /** Writes the appends of this turn, then completes the requests that waited for them. */
     void endTurn() {
         replicas.endTurn();
+        replicas.tools().budget().endTurn();
         brokers.endTurn();
     }
 }

@@ -128,7 +128,8 @@ final class NodeDirectories implements LogDirectory.Listener {
     void open() {
         opening = paths.size();
         for (String path : paths) {
-            all.add(new LogDirectory(env, path, config.mostOpenFiles(env.shards().count()), intervals(config.config()),
+            int maxOpenFiles = NodeLimits.of(env, config).openLogFiles(env.shards().count());
+            all.add(new LogDirectory(env, path, maxOpenFiles, intervals(config.config()),
                     this));
         }
         for (LogDirectory directory : all) {

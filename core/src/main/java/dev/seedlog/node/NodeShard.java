@@ -72,7 +72,8 @@ final class NodeShard implements ShardProgram, NodeDirectories.Listener {
         this.post = new ShardMailbox(env.shards(), this::onMessage);
         ConnectionRates admission = new ConnectionRates(env, QuotaWindows.ofClients(config.config()),
                 new ConnectionCounts(env.network(),
-                        NodeListeners.limits(config, config.config())));
+                        NodeListeners.limits(config, config.config()),
+                        NodeLimits.of(env, config).connections(ProcessRole.BROKER)));
         this.others = new WorkerShards(post, directories, admission);
         this.parts = new NodeParts(config, env, new Codecs(instances), directories, listeners, admission, others,
                 control.logLevels());

@@ -107,7 +107,7 @@ final class WorkerShard implements ShardProgram {
         image = load.image();
         metadataOffset = load.offset();
         directories = new SharedDirectories(env, post, load.directories(),
-                config.mostOpenFiles(env.shards().count()), (share, reason) -> {
+                NodeLimits.of(env, config).openLogFiles(env.shards().count()), (share, reason) -> {
             if (data != null) {
                 data.replicas().directoryOffline(share);
             }

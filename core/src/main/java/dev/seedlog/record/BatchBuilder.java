@@ -189,7 +189,16 @@ public final class BatchBuilder {
             throw new IllegalArgumentException("offset delta " + offsetDelta + " does not follow " + lastOffsetDelta);
         }
         beginRecord(offsetDelta, record.timestamp(), record.unreadBytes());
-        record.copyUnread(copied);
+        record.copyUnread(copied, Integer.MAX_VALUE);
+    }
+
+    /** Like {@link #appendCopy}, but {@link #copyPiece} has to follow while the record has unread bytes. */
+    void beginCopy(RecordReader record) {
+        beginRecord(lastOffsetDelta + 1, record.timestamp(), record.unreadBytes());
+    }
+
+    void copyPiece(RecordReader record) {
+        record.copyUnread(copied, RecordWork.PIECE_BYTES);
     }
 
     private void putCopied(DirectBuffer source, int offset, int lengthBytes) {

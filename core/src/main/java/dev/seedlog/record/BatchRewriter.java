@@ -10,11 +10,15 @@ public final class BatchRewriter {
 
     private final RecordReader reader;
     private final BatchBuilder builder;
+    private final CompressionLevels levels;
+    private int workPerByte;
+    private boolean isInRecord;
 
     /** A rewriter that uses a shard's codecs. */
     public BatchRewriter(Codecs codecs, CompressionLevels levels, int maxDecompressedBytes) {
         this.reader = new RecordReader(codecs, maxDecompressedBytes);
         this.builder = new BatchBuilder(codecs, levels);
+        this.levels = levels;
     }
 
     /**
@@ -25,16 +29,45 @@ public final class BatchRewriter {
      * @throws BadBatchException if the new batch is larger than that
      */
     public BufferSlice rewrite(RecordBatch batch, Compression target, int maxBatchBytes) {
+        begin(batch, target, maxBatchBytes);
+        return advance(Long.MAX_VALUE);
+    }
+
+    /** Begins to {@link #rewrite} a batch. It must not change, nor the codecs be used, until it is complete. */
+    public void begin(RecordBatch batch, Compression target, int maxBatchBytes) {
         builder.begin(batch.baseOffset(), target)
                 .maxSize(maxBatchBytes)
                 .leaderEpoch(batch.partitionLeaderEpoch())
                 .producer(batch.producerId(), batch.producerEpoch(), batch.baseSequence())
                 .transactional(batch.isTransactional());
         reader.wrap(batch);
-        while (reader.nextToCopy()) {
-            builder.appendCopy(reader);
+        workPerByte = RecordWork.ofWriting(target, levels);
+        isInRecord = false;
+    }
+
+    /**
+     * Continues until the batch is complete, or {@link #work()} has reached a limit.
+     *
+     * @return the new batch; null if it is not complete
+     * @throws BadBatchException if the new batch is too large
+     */
+    public BufferSlice advance(long untilWork) {
+        while (isInRecord || reader.nextToCopy()) {
+            if (!isInRecord) {
+                builder.beginCopy(reader);
+            }
+            builder.copyPiece(reader);
+            isInRecord = reader.unreadBytes() > 0;
+            if (work() >= untilWork && (isInRecord || reader.hasNext())) {
+                return null;
+            }
         }
         return builder.build();
+    }
+
+    /** The {@link RecordWork} for this batch so far. */
+    public long work() {
+        return reader.work() + (long) workPerByte * builder.uncompressedSizeBytes();
     }
 
     /** The size of the last batch without compression. */

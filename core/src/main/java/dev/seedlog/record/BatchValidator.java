@@ -22,6 +22,16 @@ public final class BatchValidator {
     private RecordReader reader;
     private int readerLimitBytes;
 
+    private ValidationRules rules;
+    private long nowMs;
+    /** The records of the current batch; null if its header was rejected. */
+    private RecordReader records;
+    private long batchWork;
+    private long largest;
+    private int largestAt;
+    private boolean consecutive;
+    private int defectCount;
+
     /** A validator that uses a shard's codecs. */
     public BatchValidator(Codecs codecs) {
         this.codecs = codecs;
@@ -31,20 +41,51 @@ public final class BatchValidator {
      * Validates the records of a Produce request for one partition.
      *
      * @param produceVersion the version of the request, 3 or later
-     * @param nowMs the current time in milliseconds since 1970, for the timestamp limits and LogAppendTime
+     * @param batchNowMs the current time in milliseconds since 1970, for the timestamp limits and LogAppendTime
      * @return the result, valid until the next call
      */
-    public BatchValidation validate(DirectBuffer buffer, int offset, int lengthBytes, ValidationRules rules,
-                                    short produceVersion, long nowMs) {
+    public BatchValidation validate(DirectBuffer buffer, int offset, int lengthBytes, ValidationRules batchRules,
+                                    short produceVersion, long batchNowMs) {
+        begin(buffer, offset, lengthBytes, batchRules, produceVersion, batchNowMs);
+        return advance(Long.MAX_VALUE);
+    }
+
+    /** Begins to {@link #validate} a batch. It must not change, nor the codecs be used, until there is a result. */
+    public void begin(DirectBuffer buffer, int offset, int lengthBytes, ValidationRules batchRules,
+                      short produceVersion, long batchNowMs) {
         validation.begin();
+        rules = batchRules;
+        nowMs = batchNowMs;
+        records = null;
+        batchWork = 0;
         try {
-            if (loneBatch(buffer, offset, lengthBytes, produceVersion) && headerIsValid(cursor.batch(), rules)) {
-                walk(cursor.batch(), rules, nowMs);
+            if (loneBatch(buffer, offset, lengthBytes, produceVersion) && headerIsValid(cursor.batch())) {
+                beginWalk(cursor.batch());
+            }
+        } catch (BadBatchException e) {
+            validation.refuse(e.error(), e.getMessage());
+        }
+    }
+
+    /**
+     * Continues until there is a result, or {@link #work()} has reached a limit.
+     *
+     * @return the result, valid until the next batch; null if there is none yet
+     */
+    public BatchValidation advance(long untilWork) {
+        try {
+            if (records != null && !walk(cursor.batch(), untilWork - batchWork)) {
+                return null;
             }
         } catch (BadBatchException e) {
             validation.refuse(e.error(), e.getMessage());
         }
         return validation;
+    }
+
+    /** The {@link RecordWork} for this batch so far. */
+    public long work() {
+        return batchWork + (records == null ? 0 : records.work());
     }
 
     /** Moves the cursor to the batch, which must be the only one. */
@@ -87,7 +128,7 @@ public final class BatchValidator {
         return hasMagic ? buffer.getByte(offset + RecordBatch.MAGIC_AT) : RecordBatch.MAGIC;
     }
 
-    private boolean headerIsValid(RecordBatch batch, ValidationRules rules) {
+    private boolean headerIsValid(RecordBatch batch) {
         if (batch.baseOffset() != 0) {
             return refuse(BatchError.INVALID, "the base offset is " + batch.baseOffset() + " where 0 is expected");
         }
@@ -125,24 +166,43 @@ public final class BatchValidator {
         return true;
     }
 
-    private void walk(RecordBatch batch, ValidationRules rules, long nowMs) {
-        RecordReader records = readerFor(rules.maxDecompressedBytes()).wrap(batch);
-        long largest = RecordBatch.NO_TIMESTAMP;
-        int largestAt = batch.lastOffsetDelta();
-        boolean consecutive = true;
-        int defectCount = 0;
-        while (records.skim()) {
-            consecutive &= records.offsetDelta() == records.index();
-            if (records.timestamp() > largest) {
-                largest = records.timestamp();
-                largestAt = records.index();
+    private void beginWalk(RecordBatch batch) {
+        batchWork = RecordWork.ofBatch(batch);
+        largest = RecordBatch.NO_TIMESTAMP;
+        largestAt = batch.lastOffsetDelta();
+        consecutive = true;
+        defectCount = 0;
+        records = readerFor(rules.maxDecompressedBytes()).wrap(batch);
+    }
+
+    /** Returns whether all records are read. */
+    private boolean walk(RecordBatch batch, long untilWork) {
+        do {
+            if (records.skimPiece()) {
+                check(batch);
             }
-            BatchError defect = defectOf(records, batch, rules, nowMs);
-            if (defect != BatchError.NONE) {
-                validation.defect(records.index(), defect);
-                defectCount++;
+            if (!records.hasNext()) {
+                conclude(batch);
+                return true;
             }
+        } while (records.work() < untilWork);
+        return false;
+    }
+
+    private void check(RecordBatch batch) {
+        consecutive &= records.offsetDelta() == records.index();
+        if (records.timestamp() > largest) {
+            largest = records.timestamp();
+            largestAt = records.index();
         }
+        BatchError defect = defectOf(records, batch, rules, nowMs);
+        if (defect != BatchError.NONE) {
+            validation.defect(records.index(), defect);
+            defectCount++;
+        }
+    }
+
+    private void conclude(RecordBatch batch) {
         if (defectCount > 0) {
             validation.defective(defectCount);
             return;

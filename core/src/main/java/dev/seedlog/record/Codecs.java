@@ -13,12 +13,21 @@ public final class Codecs implements AutoCloseable {
     private final CodecInstances instances;
     private final Map<Compression, Decompressor> decompressors = new EnumMap<>(Compression.class);
     private final Map<Compression, Map<Integer, Compressor>> compressors = new EnumMap<>(Compression.class);
+    private Codecs second;
 
     /** Codecs with these implementations. */
     public Codecs(CodecInstances instances) {
         this.instances = instances;
     }
 
+
+    /** A second set for a batch that takes several turns, while these work on others. It is closed with these. */
+    public Codecs second() {
+        if (second == null) {
+            second = new Codecs(instances);
+        }
+        return second;
+    }
 
     Decompressor decompressor(Compression compression) {
         Decompressor decompressor = decompressors.get(compression);
@@ -76,5 +85,8 @@ public final class Codecs implements AutoCloseable {
         }
         decompressors.clear();
         compressors.clear();
+        if (second != null) {
+            second.close();
+        }
     }
 }

@@ -63,6 +63,11 @@ final class RecordInput {
         return consumedBefore + position;
     }
 
+    /** The number of bytes decompressed; 0 for an uncompressed batch. */
+    long decompressedBytes() {
+        return decompressedBytes;
+    }
+
     /** Whether all bytes are consumed. */
     boolean exhausted() {
         return position == end && !refill();

@@ -25,6 +25,7 @@ public final class RecordReader {
     private final RecordInput input;
 
     private RecordBatch batch;
+    private Compression compression;
     private long baseOffset;
     private long baseTimestamp;
     private int baseSequence;
@@ -44,6 +45,14 @@ public final class RecordReader {
     private long bodyEnd;
 
     private final HeaderCursor headers = new HeaderCursor();
+    private long headersRead;
+    /** The field in which {@link #skimPiece()} has stopped, and its bytes that are not read yet. */
+    private Field stoppedIn = Field.NONE;
+    private int fieldBytesLeft;
+    private long headerFieldsLeft;
+
+    /** The fields of a record whose size is not limited. */
+    private enum Field { NONE, KEY, VALUE, HEADERS }
 
     /** A reader that rejects batches with more than {@code maxDecompressedBytes} decompressed bytes. */
     public RecordReader(Codecs codecs, int maxDecompressedBytes) {
@@ -61,12 +70,15 @@ public final class RecordReader {
                     "compression " + recordBatch.compressionId() + " does not exist");
         }
         batch = recordBatch;
+        compression = batch.compression();
         baseOffset = batch.baseOffset();
         baseTimestamp = batch.baseTimestamp();
         baseSequence = batch.baseSequence();
         logAppendTime = batch.timestampType() == TimestampType.LOG_APPEND_TIME;
         recordCount = batch.recordCount();
         shown = 0;
+        headersRead = 0;
+        stoppedIn = Field.NONE;
         if (recordCount < 0) {
             throw new BadBatchException(BatchError.INVALID, "the batch header declares " + recordCount + " records");
         }
@@ -112,6 +124,71 @@ public final class RecordReader {
         return true;
     }
 
+    /** Whether the batch has a record that was not read to its end. */
+    public boolean hasNext() {
+        return shown < recordCount;
+    }
+
+    /**
+     * Like {@link #skim()}, but reads only a piece of a large record. The next call continues there.
+     *
+     * @return whether the record is complete
+     */
+    public boolean skimPiece() {
+        if (stoppedIn == Field.NONE) {
+            if (beginBody() <= RecordWork.PIECE_BYTES) {
+                readFields(null);
+                skipHeaders();
+                endBody();
+                return true;
+            }
+            readTimestampAndOffset();
+            keyLength = beginField(Field.KEY);
+        }
+        long pieceEnd = input.consumed() + RecordWork.PIECE_BYTES;
+        while (stoppedIn != Field.NONE && input.consumed() < pieceEnd) {
+            int partBytes = Math.min(fieldBytesLeft, RecordWork.PIECE_BYTES);
+            input.skip(partBytes, null);
+            fieldBytesLeft -= partBytes;
+            if (fieldBytesLeft == 0) {
+                beginNextField();
+            }
+        }
+        return stoppedIn == Field.NONE;
+    }
+
+    private void beginNextField() {
+        if (stoppedIn == Field.KEY) {
+            valueLength = beginField(Field.VALUE);
+        } else if (stoppedIn == Field.VALUE) {
+            readHeaderCount();
+            headerFieldsLeft = 2L * headerCount;
+            stoppedIn = Field.HEADERS;
+        } else if (headerFieldsLeft == 0) {
+            stoppedIn = Field.NONE;
+            endBody();
+        } else if (headerFieldsLeft-- % 2 == 0) {
+            headersRead++;
+            requireHeaderKey(beginField(Field.HEADERS));
+        } else {
+            beginField(Field.HEADERS);
+        }
+    }
+
+    private int beginField(Field field) {
+        int lengthBytes = Math.max(Varints.NULL_LENGTH, input.readVarint());
+        requireWithinBody(lengthBytes);
+        stoppedIn = field;
+        fieldBytesLeft = Math.max(0, lengthBytes);
+        return lengthBytes;
+    }
+
+    /** The {@link RecordWork} for the records of this batch so far. */
+    public long work() {
+        return recordCount <= 0 ? 0
+                : RecordWork.ofReading(compression, input.decompressedBytes(), shown, headersRead);
+    }
+
     /**
      * Advances to the next record, and reads only its offset and timestamp. {@link BatchBuilder#appendCopy} can then
      * copy the record in pieces. The other fields are not checked, so the batch must have been read before.
@@ -121,7 +198,7 @@ public final class RecordReader {
             return false;
         }
         if (shown > 0) {
-            copyUnread(null);
+            copyUnread(null, Integer.MAX_VALUE);
         }
         beginBody();
         readTimestampAndOffset();
@@ -134,9 +211,9 @@ public final class RecordReader {
         return (int) (bodyEnd - input.consumed());
     }
 
-    /** Consumes the {@link #unreadBytes()}, and passes them to the sink unless it is null. */
-    void copyUnread(ByteSink sink) {
-        input.skip(unreadBytes(), sink);
+    /** Consumes up to {@code maxBytes} of the {@link #unreadBytes()}, and passes them to a sink unless it is null. */
+    void copyUnread(ByteSink sink, int maxBytes) {
+        input.skip(Math.min(maxBytes, unreadBytes()), sink);
     }
 
     private int beginBody() {
@@ -166,6 +243,10 @@ public final class RecordReader {
         valueLength = Math.max(Varints.NULL_LENGTH, input.readVarint());
         valueOffset = input.position();
         skipWithinBody(valueLength, null);
+        readHeaderCount();
+    }
+
+    private void readHeaderCount() {
         headerCount = input.readVarint();
         // Each header has at least two bytes.
         if (headerCount < 0 || headerCount > bodyEnd - input.consumed()) {
@@ -174,13 +255,18 @@ public final class RecordReader {
     }
 
     private void skipHeaders() {
+        headersRead += headerCount;
         for (int i = 0; i < headerCount; i++) {
             int headerKeyLength = input.readVarint();
-            if (headerKeyLength < 0) {
-                throw invalid("a header's key has " + headerKeyLength + " bytes");
-            }
+            requireHeaderKey(headerKeyLength);
             skipWithinBody(headerKeyLength, null);
             skipWithinBody(input.readVarint(), null);
+        }
+    }
+
+    private static void requireHeaderKey(int lengthBytes) {
+        if (lengthBytes < 0) {
+            throw invalid("a header's key has " + lengthBytes + " bytes");
         }
     }
 
@@ -195,13 +281,16 @@ public final class RecordReader {
     }
 
     private void skipWithinBody(int lengthBytes, ByteSink sink) {
-        if (lengthBytes <= 0) {
-            return;
+        if (lengthBytes > 0) {
+            requireWithinBody(lengthBytes);
+            input.skip(lengthBytes, sink);
         }
-        if (lengthBytes > bodyEnd - input.consumed()) {
+    }
+
+    private void requireWithinBody(int lengthBytes) {
+        if (lengthBytes > 0 && lengthBytes > bodyEnd - input.consumed()) {
             throw invalid("a field of " + lengthBytes + " bytes is longer than its record");
         }
-        input.skip(lengthBytes, sink);
     }
 
     private static BadBatchException invalid(String message) {

@@ -10,13 +10,18 @@ import dev.seedlog.record.BadBatchException;
 import dev.seedlog.record.Codecs;
 import dev.seedlog.record.RecordBatch;
 import dev.seedlog.record.RecordReader;
+import dev.seedlog.record.RecordWork;
 import dev.seedlog.replica.leader.PartitionLeader;
+import dev.seedlog.replica.leader.TurnBudget;
 import dev.seedlog.wire.ErrorCode;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Finds offsets by timestamp for ListOffsets. The time index finds the batch, which is then decoded. */
+/**
+ * Finds offsets by timestamp for ListOffsets, one at a time. The time index finds the batch, which is then decoded in
+ * slices of the {@link TurnBudget}.
+ */
 public final class OffsetSearch {
 
     private static final Logger LOG = LoggerFactory.getLogger(OffsetSearch.class);
@@ -24,9 +29,20 @@ public final class OffsetSearch {
 
     private final RecordReader reader;
     private final RecordBatch batch = new RecordBatch();
+    private final TurnBudget budget;
+
+    private PartitionLog log;
+    private long timestampMs;
+    /** The first offset that the client must not see. */
+    private long bound;
+    private boolean isOfMaxTimestamp;
+    /** The batch that is being searched; null if none is left. */
+    private BatchPosition position;
+    private boolean isBatchBegun;
 
     /** A search that uses a shard's codecs. */
-    public OffsetSearch(Codecs codecs) {
+    public OffsetSearch(Codecs codecs, TurnBudget budget) {
+        this.budget = budget;
         this.reader = new RecordReader(codecs, RecordReader.DEFAULT_MAX_DECOMPRESSED_BYTES);
     }
 
@@ -36,62 +52,91 @@ public final class OffsetSearch {
         return new OffsetFound(start, -1, epochAt(leader.log().leaderEpochs(), start));
     }
 
-    /** The first visible record whose timestamp is not smaller. */
-    public OffsetFound byTimestamp(PartitionLeader leader, long timestampMs, boolean committedOnly) {
-        long bound = boundOf(leader, committedOnly);
-        BatchPosition position = leader.log().batchByTimestamp(timestampMs, leader.log().logStartOffset());
-        while (position != null && position.baseOffset() < bound) {
-            OffsetFound found = firstAtLeast(leader.log(), position, timestampMs,
-                    leader.log().logStartOffset());
-            if (found != OffsetFound.NOTHING) {
-                return found.offset() < bound ? found : OffsetFound.NOTHING;
-            }
-            position = leader.log().batchByTimestamp(timestampMs, position.lastOffset() + 1);
+    /** Begins to search the first visible record whose timestamp is not smaller. */
+    public void beginByTimestamp(PartitionLeader leader, long minTimestampMs, boolean committedOnly) {
+        begin(leader, committedOnly, false);
+        timestampMs = minTimestampMs;
+        readOrEnd(log.batchByTimestamp(timestampMs, log.logStartOffset()));
+    }
+
+    /**
+     * Begins to search the first record with the largest timestamp. Nothing is found if it is not visible to the reader
+     * yet. As in Kafka, it may be before the log start.
+     */
+    public void beginByMaxTimestamp(PartitionLeader leader, boolean committedOnly) {
+        begin(leader, committedOnly, true);
+        BatchPosition largest = log.batchOfMaxTimestamp();
+        timestampMs = largest == null ? -1 : largest.maxTimestampMs();
+        readOrEnd(largest);
+    }
+
+    private void begin(PartitionLeader leader, boolean committedOnly, boolean ofMaxTimestamp) {
+        log = leader.log();
+        bound = committedOnly ? log.lastStableOffset() : leader.highWatermark();
+        isOfMaxTimestamp = ofMaxTimestamp;
+    }
+
+    /** Copies the batch to search next, unless no visible record of it can match. */
+    private void readOrEnd(BatchPosition next) {
+        position = null;
+        if (next == null) {
+            return;
         }
-        if (position != null) {
-            position.region().release();
+        try {
+            if (next.baseOffset() < bound && timestampMs >= 0) {
+                BufferSlice bytes = bytesOf(next.region());
+                batch.wrap(bytes.buffer(), bytes.offset());
+                budget.spend(RecordWork.ofBatch(batch) + bytes.lengthBytes());
+                position = next;
+                isBatchBegun = false;
+            }
+        } finally {
+            next.region().release();
+        }
+    }
+
+    /**
+     * Does a slice of the search. The leader's epoch must not have ended since the search began.
+     *
+     * @return the result; null if the search needs another slice
+     */
+    public OffsetFound advance() {
+        long workLeft = budget.sliceWork();
+        while (position != null) {
+            long before = isBatchBegun ? reader.work() : 0;
+            OffsetFound found = searchBatch(before + workLeft);
+            budget.spend(reader.work() - before);
+            workLeft -= reader.work() - before;
+            if (found != OffsetFound.NOTHING) {
+                return found == null || found.offset() < bound ? found : OffsetFound.NOTHING;
+            }
+            readOrEnd(isOfMaxTimestamp ? null : log.batchByTimestamp(timestampMs,
+                    Math.max(log.logStartOffset(), position.lastOffset() + 1)));
         }
         return OffsetFound.NOTHING;
     }
 
-    /**
-     * The first record with the largest timestamp. Nothing is found if it is not visible to the reader yet. As in
-     * Kafka, it may be before the log start.
-     */
-    public OffsetFound ofMaxTimestamp(PartitionLeader leader, boolean committedOnly) {
-        long bound = boundOf(leader, committedOnly);
-        BatchPosition position = leader.log().batchOfMaxTimestamp();
-        if (position == null || position.maxTimestampMs() < 0) {
-            if (position != null) {
-                position.region().release();
-            }
-            return OffsetFound.NOTHING;
-        }
-        OffsetFound found = firstAtLeast(leader.log(), position, position.maxTimestampMs(), 0);
-        return found.offset() < bound ? found : OffsetFound.NOTHING;
-    }
-
-    private static long boundOf(PartitionLeader leader, boolean committedOnly) {
-        return committedOnly ? leader.log().lastStableOffset() : leader.highWatermark();
-    }
-
-    private OffsetFound firstAtLeast(PartitionLog log, BatchPosition position, long timestampMs, long fromOffset) {
+    /** Returns null if the work has reached the limit before the end of the batch. */
+    private OffsetFound searchBatch(long untilWork) {
+        long fromOffset = isOfMaxTimestamp ? 0 : log.logStartOffset();
         try {
-            BufferSlice bytes = bytesOf(position.region());
-            reader.wrap(batch.wrap(bytes.buffer(), bytes.offset()));
-            while (reader.skim()) {
-                if (reader.timestamp() >= timestampMs && reader.offset() >= fromOffset) {
+            if (!isBatchBegun) {
+                reader.wrap(batch);
+                isBatchBegun = true;
+            }
+            while (reader.hasNext()) {
+                if (reader.skimPiece() && reader.timestamp() >= timestampMs && reader.offset() >= fromOffset) {
                     return new OffsetFound(reader.offset(), reader.timestamp(), position.leaderEpoch());
                 }
+                if (reader.work() >= untilWork) {
+                    return null;
+                }
             }
-            return OffsetFound.NOTHING;
         } catch (BadBatchException e) {
             LOG.error("The batch at offset {} of {} is corrupt: {} ({})", position.baseOffset(), log.partition(),
                     e.getMessage(), ErrorCode.CORRUPT_MESSAGE);
-            return OffsetFound.NOTHING;
-        } finally {
-            position.region().release();
         }
+        return OffsetFound.NOTHING;
     }
 
     private static BufferSlice bytesOf(FileRegion region) {

@@ -3,6 +3,7 @@ package dev.seedlog.txn;
 import dev.seedlog.base.Invariant;
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.machine.Producer;
+import dev.seedlog.machine.StateBudget;
 import dev.seedlog.wire.IntList;
 import dev.seedlog.wire.coordinator.TransactionLogValue;
 import java.util.ArrayList;
@@ -25,6 +26,8 @@ public record Transaction(String transactionalId, TransactionLogValue value) {
     /** The protocol in which the end of each transaction increases the epoch (KIP-890). */
     private static final short SECOND_PROTOCOL = 2;
     private static final long NOT_STARTED = -1;
+    private static final int OVERHEAD_BYTES = 320;
+    private static final int TOPIC_OVERHEAD_BYTES = 96;
 
     /** Returns the state of a producer without a transaction. */
     static Transaction empty(String transactionalId, Producer producer, int timeoutMs, long nowMs) {
@@ -32,6 +35,18 @@ public record Transaction(String transactionalId, TransactionLogValue value) {
                 .producerEpoch(producer.epoch()).transactionTimeoutMs(timeoutMs)
                 .transactionStatus(TransactionState.EMPTY.id()).transactionPartitions(null)
                 .transactionLastUpdateTimestampMs(nowMs).transactionStartTimestampMs(NOT_STARTED).build());
+    }
+
+    /** An estimate of the heap that the id and its transaction take. */
+    long sizeBytes() {
+        long sizeBytes = OVERHEAD_BYTES + StateBudget.sizeBytes(transactionalId);
+        if (value.transactionPartitions() != null) {
+            for (TransactionLogValue.PartitionsSchema topic : value.transactionPartitions()) {
+                sizeBytes += TOPIC_OVERHEAD_BYTES + StateBudget.sizeBytes(topic.topic())
+                        + (long) Integer.BYTES * topic.partitionIds().size();
+            }
+        }
+        return sizeBytes;
     }
 
     /** The state. */

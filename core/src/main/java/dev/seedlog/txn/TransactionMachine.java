@@ -7,9 +7,11 @@ import dev.seedlog.machine.CoordinatorMachine;
 import dev.seedlog.machine.Decision;
 import dev.seedlog.machine.DecisionBuilder;
 import dev.seedlog.machine.DecisionPoint;
+import dev.seedlog.machine.Growth;
 import dev.seedlog.machine.MachineTimers;
 import dev.seedlog.machine.Producer;
 import dev.seedlog.machine.RefusedException;
+import dev.seedlog.machine.StateBudget;
 import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.message.DescribeTransactionsResponse;
@@ -30,12 +32,15 @@ public final class TransactionMachine implements CoordinatorMachine<TransactionR
     private final TransactionEnd end;
     private final TransactionExpiration expiration;
     private final TransactionListing listing;
+    private final StateBudget budget;
 
     /**
      * Creates a machine without transactions. {@code probes} count timeouts, fenced producers and recovered
-     * transactions.
+     * transactions. {@code budget} limits the size of each partition's state.
      */
-    public TransactionMachine(TransactionConfig config, ProducerIds ids, MarkerSender markers, Probes probes) {
+    public TransactionMachine(TransactionConfig config, ProducerIds ids, MarkerSender markers, Probes probes,
+                              StateBudget budget) {
+        this.budget = budget;
         this.markers = markers;
         this.probes = probes;
         end = new TransactionEnd(transactions, ids, markers);
@@ -96,7 +101,7 @@ public final class TransactionMachine implements CoordinatorMachine<TransactionR
      * Completes a prepared transaction after all markers are written. This has no effect if it is complete already,
      * even if the same producer has prepared another one since.
      */
-    public Command<TransactionRecord, Void> complete(Transaction prepared) {
+    public Command.Admitted<TransactionRecord, Void> complete(Transaction prepared) {
         return at -> {
             DecisionBuilder<TransactionRecord> decision = new DecisionBuilder<>(at);
             Transaction present = transactions.find(prepared.transactionalId());
@@ -124,6 +129,16 @@ public final class TransactionMachine implements CoordinatorMachine<TransactionR
     public Decision<TransactionRecord, Void> topicsDeleted(SortedSet<String> deleted, MetadataImage image,
                                                            DecisionPoint at) {
         return Decision.immediate(null);
+    }
+
+    @Override
+    public long sizeBytes() {
+        return transactions.sizeBytes();
+    }
+
+    @Override
+    public void admit(Decision<TransactionRecord, ?> decision) {
+        budget.admit(sizeBytes(), Growth.of(decision, transactions::growth));
     }
 
     @Override

@@ -49,7 +49,7 @@ final class TransactionPartitions {
         }
         DecisionBuilder<TransactionRecord> decision = new DecisionBuilder<>(at);
         if (transaction.state().isPrepared()) {
-            await(transactionalId, new Waiting(at.request(), partitions), decision);
+            await(transaction, new Waiting(at.request(), partitions), decision);
             return decision.deferred();
         }
         append(transaction, partitions, decision);
@@ -67,8 +67,12 @@ final class TransactionPartitions {
         return next;
     }
 
-    private void await(String transactionalId, Waiting waiting, DecisionBuilder<TransactionRecord> decision) {
-        decision.change(() -> {
+    private void await(Transaction prepared, Waiting waiting, DecisionBuilder<TransactionRecord> decision) {
+        String transactionalId = prepared.transactionalId();
+        long nowMs = decision.at().epochMillis();
+        // The partitions are admitted now, because the decision that adds them must not be rejected.
+        decision.change(() -> transactions.growth(
+                prepared.completed(nowMs).withPartitions(waiting.partitions(), nowMs).toRecord()), () -> {
             waitingById.computeIfAbsent(transactionalId, id -> new ArrayList<>()).add(waiting);
             timers.start(waiting, decision.at().nowNanos() + MAX_WAIT_NANOS, expired -> {
                 expired.refuse(waiting.request(), ErrorCode.CONCURRENT_TRANSACTIONS);

@@ -4,6 +4,7 @@ import dev.seedlog.base.Nanos;
 import dev.seedlog.machine.Decision;
 import dev.seedlog.machine.DecisionBuilder;
 import dev.seedlog.machine.DecisionPoint;
+import dev.seedlog.machine.Growth;
 import dev.seedlog.machine.Producer;
 import dev.seedlog.machine.RefusedException;
 import dev.seedlog.wire.ErrorCode;
@@ -18,6 +19,7 @@ final class Transactions {
     private final TreeMap<String, Producer> renewed = new TreeMap<>();
     /** The start of the latest transaction, or the start of this coordinator if that was later. */
     private final TreeMap<String, Long> startNanos = new TreeMap<>();
+    private long sizeBytes;
 
     /** The state of an id, or null if it is unknown. */
     Transaction find(String transactionalId) {
@@ -78,7 +80,24 @@ final class Transactions {
                         > Nanos.ofMillis(transaction.value().transactionTimeoutMs());
     }
 
+    /** An estimate of the heap that all ids take. */
+    long sizeBytes() {
+        return sizeBytes;
+    }
+
+    private long sizeBytes(String transactionalId) {
+        Transaction transaction = byId.get(transactionalId);
+        return transaction == null ? 0 : transaction.sizeBytes();
+    }
+
+    /** The growth if a record is applied. */
+    Growth growth(TransactionRecord record) {
+        return record.value() == null ? Growth.NONE : Growth.between(sizeBytes(record.transactionalId()),
+                new Transaction(record.transactionalId(), record.value()).sizeBytes());
+    }
+
     void apply(TransactionRecord record) {
+        sizeBytes -= sizeBytes(record.transactionalId());
         if (record.value() == null) {
             byId.remove(record.transactionalId());
             renewed.remove(record.transactionalId());
@@ -86,6 +105,7 @@ final class Transactions {
         } else {
             Transaction next = new Transaction(record.transactionalId(), record.value());
             byId.put(record.transactionalId(), next);
+            sizeBytes += next.sizeBytes();
             if (next.state() == TransactionState.ONGOING) {
                 // The producer has its epoch, so a delayed copy of its request must not get another one.
                 renewed.remove(record.transactionalId());
@@ -95,6 +115,7 @@ final class Transactions {
 
     void clear() {
         byId.clear();
+        sizeBytes = 0;
         renewed.clear();
         startNanos.clear();
     }

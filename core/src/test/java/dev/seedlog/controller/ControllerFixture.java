@@ -70,7 +70,8 @@ final class ControllerFixture {
         ControllerSettings settings = new ControllerSettings(CLUSTER, 3, (short) 1, 1, deleteTopicEnable,
                 SESSION_MS * 1_000_000, new ControllerSettings.Intervals(rebalanceMs * 1_000_000, 0, 0));
         controller = new Controller(settings, new TestSchema(), new SeededRandom(42),
-                BootstrapRecords.checkpoint(version, features), SupportedFeatures.CURRENT);
+                BootstrapRecords.checkpoint(version, features), SupportedFeatures.CURRENT,
+                new MetadataBudget(Long.MAX_VALUE, Long.MAX_VALUE, clock));
         host = new MachineHost<>(controller, log, MachineRefusals.CONTROLLER, clock, timers, Faults.NONE,
                 UnexpectedFailures.forbidden(), 100);
         host.begin(1);

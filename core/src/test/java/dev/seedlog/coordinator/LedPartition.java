@@ -15,6 +15,7 @@ import dev.seedlog.log.MemoryDisk;
 import dev.seedlog.machine.FakeClock;
 import dev.seedlog.machine.Producer;
 import dev.seedlog.machine.Recorder;
+import dev.seedlog.machine.TestBudgets;
 import dev.seedlog.metadata.MetadataDelta;
 import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.MetadataRecord;
@@ -74,7 +75,7 @@ final class LedPartition {
         replicas = LoneBroker.replicas(BROKER, world, codecs, clock, timers, () -> minInsyncReplicas);
         GroupConfig config = new GroupConfig(6_000, 60_000, 0, 100, 4_096, 600_000, 60_000);
         coordinators = new CoordinatorRuntime<>(TOPIC, () -> image, () -> new GroupMachine(config, new SeededRandom(3),
-                new GroupCoordinatorMetrics(clock::nanoTime)),
+                new GroupCoordinatorMetrics(clock::nanoTime), TestBudgets.unlimited(clock)),
                 new GroupRecordCodec(), new CoordinatorTools(clock, timers, id -> refusing,
                         UnexpectedFailures.forbidden(), codecs, logs));
         replicas.listen(coordinators);

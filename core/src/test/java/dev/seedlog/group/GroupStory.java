@@ -15,6 +15,7 @@ import dev.seedlog.machine.MachineStage;
 import dev.seedlog.machine.MemoryLog;
 import dev.seedlog.machine.Producer;
 import dev.seedlog.machine.Recorder;
+import dev.seedlog.machine.TestBudgets;
 import dev.seedlog.metadata.MetadataDelta;
 import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.MetadataRecord;
@@ -128,7 +129,7 @@ final class GroupStory {
     }
 
     private void begin() {
-        machine = new GroupMachine(config, random.fork("epoch " + epoch), metrics);
+        machine = new GroupMachine(config, random.fork("epoch " + epoch), metrics, TestBudgets.unlimited(clock));
         host = new MachineHost<>(machine, log, MachineRefusals.COORDINATOR, clock, timers, Faults.NONE,
                 UnexpectedFailures.forbidden(), 10_000);
         host.begin(++epoch);

@@ -433,6 +433,11 @@ class MachineHostTest {
         }
 
         @Override
+        public void admit(Decision<String, ?> decision) {
+            // The words have no limit.
+        }
+
+        @Override
         public void apply(String record, long offset) {
             assertEquals(said.size(), offset);
             said.add(record);

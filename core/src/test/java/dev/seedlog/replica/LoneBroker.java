@@ -2,6 +2,8 @@ package dev.seedlog.replica;
 
 import dev.seedlog.base.config.Config;
 import dev.seedlog.env.Clock;
+import dev.seedlog.env.Faults;
+import dev.seedlog.env.Probes;
 import dev.seedlog.env.Timers;
 import dev.seedlog.log.LogWorld;
 import dev.seedlog.log.config.LogConfig;
@@ -12,7 +14,9 @@ import dev.seedlog.replica.follower.ReplicaFetcherManager;
 import dev.seedlog.replica.leader.AppendTools;
 import dev.seedlog.replica.leader.IsrProposal;
 import dev.seedlog.replica.leader.IsrProposals;
+import dev.seedlog.replica.leader.ProducerBudget;
 import dev.seedlog.replica.leader.TopicSettings;
+import dev.seedlog.replica.leader.TurnBudget;
 import dev.seedlog.replica.throttle.ReplicationThrottle;
 import java.util.List;
 import java.util.function.BooleanSupplier;
@@ -46,7 +50,8 @@ public final class LoneBroker {
         Replication replication = new Replication(0, "", NO_PROPOSALS, DirectoryReports.NONE,
                 ReplicaFetcherManager.NONE, new ReplicationThrottle(clock, 1, 1, () -> { }));
         return new Replicas(brokerId, directories, configs(minInsyncReplicas, () -> false),
-                new AppendTools(clock, codecs), PartitionOwners.ONLY, replication,
+                new AppendTools(clock, codecs, new TurnBudget(Integer.MAX_VALUE, timers, Faults.NONE, Probes.NONE),
+                        new ProducerBudget(Integer.MAX_VALUE, clock)), PartitionOwners.ONLY, replication,
                 new DirectoryMoves(directories, DirectoryReports.NONE, Config.of(List.of()), clock, timers));
     }
 

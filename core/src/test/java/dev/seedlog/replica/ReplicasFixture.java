@@ -4,6 +4,8 @@ import dev.seedlog.base.BufferSlice;
 import dev.seedlog.base.HostPort;
 import dev.seedlog.base.Uuid;
 import dev.seedlog.base.config.Config;
+import dev.seedlog.env.Faults;
+import dev.seedlog.env.Probes;
 import dev.seedlog.env.TimerQueue;
 import dev.seedlog.log.Batches;
 import dev.seedlog.log.LogWorld;
@@ -27,6 +29,8 @@ import dev.seedlog.replica.leader.AppendTools;
 import dev.seedlog.replica.leader.IsrProposal;
 import dev.seedlog.replica.leader.IsrProposals;
 import dev.seedlog.replica.leader.PartitionLeader;
+import dev.seedlog.replica.leader.ProducerBudget;
+import dev.seedlog.replica.leader.TurnBudget;
 import dev.seedlog.replica.throttle.ReplicationThrottle;
 import dev.seedlog.wire.WireMessage;
 import dev.seedlog.wire.metadata.ConfigRecord;
@@ -59,7 +63,9 @@ final class ReplicasFixture {
     int minInsyncReplicas = 1;
     boolean forcedAcks;
     private final TopicConfigs configs = LoneBroker.configs(() -> minInsyncReplicas, () -> forcedAcks);
-    final AppendTools tools = new AppendTools(clock, new Codecs(CodecInstances.pureJava()));
+    final AppendTools tools = new AppendTools(clock, new Codecs(CodecInstances.pureJava()),
+            new TurnBudget(Integer.MAX_VALUE, timers, Faults.NONE, Probes.NONE),
+            new ProducerBudget(Integer.MAX_VALUE, clock));
     final ReplicationThrottle sending = new ReplicationThrottle(clock, 10, 1, () -> { });
     /** The pending AlterPartition proposals of leaders. */
     final List<IsrProposal> proposals = new ArrayList<>();

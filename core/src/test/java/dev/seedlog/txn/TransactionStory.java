@@ -13,6 +13,7 @@ import dev.seedlog.machine.MachineRefusals;
 import dev.seedlog.machine.MemoryLog;
 import dev.seedlog.machine.Producer;
 import dev.seedlog.machine.Recorder;
+import dev.seedlog.machine.TestBudgets;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.WireWriter;
 import dev.seedlog.wire.message.InitProducerIdResponse;
@@ -158,7 +159,7 @@ final class TransactionStory {
             public void cancelAll() {
                 markers.clear();
             }
-        }, Probes.NONE);
+        }, Probes.NONE, TestBudgets.unlimited(clock));
         host = new MachineHost<>(machine, log, MachineRefusals.COORDINATOR, clock, timers, Faults.NONE,
                 UnexpectedFailures.forbidden(), 10_000);
         host.begin(++epoch);

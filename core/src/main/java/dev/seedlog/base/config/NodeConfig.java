@@ -237,11 +237,6 @@ public final class NodeConfig {
                 ? Optional.of(config.getInt(BrokerConfigKeys.SEEDLOG_SHARDS)) : Optional.empty();
     }
 
-    /** The limit of open log files for each directory and shard. */
-    public int mostOpenFiles(int shardCount) {
-        return Math.max(1, config.getInt(BrokerConfigKeys.SEEDLOG_LOG_OPEN_FILES) / (shardCount * logDirs.size()));
-    }
-
     /** The defaults of topic configurations on this node. */
     public TopicConfig topicDefaults() {
         return topicDefaults;

@@ -1,15 +1,13 @@
 package dev.seedlog.coordinator.txn;
 
-import dev.seedlog.coordinator.CoordinatorLogSettings;
 import dev.seedlog.coordinator.CoordinatorRuntime;
 import dev.seedlog.coordinator.CoordinatorTools;
-import dev.seedlog.env.RequestFailures;
 import dev.seedlog.env.ShardEnv;
 import dev.seedlog.forwarding.BrokerRequests;
 import dev.seedlog.machine.Reply;
+import dev.seedlog.machine.StateBudget;
 import dev.seedlog.metadata.MetadataView;
 import dev.seedlog.metric.MetricReport;
-import dev.seedlog.record.Codecs;
 import dev.seedlog.txn.ProducerIds;
 import dev.seedlog.txn.Transaction;
 import dev.seedlog.txn.TransactionConfig;
@@ -29,16 +27,16 @@ public final class TransactionCoordinator {
      * @param topic the internal topic
      * @param ids allocates producer ids
      * @param brokers sends requests to partition leaders
-     * @param logs the settings for writing and reading the partitions
+     * @param tools has the settings for writing and reading the partitions
+     * @param budget limits the state of each partition
      */
-    public TransactionCoordinator(String topic, ShardEnv env, MetadataView metadata, Codecs codecs, ProducerIds ids,
-                                  BrokerRequests brokers, TransactionConfig config, CoordinatorLogSettings logs) {
+    public TransactionCoordinator(String topic, ShardEnv env, MetadataView metadata, ProducerIds ids,
+                                  BrokerRequests brokers, TransactionConfig config, CoordinatorTools tools,
+                                  StateBudget budget) {
         markers = new MarkerDelivery(env, brokers, metadata, this::complete);
         machines = new CoordinatorRuntime<>(topic, metadata::image,
-                () -> new TransactionMachine(config, ids, markers.newSender(), env.probes()),
-                new TransactionRecordCodec(),
-                new CoordinatorTools(env.clock(), env.timers(), env.faults(),
-                        new RequestFailures(env.clock(), env.probes()), codecs, logs));
+                () -> new TransactionMachine(config, ids, markers.newSender(), env.probes(), budget),
+                new TransactionRecordCodec(), tools);
     }
 
     private void complete(Transaction transaction, Reply<Void> reply) {

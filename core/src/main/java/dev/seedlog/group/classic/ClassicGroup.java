@@ -4,6 +4,7 @@ import dev.seedlog.base.BufferSlice;
 import dev.seedlog.base.Invariant;
 import dev.seedlog.group.Group;
 import dev.seedlog.group.GroupRecord;
+import dev.seedlog.machine.StateBudget;
 import dev.seedlog.wire.coordinator.CoordinatorRecordType;
 import dev.seedlog.wire.coordinator.GroupMetadataKey;
 import dev.seedlog.wire.coordinator.GroupMetadataValue;
@@ -24,6 +25,9 @@ final class ClassicGroup implements Group {
     private static final String CONSUMER = "consumer";
 
     static final int NO_GENERATION = 0;
+    private static final int OVERHEAD_BYTES = 512;
+    /** A pending member has a timer. */
+    private static final int PENDING_MEMBER_OVERHEAD_BYTES = 256;
 
     private final String id;
     private GroupState state = GroupState.EMPTY;
@@ -41,6 +45,23 @@ final class ClassicGroup implements Group {
     ClassicGroup(String id, long nowMs) {
         this.id = id;
         this.stateSinceMs = nowMs;
+    }
+
+    /** The {@link #sizeBytes()} of a new group. The store of offsets has another copy of its id. */
+    static long emptySizeBytes(String groupId) {
+        return OVERHEAD_BYTES + 2 * StateBudget.sizeBytes(groupId);
+    }
+
+    /** An estimate of the heap that the group takes, without its offsets. */
+    long sizeBytes() {
+        long sizeBytes = emptySizeBytes(id) + StateBudget.sizeBytes(protocolType);
+        for (Member member : members.values()) {
+            sizeBytes += member.sizeBytes();
+        }
+        for (String memberId : pendingMembers) {
+            sizeBytes += PENDING_MEMBER_OVERHEAD_BYTES + StateBudget.sizeBytes(memberId);
+        }
+        return sizeBytes;
     }
 
     /** An independent copy to decide on. */

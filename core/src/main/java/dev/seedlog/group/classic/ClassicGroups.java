@@ -9,6 +9,7 @@ import dev.seedlog.group.Groups;
 import dev.seedlog.machine.Decision;
 import dev.seedlog.machine.DecisionBuilder;
 import dev.seedlog.machine.DecisionPoint;
+import dev.seedlog.machine.Growth;
 import dev.seedlog.machine.MachineTimers;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.coordinator.GroupMetadataKey;
@@ -143,7 +144,7 @@ public final class ClassicGroups implements Groups {
     /** Applies a group record; {@code value} is null if the group was deleted. */
     public void apply(GroupMetadataKey key, GroupMetadataValue value) {
         if (value != null) {
-            groups.findOrCreate(key.group(), value.currentStateTimestamp()).install(value);
+            groups.install(key.group(), value);
             return;
         }
         ClassicGroup group = groups.remove(key.group());
@@ -155,6 +156,16 @@ public final class ClassicGroups implements Groups {
     /** Applies a committed offset, which may create a group without members. */
     public void offsetCommitted(String groupId, long timestampMs) {
         groups.findOrCreate(groupId, timestampMs);
+    }
+
+    /** An estimate of the heap that all groups take. */
+    public long sizeBytes() {
+        return groups.sizeBytes();
+    }
+
+    /** The growth if a committed offset creates its group. */
+    public Growth growthByOffset(String groupId) {
+        return groups.find(groupId) != null ? Growth.NONE : Growth.between(0, ClassicGroup.emptySizeBytes(groupId));
     }
 
     /** Removes all groups. */

@@ -2,8 +2,10 @@ package dev.seedlog.group.classic;
 
 import dev.seedlog.group.GroupRecord;
 import dev.seedlog.machine.DecisionBuilder;
+import dev.seedlog.machine.Growth;
 import dev.seedlog.machine.RefusedException;
 import dev.seedlog.wire.ErrorCode;
+import dev.seedlog.wire.coordinator.GroupMetadataValue;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -12,6 +14,7 @@ import java.util.Map;
 final class GroupStore {
 
     private final Map<String, ClassicGroup> byId = new LinkedHashMap<>();
+    private long sizeBytes;
 
     /** The group, or null. */
     ClassicGroup find(String groupId) {
@@ -35,16 +38,41 @@ final class GroupStore {
     }
 
     private ClassicGroup replaceIfAccepted(ClassicGroup draft, DecisionBuilder<GroupRecord> decision) {
-        decision.change(() -> byId.put(draft.id(), draft));
+        decision.change(() -> Growth.between(sizeBytes(byId.get(draft.id())), draft.sizeBytes()), () -> put(draft));
         return draft;
     }
 
+    private void put(ClassicGroup group) {
+        sizeBytes += group.sizeBytes() - sizeBytes(byId.put(group.id(), group));
+    }
+
+    private static long sizeBytes(ClassicGroup group) {
+        return group == null ? 0 : group.sizeBytes();
+    }
+
+    /** An estimate of the heap that all groups take. */
+    long sizeBytes() {
+        return sizeBytes;
+    }
+
+    /** Applies the record of a group. */
+    void install(String groupId, GroupMetadataValue value) {
+        ClassicGroup group = findOrCreate(groupId, value.currentStateTimestamp());
+        sizeBytes -= group.sizeBytes();
+        group.install(value);
+        sizeBytes += group.sizeBytes();
+    }
+
     ClassicGroup findOrCreate(String groupId, long nowMs) {
-        return byId.computeIfAbsent(groupId, id -> new ClassicGroup(id, nowMs));
+        if (!byId.containsKey(groupId)) {
+            put(new ClassicGroup(groupId, nowMs));
+        }
+        return byId.get(groupId);
     }
 
     /** Removes and returns a group, or returns null. */
     ClassicGroup remove(String groupId) {
+        sizeBytes -= sizeBytes(byId.get(groupId));
         return byId.remove(groupId);
     }
 
@@ -54,6 +82,7 @@ final class GroupStore {
 
     void clear() {
         byId.clear();
+        sizeBytes = 0;
     }
 
     /**

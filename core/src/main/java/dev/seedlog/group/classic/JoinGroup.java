@@ -16,6 +16,9 @@ import java.util.Map;
 /** Decides on JoinGroup requests. Most responses wait for the next generation. */
 final class JoinGroup {
 
+    /** Clients have a few assignors. The work to find a common one grows with the square of their number. */
+    private static final int MAX_PROTOCOLS = 32;
+
     private final GroupConfig config;
     private final GroupStore groups;
     private final Rebalance rebalance;
@@ -44,7 +47,7 @@ final class JoinGroup {
         if (!hasRoom(group, command)) {
             return decision.atomic(rejectFullGroup(group, command, decision));
         }
-        if (!group.accepts(command.protocolType(), command.protocols())) {
+        if (command.protocols().size() > MAX_PROTOCOLS || !group.accepts(command.protocolType(), command.protocols())) {
             throw refused(ErrorCode.INCONSISTENT_GROUP_PROTOCOL);
         }
         JoinGroupResponse answer = command.memberId().isEmpty()

@@ -2,10 +2,14 @@ package dev.seedlog.group.classic;
 
 import dev.seedlog.base.BufferSlice;
 import dev.seedlog.machine.DecisionPoint;
+import dev.seedlog.machine.StateBudget;
 import java.util.List;
 
 /** A member of a classic group, with its protocols, its assignment and its waiting requests. */
 final class Member {
+    private static final int OVERHEAD_BYTES = 512;
+    private static final int PROTOCOL_OVERHEAD_BYTES = 128;
+
 
     private final String id;
     private final String instanceId;
@@ -46,6 +50,16 @@ final class Member {
     /** The {@code group.instance.id} of a static member (KIP-345), or null. */
     String instanceId() {
         return instanceId;
+    }
+
+    /** An estimate of the heap that the member takes. */
+    long sizeBytes() {
+        long sizeBytes = OVERHEAD_BYTES + StateBudget.sizeBytes(id) + StateBudget.sizeBytes(instanceId)
+                + StateBudget.sizeBytes(client.id()) + assignment.lengthBytes();
+        for (Protocol each : protocols) {
+            sizeBytes += PROTOCOL_OVERHEAD_BYTES + StateBudget.sizeBytes(each.name()) + each.metadata().lengthBytes();
+        }
+        return sizeBytes;
     }
 
     ClientIdentity client() {

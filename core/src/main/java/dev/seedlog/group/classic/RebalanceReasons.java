@@ -10,12 +10,15 @@ record RebalanceReasons(String first, int count) {
     static final RebalanceReasons NONE = new RebalanceReasons("", 0);
 
     private static final int MAX_SHOWN = 3;
+    /** A reason contains text of a client, and the group keeps it. */
+    private static final int MAX_REASON_LENGTH = 512;
 
     RebalanceReasons and(String reason) {
         if (count >= MAX_SHOWN) {
             return new RebalanceReasons(first, count + 1);
         }
-        return new RebalanceReasons(count == 0 ? reason : first + ", " + reason, count + 1);
+        String shown = reason.substring(0, Math.min(reason.length(), MAX_REASON_LENGTH));
+        return new RebalanceReasons(count == 0 ? shown : first + ", " + shown, count + 1);
     }
 
     @Override

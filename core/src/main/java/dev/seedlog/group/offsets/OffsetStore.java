@@ -15,8 +15,12 @@ public final class OffsetStore {
 
     private static final SortedMap<String, SortedMap<Integer, CommittedOffset>> NOTHING =
             Collections.unmodifiableSortedMap(new TreeMap<>());
+    private static final int OVERHEAD_BYTES = 160;
+    /** Each offset is counted with this much metadata, so that the usual changes of it are no growth. */
+    private static final int MIN_METADATA_LENGTH = 32;
 
     private final Map<String, SortedMap<String, SortedMap<Integer, CommittedOffset>>> byGroup = new LinkedHashMap<>();
+    private long sizeBytes;
 
     /** The committed offset, or null. */
     CommittedOffset find(String groupId, String topic, int partition) {
@@ -29,8 +33,26 @@ public final class OffsetStore {
         return byGroup.getOrDefault(groupId, NOTHING);
     }
 
+    /** An estimate of the heap that all offsets take. */
+    public long sizeBytes() {
+        return sizeBytes;
+    }
+
+    /** An estimate of the heap that a committed offset takes; 0 if there is none. */
+    public long sizeBytes(OffsetCommitKey key) {
+        CommittedOffset committed = find(key.group(), key.topic(), key.partition());
+        return committed == null ? 0 : sizeBytes(key, committed.metadata());
+    }
+
+    /** An estimate of the heap that an offset with this metadata takes. */
+    public static long sizeBytes(OffsetCommitKey key, String metadata) {
+        return OVERHEAD_BYTES + key.topic().length()
+                + (long) Character.BYTES * Math.max(MIN_METADATA_LENGTH, metadata.length());
+    }
+
     /** Applies a record. */
     public void apply(OffsetCommitKey key, OffsetCommitValue value) {
+        sizeBytes += (value == null ? 0 : sizeBytes(key, value.metadata())) - sizeBytes(key);
         if (value != null) {
             byGroup.computeIfAbsent(key.group(), group -> new TreeMap<>())
                     .computeIfAbsent(key.topic(), topic -> new TreeMap<>())
@@ -67,6 +89,7 @@ public final class OffsetStore {
     /** Removes all offsets. */
     public void clear() {
         byGroup.clear();
+        sizeBytes = 0;
     }
 
     /** The record of a committed offset, or its tombstone if {@code offset} is null. */

@@ -1,5 +1,6 @@
 package dev.seedlog.group.offsets;
 
+import dev.seedlog.machine.StateBudget;
 import dev.seedlog.wire.coordinator.OffsetCommitKey;
 import dev.seedlog.wire.coordinator.OffsetCommitValue;
 import java.util.Collection;
@@ -17,6 +18,7 @@ import java.util.TreeMap;
 public final class PendingOffsets {
 
     private final TreeMap<Long, Map<OffsetCommitKey, Pending>> byProducer = new TreeMap<>();
+    private long sizeBytes;
 
     /**
      * A pending offset.
@@ -26,15 +28,32 @@ public final class PendingOffsets {
     public record Pending(OffsetCommitKey key, OffsetCommitValue value, long recordOffset) {
     }
 
+    /** An estimate of the heap that all pending offsets take. */
+    public long sizeBytes() {
+        return sizeBytes;
+    }
+
+    /** An estimate of the heap that a pending offset takes. */
+    public static long sizeBytes(OffsetCommitKey key, OffsetCommitValue value) {
+        return OffsetStore.sizeBytes(key, value.metadata()) + StateBudget.sizeBytes(key.group());
+    }
+
+    private static long sizeBytes(Pending pending) {
+        return pending == null ? 0 : sizeBytes(pending.key, pending.value);
+    }
+
     /** Adds an offset of an open transaction. */
     public void add(long producerId, Pending offset) {
-        byProducer.computeIfAbsent(producerId, id -> new LinkedHashMap<>()).put(offset.key, offset);
+        Pending replaced = byProducer.computeIfAbsent(producerId, id -> new LinkedHashMap<>()).put(offset.key, offset);
+        sizeBytes += sizeBytes(offset) - sizeBytes(replaced);
     }
 
     /** Removes and returns the offsets of a transaction that has ended. */
     public Collection<Pending> end(long producerId) {
         Map<OffsetCommitKey, Pending> ended = byProducer.remove(producerId);
-        return ended == null ? List.of() : ended.values();
+        Collection<Pending> offsets = ended == null ? List.of() : ended.values();
+        offsets.forEach(offset -> sizeBytes -= sizeBytes(offset));
+        return offsets;
     }
 
     /** Removes the pending offsets for the same partition that precede a committed record. */
@@ -42,7 +61,7 @@ public final class PendingOffsets {
         for (Map<OffsetCommitKey, Pending> ofProducer : byProducer.values()) {
             Pending pending = ofProducer.get(key);
             if (pending != null && pending.recordOffset < recordOffset) {
-                ofProducer.remove(key);
+                sizeBytes -= sizeBytes(ofProducer.remove(key));
             }
         }
     }
@@ -70,5 +89,6 @@ public final class PendingOffsets {
     /** Removes all. */
     public void clear() {
         byProducer.clear();
+        sizeBytes = 0;
     }
 }

@@ -36,6 +36,7 @@ public final class ProducerStates {
     private final TreeMap<Long, Transaction> unreplicated = new TreeMap<>();
     private final EndTransactionMarkerReader marker = new EndTransactionMarkerReader();
 
+    private int newProducers;
     private long duplicateFirstOffset;
     private long duplicateLastOffset;
     private long duplicateTimestampMs;
@@ -184,6 +185,7 @@ public final class ProducerStates {
             entry = committed == null ? new ProducerEntry(producerId) : committed.copy();
             prepared.put(producerId, entry);
             preparedInOrder.add(entry);
+            newProducers += committed == null ? 1 : 0;
         }
         return entry;
     }
@@ -226,6 +228,7 @@ public final class ProducerStates {
         if (!preparedInOrder.isEmpty()) {
             prepared.clear();
             preparedInOrder.clear();
+            newProducers = 0;
             preparedTransactions.clear();
         }
     }
@@ -333,6 +336,11 @@ public final class ProducerStates {
     /** The number of known producers. */
     public int size() {
         return producers.size();
+    }
+
+    /** The number of known producers, with the new ones that are queued in this turn. */
+    public int sizeWithQueued() {
+        return producers.size() + newProducers;
     }
 
     /** The producers of the open transactions, by the first offset. */

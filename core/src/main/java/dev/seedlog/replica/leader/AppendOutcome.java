@@ -17,6 +17,9 @@ import java.util.List;
 public record AppendOutcome(ErrorCode error, String message, List<RecordDefect> defects, long baseOffset,
                             long endOffset, long appendTimeMs) {
 
+    /** The batch needs more than a slice of the {@link TurnBudget}. It was neither appended nor rejected. */
+    public static final AppendOutcome UNFINISHED = refused(ErrorCode.OPERATION_NOT_ATTEMPTED, null);
+
     static final long NONE = -1;
 
     static AppendOutcome refused(ErrorCode error, String message) {

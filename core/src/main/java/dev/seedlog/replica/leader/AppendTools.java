@@ -3,8 +3,6 @@ package dev.seedlog.replica.leader;
 import dev.seedlog.env.Clock;
 import dev.seedlog.metric.MetricReport;
 import dev.seedlog.record.BatchBuilder;
-import dev.seedlog.record.BatchRewriter;
-import dev.seedlog.record.BatchValidator;
 import dev.seedlog.record.Codecs;
 import dev.seedlog.record.CompressionLevels;
 import dev.seedlog.record.MutableRecordBatch;
@@ -19,7 +17,10 @@ public final class AppendTools {
 
     private final Clock clock;
     private final Codecs codecs;
-    private final BatchValidator validator;
+    private final TurnBudget budget;
+    private final ProducerBudget producers;
+    private final BatchPreparation preparation;
+    private final BatchPreparation slicedPreparation;
     private final RecordBatch batch = new RecordBatch();
     private final MutableRecordBatch mutableBatch = new MutableRecordBatch();
     private final BatchBuilder builder;
@@ -27,14 +28,17 @@ public final class AppendTools {
     private final ProduceMetrics produced;
     private final IsrMeters isrChanges;
 
-    /** Tools with a shard's codecs. */
-    public AppendTools(Clock clock, Codecs codecs) {
+    /** Tools with a shard's codecs and budgets. */
+    public AppendTools(Clock clock, Codecs codecs, TurnBudget budget, ProducerBudget producers) {
+        this.budget = budget;
+        this.producers = producers;
         this.clock = clock;
         this.codecs = codecs;
         this.topics = new BrokerTopicMetrics(clock);
         this.isrChanges = new IsrMeters(clock);
         this.produced = new ProduceMetrics(clock, topics);
-        this.validator = new BatchValidator(codecs);
+        this.preparation = new BatchPreparation(codecs, clock, produced, budget);
+        this.slicedPreparation = new BatchPreparation(codecs.second(), clock, produced, budget);
         this.builder = new BatchBuilder(codecs, CompressionLevels.DEFAULT);
     }
 
@@ -46,6 +50,11 @@ public final class AppendTools {
     /** The shard's codecs. */
     public Codecs codecs() {
         return codecs;
+    }
+
+    /** Limits the work of the shard's turns. */
+    public TurnBudget budget() {
+        return budget;
     }
 
     /** The metrics of the shard's topics. */
@@ -63,14 +72,26 @@ public final class AppendTools {
         topics.report(report);
         isrChanges.report(report);
         produced.report(report);
+        budget.report(report);
+        producers.report(report);
     }
 
     ProduceMetrics produced() {
         return produced;
     }
 
-    BatchValidator validator() {
-        return validator;
+    ProducerBudget producers() {
+        return producers;
+    }
+
+    /** Prepares a batch within one turn. */
+    BatchPreparation preparation() {
+        return preparation;
+    }
+
+    /** Prepares the one batch that takes several turns. */
+    BatchPreparation slicedPreparation() {
+        return slicedPreparation;
     }
 
     RecordBatch batch() {
@@ -83,9 +104,5 @@ public final class AppendTools {
 
     BatchBuilder builder() {
         return builder;
-    }
-
-    BatchRewriter rewriter(CompressionLevels levels, int maxDecompressedBytes) {
-        return new BatchRewriter(codecs, levels, maxDecompressedBytes);
     }
 }

@@ -3,7 +3,6 @@ package dev.seedlog.replica.leader;
 import dev.seedlog.base.BufferSlice;
 import dev.seedlog.base.Invariant;
 import dev.seedlog.base.InvariantViolation;
-import dev.seedlog.env.WorkTime;
 import dev.seedlog.log.LogRead;
 import dev.seedlog.log.PartitionLog;
 import dev.seedlog.log.append.AppendOrigin;
@@ -11,10 +10,6 @@ import dev.seedlog.log.append.AppendResult;
 import dev.seedlog.log.append.AppendStatus;
 import dev.seedlog.log.file.LogDirectoryOffline;
 import dev.seedlog.metadata.PartitionImage;
-import dev.seedlog.record.BadBatchException;
-import dev.seedlog.record.BatchRewriter;
-import dev.seedlog.record.BatchValidation;
-import dev.seedlog.record.MutableRecordBatch;
 import dev.seedlog.record.RecordBatch;
 import dev.seedlog.record.TimestampType;
 import dev.seedlog.replica.metrics.TopicMeter;
@@ -101,6 +96,7 @@ public final class PartitionLeader extends ServedPartition {
      * Validates a producer's batch, assigns offsets and queues it. The end of the turn writes it.
      *
      * @param batch the records in the receive buffer, which is changed in place
+     * @return {@link AppendOutcome#UNFINISHED} if the batch has to go to {@link DeferredAppends}
      */
     public AppendOutcome append(BufferSlice batch, Acks acks, short produceVersion) {
         return append(batch, acks, produceVersion, null);
@@ -113,40 +109,40 @@ public final class PartitionLeader extends ServedPartition {
      */
     public AppendOutcome append(BufferSlice batch, Acks acks, short produceVersion,
                                 TransactionVerification verification) {
+        tools.preparation().begin(log.partition().topic(), settings, batch, produceVersion);
+        return continueAppend(tools.preparation(), acks, verification);
+    }
+
+    /** Does a slice of the work for a batch, and appends it if that was the last one. */
+    AppendOutcome continueAppend(BatchPreparation preparation, Acks acks, TransactionVerification verification) {
         if (isEpochEnded()) {
             // Not counted: the topic may be deleted, and its metrics with it.
             return AppendOutcome.refused(end, null);
         }
-        return tools.produced().count(log.partition().topic(), batch,
-                validateAndAppend(batch, acks, produceVersion, verification));
+        AppendOutcome outcome;
+        if (acks == Acks.ALL && !hasMinInsyncReplicas()) {
+            outcome = notEnoughInSync();
+        } else if (preparation.advance()) {
+            outcome = preparation.rejection() != null ? preparation.rejection() : append(preparation, verification);
+        } else {
+            return AppendOutcome.UNFINISHED;
+        }
+        return tools.produced().count(log.partition().topic(), preparation.received(), outcome);
     }
 
-    private AppendOutcome validateAndAppend(BufferSlice batch, Acks acks, short produceVersion,
-                                            TransactionVerification verification) {
-        if (acks == Acks.ALL && !hasMinInsyncReplicas()) {
-            return notEnoughInSync();
+    private AppendOutcome append(BatchPreparation prepared, TransactionVerification verification) {
+        BufferSlice stored = prepared.stored(tools.mutableBatch());
+        RecordBatch batch = tools.batch().wrap(stored.buffer(), stored.offset());
+        ErrorCode refusal = batch.isTransactional() ? refusalOf(batch, verification) : null;
+        if (refusal != null) {
+            return AppendOutcome.refused(refusal, null);
         }
-        long nowMs = tools.clock().epochMillis();
-        BatchValidation validation = tools.validator().validate(batch.buffer(), batch.offset(), batch.lengthBytes(),
-                settings.rules(), produceVersion, nowMs);
-        if (!validation.isValid()) {
-            return AppendOutcome.refused(validation.error().errorCode(), validation.message(), validation.defects());
+        AppendOutcome overLimit = batch.hasProducerId() && !log.producers().isKnown(batch.producerId())
+                ? tools.producers().rejectionOfNewProducer(log) : null;
+        if (overLimit != null) {
+            return overLimit;
         }
-        RecordBatch received = tools.batch().wrap(batch.buffer(), batch.offset());
-        if (received.isTransactional()) {
-            ErrorCode refusal = refusalOf(received, verification);
-            if (refusal != null) {
-                return AppendOutcome.refused(refusal, null);
-            }
-        }
-        BufferSlice stored;
-        try {
-            stored = validation.rewriteNeeded()
-                    ? rewritten(received, validation) : batch.slice(0, validation.batchSizeBytes());
-        } catch (BadBatchException e) {
-            return AppendOutcome.refused(e.error().errorCode(), e.getMessage());
-        }
-        AppendOutcome outcome = append(writable(stored), validation.maxTimestamp());
+        AppendOutcome outcome = queue(stored, AppendOrigin.CLIENT, prepared.isLogAppendTime());
         if (verification != null && outcome.accepted()) {
             verification.finish();
         }
@@ -242,7 +238,7 @@ public final class PartitionLeader extends ServedPartition {
 
     /** Appends a batch of a coordinator on this node. */
     public AppendOutcome appendInternal(BufferSlice batch) {
-        return queue(writable(batch), AppendOrigin.COORDINATOR, false);
+        return queue(BatchPreparation.writable(batch), AppendOrigin.COORDINATOR, false);
     }
 
     /**
@@ -553,16 +549,6 @@ public final class PartitionLeader extends ServedPartition {
         }
     }
 
-    private AppendOutcome append(BufferSlice batch, long timestampMs) {
-        boolean logAppendTime = settings.rules().timestampType() == TimestampType.LOG_APPEND_TIME;
-        MutableRecordBatch mutable = tools.mutableBatch().wrap((MutableDirectBuffer) batch.buffer(), batch.offset());
-        if (logAppendTime || mutable.batch().maxTimestamp() != timestampMs) {
-            mutable.maxTimestamp(settings.rules().timestampType(), timestampMs);
-            mutable.sealCrc();
-        }
-        return queue(batch, AppendOrigin.CLIENT, logAppendTime);
-    }
-
     private AppendOutcome queue(BufferSlice batch, AppendOrigin origin, boolean logAppendTime) {
         Invariant.check(end == null, "replica-epoch-over", log.partition(), "append after the end of the leader epoch");
         try {
@@ -580,19 +566,5 @@ public final class PartitionLeader extends ServedPartition {
         } catch (RuntimeException | StackOverflowError e) {
             throw InvariantViolation.interrupted("an append to " + log.partition(), e);
         }
-    }
-
-    private BufferSlice rewritten(RecordBatch received, BatchValidation validation) {
-        BatchRewriter rewriter = tools.rewriter(settings.compressionLevels(), settings.rules().maxDecompressedBytes());
-        WorkTime time = new WorkTime(tools.clock());
-        BufferSlice stored = rewriter.rewrite(received, validation.storedAs(), settings.rules().maxBatchBytes());
-        tools.produced().converted(log.partition().topic(), received,
-                rewriter.uncompressedSizeBytes(), time.nanos());
-        return stored;
-    }
-
-    /** Copies bytes that are not in a receive buffer, because they must not be changed in place. */
-    private static BufferSlice writable(BufferSlice bytes) {
-        return bytes.buffer() instanceof MutableDirectBuffer ? bytes : BufferSlice.of(bytes.toByteArray());
     }
 }

@@ -25,6 +25,7 @@ public final class TransactionVerification {
     private int firstSequence;
     private boolean isAsked;
     private boolean isVoid;
+    private boolean isFinished;
 
     /** A verification that was not sent yet; {@code onFinished} runs when the producer will not request it again. */
     TransactionVerification(long producerId, short producerEpoch, int baseSequence, boolean hasOwnEpoch,
@@ -76,6 +77,7 @@ public final class TransactionVerification {
 
     /** The transaction has begun in the partition, or will not. */
     void finish() {
+        isFinished = true;
         onFinished.accept(this);
     }
 
@@ -101,7 +103,8 @@ public final class TransactionVerification {
      * (KAFKA-18202). The log checks the sequences of a known producer, whose lowest one may be a delayed duplicate.
      */
     ErrorCode refusalOf(RecordBatch batch, boolean isProducerKnown) {
-        if (isVoid) {
+        // A deferred batch may come after the verification has finished. No marker has voided it since.
+        if (isVoid || isFinished && !hasOwnEpoch) {
             return ErrorCode.INVALID_TXN_STATE;
         }
         boolean isFirst = hasOwnEpoch ? batch.baseSequence() == 0

@@ -1,6 +1,9 @@
 package dev.seedlog.server.admission;
 
 import dev.seedlog.env.Network;
+import dev.seedlog.machine.Decision;
+import dev.seedlog.metric.BudgetMetrics;
+import dev.seedlog.metric.MetricReport;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -12,19 +15,27 @@ public final class ConnectionCounts implements ConnectionAdmission {
 
     private static final Logger LOG = LoggerFactory.getLogger(ConnectionCounts.class);
 
+    /** This part of the descriptors is reserved for the protected listener; as many rejected connections may wait. */
+    private static final int RESERVED_PART = 8;
+
     private final Network network;
+    private final int maxDescriptors;
     private ConnectionLimits limits;
     private Map<String, Integer> exceptions;
     private final Map<String, Integer> perAddress = new LinkedHashMap<>();
     private final Map<String, Integer> perListener = new LinkedHashMap<>();
     private int all;
+    private int rejectedButOpen;
+    private long descriptorRejections;
 
     /**
      * Starts without connections.
      *
      * @param network resolves host names
+     * @param maxDescriptors the file descriptors for these connections; no listener may exceed them
      */
-    public ConnectionCounts(Network network, ConnectionLimits limits) {
+    public ConnectionCounts(Network network, ConnectionLimits limits, int maxDescriptors) {
+        this.maxDescriptors = maxDescriptors;
         this.network = network;
         this.limits = limits;
         this.exceptions = byAddress(limits.connectionsPerAddress());
@@ -52,6 +63,10 @@ public final class ConnectionCounts implements ConnectionAdmission {
 
     /** Decides at once. */
     Decision admit(String listener, String address) {
+        if (!hasDescriptor(listener)) {
+            descriptorRejections++;
+            return Decision.REFUSED;
+        }
         boolean full = all >= limits.mostConnections();
         if (full && !limits.listeners().isProtected(listener)
                 || perListener.getOrDefault(listener, 0) >= limits.listeners().of(listener)
@@ -63,6 +78,29 @@ public final class ConnectionCounts implements ConnectionAdmission {
         perListener.merge(listener, 1, Integer::sum);
         perAddress.merge(address, 1, Integer::sum);
         return full ? Decision.TAKEN_FOR_ANOTHER : Decision.TAKEN;
+    }
+
+    private boolean hasDescriptor(String listener) {
+        boolean isBesideProtected =
+                limits.listeners().protectedListener() != null && !limits.listeners().isProtected(listener);
+        return all + rejectedButOpen < maxDescriptors - (isBesideProtected ? maxDescriptors / RESERVED_PART : 0);
+    }
+
+    /** Counts a rejected connection that stays open for a while. Returns false if it must be closed at once. */
+    boolean keepRejected() {
+        boolean hasRoom = rejectedButOpen < maxDescriptors / RESERVED_PART;
+        rejectedButOpen += hasRoom ? 1 : 0;
+        return hasRoom;
+    }
+
+    /** A connection of {@link #keepRejected} is closed. */
+    void rejectedClosed() {
+        rejectedButOpen--;
+    }
+
+    /** Reports the descriptors as a budget of this name. */
+    public void report(MetricReport report, String resource) {
+        BudgetMetrics.report(report, resource, all + rejectedButOpen, maxDescriptors, descriptorRejections);
     }
 
     @Override

@@ -7,6 +7,8 @@ import dev.seedlog.env.Network;
 import dev.seedlog.env.ShardEnv;
 import dev.seedlog.env.Timer;
 import dev.seedlog.env.Timers;
+import dev.seedlog.machine.Decision;
+import dev.seedlog.metric.MetricReport;
 import dev.seedlog.server.quota.QuotaWindows;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -98,13 +100,24 @@ public final class ConnectionRates implements ConnectionAdmission {
 
     private Decision refuseIn(long nanos, String listener, String address, Consumer<Decision> later) {
         counts.left(listener, address);
-        decideIn(Math.min(nanos, windows.lengthNanos()), Decision.REFUSED, later);
+        if (!counts.keepRejected()) {
+            return Decision.REFUSED;
+        }
+        decideIn(Math.min(nanos, windows.lengthNanos()), Decision.REFUSED, decision -> {
+            counts.rejectedClosed();
+            later.accept(decision);
+        });
         return Decision.LATER;
     }
 
     @Override
     public void left(String listener, String address) {
         counts.left(listener, address);
+    }
+
+    /** Reports the descriptors of the connections. */
+    public void report(MetricReport report) {
+        counts.report(report, "broker-connections");
     }
 
     /** Rejected connections do not count. */

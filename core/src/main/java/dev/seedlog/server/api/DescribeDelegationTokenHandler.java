@@ -22,6 +22,8 @@ import java.util.List;
  */
 final class DescribeDelegationTokenHandler {
 
+    private static final short FIRST_VERSION_WITH_REQUESTER = 3;
+
     private final MetadataView metadata;
     /** Computes the HMACs of tokens; null if delegation tokens are disabled. */
     private final DelegationTokenKey key;
@@ -48,7 +50,8 @@ final class DescribeDelegationTokenHandler {
         } else {
             context.respond(DescribeDelegationTokenResponse.builder().tokens(
                     metadata.image().security().tokens().values().stream()
-                            .filter(token -> isOfAny(token, request.owners())).map(this::described).toList()).build());
+                            .filter(token -> isOfAny(token, request.owners()))
+                            .map(token -> described(token, context.version())).toList()).build());
         }
     }
 
@@ -59,11 +62,14 @@ final class DescribeDelegationTokenHandler {
                         || token.renewers().contains(user));
     }
 
-    private DescribedDelegationToken described(DelegationTokenRecord token) {
+    private DescribedDelegationToken described(DelegationTokenRecord token, short version) {
         Principal owner = Principal.parse(token.owner());
-        Principal requester = Principal.parse(token.requester());
-        return DescribedDelegationToken.builder().principalType(owner.type()).principalName(owner.name())
-                .tokenRequesterPrincipalType(requester.type()).tokenRequesterPrincipalName(requester.name())
+        DescribedDelegationToken.Builder described = DescribedDelegationToken.builder();
+        if (version >= FIRST_VERSION_WITH_REQUESTER) {
+            Principal requester = Principal.parse(token.requester());
+            described.tokenRequesterPrincipalType(requester.type()).tokenRequesterPrincipalName(requester.name());
+        }
+        return described.principalType(owner.type()).principalName(owner.name())
                 .issueTimestamp(token.issueTimestamp()).expiryTimestamp(token.expirationTimestamp())
                 .maxTimestamp(token.maxTimestamp()).tokenId(token.tokenId())
                 .hmac(BufferSlice.of(key.hmacOf(token.tokenId())))

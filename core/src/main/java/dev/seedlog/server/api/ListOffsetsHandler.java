@@ -7,11 +7,14 @@ import dev.seedlog.log.file.CorruptFileException;
 import dev.seedlog.log.file.LogDirectoryOffline;
 import dev.seedlog.metadata.AclOperation;
 import dev.seedlog.metadata.ResourceType;
+import dev.seedlog.record.Codecs;
 import dev.seedlog.replica.OffsetFound;
 import dev.seedlog.replica.OffsetSearch;
 import dev.seedlog.replica.PartitionLookup;
 import dev.seedlog.replica.Replica;
 import dev.seedlog.replica.leader.PartitionLeader;
+import dev.seedlog.replica.leader.TurnBudget;
+import dev.seedlog.replica.leader.TurnBudget.Progress;
 import dev.seedlog.request.RequestContext;
 import dev.seedlog.request.grant.Grant;
 import dev.seedlog.wire.ErrorCode;
@@ -44,39 +47,158 @@ final class ListOffsetsHandler {
     private static final short FIRST_VERSION_WITHOUT_OFFSET = 5;
 
     private final PartitionLookup lookup;
+    private final TurnBudget budget;
     private final OffsetSearch search;
+    private final OffsetSearch slicedSearch;
 
     ListOffsetsHandler(ShardTools tools) {
+        Codecs codecs = tools.replicas().tools().codecs();
         this.lookup = tools.partitions();
-        this.search = new OffsetSearch(tools.replicas().tools().codecs());
+        this.budget = tools.replicas().tools().budget();
+        this.search = new OffsetSearch(codecs, budget);
+        this.slicedSearch = new OffsetSearch(codecs.second(), budget);
     }
 
     void handle(RequestContext context, ListOffsetsRequest request) {
-        Map<TopicPartition, Integer> named = new LinkedHashMap<>();
-        for (ListOffsetsRequest.ListOffsetsTopic topic : request.topics()) {
-            for (ListOffsetsRequest.ListOffsetsPartition partition : topic.partitions()) {
-                named.merge(new TopicPartition(topic.name(), partition.partitionIndex()), 1, Integer::sum);
-            }
-        }
-        List<ListOffsetsResponse.ListOffsetsTopicResponse> topics = new ArrayList<>(request.topics().size());
-        short version = context.version();
-        for (ListOffsetsRequest.ListOffsetsTopic topic : request.topics()) {
-            Grant grant = lookup.grants().asNodeOr(context.client(), AclOperation.DESCRIBE, ResourceType.TOPIC,
-                    topic.name());
-            List<ListOffsetsResponse.ListOffsetsPartitionResponse> partitions = new ArrayList<>();
-            for (ListOffsetsRequest.ListOffsetsPartition partition : topic.partitions()) {
-                if (named.get(new TopicPartition(topic.name(), partition.partitionIndex())) > 1) {
-                    partitions.add(answer(partition, ErrorCode.INVALID_REQUEST, OffsetFound.NOTHING, version));
-                } else if (!isKnown(partition.timestamp(), version)) {
-                    partitions.add(answer(partition, ErrorCode.UNSUPPORTED_VERSION, OffsetFound.NOTHING, version));
-                } else {
-                    partitions.add(list(grant, topic.name(), partition, request, version));
+        PendingListOffsets pending = new PendingListOffsets(context, request);
+        budget.defer(pending, pending.attempt());
+    }
+
+    /** A request whose partitions are searched one after the other, in as many turns as that takes. */
+    private final class PendingListOffsets implements TurnBudget.Task {
+        private final RequestContext context;
+        private final ListOffsetsRequest request;
+        private final Map<TopicPartition, Integer> named = new LinkedHashMap<>();
+        private final List<ListOffsetsResponse.ListOffsetsTopicResponse> topics = new ArrayList<>();
+        /** The responses for the topic that is being searched. */
+        private List<ListOffsetsResponse.ListOffsetsPartitionResponse> partitions = new ArrayList<>();
+        /** The leader whose search takes several turns, or null. */
+        private PartitionLeader inSlices;
+        /** Whether the end offset was known when the search began. */
+        private boolean wasEndKnown;
+        private Progress progress;
+
+        private PendingListOffsets(RequestContext context, ListOffsetsRequest request) {
+            this.context = context;
+            this.request = request;
+            for (ListOffsetsRequest.ListOffsetsTopic topic : request.topics()) {
+                for (ListOffsetsRequest.ListOffsetsPartition partition : topic.partitions()) {
+                    named.merge(new TopicPartition(topic.name(), partition.partitionIndex()), 1, Integer::sum);
                 }
             }
-            topics.add(ListOffsetsResponse.ListOffsetsTopicResponse.builder().name(topic.name())
-                    .partitions(partitions).build());
         }
-        context.respond(ListOffsetsResponse.builder().topics(topics).build());
+
+        @Override
+        public Progress attempt() {
+            return run(search);
+        }
+
+        @Override
+        public Progress slice() {
+            return run(slicedSearch);
+        }
+
+        private Progress run(OffsetSearch with) {
+            progress = Progress.COMPLETE;
+            if (!context.abandoned()) {
+                context.resume(() -> progress = listTopics(with));
+            }
+            return progress;
+        }
+
+        private Progress listTopics(OffsetSearch with) {
+            while (topics.size() < request.topics().size()) {
+                ListOffsetsRequest.ListOffsetsTopic topic = request.topics().get(topics.size());
+                Grant grant = lookup.grants().asNodeOr(context.client(), AclOperation.DESCRIBE, ResourceType.TOPIC,
+                        topic.name());
+                while (partitions.size() < topic.partitions().size()) {
+                    ListOffsetsRequest.ListOffsetsPartition asked = topic.partitions().get(partitions.size());
+                    if (isByTimestamp(asked.timestamp()) && budget.isSpent()) {
+                        return Progress.NEXT_STEP;
+                    }
+                    ListOffsetsResponse.ListOffsetsPartitionResponse response =
+                            list(grant, topic.name(), asked, with);
+                    if (response == null) {
+                        return Progress.NEXT_SLICE;
+                    }
+                    inSlices = null;
+                    partitions.add(response);
+                }
+                topics.add(ListOffsetsResponse.ListOffsetsTopicResponse.builder().name(topic.name())
+                        .partitions(partitions).build());
+                partitions = new ArrayList<>();
+            }
+            context.respond(ListOffsetsResponse.builder().topics(topics).build());
+            return Progress.COMPLETE;
+        }
+
+        /** Returns null if the search needs another slice. */
+        private ListOffsetsResponse.ListOffsetsPartitionResponse list(Grant grant, String topic,
+                ListOffsetsRequest.ListOffsetsPartition asked, OffsetSearch with) {
+            short version = context.version();
+            if (named.get(new TopicPartition(topic, asked.partitionIndex())) > 1) {
+                return answer(asked, ErrorCode.INVALID_REQUEST, OffsetFound.NOTHING, version);
+            } else if (!isKnown(asked.timestamp(), version)) {
+                return answer(asked, ErrorCode.UNSUPPORTED_VERSION, OffsetFound.NOTHING, version);
+            }
+            PartitionLookup.Result result = lookup.find(grant, Uuid.ZERO, topic, asked.partitionIndex());
+            Replica replica = result.replica();
+            ErrorCode error = result.error();
+            if (error == ErrorCode.NONE) {
+                error = PartitionLookup.checkEpoch(asked.currentLeaderEpoch(), replica.leader().leaderEpoch());
+            }
+            if (error != ErrorCode.NONE) {
+                return answer(asked, error, OffsetFound.NOTHING, version);
+            }
+            try {
+                return list(replica.leader(), asked, with);
+            } catch (LogDirectoryOffline | CorruptFileException | DiskException e) {
+                return answer(asked, lookup.errorOf(e), OffsetFound.NOTHING, version);
+            }
+        }
+
+        private ListOffsetsResponse.ListOffsetsPartitionResponse list(PartitionLeader leader,
+                ListOffsetsRequest.ListOffsetsPartition asked, OffsetSearch with) {
+            short version = context.version();
+            if (request.replicaId() >= 0 && asked.timestamp() == LATEST) {
+                // Followers get the log end offset, including uncommitted records.
+                return answer(asked, ErrorCode.NONE,
+                        new OffsetFound(leader.log().logEndOffset(), NOTHING, leader.leaderEpoch()), version);
+            }
+            if (inSlices != leader) {
+                wasEndKnown = leader.isEndOffsetKnown();
+            }
+            OffsetFound found = find(leader, asked.timestamp(), with);
+            if (found == null) {
+                return null;
+            }
+            boolean nearEnd = asked.timestamp() == LATEST || found == OffsetFound.NOTHING;
+            return nearEnd && !wasEndKnown ? answer(asked, endUnknown(version), OffsetFound.NOTHING, version)
+                    : answer(asked, ErrorCode.NONE, found, version);
+        }
+
+        private OffsetFound find(PartitionLeader leader, long timestamp, OffsetSearch with) {
+            boolean committedOnly = request.isolationLevel() == READ_COMMITTED;
+            if (timestamp == LATEST) {
+                long end = committedOnly ? leader.log().lastStableOffset() : leader.highWatermark();
+                return new OffsetFound(end, NOTHING, leader.leaderEpoch());
+            } else if (timestamp == EARLIEST || timestamp == EARLIEST_LOCAL) {
+                return with.atStart(leader);
+            } else if (!isByTimestamp(timestamp)) {
+                return OffsetFound.NOTHING;
+            }
+            if (inSlices != leader && timestamp == MAX_TIMESTAMP) {
+                with.beginByMaxTimestamp(leader, committedOnly);
+            } else if (inSlices != leader) {
+                with.beginByTimestamp(leader, timestamp, committedOnly);
+            }
+            inSlices = with == slicedSearch ? leader : null;
+            return with.advance();
+        }
+    }
+
+    private static boolean isByTimestamp(long timestamp) {
+        return timestamp >= 0 || timestamp == MAX_TIMESTAMP;
     }
 
     /** Whether the version supports a special timestamp. */
@@ -88,53 +210,9 @@ final class ListOffsetsHandler {
         return number < FIRST_VERSIONS.size() && version >= FIRST_VERSIONS.get((int) number);
     }
 
-    private ListOffsetsResponse.ListOffsetsPartitionResponse list(Grant grant, String topic,
-                                                                  ListOffsetsRequest.ListOffsetsPartition asked,
-                                                                  ListOffsetsRequest request, short version) {
-        PartitionLookup.Result result = lookup.find(grant, Uuid.ZERO, topic, asked.partitionIndex());
-        Replica replica = result.replica();
-        ErrorCode error = result.error();
-        if (error == ErrorCode.NONE) {
-            error = PartitionLookup.checkEpoch(asked.currentLeaderEpoch(), replica.leader().leaderEpoch());
-        }
-        if (error != ErrorCode.NONE) {
-            return answer(asked, error, OffsetFound.NOTHING, version);
-        }
-        try {
-            if (request.replicaId() >= 0 && asked.timestamp() == LATEST) {
-                // Followers get the log end offset, including uncommitted records.
-                PartitionLeader leader = replica.leader();
-                return answer(asked, ErrorCode.NONE,
-                        new OffsetFound(leader.log().logEndOffset(), NOTHING, leader.leaderEpoch()), version);
-            }
-            OffsetFound found = find(replica.leader(), asked.timestamp(),
-                    request.isolationLevel() == READ_COMMITTED);
-            boolean nearEnd = asked.timestamp() == LATEST || found == OffsetFound.NOTHING;
-            return nearEnd && !replica.leader().isEndOffsetKnown()
-                    ? answer(asked, endUnknown(version), OffsetFound.NOTHING, version)
-                    : answer(asked, ErrorCode.NONE, found, version);
-        } catch (LogDirectoryOffline | CorruptFileException | DiskException e) {
-            return answer(asked, lookup.errorOf(e), OffsetFound.NOTHING, version);
-        }
-    }
-
     private static ErrorCode endUnknown(short version) {
         return version >= FIRST_VERSION_WITHOUT_OFFSET ? ErrorCode.OFFSET_NOT_AVAILABLE
                 : ErrorCode.LEADER_NOT_AVAILABLE;
-    }
-
-    private OffsetFound find(PartitionLeader leader, long timestamp, boolean committedOnly) {
-        if (timestamp == LATEST) {
-            long end = committedOnly ? leader.log().lastStableOffset() : leader.highWatermark();
-            return new OffsetFound(end, NOTHING, leader.leaderEpoch());
-        } else if (timestamp == EARLIEST || timestamp == EARLIEST_LOCAL) {
-            return search.atStart(leader);
-        } else if (timestamp == MAX_TIMESTAMP) {
-            return search.ofMaxTimestamp(leader, committedOnly);
-        } else if (timestamp < 0) {
-            return OffsetFound.NOTHING;
-        }
-        return search.byTimestamp(leader, timestamp, committedOnly);
     }
 
     private static ListOffsetsResponse.ListOffsetsPartitionResponse answer(

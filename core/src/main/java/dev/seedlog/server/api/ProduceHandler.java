@@ -11,6 +11,8 @@ import dev.seedlog.record.RecordDefect;
 import dev.seedlog.replica.PartitionLookup;
 import dev.seedlog.replica.Replica;
 import dev.seedlog.replica.leader.Acks;
+import dev.seedlog.replica.leader.AppendOutcome;
+import dev.seedlog.replica.leader.DeferredAppends;
 import dev.seedlog.replica.leader.PartitionLeader;
 import dev.seedlog.replica.leader.PendingProduce;
 import dev.seedlog.replica.leader.TransactionVerification;
@@ -29,7 +31,8 @@ import java.util.List;
  * the new leader in errors (KIP-951), 12 adds partitions to transactions (KIP-890), 13 has topic ids (KIP-516).
  *
  * <p>Records are validated and get their offsets in the receive buffer, and are written at the end of the turn. The
- * first batches of a transaction are copied, because they wait for the transaction coordinator.
+ * first batches of a transaction are copied, because they wait for the transaction coordinator. So are batches that
+ * wait for a later turn ({@link DeferredAppends}).
  */
 final class ProduceHandler {
 
@@ -42,12 +45,14 @@ final class ProduceHandler {
     private final MetadataView metadata;
     private final Timers timers;
     private final TransactionVerifier verifier;
+    private final DeferredAppends deferred;
 
     ProduceHandler(ShardTools tools) {
         this.lookup = tools.partitions();
         this.metadata = tools.metadata();
         this.timers = tools.env().timers();
         this.verifier = tools.verifier();
+        this.deferred = new DeferredAppends(tools.replicas().tools());
     }
 
     void handle(RequestContext context, ProduceRequest request) {
@@ -96,8 +101,7 @@ final class ProduceHandler {
             return answer.pending.addRefused(ErrorCode.TRANSACTIONAL_ID_AUTHORIZATION_FAILED,
                     "the request has records of a transaction, but no transactional id");
         }
-        return answer.pending.add(replica.leader(),
-                replica.leader().append(records, answer.acks, answer.context.version()));
+        return answer.appendOrDefer(answer.parts.size(), replica.leader(), records, null);
     }
 
     private static ProduceResponse.PartitionProduceResponse withLeader(
@@ -122,12 +126,14 @@ final class ProduceHandler {
         private final ProduceRequest request;
         private final Acks acks;
         private final PendingProduce pending;
-        /** One for each partition of the request; null while its records wait for a verification. */
+        /** One for each partition of the request; null while its records wait for a verification or a turn. */
         private final List<PendingProduce.Part> parts = new ArrayList<>();
         /** The partitions that the transaction coordinator has to verify. */
         private List<TransactionVerifier.Question> questions = List.of();
-        /** The number of partitions that wait for a verification, plus one until all partitions were handled. */
+        /** The number of partitions whose records wait, plus one until all partitions were handled. */
         private int undecided = 1;
+        /** The actions for the deferred batches if the client disconnects; null without any. */
+        private List<Runnable> onAbandoned;
 
         private Answer(RequestContext context, ProduceRequest request, Acks acks) {
             this.context = context;
@@ -138,6 +144,42 @@ final class ProduceHandler {
 
         private TransactionProtocol protocol() {
             return TransactionProtocol.ofProduce(context.version());
+        }
+
+        /** Appends records and returns their part, or returns null and sets the part at {@code place} later. */
+        private PendingProduce.Part appendOrDefer(int place, PartitionLeader leader, BufferSlice records,
+                                                  TransactionVerification verification) {
+            boolean mayAttempt = deferred.mayAttempt(leader);
+            if (mayAttempt) {
+                AppendOutcome outcome = verification == null ? leader.append(records, acks, context.version())
+                        : leader.append(records, acks, context.version(), verification);
+                if (outcome != AppendOutcome.UNFINISHED) {
+                    return pending.add(leader, outcome);
+                }
+            }
+            undecided++;
+            whenAbandoned(deferred.add(leader, new DeferredAppends.Batch(context, records, acks, verification),
+                    mayAttempt, outcome -> {
+                        parts.set(place, pending.add(leader, outcome));
+                        oneDecided();
+                    }));
+            return null;
+        }
+
+        private void whenAbandoned(Runnable action) {
+            if (onAbandoned == null) {
+                onAbandoned = new ArrayList<>();
+                context.whenAbandoned(this::abandon);
+            }
+            onAbandoned.add(action);
+        }
+
+        private void abandon() {
+            List<Runnable> actions = onAbandoned;
+            onAbandoned = null;
+            if (actions != null) {
+                actions.forEach(Runnable::run);
+            }
         }
 
         /** Appends records after their transaction was verified, unless the grant was revoked meanwhile. */
@@ -151,7 +193,7 @@ final class ProduceHandler {
                 if (lookup.grants().renew(grant) == null) {
                     parts.set(place, pending.addRefused(ErrorCode.TOPIC_AUTHORIZATION_FAILED, null));
                 } else if (error == ErrorCode.NONE) {
-                    parts.set(place, pending.add(leader, leader.append(copy, acks, context.version(), verification)));
+                    parts.set(place, appendOrDefer(place, leader, copy, verification));
                 } else {
                     parts.set(place, pending.addRefused(error,
                             "the transaction coordinator has not confirmed the transaction"));
@@ -165,6 +207,10 @@ final class ProduceHandler {
         }
 
         private void oneDecided() {
+            if (onAbandoned != null && context.abandoned()) {
+                // The client had disconnected before a batch was deferred.
+                abandon();
+            }
             if (--undecided == 0) {
                 pending.begin(timers, Nanos.ofMillis(Math.max(0, request.timeoutMs())));
             }

@@ -84,7 +84,8 @@ public final class ConnectionManager {
     /** Creates it without listeners, on a node with one shard. */
     public ConnectionManager(ShardEnv env, ConnectionLimits limits, RequestPipeline pipeline) {
         this(env, limits, new MemoryBudget(Shards.DEFAULT_MEMORY_BYTES, env.timers(), env.probes()), pipeline,
-                new ConnectionCounts(env.network(), limits), SaslListeners.NONE, CertificatePrincipals.NONE);
+                new ConnectionCounts(env.network(), limits, Integer.MAX_VALUE), SaslListeners.NONE,
+                CertificatePrincipals.NONE);
     }
 
     /**

@@ -80,10 +80,9 @@ class NodeConfigTest {
     }
 
     @Test
-    void oneDirectoryIsEnoughAndShardsShareTheOpenFiles() {
+    void oneDirectoryIsEnough() {
         assertEquals(List.of("/z"), standalone("log.dir", "/z").logDirs());
         assertEquals(List.of("/x", "/y"), standalone("log.dir", "/z", "log.dirs", "/x,/y").logDirs());
-        assertEquals(5, standalone("seedlog.log.open.files", "20", "log.dirs", "/x,/y").mostOpenFiles(2));
     }
 
     @Test

@@ -85,8 +85,8 @@ public final class ConnectionFixture {
         }).handledBy((context, request) -> asked.add(context));
         RequestPipeline pipeline = new RequestPipeline(apis, UnexpectedFailures.passedTo(failures::add));
         ShardEnv env = new ShardEnv(clock, timers, new SeededRandom(1), network, null, null, Faults.NONE, Probes.NONE);
-        host = new ConnectionManager(env, limits, budget, pipeline, new ConnectionCounts(network, limits),
-                sasl.apply(env), CertificatePrincipals.NONE);
+        host = new ConnectionManager(env, limits, budget, pipeline,
+                new ConnectionCounts(network, limits, Integer.MAX_VALUE), sasl.apply(env), CertificatePrincipals.NONE);
         host.listen("PLAINTEXT", new HostPort("here", 9_092), false);
     }
 

@@ -48,6 +48,11 @@ public final class RealDisk implements Disk {
     }
 
     @Override
+    public int maxOpenFiles() {
+        return DescriptorLimit.VALUE;
+    }
+
+    @Override
     public DiskFile open(String path, OpenMode mode) {
         Path at = pathOf(path);
         // For writing, the operating system returns the error.

@@ -7,6 +7,7 @@ import dev.seedlog.sim.workload.ClusterPlan;
 import dev.seedlog.sim.workload.TransactionDraw;
 import dev.seedlog.sim.workload.WorkloadDraw;
 import dev.seedlog.sim.workload.WorkloadPlan;
+import dev.seedlog.sim.workload.hostile.StateFlood;
 import dev.seedlog.simworld.SimOptions;
 import java.util.EnumMap;
 import java.util.Map;
@@ -59,7 +60,9 @@ public final class SwarmDraw {
             // Nodes and other clients do not log in, and may do everything.
             config.node().put(SwarmConfig.AUTHORIZER, "org.apache.kafka.metadata.authorizer.StandardAuthorizer");
             config.node().put("super.users", "User:ANONYMOUS;User:node");
+            StateFlood.configure(config.node());
         }
+        drawTurnBudget(root.fork("turn budget"), config.node());
         if (root.fork("quotas").nextInt(QUOTA_RUNS) == 0) {
             // With two windows, clients accumulate the unused quota of a second.
             config.node().put(SwarmConfig.QUOTA_WINDOWS, "2");
@@ -73,6 +76,13 @@ public final class SwarmDraw {
         }
         return topology.racks() > 0
                 ? config.withWork(config.work().inRacks(root.fork("racks of clients"), topology.racks())) : config;
+    }
+
+    /** In a quarter of the runs, a turn does so little work that ordinary batches continue in later turns. */
+    private static void drawTurnBudget(RandomSource random, Map<String, String> node) {
+        if (random.nextInt(4) == 0) {
+            node.put("seedlog.turn.max.work", String.valueOf(300 + random.nextInt(2_000)));
+        }
     }
 
     /** Draws configurations that most runs leave at their defaults. */

@@ -147,6 +147,9 @@ enum CheckBug {
     /** A waiting fetch keeps its grant after the ACL was removed. */
     GRANT_NEVER_RENEWED("denied-read", VerdictOfSeed.NONE,
             Bug.in("request.grant.Grants", "renew/1", PlantedGrantBugs.NeverRenewed.class)),
+    /** No budget of stored state rejects a request. */
+    STATE_UNLIMITED("over-budget", VerdictOfSeed.NONE,
+            Bug.in("machine.StateBudget", "admit/3", PlantedBugs.Nothing.class)),
     /** Any client may continue any fetch session. */
     SESSION_OF_ANY_USER("acl-ignored", VerdictOfSeed.NONE,
             Bug.in("replica.fetch.FetchSession", "belongsTo/1", PlantedBugs.Always.class)),

@@ -277,6 +277,24 @@ class DelegationTokenTest extends BrokerTest {
         assertEquals(3, describe(bob).tokens().size());
     }
 
+    @Test
+    void oneUserCannotUseUpTheRoomForTokens() {
+        restartWith("seedlog.metadata.max.bytes", "640000");
+        TestClient alice = login("alice");
+        assertError(ErrorCode.POLICY_VIOLATION, create(alice, null, -1, "x".repeat(30_000)).errorCode());
+        CreateDelegationTokenResponse first = create(alice);
+        int tokens = 1;
+        while (tokens < 100 && create(alice, null, -1).errorCode() == 0) {
+            tokens++;
+        }
+        assertError(ErrorCode.POLICY_VIOLATION, create(alice, null, -1).errorCode());
+
+        assertError(ErrorCode.NONE, create(login("bob")).errorCode());
+        assertError(ErrorCode.NONE, renew(alice, first.hmac(), MINUTE_MS).errorCode());
+        assertError(ErrorCode.NONE, expire(alice, first.hmac(), -1).errorCode());
+        assertError(ErrorCode.NONE, create(alice).errorCode());
+    }
+
     private static void allow(TestClient admin, byte operation) {
         assertEquals(0, admin.call(Api.CREATE_ACLS, 3, CreateAclsRequest.builder().creations(List.of(
                 CreateAclsRequest.AclCreation.builder().resourceType(USER).resourceName("User:alice")

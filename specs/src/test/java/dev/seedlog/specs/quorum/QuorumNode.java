@@ -7,6 +7,7 @@ import dev.seedlog.controller.BrokerRegistrationHandler;
 import dev.seedlog.controller.Controller;
 import dev.seedlog.controller.ControllerCall;
 import dev.seedlog.controller.ControllerSettings;
+import dev.seedlog.controller.MetadataBudget;
 import dev.seedlog.env.NodeControl;
 import dev.seedlog.env.RequestFailures;
 import dev.seedlog.env.ShardEnv;
@@ -105,7 +106,7 @@ final class QuorumNode implements ShardProgram, LogDirectory.Listener, BrokerLif
         ControllerSettings ofController = new ControllerSettings("cluster", 1, (short) 1, 1, true, 9_000_000_000L,
                 ControllerSettings.Intervals.NONE);
         Controller machine = new Controller(ofController, new AnyKeys(), env.random().fork("controller"), bootstrap,
-                SupportedFeatures.CURRENT);
+                SupportedFeatures.CURRENT, new MetadataBudget(Long.MAX_VALUE, Long.MAX_VALUE, env.clock()));
         quorum = new MetadataQuorum(env, directory, settings, tools, new MetadataQuorum.Listeners(
                 (changed, delta) -> follow(changed), this::register, why -> control.fatal(5, why)));
         controller = quorum.addController(machine, 0);

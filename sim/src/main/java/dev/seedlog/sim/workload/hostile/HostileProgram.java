@@ -33,6 +33,8 @@ public final class HostileProgram implements NodeProgram {
         actions.add(new InterleavedFetches());
         actions.add(new ForeignSession());
         actions.add(new RevokedFetch());
+        actions.add(new StateFlood());
+        actions.add(new CompressionBombs());
         return actions;
     }
 

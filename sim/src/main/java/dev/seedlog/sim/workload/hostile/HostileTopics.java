@@ -95,10 +95,15 @@ final class HostileTopics {
     ProduceRequest produce(TopicPartition partition, String value) {
         batches.begin(0, Compression.NONE).append(env.clock().epochMillis(), null,
                 BufferSlice.of(value.getBytes(StandardCharsets.UTF_8)));
+        return produce(partition, batches.build());
+    }
+
+    /** A request of any version that appends a batch with acks=1. */
+    ProduceRequest produce(TopicPartition partition, BufferSlice batch) {
         return ProduceRequest.builder().acks((short) 1).timeoutMs(PRODUCE_TIMEOUT_MS).topicData(List.of(
                 ProduceRequest.TopicProduceData.builder().name(partition.topic()).topicId(id(partition.topic()))
                         .partitionData(List.of(ProduceRequest.PartitionProduceData.builder()
-                                .index(partition.partition()).records(Payload.of(batches.build())).build()))
+                                .index(partition.partition()).records(Payload.of(batch)).build()))
                         .build())).build();
     }
 

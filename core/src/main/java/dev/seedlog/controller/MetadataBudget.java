@@ -1,0 +1,73 @@
+package dev.seedlog.controller;
+
+import dev.seedlog.base.config.BrokerConfigKeys;
+import dev.seedlog.env.Clock;
+import dev.seedlog.machine.StateBudget;
+import dev.seedlog.metadata.MetadataImage;
+import dev.seedlog.metadata.MetadataRecord;
+import dev.seedlog.metric.MetricReport;
+import dev.seedlog.wire.metadata.TopicRecord;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** The limits of the metadata, which every node keeps in its heap: one for each kind of {@link MetadataAccount}. */
+public final class MetadataBudget {
+    private static final int SHARES = 64;
+    private static final int TOPIC_SHARES = 32;
+    private static final int ADMIN_SHARES = 24;
+    private static final int TOKEN_SHARES = 8;
+    /** Brokers create these when they are first used. Groups and transactions must work in a full cluster. */
+    private static final List<String> INTERNAL_TOPICS = List.of("__consumer_offsets", "__transaction_state");
+
+    private final Map<MetadataAccount.Kind, StateBudget> budgets = new EnumMap<>(MetadataAccount.Kind.class);
+
+    /**
+     * Divides the limit among the accounts.
+     *
+     * @param maxBytes {@code seedlog.metadata.max.bytes}
+     * @param maxReplicas {@code seedlog.broker.max.replicas}
+     */
+    public MetadataBudget(long maxBytes, long maxReplicas, Clock clock) {
+        long share = maxBytes / SHARES;
+        add(MetadataAccount.Kind.TOPICS, "topic-bytes", TOPIC_SHARES * share, clock);
+        add(MetadataAccount.Kind.ADMIN, "admin-bytes", ADMIN_SHARES * share, clock);
+        add(MetadataAccount.Kind.TOKENS, "token-bytes", TOKEN_SHARES * share, clock);
+        add(MetadataAccount.Kind.OWNER_TOKENS, "owner-token-bytes", share, clock);
+        budgets.put(MetadataAccount.Kind.REPLICAS, new StateBudget("broker-replicas",
+                BrokerConfigKeys.SEEDLOG_BROKER_MAX_REPLICAS, () -> maxReplicas, clock));
+    }
+
+    private void add(MetadataAccount.Kind kind, String resource, long maxBytes, Clock clock) {
+        budgets.put(kind,
+                new StateBudget(resource, BrokerConfigKeys.SEEDLOG_METADATA_MAX_BYTES, () -> maxBytes, clock));
+    }
+
+    /**
+     * Admits the records of a decision. A record that shrinks an account makes no room for another one.
+     *
+     * @throws dev.seedlog.machine.RefusedException if an account would grow beyond its limit
+     */
+    void admit(MetadataImage image, MetadataUsage usage, List<MetadataRecord> records) {
+        if (createsOnlyInternalTopics(records)) {
+            return;
+        }
+        Map<MetadataAccount, Long> growth = new TreeMap<>();
+        for (MetadataRecord record : records) {
+            MetadataCharges.of(image, record)
+                    .forEach((account, charge) -> growth.merge(account, Math.max(0, charge), Long::sum));
+        }
+        growth.forEach((account, added) -> budgets.get(account.kind()).admit(usage.of(account), added));
+    }
+
+    private static boolean createsOnlyInternalTopics(List<MetadataRecord> records) {
+        List<String> created = records.stream().filter(record -> record.value() instanceof TopicRecord)
+                .map(record -> ((TopicRecord) record.value()).name()).toList();
+        return !created.isEmpty() && INTERNAL_TOPICS.containsAll(created);
+    }
+
+    void report(MetricReport report, MetadataUsage usage) {
+        budgets.forEach((kind, budget) -> budget.report(report, usage.maxOf(kind)));
+    }
+}

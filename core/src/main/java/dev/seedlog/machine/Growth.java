@@ -1,0 +1,45 @@
+package dev.seedlog.machine;
+
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/**
+ * The heap that a decision adds to the state of a coordinator.
+ *
+ * @param bytes an estimate; never negative, so that a repeated deletion cannot make room for more than it frees
+ * @param isNewEntry whether the decision adds a group, an offset or a transactional id, and does not only change one
+ */
+public record Growth(long bytes, boolean isNewEntry) {
+    /** The state does not grow. */
+    public static final Growth NONE = new Growth(0, false);
+
+    /** The growth if an entry gets another size. The size of an absent entry is 0. */
+    public static Growth between(long beforeBytes, long afterBytes) {
+        return afterBytes <= beforeBytes ? NONE : new Growth(afterBytes - beforeBytes, beforeBytes == 0);
+    }
+
+    /** The growth of all records and volatile changes of a decision. */
+    public static <T> Growth of(Decision<T, ?> decision, Function<T, Growth> ofRecord) {
+        Growth sum = NONE;
+        for (T record : decision.records()) {
+            sum = sum.plus(ofRecord.apply(record));
+        }
+        for (Runnable change : decision.changes()) {
+            sum = change instanceof Change sized ? sum.plus(sized.growth.get()) : sum;
+        }
+        return sum;
+    }
+
+    /** The sum of both. */
+    public Growth plus(Growth other) {
+        return other.bytes == 0 ? this : new Growth(bytes + other.bytes, isNewEntry || other.isNewEntry);
+    }
+
+    /** A change of volatile state that may add to it. */
+    record Change(Supplier<Growth> growth, Runnable change) implements Runnable {
+        @Override
+        public void run() {
+            change.run();
+        }
+    }
+}

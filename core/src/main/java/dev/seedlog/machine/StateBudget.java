@@ -1,0 +1,80 @@
+package dev.seedlog.machine;
+
+import dev.seedlog.base.RepeatedEvents;
+import dev.seedlog.base.config.ConfigKey;
+import dev.seedlog.env.Clock;
+import dev.seedlog.metric.BudgetMetrics;
+import dev.seedlog.metric.MetricReport;
+import dev.seedlog.wire.ErrorCode;
+import java.util.function.LongSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A limit for state that clients make a node keep and load again. The owner of the state counts its size as it applies
+ * records, and asks here before it admits a request that adds to it. Replay and replication never ask, so a node also
+ * starts with more state than its limit.
+ */
+public final class StateBudget {
+    private static final Logger LOG = LoggerFactory.getLogger(StateBudget.class);
+    private static final int STRING_OVERHEAD_BYTES = 48;
+    /** This part of a limit is reserved for the entries that exist, so that their clients can continue. */
+    private static final int RESERVED_PART = 4;
+
+    private final String resource;
+    private final ConfigKey key;
+    private final LongSupplier max;
+    private final Clock clock;
+    private final RepeatedEvents warnings = new RepeatedEvents(LOG::warn);
+    private long rejections;
+
+    /**
+     * Creates a budget.
+     *
+     * @param resource the name in metrics and errors
+     * @param key the setting from which the limit is derived
+     * @param max returns the limit of each account
+     */
+    public StateBudget(String resource, ConfigKey key, LongSupplier max, Clock clock) {
+        this.resource = resource;
+        this.key = key;
+        this.max = max;
+        this.clock = clock;
+    }
+
+    /** An upper bound for the heap that a string takes; 0 for null. */
+    public static long sizeBytes(String text) {
+        return text == null ? 0 : STRING_OVERHEAD_BYTES + (long) Character.BYTES * text.length();
+    }
+
+    /**
+     * Admits growth of an account. No growth is always admitted, also above the limit.
+     *
+     * @throws RefusedException with POLICY_VIOLATION if it would exceed the limit
+     */
+    public void admit(long used, long growth) {
+        admit(used, growth, max.getAsLong());
+    }
+
+    /** Like {@link #admit(long, long)}, but new entries cannot use the last quarter of the limit. */
+    public void admit(long used, Growth growth) {
+        long limit = max.getAsLong();
+        admit(used, growth.bytes(), growth.isNewEntry() ? limit - limit / RESERVED_PART : limit);
+    }
+
+    private void admit(long used, long growth, long limit) {
+        if (growth > 0 && used + growth > limit) {
+            rejections++;
+            String details = ": " + used + " of " + limit + " are used, and the request needs " + growth
+                    + " more. Delete what is no longer needed, or raise " + key + ".";
+            warnings.add(clock.nanoTime(), "Rejected a request that exceeds the budget " + resource, details);
+            throw new RefusedException(ErrorCode.POLICY_VIOLATION,
+                    "The request exceeds the budget " + resource + details);
+        }
+    }
+
+    /** Reports the budget with the size of its largest account. */
+    public void report(MetricReport report, long used) {
+        BudgetMetrics.report(report, resource, used, max.getAsLong(), rejections);
+    }
+}

@@ -1,0 +1,137 @@
+package dev.seedlog.replica.leader;
+
+import dev.seedlog.base.BufferSlice;
+import dev.seedlog.env.Clock;
+import dev.seedlog.env.WorkTime;
+import dev.seedlog.record.BadBatchException;
+import dev.seedlog.record.BatchRewriter;
+import dev.seedlog.record.BatchValidation;
+import dev.seedlog.record.BatchValidator;
+import dev.seedlog.record.Codecs;
+import dev.seedlog.record.MutableRecordBatch;
+import dev.seedlog.record.RecordBatch;
+import dev.seedlog.record.TimestampType;
+import org.agrona.MutableDirectBuffer;
+
+/**
+ * Validates a producer's batch, and rewrites it if its topic stores it in another form. Both can stop after a slice of
+ * work and continue in a later turn. The object is reused for the next batch.
+ */
+final class BatchPreparation {
+    private final Codecs codecs;
+    private final Clock clock;
+    private final ProduceMetrics metrics;
+    private final TurnBudget budget;
+    private final BatchValidator validator;
+    private final RecordBatch batch = new RecordBatch();
+
+    private String topic;
+    private BufferSlice received;
+    private TopicSettings settings;
+    /** Null until the batch is validated. */
+    private BatchValidation validation;
+    /** Null unless the batch is being rewritten. */
+    private BatchRewriter rewriter;
+    private long rewriteNanos;
+    private long spentWork;
+    private BufferSlice stored;
+    private AppendOutcome rejection;
+
+    BatchPreparation(Codecs codecs, Clock clock, ProduceMetrics metrics, TurnBudget budget) {
+        this.codecs = codecs;
+        this.clock = clock;
+        this.metrics = metrics;
+        this.budget = budget;
+        this.validator = new BatchValidator(codecs);
+    }
+
+    /** Begins with the records of a request for a partition. */
+    void begin(String topicName, TopicSettings topicSettings, BufferSlice records, short produceVersion) {
+        topic = topicName;
+        received = records;
+        settings = topicSettings;
+        validation = null;
+        rewriter = null;
+        rewriteNanos = 0;
+        spentWork = 0;
+        stored = null;
+        rejection = null;
+        validator.begin(records.buffer(), records.offset(), records.lengthBytes(), settings.rules(), produceVersion,
+                clock.epochMillis());
+    }
+
+    /** Does a slice of work. Returns whether the batch is ready to be appended, or is rejected. */
+    boolean advance() {
+        long untilWork = spentWork + budget.sliceWork();
+        try {
+            if (validation == null) {
+                validate(untilWork);
+            }
+            if (rewriter != null) {
+                rewrite(untilWork - validator.work());
+            }
+        } catch (BadBatchException e) {
+            rejection = AppendOutcome.refused(e.error().errorCode(), e.getMessage());
+        }
+        long work = validator.work() + (rewriter == null ? 0 : rewriter.work());
+        budget.spend(work - spentWork);
+        spentWork = work;
+        return stored != null || rejection != null;
+    }
+
+    private void validate(long untilWork) {
+        validation = validator.advance(untilWork);
+        if (validation == null) {
+            return;
+        }
+        if (!validation.isValid()) {
+            rejection = AppendOutcome.refused(validation.error().errorCode(), validation.message(),
+                    validation.defects());
+        } else if (validation.rewriteNeeded()) {
+            rewriter = new BatchRewriter(codecs, settings.compressionLevels(), settings.rules().maxDecompressedBytes());
+            rewriter.begin(batch.wrap(received.buffer(), received.offset()), validation.storedAs(),
+                    settings.rules().maxBatchBytes());
+        } else {
+            stored = received.slice(0, validation.batchSizeBytes());
+        }
+    }
+
+    private void rewrite(long untilWork) {
+        WorkTime time = new WorkTime(clock);
+        stored = rewriter.advance(untilWork);
+        rewriteNanos += time.nanos();
+        if (stored != null) {
+            metrics.converted(topic, batch, rewriter.uncompressedSizeBytes(), rewriteNanos);
+        }
+    }
+
+    /** The records as they were received. */
+    BufferSlice received() {
+        return received;
+    }
+
+    /** The error of an invalid batch, or null. */
+    AppendOutcome rejection() {
+        return rejection;
+    }
+
+    /** The valid batch as the topic stores it, with its timestamp. It stays valid until the end of the turn. */
+    BufferSlice stored(MutableRecordBatch mutable) {
+        BufferSlice own = writable(stored);
+        mutable.wrap((MutableDirectBuffer) own.buffer(), own.offset());
+        if (isLogAppendTime() || mutable.batch().maxTimestamp() != validation.maxTimestamp()) {
+            mutable.maxTimestamp(settings.rules().timestampType(), validation.maxTimestamp());
+            mutable.sealCrc();
+        }
+        return own;
+    }
+
+    /** Copies bytes that are not in a receive buffer, because they must not be changed in place. */
+    static BufferSlice writable(BufferSlice bytes) {
+        return bytes.buffer() instanceof MutableDirectBuffer ? bytes : BufferSlice.of(bytes.toByteArray());
+    }
+
+    boolean isLogAppendTime() {
+        return settings.rules().timestampType() == TimestampType.LOG_APPEND_TIME;
+    }
+}

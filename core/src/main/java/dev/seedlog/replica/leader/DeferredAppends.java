@@ -1,0 +1,150 @@
+package dev.seedlog.replica.leader;
+
+import dev.seedlog.base.BufferSlice;
+import dev.seedlog.replica.leader.TurnBudget.Progress;
+import dev.seedlog.request.RequestContext;
+import dev.seedlog.wire.ErrorCode;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/**
+ * The batches of a shard that did not fit into the {@link TurnBudget} of the turn that received them. Later batches of
+ * the same partition wait behind them. Only these batches are copied.
+ */
+public final class DeferredAppends {
+    /** Above this, the batches of closed connections are dropped, because no client's budget limits them any more. */
+    private static final long MAX_ABANDONED_BYTES = 8L * 1024 * 1024;
+    private static final AppendOutcome DROPPED = AppendOutcome.refused(ErrorCode.REQUEST_TIMED_OUT, null);
+    private static final AppendOutcome FAILED = AppendOutcome.refused(ErrorCode.UNKNOWN_SERVER_ERROR, null);
+
+    private final AppendTools tools;
+    private final TurnBudget budget;
+    private final Map<PartitionLeader, Queue> queues = new LinkedHashMap<>();
+    private long abandonedBytes;
+
+    /**
+     * The records of a request for one partition.
+     *
+     * @param verification lets a transaction begin with the batch; null if it waited for none
+     */
+    public record Batch(RequestContext request, BufferSlice records, Acks acks, TransactionVerification verification) {
+    }
+
+    /** Starts without batches. */
+    public DeferredAppends(AppendTools tools) {
+        this.tools = tools;
+        this.budget = tools.budget();
+    }
+
+    /** Whether a new batch of a partition may be attempted in this turn. */
+    public boolean mayAttempt(PartitionLeader leader) {
+        return !budget.isSpent() && (queues.isEmpty() || !queues.containsKey(leader));
+    }
+
+    /**
+     * Appends a batch in a later turn.
+     *
+     * @param wasAttempted whether its append has returned {@link AppendOutcome#UNFINISHED}
+     * @param then receives the outcome
+     * @return the action to run if the client disconnects before
+     */
+    public Runnable add(PartitionLeader leader, Batch batch, boolean wasAttempted, Consumer<AppendOutcome> then) {
+        batch.request.hold(batch.records.lengthBytes());
+        Queue queue = queues.get(leader);
+        if (queue == null) {
+            queue = new Queue(leader);
+            queues.put(leader, queue);
+            budget.defer(queue, wasAttempted ? Progress.NEXT_SLICE : Progress.NEXT_STEP);
+        }
+        Waiting waiting = new Waiting(batch, then);
+        queue.batches.add(waiting);
+        Queue own = queue;
+        return () -> own.abandon(waiting);
+    }
+
+    /** A batch with its own copy of the records. */
+    private static final class Waiting {
+        private final RequestContext request;
+        private final Acks acks;
+        private final TransactionVerification verification;
+        private final Consumer<AppendOutcome> then;
+        /** Null when the batch is dropped or complete. */
+        private BufferSlice records;
+        private long abandonedBytes;
+
+        private Waiting(Batch batch, Consumer<AppendOutcome> then) {
+            this.request = batch.request;
+            this.records = BufferSlice.of(batch.records.toByteArray());
+            this.acks = batch.acks;
+            this.verification = batch.verification;
+            this.then = then;
+        }
+    }
+
+    /** The batches of one partition, in the order of their arrival. */
+    private final class Queue implements TurnBudget.Task {
+        private final PartitionLeader leader;
+        private final Set<Waiting> batches = new LinkedHashSet<>();
+        private Waiting inSlices;
+
+        private Queue(PartitionLeader leader) {
+            this.leader = leader;
+        }
+
+        /** A producer with acks=0 may close its connection at once, and expects its last batches to be appended. */
+        private void abandon(Waiting waiting) {
+            if (waiting.records == null) {
+                return;
+            }
+            if (abandonedBytes < MAX_ABANDONED_BYTES) {
+                waiting.abandonedBytes = Math.max(waiting.records.lengthBytes(), waiting.request.requestBytes());
+                abandonedBytes += waiting.abandonedBytes;
+            } else {
+                batches.remove(waiting);
+                waiting.records = null;
+                waiting.then.accept(DROPPED);
+            }
+        }
+
+        @Override
+        public Progress attempt() {
+            return run(first -> leader.append(first.records, first.acks, first.request.version(), first.verification));
+        }
+
+        @Override
+        public Progress slice() {
+            return run(first -> {
+                BatchPreparation preparation = tools.slicedPreparation();
+                if (inSlices != first) {
+                    inSlices = first;
+                    preparation.begin(leader.log().partition().topic(), leader.settings(), first.records,
+                            first.request.version());
+                }
+                return leader.continueAppend(preparation, first.acks, first.verification);
+            });
+        }
+
+        private Progress run(Function<Waiting, AppendOutcome> append) {
+            if (!batches.isEmpty()) {
+                Waiting first = batches.iterator().next();
+                AppendOutcome[] outcome = {FAILED};
+                first.request.resume(() -> outcome[0] = append.apply(first));
+                if (outcome[0] == AppendOutcome.UNFINISHED) {
+                    return Progress.NEXT_SLICE;
+                }
+                batches.remove(first);
+                first.records = null;
+                abandonedBytes -= first.abandonedBytes;
+                first.request.resume(() -> first.then.accept(outcome[0]));
+            }
+            if (batches.isEmpty()) {
+                queues.remove(leader);
+            }
+            return batches.isEmpty() ? Progress.COMPLETE : Progress.NEXT_STEP;
+        }
+    }
+}

@@ -1,0 +1,78 @@
+package dev.seedlog.replica.leader;
+
+import dev.seedlog.base.Nanos;
+import dev.seedlog.base.RepeatedEvents;
+import dev.seedlog.base.config.BrokerConfigKeys;
+import dev.seedlog.env.Clock;
+import dev.seedlog.log.PartitionLog;
+import dev.seedlog.log.producer.ProducerStates;
+import dev.seedlog.metric.BudgetMetrics;
+import dev.seedlog.metric.MetricReport;
+import dev.seedlog.wire.ErrorCode;
+import java.util.List;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Limits the producer ids that the logs of a shard keep (KIP-936). At the limit, partitions with more than an equal
+ * share reject new producer ids until old ones expire. So a client cannot lock out the producers of other partitions.
+ * Known producers, markers, followers and recovery are never rejected.
+ */
+public final class ProducerBudget {
+    private static final Logger LOG = LoggerFactory.getLogger(ProducerBudget.class);
+    /** The heap that a producer takes in a partition, with its last five batches. */
+    private static final int PRODUCER_BYTES = 256;
+    private static final long COUNT_INTERVAL_NANOS = Nanos.ofSeconds(1);
+
+    private final long maxProducers;
+    private final Clock clock;
+    private final RepeatedEvents warnings = new RepeatedEvents(LOG::warn);
+    private Supplier<List<ProducerStates>> logs = List::of;
+    private long nextCountNanos = Long.MIN_VALUE;
+    /** The last count, plus those admitted since. */
+    private long producers;
+    private int logCount;
+    private long rejections;
+
+    /** Creates the budget with this shard's share of {@code seedlog.producer.state.max.bytes}. */
+    public ProducerBudget(long maxBytes, Clock clock) {
+        this.maxProducers = Math.max(1, maxBytes / PRODUCER_BYTES);
+        this.clock = clock;
+    }
+
+    /** Sets the source of the producer states of all logs of the shard. */
+    public void countIn(Supplier<List<ProducerStates>> all) {
+        logs = all;
+    }
+
+    /** The rejection of a producer that a log does not know; null if it is admitted. */
+    AppendOutcome rejectionOfNewProducer(PartitionLog log) {
+        countIfStale();
+        if (producers < maxProducers || log.producers().sizeWithQueued() * (long) logCount < maxProducers) {
+            producers++;
+            return null;
+        }
+        rejections++;
+        String message = "Partition " + log.partition() + " has too many producer ids";
+        String remedy = "; reuse producers, lower producer.id.expiration.ms, or raise "
+                + BrokerConfigKeys.SEEDLOG_PRODUCER_STATE_MAX_BYTES;
+        warnings.add(clock.nanoTime(), message, remedy);
+        return AppendOutcome.refused(ErrorCode.THROTTLING_QUOTA_EXCEEDED, message + remedy);
+    }
+
+    private void countIfStale() {
+        if (clock.nanoTime() >= nextCountNanos) {
+            List<ProducerStates> all = logs.get();
+            producers = all.stream().mapToLong(ProducerStates::sizeWithQueued).sum();
+            logCount = Math.max(1, all.size());
+            nextCountNanos = clock.nanoTime() + COUNT_INTERVAL_NANOS;
+        }
+    }
+
+    void report(MetricReport report) {
+        BudgetMetrics.report(report, "producer-bytes",
+                PRODUCER_BYTES * logs.get().stream().mapToLong(ProducerStates::size).sum(),
+                PRODUCER_BYTES * maxProducers, rejections);
+    }
+}

@@ -1,0 +1,15 @@
+package dev.seedlog.machine;
+
+import dev.seedlog.base.config.BrokerConfigKeys;
+import dev.seedlog.env.Clock;
+
+/** Budgets for tests of machines. */
+public final class TestBudgets {
+    private TestBudgets() {
+    }
+
+    /** A budget that no test reaches. */
+    public static StateBudget unlimited(Clock clock) {
+        return new StateBudget("test", BrokerConfigKeys.SEEDLOG_GROUP_STATE_MAX_BYTES, () -> Long.MAX_VALUE, clock);
+    }
+}

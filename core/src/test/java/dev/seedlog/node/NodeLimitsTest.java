@@ -1,0 +1,42 @@
+package dev.seedlog.node;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.seedlog.base.config.Config;
+import dev.seedlog.base.config.ConfigEntry;
+import dev.seedlog.base.config.NodeConfig;
+import dev.seedlog.base.config.ProcessRole;
+import dev.seedlog.base.config.StandaloneDefaults;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** The limits that follow from the resources of the process. */
+class NodeLimitsTest {
+    private static final long MEMORY_BYTES = 1L << 30;
+
+    private static NodeLimits limits(int descriptors, String... settings) {
+        List<ConfigEntry> entries = new ArrayList<>(StandaloneDefaults.entries());
+        for (int i = 0; i < settings.length; i += 2) {
+            entries.add(new ConfigEntry(settings[i], settings[i + 1], "test"));
+        }
+        return new NodeLimits(NodeConfig.of(Config.of(entries)), MEMORY_BYTES, descriptors);
+    }
+
+    @Test
+    void shardsAndDirectoriesShareTheOpenFiles() {
+        assertEquals(5, limits(1_024, "seedlog.log.open.files", "20", "log.dirs", "/x,/y").openLogFiles(2));
+        assertEquals(341, limits(1_024).openLogFiles(1));
+    }
+
+    @Test
+    void logsAndConnectionsFitIntoTheDescriptors() {
+        for (int descriptors : new int[] {256, 1_024, 100_000, 1 << 20, Integer.MAX_VALUE}) {
+            NodeLimits limits = limits(descriptors);
+            assertTrue(2 * limits.replicas() + limits.connections(ProcessRole.BROKER)
+                    + limits.connections(ProcessRole.CONTROLLER) < descriptors);
+            assertTrue(limits.connections(ProcessRole.CONTROLLER) > 0);
+        }
+    }
+}

@@ -1,0 +1,93 @@
+package dev.seedlog.sim.workload.hostile;
+
+import dev.seedlog.base.BufferSlice;
+import dev.seedlog.wire.Api;
+import dev.seedlog.wire.ErrorCode;
+import dev.seedlog.wire.message.CreateDelegationTokenRequest;
+import dev.seedlog.wire.message.CreateTopicsRequest;
+import dev.seedlog.wire.message.CreateTopicsResponse;
+import dev.seedlog.wire.message.DescribeDelegationTokenRequest;
+import dev.seedlog.wire.message.DescribeDelegationTokenResponse;
+import dev.seedlog.wire.message.JoinGroupRequest;
+import dev.seedlog.wire.message.JoinGroupResponse;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/**
+ * Tries to make the cluster keep more than its budgets: delegation tokens, a group member, or the partitions of a
+ * topic. It never fills a budget that other clients need.
+ */
+public final class StateFlood implements HostileAction {
+    private static final int OWNER_TOKEN_BYTES = 64 * 1024;
+    private static final int OWNER_SHARES = 64;
+    private static final int GROUP_BYTES_PER_PARTITION = 100_000;
+    private static final int MAX_REPLICAS = 300;
+    private static final int TOKENS_AT_ONCE = 3;
+    private static final int MAX_RENEWER_LENGTH = 10_000;
+    private static final int TIMEOUT_MS = 10_000;
+    /** Later versions first return a member id. */
+    private static final short JOIN_VERSION = 3;
+
+    /** Adds the limits that this action expects to the settings of the nodes. */
+    public static void configure(Map<String, String> node) {
+        node.put("delegation.token.secret.key", "secret");
+        node.put("seedlog.metadata.max.bytes", String.valueOf(OWNER_SHARES * OWNER_TOKEN_BYTES));
+        node.put("seedlog.broker.max.replicas", String.valueOf(MAX_REPLICAS));
+        node.put("seedlog.group.state.max.bytes", String.valueOf(
+                GROUP_BYTES_PER_PARTITION * Integer.parseInt(node.get("offsets.topic.num.partitions"))));
+    }
+
+    @Override
+    public void start(HostileClient client) {
+        client.oneOf(List.<Consumer<HostileClient>>of(StateFlood::createTokens, StateFlood::createTokens,
+                StateFlood::join, StateFlood::createTopic)).accept(client);
+    }
+
+    private static void createTokens(HostileClient client) {
+        HostileConnection connection = client.connect();
+        for (int i = 0; i < TOKENS_AT_ONCE; i++) {
+            connection.send(Api.CREATE_DELEGATION_TOKEN, client.version(Api.CREATE_DELEGATION_TOKEN, 0),
+                    CreateDelegationTokenRequest.builder().maxLifetimeMs(-1).renewers(List.of(
+                            CreateDelegationTokenRequest.CreatableRenewers.builder().principalType("User")
+                                    .principalName("x".repeat(client.random().nextInt(MAX_RENEWER_LENGTH))).build()))
+                            .build(), response -> { });
+        }
+        connection.send(Api.DESCRIBE_DELEGATION_TOKEN, client.version(Api.DESCRIBE_DELEGATION_TOKEN, 0),
+                DescribeDelegationTokenRequest.builder().owners(null).build(), response -> {
+                    long sizeBytes = ((DescribeDelegationTokenResponse) response).tokens().stream()
+                            .flatMap(token -> token.renewers().stream())
+                            .mapToLong(renewer -> (long) Character.BYTES * renewer.principalName().length()).sum();
+                    if (sizeBytes > OWNER_TOKEN_BYTES) {
+                        client.broken("over-budget", "the tokens of the hostile user have " + sizeBytes + " bytes");
+                    }
+                    connection.close();
+                });
+    }
+
+    private static void join(HostileClient client) {
+        HostileConnection connection = client.connect();
+        connection.send(Api.JOIN_GROUP, JOIN_VERSION, JoinGroupRequest.builder().groupId(HostileUser.NAME + "-large")
+                .sessionTimeoutMs(TIMEOUT_MS).rebalanceTimeoutMs(TIMEOUT_MS).memberId("").protocolType("any")
+                .protocols(List.of(JoinGroupRequest.JoinGroupRequestProtocol.builder().name("any")
+                        .metadata(BufferSlice.of(new byte[GROUP_BYTES_PER_PARTITION])).build())).build(), response -> {
+                            if (((JoinGroupResponse) response).errorCode() == ErrorCode.NONE.code()) {
+                                client.broken("over-budget", "a member has joined that is larger than its budget");
+                            }
+                            connection.close();
+                        });
+    }
+
+    private static void createTopic(HostileClient client) {
+        int partitions = MAX_REPLICAS * client.workload().bootstrap().size() + 1;
+        HostileConnection connection = client.connectAsSuperUser();
+        connection.send(Api.CREATE_TOPICS, client.version(Api.CREATE_TOPICS, 0), CreateTopicsRequest.builder()
+                .timeoutMs(TIMEOUT_MS).topics(List.of(CreateTopicsRequest.CreatableTopic.builder().name("too-large")
+                        .numPartitions(partitions).replicationFactor((short) 1).build())).build(), response -> {
+                            if (((CreateTopicsResponse) response).topics().get(0).errorCode() == 0) {
+                                client.broken("over-budget", "a topic with " + partitions + " partitions was created");
+                            }
+                            connection.close();
+                        });
+    }
+}
