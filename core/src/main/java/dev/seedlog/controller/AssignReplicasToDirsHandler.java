@@ -3,12 +3,12 @@ package dev.seedlog.controller;
 import dev.seedlog.base.Uuid;
 import dev.seedlog.machine.Decision;
 import dev.seedlog.machine.RefusedException;
-import dev.seedlog.metadata.BrokerImage;
-import dev.seedlog.metadata.DirectoryIds;
 import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.MetadataRecord;
 import dev.seedlog.metadata.PartitionImage;
+import dev.seedlog.metadata.ReplicaLogEnd;
 import dev.seedlog.metadata.TopicImage;
+import dev.seedlog.metadata.TopicPartitionId;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.message.AssignReplicasToDirsRequest;
@@ -18,8 +18,12 @@ import dev.seedlog.wire.message.AssignReplicasToDirsResponse.PartitionData;
 import dev.seedlog.wire.message.AssignReplicasToDirsResponse.TopicData;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
-/** Handles AssignReplicasToDirs, version 0 (KIP-858): a broker reports the directories of its replicas. */
+/**
+ * Handles AssignReplicasToDirs, version 0 (KIP-858): a broker reports the directories of its replicas, or their log
+ * ends for an {@link UncleanRecovery}.
+ */
 public final class AssignReplicasToDirsHandler {
 
     /** The request as nodes send it to the active controller. */
@@ -27,16 +31,19 @@ public final class AssignReplicasToDirsHandler {
             new SimpleCall<>(Api.ASSIGN_REPLICAS_TO_DIRS, AssignReplicasToDirsRequest::read,
                     AssignReplicasToDirsResponse::read,
                     (call, request) -> new AssignReplicasToDirsHandler(call.controller().image(),
-                            call.controller().schema(), call.controller().sessions()).decide(request),
+                            call.controller().schema(), call.controller().sessions(), call.at().nowNanos())
+                            .decide(request),
                     refusal -> AssignReplicasToDirsResponse.builder().errorCode(refusal.error().code()).build(),
                     AssignReplicasToDirsResponse::errorCode);
 
     private final MetadataImage image;
     private final BrokerSessions sessions;
+    private final long nowNanos;
     private final LeadershipChanges changes;
     private final List<MetadataRecord> records = new ArrayList<>();
 
-    AssignReplicasToDirsHandler(MetadataImage image, ConfigSchema schema, BrokerSessions sessions) {
+    AssignReplicasToDirsHandler(MetadataImage image, ConfigSchema schema, BrokerSessions sessions, long nowNanos) {
+        this.nowNanos = nowNanos;
         this.image = image;
         this.sessions = sessions;
         this.changes = new LeadershipChanges(image, schema);
@@ -54,8 +61,7 @@ public final class AssignReplicasToDirsHandler {
             for (AssignReplicasToDirsRequest.TopicData topic : directory.topics()) {
                 List<PartitionData> partitions = new ArrayList<>();
                 for (AssignReplicasToDirsRequest.PartitionData partition : topic.partitions()) {
-                    ErrorCode error = assign(request.brokerId(), directory.id(), topic.topicId(),
-                            partition.partitionIndex());
+                    ErrorCode error = assign(request.brokerId(), directory.id(), topic.topicId(), partition);
                     partitions.add(PartitionData.builder().partitionIndex(partition.partitionIndex())
                             .errorCode(error.code()).build());
                 }
@@ -66,7 +72,9 @@ public final class AssignReplicasToDirsHandler {
         return Decision.splittable(records, AssignReplicasToDirsResponse.builder().directories(directories).build());
     }
 
-    private ErrorCode assign(int broker, Uuid directory, Uuid topicId, int partitionId) {
+    private ErrorCode assign(int broker, Uuid directory, Uuid topicId,
+                             AssignReplicasToDirsRequest.PartitionData reported) {
+        int partitionId = reported.partitionIndex();
         TopicImage topic = image.topics().topic(topicId);
         if (topic == null) {
             return ErrorCode.UNKNOWN_TOPIC_ID;
@@ -78,38 +86,29 @@ public final class AssignReplicasToDirsHandler {
         if (!partition.replicas().containsInt(broker)) {
             return ErrorCode.NOT_LEADER_OR_FOLLOWER;
         }
-        boolean recreated = isRecreated(image.cluster().broker(broker), partition.directoryOf(broker), directory);
-        MetadataRecord record = changes.inDirectory(topic, partitionId, broker, directory, recreated);
+        Optional<ReplicaLogEnd> logEnd = ReplicaLogEnd.in(reported.unknownTaggedFields());
+        MetadataRecord record = null;
+        if (logEnd.isPresent()) {
+            record = recover(topic, partitionId, broker, logEnd.get());
+        } else if (partition.hasLeader() || !partition.isIncomplete(broker)) {
+            // Without a leader, the replica must stay incomplete: it may still be the last known leader.
+            record = changes.inDirectory(topic, partitionId, broker, directory);
+        }
         if (record != null) {
             records.add(record);
         }
         return ErrorCode.NONE;
     }
 
-    /**
-     * Whether a replica is created again, because its former directory or its damaged log is gone. A broker reports
-     * LOST before it replaces a damaged log. It creates no log in place of one in a directory that it reports as
-     * offline. If the former directory is one of those, it was the target of an abandoned move, and the log is
-     * complete.
-     *
-     * @throws RefusedException BROKER_NOT_AVAILABLE if the next heartbeat has to decide; the broker retries
-     */
-    private boolean isRecreated(BrokerImage broker, Uuid former, Uuid directory) {
-        if (former.equals(directory) || former.equals(DirectoryIds.ofDamagedLog(directory))) {
-            return false;
+    private MetadataRecord recover(TopicImage topic, int partitionId, int broker, ReplicaLogEnd logEnd) {
+        PartitionImage partition = topic.partition(partitionId);
+        if (!partition.needsUncleanRecovery() || logEnd.leaderEpoch() != partition.leaderEpoch()) {
+            return null;
         }
-        if (DirectoryIds.withDamagedLog(former, broker.logDirs()).isPresent()) {
-            return directory.equals(DirectoryIds.LOST);
-        }
-        if (DirectoryIds.isReserved(former) || DirectoryIds.isReserved(directory)
-                || broker.hasOnlineDirectory(former)) {
-            return false;
-        }
-        BrokerSession session = sessions.heard(broker.id());
-        if (session == null) {
-            throw new RefusedException(ErrorCode.BROKER_NOT_AVAILABLE,
-                    "Broker " + broker.id() + " has not reported its offline directories to this controller yet.");
-        }
-        return !session.isOffline(former);
+        TopicPartitionId id = new TopicPartitionId(topic.id(), partitionId);
+        sessions.of(broker, nowNanos).recordLogEnd(id, logEnd, nowNanos);
+        int winner = new UncleanRecovery(image.cluster(), sessions)
+                .chooseLeader(id, partition, changes.uncleanElectionEnabled(topic.name()), nowNanos);
+        return winner == PartitionImage.NO_LEADER ? null : changes.recover(topic, partitionId, winner);
     }
 }

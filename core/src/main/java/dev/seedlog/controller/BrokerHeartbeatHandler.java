@@ -67,7 +67,6 @@ public final class BrokerHeartbeatHandler {
             enter(next, broker);
         }
         session.touch(at.nowNanos(), request.currentMetadataOffset());
-        session.recordOffline(request.offlineLogDirs());
         if (next == BrokerState.FENCED || next == BrokerState.SHUTDOWN_NOW) {
             session.endShutdown();
         } else if (next == BrokerState.CONTROLLED_SHUTDOWN) {

@@ -5,6 +5,7 @@ import dev.seedlog.machine.Decision;
 import dev.seedlog.machine.DecisionPoint;
 import dev.seedlog.machine.RefusedException;
 import dev.seedlog.metadata.BrokerImage;
+import dev.seedlog.metadata.DirectoryHistory;
 import dev.seedlog.metadata.DirectoryIds;
 import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.MetadataRecord;
@@ -77,7 +78,7 @@ public final class BrokerRegistrationHandler {
             LeadershipChanges changes = new LeadershipChanges(image, schema);
             sessions.registering(at.nowNanos());
             records.addAll(hasLostNothing(request, existing) ? changes.brokerRestarted(existing, request.logDirs())
-                    : changes.uncleanShutdown(request.brokerId()));
+                    : changes.directoriesRestored(request.brokerId(), restoredDirectories(request, existing)));
         }
         long epoch = sameProcess ? existing.epoch() : at.nextOffset();
         RegisterBrokerRecord.Builder record = RegisterBrokerRecord.builder()
@@ -118,6 +119,12 @@ public final class BrokerRegistrationHandler {
                     + request.previousBrokerEpoch() + ".");
         }
         return true;
+    }
+
+    private static List<Uuid> restoredDirectories(BrokerRegistrationRequest request, BrokerImage existing) {
+        return DirectoryHistory.in(request.unknownTaggedFields()).stream()
+                .filter(history -> existing != null && history.isOlderThan(existing))
+                .map(DirectoryHistory::directory).toList();
     }
 
     /**

@@ -1,20 +1,26 @@
 package dev.seedlog.controller;
 
-import dev.seedlog.base.Uuid;
-import java.util.List;
+import dev.seedlog.metadata.ReplicaLogEnd;
+import dev.seedlog.metadata.TopicPartitionId;
+import java.util.LinkedHashMap;
+import java.util.Map;
 
 /** The session of a broker, from its heartbeats. It is not in the log. */
 final class BrokerSession {
 
     private static final long NONE = -1;
 
-    private List<Uuid> offlineDirectories = List.of();
+    private final Map<TopicPartitionId, ReportedLogEnd> logEnds = new LinkedHashMap<>();
     private long lastContactNanos;
     private boolean heard;
     private long metadataOffset = NONE;
     private long shutdownOffset = NONE;
     private long changeEndOffset;
     private boolean givenUp;
+
+    /** The log end of a replica, and the time when the broker first reported it. */
+    record ReportedLogEnd(ReplicaLogEnd logEnd, long sinceNanos) {
+    }
 
     /** A session that starts now, before the first heartbeat. */
     BrokerSession(long nowNanos) {
@@ -28,16 +34,16 @@ final class BrokerSession {
         metadataOffset = readOffset;
     }
 
-    /** Records the offline log directories of a heartbeat. Each names all of them, so a shorter list is older. */
-    void recordOffline(List<Uuid> directories) {
-        if (directories.size() > offlineDirectories.size()) {
-            offlineDirectories = List.copyOf(directories);
-        }
+    /** Records the log end of a replica. A repetition keeps the time of the first report. */
+    void recordLogEnd(TopicPartitionId partition, ReplicaLogEnd logEnd, long nowNanos) {
+        logEnds.merge(partition, new ReportedLogEnd(logEnd, nowNanos),
+                (first, repeated) -> first.logEnd().equals(logEnd) ? first : repeated);
     }
 
-    /** Whether the broker's process has reported a log directory as offline. */
-    boolean isOffline(Uuid directory) {
-        return offlineDirectories.contains(directory);
+    /** The report of a replica from this leader epoch, or null. */
+    ReportedLogEnd logEndOf(TopicPartitionId partition, int leaderEpoch) {
+        ReportedLogEnd report = logEnds.get(partition);
+        return report != null && report.logEnd().leaderEpoch() == leaderEpoch ? report : null;
     }
 
     /** Records that the fenced broker has left the ISRs, except as their last member. */

@@ -80,6 +80,7 @@ public final class ElectLeadersHandler {
             return result(partitionId, ErrorCode.ELECTION_NOT_NEEDED);
         }
         MetadataRecord record = changes.changer(topic, partition, image.cluster()::isActive)
+                .incompleteMayLead(image.cluster()::isActive)
                 .election(type == PREFERRED ? Election.PREFERRED : Election.UNCLEAN).change(topic.id(), partitionId);
         if (record == null) {
             return result(partitionId, type == PREFERRED ? ErrorCode.PREFERRED_LEADER_NOT_AVAILABLE

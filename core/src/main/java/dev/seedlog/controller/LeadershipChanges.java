@@ -65,6 +65,22 @@ final class LeadershipChanges {
         return changes(partition -> partition.isInSyncOrEligible(broker), broker, -1, List.of(broker));
     }
 
+    /** Like {@link #uncleanShutdown}; the replicas in directories that were restored from a copy are incomplete. */
+    List<MetadataRecord> directoriesRestored(int broker, List<Uuid> restored) {
+        Predicate<PartitionImage> isRestored =
+                partition -> partition.replicas().size() > 1 && restored.contains(partition.directoryOf(broker));
+        List<MetadataRecord> records = changes(isRestored.negate()
+                .and(partition -> partition.isInSyncOrEligible(broker)), broker, -1, List.of(broker));
+        for (TopicImage topic : image.topics().byId().values()) {
+            topic.partitions().forEach((number, partition) -> {
+                if (isRestored.test(partition)) {
+                    add(records, inDirectory(topic, number, broker, DirectoryIds.INCOMPLETE));
+                }
+            });
+        }
+        return records;
+    }
+
     /**
      * Handles a restarted broker that still has all its data in these log directories. It loses its leaderships until
      * it is unfenced, but stays in the ISRs and ELRs. Replicas in other directories leave the ISRs. They can still be
@@ -85,8 +101,9 @@ final class LeadershipChanges {
                     // The broker will be back soon, so no unclean election is done in the meantime.
                     PartitionChangeBuilder changer = changer(topic, partition, active);
                     if (!kept) {
+                        boolean mayReturn = !DirectoryIds.isReserved(directory) || directory.equals(DirectoryIds.LOST);
                         changer.election(election(topic)).isr(without(partition.isr(), broker))
-                                .uncleanShutdown(DirectoryIds.isReserved(directory) ? List.of(broker) : List.of());
+                                .uncleanShutdown(mayReturn ? List.of() : List.of(broker));
                     }
                     add(records, changer.change(topic.id(), entry.getKey()));
                 }
@@ -170,12 +187,18 @@ final class LeadershipChanges {
         return records;
     }
 
+    /** Elects the winner of an {@link UncleanRecovery}; null if it cannot lead now. */
+    MetadataRecord recover(TopicImage topic, int partitionId, int winner) {
+        IntPredicate chosen = id -> id == winner && image.cluster().isActive(id);
+        return changer(topic, topic.partition(partitionId), chosen).incompleteMayLead(chosen)
+                .election(Election.UNCLEAN).change(topic.id(), partitionId);
+    }
+
     /**
-     * Moves a broker's replica to another directory. If that is offline, the replica leaves the ISR.
-     *
-     * @param recreated whether the replica has lost its records, so that it is no longer eligible
+     * Moves a broker's replica to another directory. If that is offline, the replica leaves the ISR. An incomplete
+     * replica leaves the ELR too.
      */
-    MetadataRecord inDirectory(TopicImage topic, int partitionId, int broker, Uuid directory, boolean recreated) {
+    MetadataRecord inDirectory(TopicImage topic, int partitionId, int broker, Uuid directory) {
         PartitionImage partition = topic.partition(partitionId);
         boolean online = image.cluster().broker(broker).hasOnlineDirectory(directory);
         IntPredicate others = inOnlineDirectory(partition, image.cluster()::isActive);
@@ -184,7 +207,8 @@ final class LeadershipChanges {
                 id -> NewPartitions.directory(image, id));
         changer.election(election(topic)).directory(broker, directory)
                 .isr(online ? partition.isr() : without(partition.isr(), broker));
-        return (recreated ? changer.recreated(broker) : changer).change(topic.id(), partitionId);
+        return changer.uncleanShutdown(directory.equals(DirectoryIds.INCOMPLETE) ? List.of(broker) : List.of())
+                .change(topic.id(), partitionId);
     }
 
     /** Starts a change of a partition. Leaders must be active brokers whose directory is online. */

@@ -1,6 +1,7 @@
 package dev.seedlog.controller;
 
 import dev.seedlog.base.Uuid;
+import dev.seedlog.metadata.DirectoryIds;
 import dev.seedlog.metadata.LeaderRecoveryState;
 import dev.seedlog.metadata.MetadataRecord;
 import dev.seedlog.metadata.MetadataVersion;
@@ -9,6 +10,7 @@ import dev.seedlog.wire.IntList;
 import dev.seedlog.wire.metadata.PartitionChangeRecord;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.IntFunction;
 import java.util.function.IntPredicate;
@@ -39,6 +41,7 @@ final class PartitionChangeBuilder {
     private final IntFunction<Uuid> newDirectories;
     private Election election = Election.ONLINE;
     private List<Integer> uncleanShutdown = List.of();
+    private IntPredicate incompleteMayLead = broker -> false;
     private LeaderRecoveryState targetRecovery;
     private int movedReplica = PartitionImage.NO_LEADER;
     private Uuid movedTo;
@@ -112,18 +115,10 @@ final class PartitionChangeBuilder {
         return this;
     }
 
-    /**
-     * The broker's replica has lost its records and begins again. If it was the last known leader, another replica
-     * takes its place, because it has more records: an eligible one if there is one.
-     */
-    PartitionChangeBuilder recreated(int broker) {
-        List<Integer> lost = List.of(broker);
-        if (lastKnownElr.equals(lost)) {
-            List<Integer> others = new ArrayList<>(elr);
-            others.addAll(without(replicas, adding));
-            without(others, lost).stream().findFirst().ifPresent(other -> lastKnownElr = List.of(other));
-        }
-        return uncleanShutdown(lost);
+    /** Sets the brokers whose incomplete replicas an unclean election may choose if there is no other one. */
+    PartitionChangeBuilder incompleteMayLead(IntPredicate active) {
+        incompleteMayLead = active;
+        return this;
     }
 
     /** The change record, or null if nothing changes. */
@@ -198,6 +193,10 @@ final class PartitionChangeBuilder {
             return;
         }
         leader = chosen;
+        if (partition.isIncomplete(chosen)) {
+            // Its log is the partition's from now on. The broker reports the directory again.
+            directory(chosen, DirectoryIds.UNASSIGNED);
+        }
         if (elr.contains(chosen)) {
             isr = List.of(chosen);
             // min.insync.replicas may have been lowered: then the ISR can commit records that the eligible replicas
@@ -229,12 +228,10 @@ final class PartitionChangeBuilder {
         if (election == Election.UNCLEAN) {
             List<Integer> candidates = new ArrayList<>(without(replicas, adding));
             candidates.addAll(adding);
-            for (int replica : candidates) {
-                if (mayLead.test(replica)) {
-                    electedUncleanly = true;
-                    return replica;
-                }
-            }
+            Optional<Integer> chosen = candidates.stream().filter(mayLead::test).findFirst().or(() ->
+                    candidates.stream().filter(partition::isIncomplete).filter(incompleteMayLead::test).findFirst());
+            electedUncleanly = chosen.isPresent();
+            return chosen.orElse(PartitionImage.NO_LEADER);
         }
         return PartitionImage.NO_LEADER;
     }

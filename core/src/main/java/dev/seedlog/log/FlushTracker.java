@@ -10,6 +10,7 @@ import dev.seedlog.log.file.CheckpointFile;
 import dev.seedlog.log.file.FileReplacement;
 import dev.seedlog.log.file.LogFileNames;
 import dev.seedlog.log.file.PartitionMetadata;
+import dev.seedlog.log.file.SmallFiles;
 import dev.seedlog.log.producer.ProducerSnapshot;
 import dev.seedlog.log.segment.Segment;
 import java.util.ArrayList;
@@ -39,6 +40,7 @@ public final class FlushTracker {
 
     private final LogState log;
     private final Runnable onFlushed;
+    private final SegmentManifest manifest;
     private CheckpointFile epochsFile;
     private final List<Segment> sealed = new ArrayList<>(0);
     private final List<ProducerSnapshot> snapshots = new ArrayList<>(0);
@@ -55,6 +57,7 @@ public final class FlushTracker {
     private int roundOperations;
     private long roundStartNanos;
     private long roundEndOffset;
+    private long roundBaseOffset;
     private long roundTruncations;
     private List<Segment> roundSealed = List.of();
     private int metadataOperations;
@@ -74,8 +77,14 @@ public final class FlushTracker {
     FlushTracker(LogState log, Runnable onFlushed) {
         this.log = log;
         this.onFlushed = onFlushed;
+        this.manifest = new SegmentManifest(log);
         this.epochsFile = newEpochsFile();
         this.flushTimer = log.context.timers().create("log flush", this::request);
+    }
+
+    /** The list of the flushed segments. */
+    public SegmentManifest manifest() {
+        return manifest;
     }
 
     private CheckpointFile newEpochsFile() {
@@ -85,6 +94,7 @@ public final class FlushTracker {
     /** The log's directory was renamed. Until the new name is durable, no further record counts as flushed. */
     void onDirectoryRenamed() {
         epochsFile = newEpochsFile();
+        manifest.abandon();
         parentChanged = true;
     }
 
@@ -101,6 +111,21 @@ public final class FlushTracker {
     /** Files were added to the log's directory or removed from it. */
     void onDirectoryChanged() {
         directoryChanged = true;
+    }
+
+    /** Removes the marker of an {@linkplain LogState#incomplete incomplete} log. A failure takes the disk offline. */
+    public void clearIncomplete() {
+        if (!log.incomplete || !log.context.health().isOnline()) {
+            return;
+        }
+        log.incomplete = false;
+        try {
+            SmallFiles.deleteIfExists(log.context.disk(), log.directory + "/" + LogFileNames.INCOMPLETE);
+            directoryChanged = true;
+            request();
+        } catch (DiskException e) {
+            log.context.health().fail("deleting a marker in " + log.directory, e);
+        }
     }
 
     /** A segment was sealed and is not flushed as a whole yet. */
@@ -222,6 +247,7 @@ public final class FlushTracker {
         stage = Stage.FORCING;
         roundStartNanos = log.context.clock().nanoTime();
         roundEndOffset = log.logEndOffset;
+        roundBaseOffset = log.segments.active().baseOffset();
         roundTruncations = log.truncations;
         roundSealed = List.copyOf(sealed);
         roundOperations = 1;
@@ -306,6 +332,7 @@ public final class FlushTracker {
         } else {
             filesUncertain = false;
             sealed.removeAll(roundSealed);
+            manifest.onFlushed(roundBaseOffset);
             Invariant.check(roundEndOffset <= log.logEndOffset, "log-forced-end", log.partition,
                     "flushed up to offset %d, but the log ends at %d", roundEndOffset, log.logEndOffset);
             boolean moved = roundEndOffset > log.flushedEndOffset;
@@ -341,6 +368,10 @@ public final class FlushTracker {
             if (!forcedEpochs().equals(writtenEpochs)) {
                 metadataOperations++;
                 epochsFile.write(this::onMetadata);
+            }
+            if (manifest.hasNewSegment()) {
+                metadataOperations++;
+                manifest.update(this::onMetadata);
             }
         } catch (DiskException e) {
             log.context.health().fail("writing beside " + log.directory, e);
@@ -426,6 +457,7 @@ public final class FlushTracker {
         stage = Stage.STOPPED;
         flushTimer.stop();
         epochsFile.abandon();
+        manifest.abandon();
         replacements.forEach(FileReplacement::abandon);
     }
 }

@@ -35,6 +35,8 @@ public final class LogState {
     public LeaderEpochs epochs = new LeaderEpochs();
     public ProducerStates producers = new ProducerStates();
     public final SnapshotFiles snapshots;
+    /** The base offsets in the manifest of the segments, or in its write that began last. */
+    List<Long> listedSegments = List.of();
     /** The topic's id, or {@link Uuid#ZERO} if it is not known. */
     public Uuid topicId = Uuid.ZERO;
     public LogConfig config;
@@ -45,6 +47,8 @@ public final class LogState {
      * until a leader accepts the loss or a follower has fetched the log again. So a crash in between hides nothing.
      */
     public long missingFrom = NOTHING_MISSING;
+    /** Whether recovery has found fewer records than the log had, and the controller may not know that yet. */
+    public boolean incomplete;
     /** The offset after the last written record. */
     public long logEndOffset;
     /** Records below this offset survive a power cut. */

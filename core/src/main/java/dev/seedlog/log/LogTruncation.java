@@ -27,7 +27,7 @@ final class LogTruncation {
     enum Stage {
         /** The log can be appended to. */
         NONE,
-        /** The segments are unchanged; the lower recovery point, a snapshot or a copy is written. Then FORCING. */
+        /** The segments are unchanged; checkpoints, the manifest or a copy are being written. Then FORCING. */
         LOWERING,
         /** The files are truncated; flushes, producer state and cleaner checkpoint are pending. Then NONE. */
         FORCING
@@ -140,19 +140,21 @@ final class LogTruncation {
     }
 
     private void onLowered(long generation, DiskException failure) {
-        if (failure == null && truncated.isPending()) {
-            runIfCurrent(generation, () -> setAside(generation));
+        proceed(generation, failure, () -> flushes.manifest().update(problem -> onUnlisted(generation, problem)));
+    }
+
+    private void onUnlisted(long generation, DiskException failure) {
+        if (truncated.isPending()) {
+            proceed(generation, failure,
+                    () -> truncated.flush(continuedSegment(), problem -> onSetAside(generation, problem)));
         } else {
-            onPrepared(generation, failure);
+            onSetAside(generation, failure);
         }
     }
 
-    private void setAside(long generation) {
-        try {
-            truncated.flush(continuedSegment(), failure -> onPrepared(generation, failure));
-        } catch (DiskException e) {
-            throw log.context.health().fail("truncating " + log.directory, e);
-        }
+    private void onSetAside(long generation, DiskException failure) {
+        proceed(generation, failure,
+                () -> flushes.whenMetadataRests(() -> proceed(generation, null, () -> cut(generation))));
     }
 
     /** The segment whose file has the log's next records, or null if that is a new file. */
@@ -161,24 +163,20 @@ final class LogTruncation {
         return exists ? log.segments.get(log.segments.floor(log.logEndOffset)) : null;
     }
 
-    private void onPrepared(long generation, DiskException failure) {
+    /** Runs the next step, unless the last one has failed or another truncation has begun. */
+    private void proceed(long generation, DiskException failure, Runnable next) {
         if (failure != null) {
             log.context.health().fail("truncating " + log.directory, failure);
-        } else {
-            flushes.whenMetadataRests(() -> runIfCurrent(generation, () -> cut(generation)));
-        }
-    }
-
-    private void runIfCurrent(long generation, Runnable action) {
-        if (generation == log.truncations && log.context.health().isOnline() && !log.closed) {
+        } else if (generation == log.truncations && log.context.health().isOnline() && !log.closed) {
             try {
-                action.run();
-            } catch (LogDirectoryOffline e) {
-                // The directory's listener knows. The truncation stays pending, so nothing is appended any more.
+                next.run();
+            } catch (DiskException e) {
+                // The truncation stays pending, so nothing is appended any more.
                 stage = Stage.LOWERING;
+                log.context.health().fail("truncating " + log.directory, e);
             } catch (CorruptFileException e) {
                 stage = Stage.LOWERING;
-                tryAgain(e, () -> runIfCurrent(generation, action));
+                tryAgain(e, () -> proceed(generation, null, next));
             }
         }
     }
@@ -186,20 +184,16 @@ final class LogTruncation {
     private void cut(long generation) {
         stage = Stage.FORCING;
         waitingFor = 3;
-        try {
-            TruncationMarker.put(log.context.disk(), log.directory);
-            truncated.renameSegments(continuedSegment()).forEach(flushes::onRemoved);
-            if (full) {
-                replaceSegments();
-            } else {
-                truncateFiles();
-            }
-            log.truncationDeferred = false;
-            log.segments.active().file().force((truncation, end, failure) -> onDone(generation, failure));
-            log.context.disk().forceDirectory(log.directory, failure -> onDone(generation, failure));
-        } catch (DiskException e) {
-            throw log.context.health().fail("truncating " + log.directory, e);
+        TruncationMarker.put(log.context.disk(), log.directory);
+        truncated.renameSegments(continuedSegment()).forEach(flushes::onRemoved);
+        if (full) {
+            replaceSegments();
+        } else {
+            truncateFiles();
         }
+        log.truncationDeferred = false;
+        log.segments.active().file().force((truncation, end, failure) -> onDone(generation, failure));
+        log.context.disk().forceDirectory(log.directory, failure -> onDone(generation, failure));
         beginReplay();
     }
 

@@ -14,6 +14,8 @@ public final class DirectoryIds {
     public static final Uuid UNASSIGNED = new Uuid(0, 1);
     /** The directory is offline, and the broker does not know its id. */
     public static final Uuid LOST = new Uuid(0, 2);
+    /** The replica has fewer records than it had. Only Seedlog uses this id; for Kafka it is an offline directory. */
+    public static final Uuid INCOMPLETE = new Uuid(0, 36);
 
     private static final int RESERVED_IDS = 100;
 
@@ -47,7 +49,7 @@ public final class DirectoryIds {
         if (directory.equals(UNASSIGNED) || directory.equals(MIGRATING)) {
             return true;
         }
-        if (directory.equals(LOST)) {
+        if (directory.equals(LOST) || directory.equals(INCOMPLETE)) {
             return false;
         }
         // An old registration without directory ids: all its directories are online.

@@ -96,6 +96,22 @@ public record PartitionImage(ReplicaAssignment assignment, IntList isr, IntList 
         return isr.containsInt(broker) || elr.containsInt(broker);
     }
 
+    /** Whether a broker's replica can become the leader without fetching first, and without a comparison of logs. */
+    public boolean mayBeElected(int broker) {
+        return isInSyncOrEligible(broker) || lastKnownElr.containsInt(broker);
+    }
+
+    /** Whether a broker's replica has fewer records than it had. */
+    public boolean isIncomplete(int broker) {
+        return directoryOf(broker).equals(DirectoryIds.INCOMPLETE);
+    }
+
+    /** Whether only a comparison of the logs can find a leader, because the replicas to wait for are incomplete. */
+    public boolean needsUncleanRecovery() {
+        return !hasLeader() && replicas().stream().anyMatch(this::isIncomplete)
+                && replicas().stream().filter(this::mayBeElected).allMatch(this::isIncomplete);
+    }
+
     /** Whether there is a leader. */
     public boolean hasLeader() {
         return leader != NO_LEADER;

@@ -1,22 +1,18 @@
 package dev.seedlog.node;
 
-import dev.seedlog.base.TopicPartition;
 import dev.seedlog.base.Uuid;
 import dev.seedlog.base.config.BrokerConfigKeys;
 import dev.seedlog.base.config.NodeConfig;
 import dev.seedlog.log.directory.LogDirectory;
 import dev.seedlog.metadata.BrokerImage;
+import dev.seedlog.metadata.DirectoryHistory;
 import dev.seedlog.metadata.DirectoryIds;
 import dev.seedlog.metadata.MetadataImage;
-import dev.seedlog.metadata.PartitionImage;
 import dev.seedlog.metadata.SupportedFeatures;
-import dev.seedlog.metadata.TopicImage;
 import dev.seedlog.replica.Replicas;
 import dev.seedlog.wire.message.BrokerRegistrationRequest;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /**
@@ -28,9 +24,11 @@ import java.util.function.Predicate;
  * @param rack {@code broker.rack}, or null
  * @param logDirs the ids of the online log directories
  * @param previousBrokerEpoch the last broker epoch if no data was lost since, or -1 ({@link #previousEpoch})
+ * @param histories the processes that used the online log directories before this one
  */
 public record BrokerRegistration(int brokerId, String clusterId, List<BrokerRegistrationRequest.Listener> listeners,
-                                 String rack, List<Uuid> logDirs, long previousBrokerEpoch) {
+                                 String rack, List<Uuid> logDirs, long previousBrokerEpoch,
+                                 List<DirectoryHistory> histories) {
 
     private static final short PLAINTEXT = 0;
     private static final long NO_EPOCH = -1;
@@ -39,6 +37,13 @@ public record BrokerRegistration(int brokerId, String clusterId, List<BrokerRegi
     public BrokerRegistration {
         listeners = List.copyOf(listeners);
         logDirs = List.copyOf(logDirs);
+        histories = List.copyOf(histories);
+    }
+
+    /** A registration of directories whose histories are not known. */
+    public BrokerRegistration(int brokerId, String clusterId, List<BrokerRegistrationRequest.Listener> listeners,
+                              String rack, List<Uuid> logDirs, long previousBrokerEpoch) {
+        this(brokerId, clusterId, listeners, rack, logDirs, previousBrokerEpoch, List.of());
     }
 
     /**
@@ -55,9 +60,11 @@ public record BrokerRegistration(int brokerId, String clusterId, List<BrokerRegi
                         .securityProtocol(PLAINTEXT).build());
             }
         });
+        List<DirectoryHistory> histories = node.directories().data().stream().filter(each -> each.health().isOnline())
+                .map(each -> new DirectoryHistory(each.directoryId(), each.durability().earlierProcesses())).toList();
         return new BrokerRegistration(config.nodeId(), node.directories().clusterId(), endpoints,
                 config.config().getString(BrokerConfigKeys.BROKER_RACK), replicas.directories().onlineIds(),
-                previousEpoch(node.directories().data(), metadata, config.nodeId()));
+                previousEpoch(node.directories().data(), metadata, config.nodeId()), histories);
     }
 
     /**
@@ -77,28 +84,7 @@ public record BrokerRegistration(int brokerId, String clusterId, List<BrokerRegi
                 return NO_EPOCH;
             }
         }
-        return hasLostSourceOfMove(directories, metadata, brokerId) ? NO_EPOCH : registered.epoch();
-    }
-
-    /**
-     * Whether only the unfinished copy of an in-sync or eligible replica is left. The metadata may name the copy's
-     * directory already, so the controller cannot see that the log is gone.
-     */
-    private static boolean hasLostSourceOfMove(List<LogDirectory> directories, MetadataImage metadata, int broker) {
-        if (!directories.stream().allMatch(each -> each.health().isOnline())) {
-            return false;
-        }
-        Set<TopicPartition> copies = new TreeSet<>();
-        Set<TopicPartition> logs = new TreeSet<>();
-        for (LogDirectory directory : directories) {
-            directory.foundPartitions().forEach(name -> (directory.hasCopy(name) ? copies : logs).add(name));
-        }
-        copies.removeAll(logs);
-        return copies.stream().anyMatch(name -> {
-            TopicImage topic = metadata.topics().topic(name.topic());
-            PartitionImage partition = topic == null ? null : topic.partition(name.partition());
-            return partition != null && partition.isInSyncOrEligible(broker);
-        });
+        return registered.epoch();
     }
 
     /** Whether the broker still has all the data of its last registration. */
@@ -114,18 +100,18 @@ public record BrokerRegistration(int brokerId, String clusterId, List<BrokerRegi
      */
     public BrokerRegistration again(BrokerRegistration now) {
         return hasLostNothing() ? now : new BrokerRegistration(now.brokerId, now.clusterId, now.listeners, now.rack,
-                now.logDirs, NO_EPOCH);
+                now.logDirs, NO_EPOCH, now.histories);
     }
 
     private static boolean hasAllData(LogDirectory directory, MetadataImage metadata, BrokerImage registered) {
         Uuid id = directory.directoryId();
         return registered.hasOnlineDirectory(id)
-                ? directory.hasAllDataSince(registered.incarnationId(), registered.epoch())
-                : directory.mayReturn(hasInSyncOrEligible(metadata, registered.id(), id));
+                ? directory.durability().hasAllDataSince(registered.incarnationId(), registered.epoch())
+                : directory.durability().mayReturn(hasInSyncOrEligible(metadata, registered.id(), id));
     }
 
     private static boolean hasInSyncOrEligible(MetadataImage metadata, int broker, Uuid directory) {
-        List<Uuid> ids = List.of(directory, DirectoryIds.ofDamagedLog(directory));
+        List<Uuid> ids = List.of(directory, DirectoryIds.LOST, DirectoryIds.ofDamagedLog(directory));
         return metadata.topics().byId().values().stream().flatMap(topic -> topic.partitions().values().stream())
                 .anyMatch(partition -> partition.isInSyncOrEligible(broker)
                         && ids.contains(partition.directoryOf(broker)));
@@ -174,6 +160,8 @@ public record BrokerRegistration(int brokerId, String clusterId, List<BrokerRegi
                         .maxSupportedVersion(range.max()).build()));
         return BrokerRegistrationRequest.builder().brokerId(brokerId).clusterId(clusterId)
                 .incarnationId(incarnationId).listeners(listeners).features(features).rack(rack).logDirs(logDirs)
-                .previousBrokerEpoch(previousBrokerEpoch).build();
+                .previousBrokerEpoch(previousBrokerEpoch)
+                .unknownTaggedFields(hasLostNothing() ? List.of() : List.of(DirectoryHistory.toField(histories)))
+                .build();
     }
 }

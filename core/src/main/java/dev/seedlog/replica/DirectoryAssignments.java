@@ -4,8 +4,10 @@ import dev.seedlog.base.Nanos;
 import dev.seedlog.base.Uuid;
 import dev.seedlog.env.ShardEnv;
 import dev.seedlog.machine.Reply;
+import dev.seedlog.metadata.ReplicaLogEnd;
 import dev.seedlog.metadata.TopicPartitionId;
 import dev.seedlog.wire.ErrorCode;
+import dev.seedlog.wire.UnknownTaggedField;
 import dev.seedlog.wire.message.AssignReplicasToDirsRequest;
 import dev.seedlog.wire.message.AssignReplicasToDirsRequest.DirectoryData;
 import dev.seedlog.wire.message.AssignReplicasToDirsRequest.PartitionData;
@@ -15,6 +17,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 
 /**
@@ -30,6 +33,7 @@ public final class DirectoryAssignments extends ReplicaReports<Uuid, AssignRepli
     private final int brokerId;
     private final LongSupplier brokerEpoch;
     private final ReplicaRequests controller;
+    private final LogEndReports logEnds;
 
     /**
      * Creates it without pending reports.
@@ -41,6 +45,8 @@ public final class DirectoryAssignments extends ReplicaReports<Uuid, AssignRepli
         this.brokerId = brokerId;
         this.brokerEpoch = brokerEpoch;
         this.controller = controller;
+        this.logEnds = new LogEndReports(env.timers(), (reports, reply) ->
+                send(reports, LogEndReports.Report::directory, report -> List.of(report.logEnd().toField()), reply));
     }
 
     @Override
@@ -51,12 +57,41 @@ public final class DirectoryAssignments extends ReplicaReports<Uuid, AssignRepli
     }
 
     @Override
+    public void repeatLogEnd(TopicPartitionId partition, Uuid directory, ReplicaLogEnd logEnd) {
+        logEnds.repeat(partition, new LogEndReports.Report(directory, logEnd));
+    }
+
+    @Override
+    public void stopLogEnd(TopicPartitionId partition) {
+        logEnds.remove(partition);
+    }
+
+    @Override
+    public void endTurn() {
+        super.endTurn();
+        logEnds.endTurn();
+    }
+
+    @Override
+    public void stop() {
+        super.stop();
+        logEnds.stop();
+    }
+
+    @Override
     void send(Map<TopicPartitionId, Uuid> assignments, Reply<AssignReplicasToDirsResponse> reply) {
+        send(assignments, directory -> directory, directory -> List.of(), reply);
+    }
+
+    /** Sends a request with the directory and the tagged fields of each report. */
+    private <V> void send(Map<TopicPartitionId, V> reports, Function<V, Uuid> directoryOf,
+                          Function<V, List<UnknownTaggedField>> fieldsOf, Reply<AssignReplicasToDirsResponse> reply) {
         Map<Uuid, Map<Uuid, List<PartitionData>>> byDirectory = new LinkedHashMap<>();
-        assignments.forEach((partition, directory) -> byDirectory
-                .computeIfAbsent(directory, id -> new LinkedHashMap<>())
+        reports.forEach((partition, report) -> byDirectory
+                .computeIfAbsent(directoryOf.apply(report), id -> new LinkedHashMap<>())
                 .computeIfAbsent(partition.topicId(), id -> new ArrayList<>())
-                .add(PartitionData.builder().partitionIndex(partition.partitionId()).build()));
+                .add(PartitionData.builder().partitionIndex(partition.partitionId())
+                        .unknownTaggedFields(fieldsOf.apply(report)).build()));
         List<DirectoryData> directories = new ArrayList<>();
         byDirectory.forEach((id, byTopic) -> {
             List<TopicData> topics = new ArrayList<>();

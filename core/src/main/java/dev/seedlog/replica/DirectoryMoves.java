@@ -13,7 +13,6 @@ import dev.seedlog.log.directory.LogStore;
 import dev.seedlog.log.file.CorruptFileException;
 import dev.seedlog.log.file.LogDirectoryOffline;
 import dev.seedlog.log.file.LogFileNames;
-import dev.seedlog.metadata.TopicPartitionId;
 import dev.seedlog.metric.MetricReport;
 import dev.seedlog.replica.follower.FetcherMetrics;
 import dev.seedlog.replica.throttle.ByteBudget;
@@ -74,6 +73,10 @@ public final class DirectoryMoves {
         supported = newSupported;
     }
 
+    boolean isSupported() {
+        return supported;
+    }
+
     /**
      * Starts to move a replica, or stores the directory for a replica that does not exist yet. A move to the replica's
      * current directory cancels the current move.
@@ -119,7 +122,7 @@ public final class DirectoryMoves {
         }
         if (current != null && current.target() != target) {
             cancel(replica);
-            reports.assign(idOf(replica), source.directoryId());
+            reports.assign(replica.id(), source.directoryId());
         }
         if (source == target || current != null && current.target() == target) {
             return ErrorCode.NONE;
@@ -156,12 +159,8 @@ public final class DirectoryMoves {
         LOG.info("Partition {}: moving from {} to {}; log from {} to {}, copied to {}", replica, source.path(),
                 target.path(), replica.log().logStartOffset(), replica.log().logEndOffset(), copy.logEndOffset());
         moves.put(copy.partition(), new DirectoryMove(replica, source, target, copy, budget,
-                () -> reports.assign(idOf(replica), target.directoryId())));
+                () -> reports.assign(replica.id(), target.directoryId())));
         timer.startIn(0);
-    }
-
-    private static TopicPartitionId idOf(Replica replica) {
-        return new TopicPartitionId(replica.topicId(), replica.partition());
     }
 
     /** Whether a replica's log is being copied, so that it must not be compacted. */
@@ -204,7 +203,7 @@ public final class DirectoryMoves {
                 moves.remove(move.replica().log().partition());
                 Uuid holder = directories.of(move.replica().log()).directoryId();
                 move.abandon();
-                reports.assign(idOf(move.replica()), holder);
+                reports.assign(move.replica().id(), holder);
             }
         }
     }

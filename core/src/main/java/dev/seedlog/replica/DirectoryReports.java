@@ -1,6 +1,7 @@
 package dev.seedlog.replica;
 
 import dev.seedlog.base.Uuid;
+import dev.seedlog.metadata.ReplicaLogEnd;
 import dev.seedlog.metadata.TopicPartitionId;
 
 /** Reports the log directories of replicas to the controller. */
@@ -28,6 +29,14 @@ public interface DirectoryReports {
 
     /** Reports a replica whose directory differs from the metadata. */
     void assign(TopicPartitionId partition, Uuid directory);
+
+    /** Reports the log end of a replica until {@link #stopLogEnd}. {@code directory} is the one in the metadata. */
+    default void repeatLogEnd(TopicPartitionId partition, Uuid directory, ReplicaLogEnd logEnd) {
+    }
+
+    /** Stops reporting the log end of a replica. */
+    default void stopLogEnd(TopicPartitionId partition) {
+    }
 
     /** Sends the reports of this turn. */
     void endTurn();

@@ -70,6 +70,11 @@ public final class LogDirectories {
         return online.size() < all.size() && !DirectoryIds.isReserved(id) && !online.contains(id);
     }
 
+    /** Whether the broker does not have this directory any more: it was replaced, or removed from {@code log.dirs}. */
+    boolean isGone(Uuid id) {
+        return !DirectoryIds.isReserved(id) && !onlineIds().contains(id) && !isOffline(id);
+    }
+
     /** The directory that contains a log. */
     public LogStore of(PartitionLog log) {
         for (LogStore directory : all) {

@@ -4,6 +4,7 @@ import dev.seedlog.base.Uuid;
 import dev.seedlog.log.PartitionLog;
 import dev.seedlog.metadata.DirectoryIds;
 import dev.seedlog.metadata.PartitionImage;
+import dev.seedlog.metadata.TopicPartitionId;
 import dev.seedlog.replica.follower.PartitionFollower;
 import dev.seedlog.replica.leader.PartitionLeader;
 import dev.seedlog.wire.ErrorCode;
@@ -14,14 +15,17 @@ public final class Replica {
     private final Uuid topicId;
     private final String topic;
     private final int partition;
+    private final boolean olderThanProcess;
     private PartitionLog log;
+    private boolean reportingIncomplete;
     private PartitionLeader leader;
     private PartitionFollower follower;
     private ErrorCode unavailable = ErrorCode.NOT_LEADER_OR_FOLLOWER;
     private PartitionImage awaitingLead;
     private Uuid assignedDirectory = DirectoryIds.UNASSIGNED;
 
-    Replica(Uuid topicId, String topic, int partition) {
+    Replica(Uuid topicId, String topic, int partition, boolean olderThanProcess) {
+        this.olderThanProcess = olderThanProcess;
         this.topicId = topicId;
         this.topic = topic;
         this.partition = partition;
@@ -40,6 +44,24 @@ public final class Replica {
     /** The partition number. */
     public int partition() {
         return partition;
+    }
+
+    TopicPartitionId id() {
+        return new TopicPartitionId(topicId, partition);
+    }
+
+    /** Whether the metadata had this replica when the process started, so that an earlier one may have had a log. */
+    boolean isOlderThanProcess() {
+        return olderThanProcess;
+    }
+
+    /** Whether the replica was reported as incomplete, and the metadata does not show that yet. */
+    boolean isReportingIncomplete() {
+        return reportingIncomplete;
+    }
+
+    void reportIncomplete() {
+        reportingIncomplete = true;
     }
 
     /** The log; null while it is being opened, and if that failed. */
@@ -69,6 +91,7 @@ public final class Replica {
 
     void assignedTo(Uuid directory) {
         assignedDirectory = directory;
+        reportingIncomplete &= !directory.equals(DirectoryIds.INCOMPLETE);
     }
 
     void opened(PartitionLog newLog) {

@@ -57,10 +57,12 @@ public final class Replicas implements PartitionLog.Listener, BrokerRegistration
     private final List<LeadershipListener> listeners = new ArrayList<>();
     private final Replication replication;
     private final DirectoryMoves moves;
+    private final IncompleteReplicas incomplete;
     private final LeaderContext context;
     private final FollowerReads followerReads = new FollowerReads();
     private ClusterImage cluster = ClusterImage.EMPTY;
     private RecoveredLogs recovered = new RecoveredLogs();
+    private boolean started;
     private boolean stopped;
 
     /** Creates an empty set. */
@@ -73,6 +75,7 @@ public final class Replicas implements PartitionLog.Listener, BrokerRegistration
         this.configs = configs;
         this.tools = tools;
         this.replication = replication;
+        this.incomplete = new IncompleteReplicas(brokerId, replication.directories(), moves);
         this.context = new LeaderContext(brokerId, tools, this, replication.lagNanos(), replication.proposals(),
                 replication.sending(), this::markChanged);
     }
@@ -151,6 +154,7 @@ public final class Replicas implements PartitionLog.Listener, BrokerRegistration
         recovered.damaged().setAsideStrays(name -> topicIdOf(name, image));
         image.topics().byId().values().forEach(topic -> topic.partitions()
                 .forEach((number, partition) -> follow(topic, number, partition)));
+        started = true;
         renameStrayLogs();
     }
 
@@ -358,7 +362,7 @@ public final class Replicas implements PartitionLog.Listener, BrokerRegistration
                 byId.put(topic.id(), found);
                 byName.put(topic.name(), found);
             }
-            replica = new Replica(topic.id(), topic.name(), partitionId);
+            replica = new Replica(topic.id(), topic.name(), partitionId, !started);
             found.put(partitionId, replica);
         }
         replica.assignedTo(partition.directoryOf(brokerId));
@@ -367,19 +371,9 @@ public final class Replicas implements PartitionLog.Listener, BrokerRegistration
         if (replica.log() == null) {
             open(replica, partition);
         }
-        tellDirectory(replica);
-        takeRole(replica, partition);
-    }
-
-    /** An offline directory is reported too. Otherwise the controller could elect a replica that has no usable log. */
-    private void tellDirectory(Replica replica) {
-        if (replica.log() != null && !moves.directoryOf(replica).equals(replica.assignedDirectory())) {
-            replication.directories().assign(idOf(replica), moves.directoryOf(replica));
+        if (replica.log() != null) {
+            takeRole(replica, partition);
         }
-    }
-
-    private static TopicPartitionId idOf(Replica replica) {
-        return new TopicPartitionId(replica.topicId(), replica.partition());
     }
 
     private static TopicPartition nameOf(Replica replica) {
@@ -387,11 +381,10 @@ public final class Replicas implements PartitionLog.Listener, BrokerRegistration
     }
 
     private void takeRole(Replica replica, PartitionImage partition) {
-        if (replica.log() == null) {
-            return;
-        }
-        if (!directories.of(replica.log()).health().isOnline()) {
-            end(replica, ErrorCode.KAFKA_STORAGE_ERROR);
+        boolean isComplete = incomplete.update(replica, partition);
+        boolean isOnline = directories.of(replica.log()).health().isOnline();
+        if (!isOnline || !isComplete) {
+            end(replica, isOnline ? ErrorCode.NOT_LEADER_OR_FOLLOWER : ErrorCode.KAFKA_STORAGE_ERROR);
             replication.following().unfollow(replica.log());
         } else if (partition.leader() == brokerId) {
             replication.following().unfollow(replica.log());
@@ -464,12 +457,14 @@ public final class Replicas implements PartitionLog.Listener, BrokerRegistration
                 }
             }
             if (log != null) {
+                // The assigned directory is gone, so this log may be what a move to it has left behind.
+                log.state().incomplete |= directories.isGone(assigned);
                 for (PartitionLog former : recovered.takeFormer(name)) {
                     directories.setAside(former, StrayReason.MOVED);
                 }
             }
             if (log == null) {
-                log = create(replica, name, mayBeginEmpty(partition), copy);
+                log = create(replica, name, partition, copy);
             } else if (log.topicId().isZero()) {
                 log.rememberTopicId(replica.topicId());
             }
@@ -478,6 +473,10 @@ public final class Replicas implements PartitionLog.Listener, BrokerRegistration
                 return;
             }
             boolean isMoving = copy != null && !copy.isClosed();
+            if (isMoving && log.state().incomplete && copy.logEndOffset() > log.logEndOffset()) {
+                directories.setAside(copy, StrayReason.UNFINISHED_COPY);
+                isMoving = false;
+            }
             replica.opened(log);
             byLog.put(log, replica);
             directories.added(log);
@@ -502,8 +501,8 @@ public final class Replicas implements PartitionLog.Listener, BrokerRegistration
      * Makes an empty log; null if no directory may have it now. If a disk fails, another directory is selected. A copy
      * of a log that is gone is set aside.
      */
-    private PartitionLog create(Replica replica, TopicPartition name, boolean mayBeginEmpty, PartitionLog copy) {
-        LogStore assigned = directories.place(replica.assignedDirectory(), mayBeginEmpty);
+    private PartitionLog create(Replica replica, TopicPartition name, PartitionImage partition, PartitionLog copy) {
+        LogStore assigned = directories.place(replica.assignedDirectory(), mayBeginEmpty(partition));
         if (assigned == null || recovered.hasFailed(name)) {
             return null;
         }
@@ -511,10 +510,7 @@ public final class Replicas implements PartitionLog.Listener, BrokerRegistration
             recovered.failed(name);
             return null;
         }
-        if (directoryOfDamagedLog(replica).isPresent()) {
-            // The controller must know it first. Otherwise the empty log would pass for the restored one.
-            LOG.warn("Partition {}: the damaged log is gone, and the replica begins empty", replica);
-            replication.directories().assign(idOf(replica), DirectoryIds.LOST);
+        if (!incomplete.mayCreateLog(replica, partition)) {
             return null;
         }
         LogStore directory = moves.takePreferred(name, assigned);
@@ -527,7 +523,7 @@ public final class Replicas implements PartitionLog.Listener, BrokerRegistration
             return directory.create(name, replica.topicId(), configs.log(replica.topic()), this);
         } catch (LogDirectoryOffline e) {
             LOG.warn("Partition {}: no log in {}: {}", replica, directory.path(), e.getMessage());
-            return create(replica, name, mayBeginEmpty, null);
+            return create(replica, name, partition, null);
         }
     }
 
@@ -538,8 +534,8 @@ public final class Replicas implements PartitionLog.Listener, BrokerRegistration
     private void unusable(Replica replica) {
         end(replica, ErrorCode.KAFKA_STORAGE_ERROR);
         Uuid assigned = replica.assignedDirectory();
-        if (DirectoryIds.isOnline(assigned, directories.onlineIds())) {
-            replication.directories().assign(idOf(replica), recovered.offlineDirectory(nameOf(replica), assigned));
+        if (!replica.isReportingIncomplete() && DirectoryIds.isOnline(assigned, directories.onlineIds())) {
+            replication.directories().assign(replica.id(), recovered.offlineDirectory(nameOf(replica), assigned));
         }
     }
 
@@ -550,8 +546,7 @@ public final class Replicas implements PartitionLog.Listener, BrokerRegistration
      */
     private boolean mayBeginEmpty(PartitionImage partition) {
         return partition.leaderEpoch() == 0 && partition.partitionEpoch() == 0
-                || partition.directoryOf(brokerId).equals(DirectoryIds.UNASSIGNED)
-                && !partition.isInSyncOrEligible(brokerId) && !partition.lastKnownElr().containsInt(brokerId);
+                || partition.directoryOf(brokerId).equals(DirectoryIds.UNASSIGNED) && !partition.mayBeElected(brokerId);
     }
 
     private void configure(Replica replica) {
@@ -575,6 +570,7 @@ public final class Replicas implements PartitionLog.Listener, BrokerRegistration
         end(replica, why);
         PartitionLog log = replica.log();
         moves.cancel(replica);
+        replication.directories().stopLogEnd(replica.id());
         moved.remove(replica);
         if (log != null) {
             delete(log, replica);

@@ -44,7 +44,7 @@ class AssignReplicasToDirsHandlerTest {
     }
 
     @Test
-    void aReplicaRecreatedAfterALostDirectoryLeavesTheElr() {
+    void aReplicaLeavesTheElrOnlyWhenItIsReportedAsIncomplete() {
         startWithElr();
         cluster.clock.advanceMillis(ControllerFixture.SESSION_MS + 1);
         cluster.answer(BrokerRegistrationHandler.CALL, cluster.registration(1, 77).logDirs(List.of(NEW))
@@ -52,10 +52,7 @@ class AssignReplicasToDirsHandlerTest {
         assertEquals(IntList.of(1), partition().elr());
         assertEquals(ErrorCode.NONE, cluster.assign(1, ControllerFixture.directory(1), topic, 0));
         assertEquals(IntList.of(1), partition().elr(), "the directory is only offline");
-        assertEquals(ErrorCode.BROKER_NOT_AVAILABLE,
-                cluster.refusal(AssignReplicasToDirsHandler.CALL, cluster.assignment(1, NEW, topic, 0)).error());
-        cluster.heartbeat(1);
-        assertEquals(ErrorCode.NONE, cluster.assign(1, NEW, topic, 0));
+        assertEquals(ErrorCode.NONE, cluster.assign(1, DirectoryIds.INCOMPLETE, topic, 0));
 
         assertEquals(IntList.empty(), partition().elr());
     }
@@ -79,19 +76,6 @@ class AssignReplicasToDirsHandlerTest {
 
         assertEquals(0, partition().leader());
         assertEquals(LeaderRecoveryState.RECOVERED, partition().recovery());
-    }
-
-    @Test
-    void aReplicaWithADamagedLogIsEligibleUntilTheLogIsLost() {
-        Uuid own = ControllerFixture.directory(1);
-        startWithElr();
-        cluster.assign(1, DirectoryIds.ofDamagedLog(own), topic, 0);
-        cluster.assign(1, own, topic, 0);
-        assertEquals(IntList.of(1), partition().elr());
-        cluster.assign(1, DirectoryIds.ofDamagedLog(own), topic, 0);
-        cluster.assign(1, DirectoryIds.LOST, topic, 0);
-
-        assertEquals(IntList.empty(), partition().elr());
     }
 
     @Test

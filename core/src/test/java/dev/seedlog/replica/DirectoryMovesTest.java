@@ -66,7 +66,7 @@ class DirectoryMovesTest {
             LogWorld.append(log, batch, 1);
             world.turn();
         }
-        Replica replica = new Replica(LogWorld.TOPIC_ID, "orders", partition);
+        Replica replica = new Replica(LogWorld.TOPIC_ID, "orders", partition, false);
         replica.opened(log);
         return replica;
     }

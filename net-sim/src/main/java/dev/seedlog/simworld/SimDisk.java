@@ -5,6 +5,7 @@ import dev.seedlog.env.DiskException.Kind;
 import dev.seedlog.env.RandomSource;
 import java.util.ArrayList;
 import java.util.List;
+import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * The disk of a machine.
@@ -107,6 +108,39 @@ public final class SimDisk {
         parent.change(new SimDirectory.Operation(++operations), lastName(directory), null);
         parent.forceNow();
         usedBytes = sizeOf(root);
+    }
+
+    /**
+     * Copies a directory as it is in the page cache, without its damage.
+     *
+     * @return replaces the directory by the copy, durably. The processes that use it must have ended
+     */
+    public Runnable backUp(String directory) {
+        SimDirectory backup = copyOf(directory(directory));
+        return () -> {
+            report("restored directory " + directory);
+            note(Trace.Kind.DISK_FAULT, -1, 2);
+            SimDirectory parent = parent(directory);
+            parent.change(new SimDirectory.Operation(++operations), lastName(directory), copyOf(backup));
+            parent.forceNow();
+            usedBytes = sizeOf(root);
+        };
+    }
+
+    private SimDirectory copyOf(SimDirectory original) {
+        SimDirectory copy = new SimDirectory();
+        original.entries().forEach((name, inode) -> copy.change(new SimDirectory.Operation(++operations), name,
+                inode instanceof SimDirectory below ? copyOf(below) : copyOf((SimFile) inode)));
+        copy.forceNow();
+        return copy;
+    }
+
+    private static SimFile copyOf(SimFile original) {
+        SimFile copy = new SimFile();
+        byte[] bytes = original.soundBytes();
+        copy.write(0, new UnsafeBuffer(bytes), 0, bytes.length);
+        copy.replaced();
+        return copy;
     }
 
     /** Copies everything in the page cache to a new disk without faults. The processes that use it must have ended. */

@@ -67,7 +67,8 @@ final class SegmentSwap {
         List<DiskFile> files = new ArrayList<>(4);
         files.add(cleaned.file());
         cleaned.addIndexFiles(files);
-        forcing = files.size() + (first ? 2 : 1);
+        forcing = files.size() + (first ? 3 : 2);
+        owner.flushes().manifest().unlistMerged(replaced, this::onOperation);
         for (DiskFile file : files) {
             file.force((generation, end, failure) -> onOperation(failure));
         }

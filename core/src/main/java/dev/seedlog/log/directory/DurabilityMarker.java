@@ -31,13 +31,15 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Limitation: it does not detect a file system that lost its device and was mounted again without a reboot.
  */
-final class DurabilityMarker {
+public final class DurabilityMarker {
 
     private static final Logger LOGGER = LoggerFactory.getLogger(DurabilityMarker.class);
 
     private final Disk disk;
     private final String directory;
     private DurabilityRecord kept = DurabilityRecord.NONE;
+    private final List<Uuid> history = new ArrayList<>();
+    private List<Uuid> earlierProcesses = List.of();
     private boolean wasRegistered;
     private FileReplacement writing;
     private final List<DiskDone> awaitingLoss = new ArrayList<>(0);
@@ -58,6 +60,8 @@ final class DurabilityMarker {
         boolean sameBoot = !found.bootId().isEmpty() && found.bootId().equals(disk.bootId());
         boolean trusted = found.durable() || sameBoot;
         ours = bytes != null;
+        earlierProcesses = found.history();
+        history.addAll(earlierProcesses);
         machineWasBooted = ours && !sameBoot;
         wasRegistered = !found.incarnations().isEmpty();
         kept = new DurabilityRecord(disk.bootId(), stoppedCleanly || trusted && found.durable(),
@@ -71,8 +75,13 @@ final class DurabilityMarker {
         return ours;
     }
 
+    /** The last processes that used the directory before this one; empty if they are not known. */
+    public List<Uuid> earlierProcesses() {
+        return earlierProcesses;
+    }
+
     /** Whether the directory has lost nothing since this registration. */
-    boolean hasAllDataSince(Uuid incarnation, long brokerEpoch) {
+    public boolean hasAllDataSince(Uuid incarnation, long brokerEpoch) {
         return kept.hasAllDataSince(incarnation, brokerEpoch);
     }
 
@@ -91,7 +100,7 @@ final class DurabilityMarker {
      *
      * @param counted whether a replica in it is in an ISR or ELR
      */
-    boolean mayReturn(boolean counted) {
+    public boolean mayReturn(boolean counted) {
         return kept.hasAnyRegistration() || wasRegistered && !counted;
     }
 
@@ -135,6 +144,7 @@ final class DurabilityMarker {
     void begin(Uuid incarnation, Uuid registered, boolean acksForced, DiskDone done) {
         List<Uuid> incarnations = new ArrayList<>(registered == null ? List.of() : kept.incarnationsFrom(registered));
         incarnations.add(incarnation);
+        history.add(incarnation);
         // Records that earlier runs left only in the page cache are still not durable.
         kept = new DurabilityRecord(disk.bootId(), acksForced && (registered == null || kept.durable()),
                 registered == null ? CleanShutdownMarker.NO_EPOCH : kept.stoppedAtBrokerEpoch(), incarnations);
@@ -146,7 +156,8 @@ final class DurabilityMarker {
         if (withdrawn) {
             done.onDone(null);
         } else {
-            writing = FileReplacement.start(disk, directory, LogFileNames.RUN, record.encode(), done);
+            writing = FileReplacement.start(disk, directory, LogFileNames.RUN, record.withHistory(history).encode(),
+                    done);
         }
     }
 

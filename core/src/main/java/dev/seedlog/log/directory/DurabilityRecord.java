@@ -2,7 +2,6 @@ package dev.seedlog.log.directory;
 
 import dev.seedlog.base.Uuid;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 
@@ -15,8 +14,10 @@ import java.util.SortedMap;
  * @param durable whether this is valid after a power failure, too, because all acknowledged records are flushed
  * @param stoppedAtBrokerEpoch the broker epoch of a clean shutdown since which nothing was lost, or -1
  * @param incarnations the registered processes since which nothing was lost, oldest first
+ * @param history the last processes that used the directory, whether or not they lost data, oldest first
  */
-record DurabilityRecord(String bootId, boolean durable, long stoppedAtBrokerEpoch, List<Uuid> incarnations) {
+record DurabilityRecord(String bootId, boolean durable, long stoppedAtBrokerEpoch, List<Uuid> incarnations,
+                        List<Uuid> history) {
 
     /** The directory may have lost data. */
     static final DurabilityRecord NONE = new DurabilityRecord("", false, CleanShutdownMarker.NO_EPOCH, List.of());
@@ -29,11 +30,25 @@ record DurabilityRecord(String bootId, boolean durable, long stoppedAtBrokerEpoc
     private static final String DURABLE = "durable";
     private static final String STOPPED_AT = "stopped.at.broker.epoch";
     private static final String INCARNATIONS = "incarnation.ids";
+    private static final String HISTORY = "history";
 
-    /** Copies the list, and drops the oldest entries above the limit. */
+    /** Copies the lists, and drops the oldest entries above the limit. */
     DurabilityRecord {
-        int size = incarnations.size();
-        incarnations = List.copyOf(incarnations.subList(Math.max(0, size - MOST_INCARNATIONS), size));
+        incarnations = newest(incarnations);
+        history = newest(history);
+    }
+
+    /** A record without a history. */
+    DurabilityRecord(String bootId, boolean durable, long stoppedAtBrokerEpoch, List<Uuid> incarnations) {
+        this(bootId, durable, stoppedAtBrokerEpoch, incarnations, List.of());
+    }
+
+    private static List<Uuid> newest(List<Uuid> ids) {
+        return List.copyOf(ids.subList(Math.max(0, ids.size() - MOST_INCARNATIONS), ids.size()));
+    }
+
+    DurabilityRecord withHistory(List<Uuid> processes) {
+        return new DurabilityRecord(bootId, durable, stoppedAtBrokerEpoch, incarnations, processes);
     }
 
     /** Whether nothing was lost since the registration of this process, or since the clean shutdown with this epoch. */
@@ -55,13 +70,19 @@ record DurabilityRecord(String bootId, boolean durable, long stoppedAtBrokerEpoc
         StringBuilder text = new StringBuilder();
         text.append(BOOT_ID).append('=').append(bootId).append('\n')
                 .append(DURABLE).append('=').append(durable).append('\n')
-                .append(INCARNATIONS).append('=');
-        for (int i = 0; i < incarnations.size(); i++) {
-            text.append(i == 0 ? "" : ",").append(incarnations.get(i));
-        }
-        text.append('\n').append(STOPPED_AT).append('=').append(stoppedAtBrokerEpoch).append('\n')
+                .append(HISTORY).append('=').append(encodeIds(history)).append('\n')
+                .append(INCARNATIONS).append('=').append(encodeIds(incarnations)).append('\n')
+                .append(STOPPED_AT).append('=').append(stoppedAtBrokerEpoch).append('\n')
                 .append(VERSION).append('=').append(CURRENT_VERSION).append('\n');
         return text.toString().getBytes(StandardCharsets.ISO_8859_1);
+    }
+
+    private static String encodeIds(List<Uuid> ids) {
+        return String.join(",", ids.stream().map(Uuid::toString).toList());
+    }
+
+    private static List<Uuid> decodeIds(String text) {
+        return List.of(text.split(",")).stream().filter(id -> !id.isBlank()).map(id -> Uuid.parse(id.strip())).toList();
     }
 
     /** Reads a file; {@link #NONE} if it is corrupt. */
@@ -72,14 +93,9 @@ record DurabilityRecord(String bootId, boolean durable, long stoppedAtBrokerEpoc
             return NONE;
         }
         try {
-            List<Uuid> incarnations = new ArrayList<>();
-            for (String id : values.get(INCARNATIONS).split(",")) {
-                if (!id.isBlank()) {
-                    incarnations.add(Uuid.parse(id.strip()));
-                }
-            }
             return new DurabilityRecord(values.get(BOOT_ID), "true".equals(values.get(DURABLE)),
-                    Long.parseLong(values.getOrDefault(STOPPED_AT, "")), incarnations);
+                    Long.parseLong(values.getOrDefault(STOPPED_AT, "")), decodeIds(values.get(INCARNATIONS)),
+                    decodeIds(values.getOrDefault(HISTORY, "")));
         } catch (IllegalArgumentException e) {
             return NONE;
         }

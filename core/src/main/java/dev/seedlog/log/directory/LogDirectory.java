@@ -534,21 +534,9 @@ public final class LogDirectory implements DirectoryCheckpoints, LogStore {
         return stoppedAtBrokerEpoch;
     }
 
-    /**
-     * Whether a broker that is registered without this directory can add it without counting as one that lost data.
-     *
-     * @param counted whether a replica in it is in an ISR or ELR
-     */
-    public boolean mayReturn(boolean counted) {
-        return run.mayReturn(counted);
-    }
-
-    /**
-     * Whether the directory has lost nothing since this registration. It has not if the process was shut down cleanly
-     * or only killed, or if all its acknowledged records were flushed.
-     */
-    public boolean hasAllDataSince(Uuid incarnation, long registeredEpoch) {
-        return run.hasAllDataSince(incarnation, registeredEpoch);
+    /** The evidence whether the directory has lost data since a registration. */
+    public DurabilityMarker durability() {
+        return run;
     }
 
     /**

@@ -6,6 +6,7 @@ import dev.seedlog.env.DiskFile;
 import dev.seedlog.log.LogLocation;
 import dev.seedlog.log.LogState;
 import dev.seedlog.log.PartitionLog;
+import dev.seedlog.log.SegmentManifest;
 import dev.seedlog.log.TurnWrites;
 import dev.seedlog.log.config.LogConfig;
 import dev.seedlog.log.file.CorruptFileException;
@@ -64,6 +65,7 @@ public final class LogRecovery {
     private final LogState log;
     private final RecoveryHints hints;
     private final MissingRecords missing;
+    private final MissingSegments missingSegments;
     private final TurnWrites turnWrites;
     private final PartitionLog.Listener listener;
     private final Runnable onForced;
@@ -102,6 +104,7 @@ public final class LogRecovery {
         this.log = new LogState(location.context(), location.partition(), location.directory(), config);
         this.hints = hints;
         this.missing = new MissingRecords(hints);
+        this.missingSegments = new MissingSegments(log, missing);
         this.turnWrites = turnWrites;
         this.listener = listener;
         this.onForced = onForced;
@@ -161,6 +164,10 @@ public final class LogRecovery {
         for (DirectoryEntry entry : entries) {
             long offset = LogFileNames.offsetOf(entry.name());
             cutPending |= entry.name().equals(LogFileNames.CUT);
+            log.incomplete |= entry.name().equals(LogFileNames.INCOMPLETE);
+            if (entry.name().equals(LogFileNames.SEGMENTS)) {
+                SegmentManifest.load(log).forEach(missingSegments::expect);
+            }
             if (offset < 0 || entry.directory()) {
                 continue;
             }
@@ -173,14 +180,17 @@ public final class LogRecovery {
         missing.foundTruncationMarker(cutPending);
         baseOffsets.sort(null);
         log.topicId = PartitionMetadata.read(log.context.disk(), log.context.probes(), log.directory);
+        if (baseOffsets.isEmpty() || log.topicId.isZero()) {
+            missing.foundEmptied();
+        }
         deleteBelowStart();
         mustForce |= LeftoverFiles.deleteOrphanIndexes(log.context.disk(), log.directory, entries, baseOffsets);
         // If the log start is unknown, records may be served again after their epochs were removed.
         long epochsFrom = hints.startKnown() || baseOffsets.isEmpty() ? Long.MAX_VALUE : baseOffsets.get(0);
-        trustsAll = hints.clean() & log.epochs.load(log.context, log.directory, epochsFrom);
+        trustsAll = hints.wasClosed(log.snapshots) & log.epochs.load(log.context, log.directory, epochsFrom);
         noteMissingBeginning();
         log.logStartOffset = hints.logStartOffset();
-        untrustedFrom = trustsAll ? Long.MAX_VALUE : firstUntrusted();
+        untrustedFrom = trustsAll ? Long.MAX_VALUE : hints.firstUntrusted(baseOffsets, log);
         stage = Stage.OPENING;
     }
 
@@ -202,38 +212,13 @@ public final class LogRecovery {
      * retention deletes them once the log is loaded.
      */
     private void deleteBelowStart() {
-        long firstKept = firstKept();
+        long firstKept = hints.firstKept(baseOffsets, log.snapshots);
         boolean startReached = !baseOffsets.isEmpty()
                 && baseOffsets.get(baseOffsets.size() - 1) >= hints.logStartOffset();
         while (startReached && baseOffsets.get(0) < firstKept) {
             Segment.open(log.context, log.directory, baseOffsets.remove(0), log.config).delete();
             mustForce = true;
         }
-    }
-
-    /**
-     * The base offset of the last segment at or below the log start that has a producer snapshot. Retention deletes
-     * nothing before that snapshot is durable, so no segment is missing after it.
-     */
-    private long firstKept() {
-        long first = 0;
-        for (long base : baseOffsets) {
-            if (base <= hints.logStartOffset() && log.snapshots.contains(base)) {
-                first = base;
-            }
-        }
-        return first;
-    }
-
-    private long firstUntrusted() {
-        int number = 0;
-        if (!log.epochs.entries().isEmpty() && hints.maySkipFlushed(log.config)) {
-            // The indexes of a segment that was rolled exactly at the recovery point may not be flushed.
-            while (number + 1 < baseOffsets.size() && baseOffsets.get(number + 1) < hints.recoveryPoint()) {
-                number++;
-            }
-        }
-        return baseOffsets.isEmpty() ? 0 : baseOffsets.get(number);
     }
 
     private void open() {
@@ -332,6 +317,11 @@ public final class LogRecovery {
     private SegmentCheck checkOf(Segment segment) {
         long expected = followsChecked(segment) ? checkedEndOffset : segment.baseOffset();
         long gapsBelow = log.config.compacts() ? Long.MAX_VALUE : hints.gapsBelow();
+        if (segment.baseOffset() > Math.max(expected, gapsBelow) && hints.survivesCrash(segment.baseOffset() - 1)
+                && !log.isCopy() && !log.partition.isMetadata()) {
+            missingSegments.expect(expected);
+            expected = segment.baseOffset();
+        }
         boolean epochsUncertain = segment.baseOffset() >= untrustedFrom;
         return new SegmentCheck(log, segment, expected, epochsUncertain, gapsBelow,
                 hints.isSegmentLostBefore(segment.baseOffset(), expected, log.isCopy()));
@@ -372,7 +362,7 @@ public final class LogRecovery {
      */
     private boolean waitsForDisk(List<DiskFile> copies) {
         boolean notesLoss = missing.takeNews();
-        if (copies.isEmpty() && !notesLoss) {
+        if (!missing.mark(log) && copies.isEmpty() && !notesLoss) {
             return false;
         }
         afterForcing = stage;
@@ -424,6 +414,7 @@ public final class LogRecovery {
     }
 
     private void endChecking() {
+        missingSegments.check();
         boolean below = log.logEndOffset < log.logStartOffset;
         missing.endAt(Math.max(log.logEndOffset, log.logStartOffset), false);
         if (log.segments.sizeBytes() > 0 && (below || log.topicId.isZero())) {

@@ -1,10 +1,14 @@
 package dev.seedlog.log.recovery;
 
+import dev.seedlog.env.OpenMode;
+import dev.seedlog.log.LogState;
+import dev.seedlog.log.file.LogFileNames;
 import dev.seedlog.log.file.TruncationMarker;
 
 /**
  * Decides whether a recovered log has lost records. This must be stored durably before recovery changes the files that
- * show the loss. The broker then registers as one that lost data.
+ * show the loss. The broker then registers as one that lost data. If no power failure explains the loss, the log is
+ * also {@linkplain LogState#incomplete incomplete}.
  */
 final class MissingRecords {
 
@@ -13,6 +17,7 @@ final class MissingRecords {
     private boolean truncating;
     private boolean lost;
     private boolean noted;
+    private boolean incomplete;
 
     MissingRecords(RecoveryHints hints) {
         this.hints = hints;
@@ -36,6 +41,18 @@ final class MissingRecords {
      */
     void from(long offset) {
         lost |= !truncating && (!hints.machineWasBooted() || offset < hints.heldUpTo());
+        incomplete |= !truncating && hints.survivesCrash(offset);
+    }
+
+    /** Reports that flushed records are missing, and that nothing has deleted them. */
+    void vanished() {
+        lost = true;
+        incomplete = true;
+    }
+
+    /** Reports that the log has no segment or no topic id. Only the metadata shows whether it ever had records. */
+    void foundEmptied() {
+        incomplete |= !truncating;
     }
 
     /** Reports that flushed records seem to be below the log start. If that is unknown, they may be missing. */
@@ -50,6 +67,16 @@ final class MissingRecords {
         if (validBehind || endOffset < hints.heldUpTo()) {
             from(endOffset);
         }
+    }
+
+    /** Creates the marker of an incomplete log, if it is missing. Returns whether the directory must be flushed. */
+    boolean mark(LogState log) {
+        if (!incomplete || log.incomplete || log.isCopy() || log.partition.isMetadata()) {
+            return false;
+        }
+        log.context.disk().open(log.directory + "/" + LogFileNames.INCOMPLETE, OpenMode.CREATE).close();
+        log.incomplete = true;
+        return true;
     }
 
     /** Whether a loss was found since the last call. */

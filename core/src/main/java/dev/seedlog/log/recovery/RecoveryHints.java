@@ -3,6 +3,7 @@ package dev.seedlog.log.recovery;
 import dev.seedlog.log.LogState;
 import dev.seedlog.log.config.LogConfig;
 import dev.seedlog.log.producer.SnapshotFiles;
+import java.util.List;
 
 /**
  * The checkpointed offsets of a log, and how the last process ended. Recovery starts from them.
@@ -32,6 +33,45 @@ public record RecoveryHints(long recoveryPoint, long logStartOffset, long highWa
     /** The end of the records that a crash cannot remove, because they were committed or flushed. */
     long heldUpTo() {
         return Math.max(recoveryPoint, highWatermark);
+    }
+
+    /**
+     * Whether the files are those of the clean shutdown, which writes a producer snapshot at the log's end. A copy that
+     * an operator took earlier may lack the leader epochs and the index entries of its last records.
+     */
+    boolean wasClosed(SnapshotFiles snapshots) {
+        return clean && (recoveryPoint <= 0 || snapshots.contains(recoveryPoint));
+    }
+
+    /** Whether the record at this offset was flushed, or has stayed in the page cache. */
+    boolean survivesCrash(long offset) {
+        return !machineWasBooted || clean || offset < recoveryPoint;
+    }
+
+    /**
+     * The base offset of the last segment at or below the log start that has a producer snapshot. Retention deletes
+     * nothing before that snapshot is durable, so no segment is missing after it.
+     */
+    long firstKept(List<Long> baseOffsets, SnapshotFiles snapshots) {
+        long first = 0;
+        for (long base : baseOffsets) {
+            if (base <= logStartOffset && snapshots.contains(base)) {
+                first = base;
+            }
+        }
+        return first;
+    }
+
+    /** The base offset of the first segment that recovery must check after a crash. */
+    long firstUntrusted(List<Long> baseOffsets, LogState log) {
+        int number = 0;
+        if (!log.epochs.entries().isEmpty() && maySkipFlushed(log.config)) {
+            // The indexes of a segment that was rolled exactly at the recovery point may not be flushed.
+            while (number + 1 < baseOffsets.size() && baseOffsets.get(number + 1) < recoveryPoint) {
+                number++;
+            }
+        }
+        return baseOffsets.isEmpty() ? 0 : baseOffsets.get(number);
     }
 
     /**

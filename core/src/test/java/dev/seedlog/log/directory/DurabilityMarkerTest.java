@@ -43,7 +43,7 @@ class DurabilityMarkerTest {
     }
 
     private boolean hasAllData(Uuid incarnation) {
-        return world.directory.hasAllDataSince(incarnation, NO_EPOCH);
+        return world.directory.durability().hasAllDataSince(incarnation, NO_EPOCH);
     }
 
     private void kill() {
@@ -127,7 +127,7 @@ class DurabilityMarkerTest {
         world.turns(5);
         world.stop();
         world.start();
-        assertTrue(world.directory.hasAllDataSince(FIRST, 5));
+        assertTrue(world.directory.durability().hasAllDataSince(FIRST, 5));
     }
 
     @Test
@@ -177,6 +177,8 @@ class DurabilityMarkerTest {
         world.turns(5);
         disk.kill();
         disk.delete(LogFileNames.file(log, 1, LogFileNames.LOG));
+        // A compaction would have unlisted the segment.
+        disk.delete(log + "/" + LogFileNames.SEGMENTS);
         disk.delete(log + "/" + LogFileNames.LEADER_EPOCHS);
         disk.delete(LogWorld.PATH + "/" + LogFileNames.LOG_STARTS);
         world.start();
@@ -333,11 +335,11 @@ class DurabilityMarkerTest {
         register(FIRST, null, false);
         world.stop();
         world.start();
-        assertTrue(world.directory.hasAllDataSince(THIRD, 5), "the marker has the epoch");
+        assertTrue(world.directory.durability().hasAllDataSince(THIRD, 5), "the marker has the epoch");
         register(SECOND, THIRD, true);
         cutPower();
         assertTrue(hasAllData(SECOND));
-        assertTrue(world.directory.hasAllDataSince(THIRD, 5), "the registration may have failed");
+        assertTrue(world.directory.durability().hasAllDataSince(THIRD, 5), "the registration may have failed");
     }
 
     @Test
@@ -349,10 +351,11 @@ class DurabilityMarkerTest {
         world.start();
         assertFalse(disk.exists(LogWorld.PATH + "/.kafka_cleanshutdown"));
         kill();
-        assertTrue(world.directory.hasAllDataSince(FIRST, 5));
-        assertFalse(world.directory.hasAllDataSince(SECOND, 6));
+        assertTrue(world.directory.durability().hasAllDataSince(FIRST, 5));
+        assertFalse(world.directory.durability().hasAllDataSince(SECOND, 6));
         cutPower();
-        assertTrue(world.directory.hasAllDataSince(FIRST, 5), "nothing was written since the registration");
+        assertTrue(world.directory.durability().hasAllDataSince(FIRST, 5),
+                "nothing was written since the registration");
     }
 
     @Test
@@ -412,11 +415,11 @@ class DurabilityMarkerTest {
     @Test
     void aDirectoryLeftOutOfARegistrationCanReturn() {
         world.start();
-        assertFalse(world.directory.mayReturn(false), "the directory was never registered");
+        assertFalse(world.directory.durability().mayReturn(false), "the directory was never registered");
         register(FIRST, null, false);
         kill();
         assertFalse(hasAllData(SECOND), "the second registration did not include this directory");
-        assertTrue(world.directory.mayReturn(true));
+        assertTrue(world.directory.durability().mayReturn(true));
         register(THIRD, SECOND, false);
         kill();
         assertTrue(hasAllData(FIRST) && hasAllData(THIRD));
@@ -427,8 +430,8 @@ class DurabilityMarkerTest {
         world.start();
         register(FIRST, null, false);
         cutPower();
-        assertFalse(world.directory.mayReturn(true));
-        assertTrue(world.directory.mayReturn(false));
+        assertFalse(world.directory.durability().mayReturn(true));
+        assertTrue(world.directory.durability().mayReturn(false));
     }
 
     @Test
@@ -449,7 +452,7 @@ class DurabilityMarkerTest {
         world.start();
         register(FIRST, null, false);
         LogWorld other = LogWorld.on(new MemoryDisk()).start();
-        assertFalse(other.directory.hasAllDataSince(FIRST, 5));
+        assertFalse(other.directory.durability().hasAllDataSince(FIRST, 5));
     }
 
     @Test

@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.seedlog.base.Uuid;
 import dev.seedlog.env.DirectoryEntry;
 import dev.seedlog.env.DiskException;
+import dev.seedlog.env.SeededRandom;
 import dev.seedlog.log.Batches;
 import dev.seedlog.log.LogWorld;
 import dev.seedlog.log.MemoryDisk;
@@ -369,9 +370,9 @@ class LogDirectoryTest {
     }
 
     @Test
-    void setsAsideSegmentsBehindAGap() {
+    void setsAsideSegmentsBehindAGapAfterAPowerCut() {
         world.start().beginRun();
-        disk.kill();
+        disk.cutPower(new SeededRandom(1));
         disk.put(LogWorld.PATH + "/orders-0/00000000000000000003.log",
                 Batches.at(2).offset(3, 4).records(2, 5).byteArray());
         disk.put(LogWorld.PATH + "/orders-0/00000000000000000005.log",

@@ -1,7 +1,6 @@
 package dev.seedlog.sim.oracle;
 
 import dev.seedlog.base.InvariantViolation;
-import dev.seedlog.base.Uuid;
 import dev.seedlog.metadata.BrokerImage;
 import dev.seedlog.metadata.ConfigResource;
 import dev.seedlog.metadata.LeaderRecoveryState;
@@ -29,7 +28,7 @@ record EligibleWatch(MetadataImage before, MetadataImage after) {
         PartitionImage was = partition.was();
         PartitionImage is = partition.is();
         List<Integer> forgotten = complete(was).filter(id -> !is.isInSyncOrEligible(id) && is.replicas().contains(id)
-                && !hasLostDirectory(id, was, is)).toList();
+                && !is.isIncomplete(id)).toList();
         long left = complete(is).count();
         int needed = Math.min(minIsr(partition.topic().name()), is.replicas().size());
         if (!forgotten.isEmpty() && is.recovery() != LeaderRecoveryState.RECOVERING && left < needed
@@ -38,13 +37,6 @@ record EligibleWatch(MetadataImage before, MetadataImage after) {
                     + " -> " + is.isr() + ", ELR " + was.elr() + " -> " + is.elr() + ": replica " + forgotten.get(0)
                     + " has all records but is no longer eligible, and only " + left + " of " + needed + " others are");
         }
-    }
-
-    /** Whether a replica is in another directory now, because the former one is gone. */
-    private boolean hasLostDirectory(int broker, PartitionImage was, PartitionImage is) {
-        Uuid former = was.assignment().directory(broker);
-        BrokerImage now = after.cluster().broker(broker);
-        return !former.equals(is.assignment().directory(broker)) && now != null && !now.hasOnlineDirectory(former);
     }
 
     /** The replicas that have every acknowledged record. */

@@ -1,12 +1,13 @@
 package dev.seedlog.sim.scenario;
 
 import static dev.seedlog.sim.scenario.TopicOption.minIsr;
+import static dev.seedlog.sim.scenario.TopicOption.setting;
 
 import org.junit.jupiter.api.Test;
 
 /**
- * Scenarios with more faults than the fault budget allows, in which records are lost. The simulator must notice that.
- * Otherwise it would check the history as if nothing could be lost.
+ * Scenarios with more faults than the fault budget allows, in which records may be lost. The simulator must notice
+ * that. Otherwise it would check the history as if nothing could be lost.
  */
 class LossStoriesTest {
 
@@ -16,7 +17,8 @@ class LossStoriesTest {
 
     @Test
     void aReplacedLeaderServesReadsUntilItLearnsOfTheNewEpoch() {
-        try (var t = twoBrokers(1).feature("eligible.leader.replicas.version", 0).topic("orders", minIsr(1))) {
+        try (var t = twoBrokers(1).feature("eligible.leader.replicas.version", 0)
+                .topic("orders", minIsr(1), setting("unclean.leader.election.enable", "true"))) {
             t.producer().send(10).expectAcked(10);
             var old = t.leaderOf("orders-0").isolateFromNodes();
             var next = t.expectLeaderOtherThan("orders-0", old);
@@ -57,7 +59,8 @@ class LossStoriesTest {
             t.controller().unstickDisk();
             creation.expectCreated();
             leader.start().expectServing();
-            t.consumer().expectReadsExactly(0);
+            // The last ISR member is empty, so the other replica leads.
+            t.consumer().expectReadsExactly(10);
         }
     }
 }

@@ -1,0 +1,82 @@
+package dev.seedlog.replica;
+
+import dev.seedlog.base.Uuid;
+import dev.seedlog.log.PartitionLog;
+import dev.seedlog.metadata.DirectoryIds;
+import dev.seedlog.metadata.PartitionImage;
+import dev.seedlog.metadata.ReplicaLogEnd;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps replicas that have fewer records than they had from leading, and so from truncating the others.
+ *
+ * <p>The broker reports such a replica as {@link DirectoryIds#INCOMPLETE}, and keeps the evidence on disk until the
+ * metadata shows that. The replica neither leads nor follows meanwhile. When the partition has a leader, the broker
+ * reports the real directory, and the replica catches up. If no replica has all records, each reports its log end, and
+ * the controller elects the most recent log.
+ *
+ * <p>The only replica of a partition is never reported, because there is no better one.
+ */
+final class IncompleteReplicas {
+
+    private static final Logger LOG = LoggerFactory.getLogger(IncompleteReplicas.class);
+
+    private final int brokerId;
+    private final DirectoryReports reports;
+    private final DirectoryMoves moves;
+
+    IncompleteReplicas(int brokerId, DirectoryReports reports, DirectoryMoves moves) {
+        this.brokerId = brokerId;
+        this.reports = reports;
+        this.moves = moves;
+    }
+
+    /**
+     * Whether an empty log may be created for a replica. If the controller counts on the log of an earlier process, it
+     * must learn of the loss first. Otherwise a crash would leave an empty log that passes for a complete one.
+     */
+    boolean mayCreateLog(Replica replica, PartitionImage partition) {
+        if (!replica.isOlderThanProcess() || !partition.mayBeElected(brokerId) || !mustReport(partition)) {
+            return true;
+        }
+        report(replica, "its log is gone");
+        return false;
+    }
+
+    /** Tells the controller what it does not know of a replica with a log. Returns whether it may lead or follow. */
+    boolean update(Replica replica, PartitionImage partition) {
+        PartitionLog log = replica.log();
+        if (log.state().incomplete && mustReport(partition)) {
+            report(replica, "its log lacks records that it had");
+            return false;
+        }
+        log.flushes().clearIncomplete();
+        if (partition.needsUncleanRecovery() && log.state().context.health().isOnline()) {
+            reports.repeatLogEnd(replica.id(), replica.assignedDirectory(), new ReplicaLogEnd(partition.leaderEpoch(),
+                    log.leaderEpochs().epochOf(log.logEndOffset() - 1), log.logEndOffset()));
+        } else {
+            reports.stopLogEnd(replica.id());
+        }
+        boolean isIncomplete = partition.isIncomplete(brokerId);
+        // An offline directory is reported too. Otherwise the controller could elect a replica without a usable log.
+        Uuid directory = moves.directoryOf(replica);
+        if (!directory.equals(replica.assignedDirectory()) && (!isIncomplete || partition.hasLeader())) {
+            reports.assign(replica.id(), directory);
+        }
+        return !isIncomplete;
+    }
+
+    private boolean mustReport(PartitionImage partition) {
+        return moves.isSupported() && partition.replicas().size() > 1 && !partition.isIncomplete(brokerId);
+    }
+
+    private void report(Replica replica, String why) {
+        if (!replica.isReportingIncomplete()) {
+            LOG.warn("Partition {}: broker {} reports its replica as incomplete, because {}. It leads only if no other"
+                    + " replica has more", replica, brokerId, why);
+        }
+        replica.reportIncomplete();
+        reports.assign(replica.id(), DirectoryIds.INCOMPLETE);
+    }
+}

@@ -1,0 +1,82 @@
+package dev.seedlog.replica;
+
+import dev.seedlog.base.Nanos;
+import dev.seedlog.base.Uuid;
+import dev.seedlog.env.Timer;
+import dev.seedlog.env.Timers;
+import dev.seedlog.machine.Reply;
+import dev.seedlog.metadata.ReplicaLogEnd;
+import dev.seedlog.metadata.TopicPartitionId;
+import dev.seedlog.wire.ErrorCode;
+import dev.seedlog.wire.message.AssignReplicasToDirsResponse;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/**
+ * Reports the log ends of replicas whose partitions wait for an unclean recovery. They are repeated each second,
+ * because the controller has them only in memory, and decides when one arrives.
+ */
+final class LogEndReports extends ReplicaReports<LogEndReports.Report, AssignReplicasToDirsResponse> {
+
+    private static final long INTERVAL_NANOS = Nanos.ofSeconds(1);
+
+    private final Sender sender;
+    private final Map<TopicPartitionId, Report> repeated = new LinkedHashMap<>();
+    private final Timer timer;
+
+    /** A log end, and the replica's directory in the metadata. */
+    record Report(Uuid directory, ReplicaLogEnd logEnd) {
+    }
+
+    /** Sends reports to the controller. */
+    @FunctionalInterface
+    interface Sender {
+        void send(Map<TopicPartitionId, Report> reports, Reply<AssignReplicasToDirsResponse> reply);
+    }
+
+    LogEndReports(Timers timers, Sender sender) {
+        super(timers, "log end report", INTERVAL_NANOS);
+        this.sender = sender;
+        this.timer = timers.create("log end report", this::repeatAll);
+    }
+
+    void repeat(TopicPartitionId partition, Report report) {
+        repeated.put(partition, report);
+        report(partition, report);
+        if (!timer.armed()) {
+            timer.startIn(INTERVAL_NANOS);
+        }
+    }
+
+    void remove(TopicPartitionId partition) {
+        repeated.remove(partition);
+    }
+
+    private void repeatAll() {
+        repeated.forEach(this::report);
+        if (!repeated.isEmpty()) {
+            timer.startIn(INTERVAL_NANOS);
+        }
+    }
+
+    @Override
+    public void stop() {
+        super.stop();
+        timer.stop();
+    }
+
+    @Override
+    void send(Map<TopicPartitionId, Report> reports, Reply<AssignReplicasToDirsResponse> reply) {
+        sender.send(reports, reply);
+    }
+
+    @Override
+    ErrorCode errorOf(AssignReplicasToDirsResponse response) {
+        return ErrorCode.NONE;
+    }
+
+    @Override
+    void take(Map<TopicPartitionId, Report> reported, AssignReplicasToDirsResponse response) {
+        // The metadata contains the result.
+    }
+}
