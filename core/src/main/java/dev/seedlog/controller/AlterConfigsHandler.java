@@ -15,9 +15,11 @@ import dev.seedlog.wire.message.IncrementalAlterConfigsRequest.AlterableConfig;
 import dev.seedlog.wire.message.IncrementalAlterConfigsResponse;
 import dev.seedlog.wire.metadata.ConfigRecord;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import org.pcollections.TreePMap;
 
@@ -200,11 +202,11 @@ public final class AlterConfigsHandler {
                     throw new RefusedException(ErrorCode.INVALID_CONFIG,
                             "Can't " + operation + " to " + config.name() + ": it is not a list.");
                 }
-                List<String> parts = parts(resource, config.name());
+                Set<String> parts = parts(resource, config.name());
                 for (String value : config.value().split(",")) {
                     if (operation == ConfigOperation.SUBTRACT) {
                         parts.remove(value);
-                    } else if (!parts.contains(value)) {
+                    } else {
                         parts.add(value);
                     }
                 }
@@ -213,12 +215,12 @@ public final class AlterConfigsHandler {
         };
     }
 
-    private List<String> parts(ConfigResource resource, String key) {
+    private Set<String> parts(ConfigResource resource, String key) {
         String value = image.configs().value(resource, key);
         if (value == null) {
             value = schema.defaultValue(resource.type(), key);
         }
-        List<String> parts = new ArrayList<>();
+        Set<String> parts = new LinkedHashSet<>();
         if (value != null) {
             for (String part : value.split(",")) {
                 if (!part.isEmpty()) {

@@ -8,6 +8,7 @@ import dev.seedlog.env.RequestFailures;
 import dev.seedlog.env.Timer;
 import dev.seedlog.env.Timers;
 import dev.seedlog.wire.ErrorCode;
+import dev.seedlog.wire.StringTooLongException;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -265,7 +266,7 @@ public final class MachineHost<T> {
         List<T> batch = new ArrayList<>();
         long batchBytes = 0;
         for (T record : records) {
-            int sizeBytes = log.sizeBytes(record);
+            int sizeBytes = sizeBytes(record);
             if (sizeBytes > log.maxBatchBytes()) {
                 return null;
             }
@@ -279,6 +280,15 @@ public final class MachineHost<T> {
         }
         batches.add(batch);
         return batches;
+    }
+
+    /** A record is too large if one of its strings is. Decisions join strings of clients, which may be the longest. */
+    private int sizeBytes(T record) {
+        try {
+            return log.sizeBytes(record);
+        } catch (StringTooLongException e) {
+            return Integer.MAX_VALUE;
+        }
     }
 
     private void onTimer() {

@@ -2,6 +2,7 @@ package dev.seedlog.node;
 
 import dev.seedlog.base.config.BrokerConfigKeys;
 import dev.seedlog.base.config.NodeConfig;
+import dev.seedlog.env.RequestFailures;
 import dev.seedlog.env.ShardEnv;
 import dev.seedlog.metadata.MetadataView;
 import dev.seedlog.metric.MetricReport;
@@ -45,7 +46,7 @@ final class DataApis {
      * @param quotas the client quotas
      */
     DataApis(ShardEnv env, NodeConfig node, DataPlane data, MetadataView metadata, ShardMailbox post,
-             ClientQuotas quotas, Authorizer authorizer) {
+             ClientQuotas quotas, Authorizer authorizer, RequestFailures failures) {
         this.env = env;
         this.data = data;
         this.metadata = metadata;
@@ -56,7 +57,8 @@ final class DataApis {
         reader = new PartitionReader(lookup, new ReplicaSelector(node, metadata, env.probes()));
         this.telemetry = new ClientTelemetry(env, metadata, data.codecs(),
                 node.config().getInt(BrokerConfigKeys.TELEMETRY_MAX_BYTES));
-        this.fetches = new ShardFetches(post, new PartitionOwnership(owners, metadata), reader, sessions, env.clock());
+        this.fetches = new ShardFetches(post, new PartitionOwnership(owners, metadata), reader, sessions, env.clock(),
+                failures);
         this.fetch = new FetchHandler(lookup, reader, sessions, fetches, env.timers(), quotas,
                 node.config().getInt(BrokerConfigKeys.FETCH_MAX_BYTES), authorizer);
     }

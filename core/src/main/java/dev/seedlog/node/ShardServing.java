@@ -72,7 +72,7 @@ final class ShardServing {
         Authorizer authorizer = StandardAuthorizer.of(config, metadata, env.clock());
         this.authorization = new AuthorizationStage(authorizer, metadata);
         this.access = new AccessStage(authorizer, metadata);
-        this.dataApis = new DataApis(env, config, data, metadata, post, quotas, authorizer);
+        this.dataApis = new DataApis(env, config, data, metadata, post, quotas, authorizer, failures);
         dataApis.register(localApis);
         new ApiVersionsHandler(forClients, metadata, features).register(localApis);
         SaslHandlers.register(localApis);

@@ -21,6 +21,7 @@ import org.agrona.MutableDirectBuffer;
  */
 public final class WireWriter {
 
+    private static final int TRUNCATED_MESSAGE_CHARS = 1_000;
     private static final int VARINT_BITS = 7;
     private static final int VARINT_MORE = 0x80;
 
@@ -189,16 +190,22 @@ public final class WireWriter {
         writeInt8((byte) rest);
     }
 
-    /** Writes a string in UTF-8. As in Kafka, a lone surrogate becomes a question mark. */
+    /**
+     * Writes a string in UTF-8. As in Kafka, a lone surrogate becomes a question mark. An error message that is too
+     * long is truncated: it is only for people, and may quote a client's string of the maximum length.
+     */
     public void writeString(boolean flexible, boolean nullable, String value, String field) {
         if (value == null) {
             writeNullLength(flexible, nullable, Short.BYTES, field);
             return;
         }
         int length = utf8Length(value);
+        if (length > WireReader.MAX_STRING_BYTES && field.endsWith("rrorMessage")) {
+            writeString(flexible, nullable, value.substring(0, TRUNCATED_MESSAGE_CHARS) + "...", field);
+            return;
+        }
         if (length > WireReader.MAX_STRING_BYTES) {
-            throw new WireEncodingException(field, "a string of " + length + " bytes is longer than "
-                    + WireReader.MAX_STRING_BYTES);
+            throw new StringTooLongException(field, length);
         }
         checkRoom(length, field);
         if (flexible) {

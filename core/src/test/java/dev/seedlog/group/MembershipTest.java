@@ -41,6 +41,13 @@ class MembershipTest {
     }
 
     @Test
+    void theMemberIdOfTheLongestClientIdCanBeEncoded() {
+        JoinGroupResponse response = story.participant("c".repeat(Short.MAX_VALUE)).join().answer();
+        assertEquals(ErrorCode.MEMBER_ID_REQUIRED.code(), response.errorCode());
+        assertTrue(response.memberId().length() <= Short.MAX_VALUE);
+    }
+
+    @Test
     void rejectsUnknownMemberIds() {
         alone();
         Participant stranger = ada.twin();

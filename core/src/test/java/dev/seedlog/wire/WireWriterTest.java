@@ -127,6 +127,12 @@ class WireWriterTest {
     }
 
     @Test
+    void anErrorMessageThatIsTooLongIsTruncated() {
+        out.writeString(false, true, "x".repeat(40_000), "CreateTopicsResponse.topics[].errorMessage");
+        assertEquals(Short.BYTES + 1_003, out.sizeBytes());
+    }
+
+    @Test
     void numbersOutOfRangeAndLongStringsAreRefusedByName() {
         refused(() -> out.writeUint16(65_536, FIELD));
         refused(() -> out.writeUint16(-1, FIELD));

@@ -60,7 +60,8 @@ final class JoinGroup {
     private JoinGroupResponse joinNew(ClassicGroup group, JoinCommand command, String uuid,
                                       DecisionBuilder<GroupRecord> decision) {
         Member staticMember = group.staticMember(command.instanceId());
-        String memberId = (command.instanceId() != null ? command.instanceId() : command.client().id()) + "-" + uuid;
+        String memberId = MemberIds.of(command.instanceId() != null ? command.instanceId() : command.client().id(),
+                uuid);
         if (staticMember != null) {
             return joinInPlaceOf(staticMember, group, command, memberId, decision);
         }

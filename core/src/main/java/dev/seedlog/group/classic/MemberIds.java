@@ -2,10 +2,19 @@ package dev.seedlog.group.classic;
 
 import dev.seedlog.env.RandomSource;
 
-/** Generates the random part of member ids. */
+/** Generates member ids. */
 final class MemberIds {
 
+    /** With four bytes for each and the UUID, a member id still fits into a string of the protocol. */
+    private static final int MAX_NAME_CODE_POINTS = 8_000;
+
     private MemberIds() {
+    }
+
+    /** The id of a new member: its instance id or client id, truncated if it is very long, and a UUID. */
+    static String of(String name, String uuid) {
+        int codePoints = Math.min(name.codePointCount(0, name.length()), MAX_NAME_CODE_POINTS);
+        return name.substring(0, name.offsetByCodePoints(0, codePoints)) + "-" + uuid;
     }
 
     /** A random UUID (RFC 9562, version 4) as text, as in Kafka. */

@@ -1,6 +1,5 @@
 package dev.seedlog.replica.fetch;
 
-import dev.seedlog.base.Invariant;
 import dev.seedlog.metadata.AclsImage;
 import dev.seedlog.replica.leader.FollowerLiveness;
 import dev.seedlog.replica.leader.PartitionLeader;
@@ -179,7 +178,9 @@ public final class FetchSession implements FollowerLiveness, Waiter {
         if (id != NOT_KEPT && (readBy == reader || readBy.equals(reader))
                 && partitions.get(partition.target()) == partition) {
             partition.watch(found.served(), this);
-            Invariant.check(partition.isWatched(), "replica-rest-watched", "an idle partition is not watched");
+            if (!partition.isWatched()) {
+                throw new IllegalStateException("an idle partition is not watched, so its new records are never read");
+            }
             active.remove(partition.place());
             if (reader.isFollower()) {
                 ((PartitionLeader) found.served()).setIdle(reader.brokerId(), this);

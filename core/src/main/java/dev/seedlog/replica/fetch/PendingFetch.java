@@ -9,7 +9,6 @@ import dev.seedlog.wire.message.FetchRequest;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.function.ObjLongConsumer;
 
 /**
  * A fetch from its request to its response.
@@ -45,7 +44,7 @@ public final class PendingFetch implements Waiter {
     private final int maxBytes;
     private final int minBytes;
     private final int maxWaitMs;
-    private final ObjLongConsumer<List<FetchedPartition>> onComplete;
+    private final Receiver receiver;
     private List<OtherShard> others = List.of();
     private int missingResults;
     private long otherShardsNanos;
@@ -53,16 +52,28 @@ public final class PendingFetch implements Waiter {
     private boolean reading;
     private boolean done;
 
+    /** Receives the result of a fetch. */
+    public interface Receiver {
+
+        /**
+         * The fetch is complete.
+         *
+         * @param found the partitions of the response, in order, with their records
+         * @param otherShardsNanos the time that other shards have read
+         */
+        void onComplete(List<FetchedPartition> found, long otherShardsNanos);
+
+        /** The fetch has met an unexpected exception after its first turn. The receiver abandons it. */
+        void onFailure(Throwable cause);
+    }
+
     /**
      * Creates a fetch that has just arrived.
      *
      * @param maxBytes the size limit of the records in the response; one larger batch is allowed
-     * @param onComplete receives the partitions of the response, in order, with their records; and the time that other
-     *     shards have read, in nanoseconds
      */
     public PendingFetch(PartitionReader partitions, OtherShards shards, Timers timers, FetchSession session,
-                        FetchRequest request, FetchReader reader, int maxBytes,
-                        ObjLongConsumer<List<FetchedPartition>> onComplete) {
+                        FetchRequest request, FetchReader reader, int maxBytes, Receiver receiver) {
         this.partitions = partitions;
         this.shards = shards;
         this.timers = timers;
@@ -73,7 +84,7 @@ public final class PendingFetch implements Waiter {
         // The response cannot reach a higher min_bytes than its size limit.
         this.minBytes = Math.min(request.minBytes(), maxBytes);
         this.maxWaitMs = request.maxWaitMs();
-        this.onComplete = onComplete;
+        this.receiver = receiver;
     }
 
     /**
@@ -126,7 +137,7 @@ public final class PendingFetch implements Waiter {
         }
         wait = timers.create("fetch", () -> {
             partitions.expired(reader);
-            complete(readAgain());
+            resume(true);
         });
         wait.startIn(Nanos.ofMillis(waitMs));
         session.await(this);
@@ -152,7 +163,20 @@ public final class PendingFetch implements Waiter {
     public void moved(ServedPartition partition) {
         // A read can take a directory offline, which ends leader epochs. The read itself reports the error.
         if (!reading) {
-            completeOrWait(readAgain());
+            resume(false);
+        }
+    }
+
+    /** Reads again in a later turn. */
+    private void resume(boolean hasExpired) {
+        try {
+            if (hasExpired) {
+                complete(readAgain());
+            } else {
+                completeOrWait(readAgain());
+            }
+        } catch (RuntimeException | StackOverflowError e) {
+            receiver.onFailure(e);
         }
     }
 
@@ -194,7 +218,7 @@ public final class PendingFetch implements Waiter {
             restIfRead(partition);
         }
         session.answered(this);
-        onComplete.accept(returned, otherShardsNanos);
+        receiver.onComplete(returned, otherShardsNanos);
     }
 
     private boolean mustReturn(FetchedPartition found) {
@@ -283,7 +307,7 @@ public final class PendingFetch implements Waiter {
             otherShardsNanos += result.workNanos();
             result.isOf(owned);
             if (missingResults == 0) {
-                completeOrWait(readAgain());
+                resume(false);
             }
         }
 

@@ -1,9 +1,11 @@
 package dev.seedlog.replica.fetch;
 
 import dev.seedlog.env.Clock;
+import dev.seedlog.env.RequestFailures;
 import dev.seedlog.env.WorkTime;
 import dev.seedlog.replica.served.ServedPartition;
 import dev.seedlog.replica.served.Waiter;
+import dev.seedlog.wire.ErrorCode;
 import java.util.function.Consumer;
 
 /**
@@ -15,29 +17,47 @@ public final class ShardFetch implements Waiter {
     private final PartitionReader reader;
     private final ShardFetchRequest request;
     private final Clock clock;
+    private final RequestFailures failures;
     private final Consumer<ShardFetchResult> onResult;
     private boolean reading;
     private boolean done;
 
     /** Creates a fetch that has just arrived. */
-    public ShardFetch(PartitionReader reader, ShardFetchRequest request, Clock clock,
+    public ShardFetch(PartitionReader reader, ShardFetchRequest request, Clock clock, RequestFailures failures,
                       Consumer<ShardFetchResult> onResult) {
         this.reader = reader;
         this.request = request;
         this.clock = clock;
+        this.failures = failures;
         this.onResult = onResult;
     }
 
     /** Reads for the first time. */
     public void begin() {
         WorkTime time = new WorkTime(clock);
-        ShardFetchResult first = reader.readFirst(request);
+        ShardFetchResult first = read(true);
         send(first, request.waits() || first.isCold(), time);
     }
 
     /** Sends no further results. */
     public void cancel() {
         done = true;
+    }
+
+    /** An unexpected exception fails all partitions, which completes the fetch. */
+    private ShardFetchResult read(boolean isFirst) {
+        try {
+            return isFirst ? reader.readFirst(request) : reader.readAgain(request);
+        } catch (RuntimeException | StackOverflowError e) {
+            failures.contain("A fetch for another shard", request.reader().client().address(), e);
+            ShardFetchResult result = new ShardFetchResult(request.partitions().size());
+            for (SessionPartition partition : request.partitions()) {
+                FetchedPartition failed = new FetchedPartition(partition, ErrorCode.UNKNOWN_SERVER_ERROR);
+                result.add(failed);
+                result.count(failed);
+            }
+            return result;
+        }
     }
 
     private void send(ShardFetchResult result, boolean waits, WorkTime time) {
@@ -62,7 +82,7 @@ public final class ShardFetch implements Waiter {
         }
         WorkTime time = new WorkTime(clock);
         reading = true;
-        ShardFetchResult result = reader.readAgain(request);
+        ShardFetchResult result = read(false);
         reading = false;
         if (result.sizeBytes() > 0 || result.isUrgent()) {
             send(result, true, time);

@@ -77,14 +77,20 @@ public final class FetchHandler {
         FetchReader reader = FetchReader.of(request, context.version(), context.client());
         context.isOfFollower(reader.isFollower());
         PendingFetch fetch = new PendingFetch(partitions, shards, timers, session, request, reader,
-                Math.min(request.maxBytes(), mostBytes(context, reader)),
-                (found, otherShardsNanos) -> {
-                    context.addOtherShard(otherShardsNanos);
-                    context.respond(response(context, sessionId, found));
+                Math.min(request.maxBytes(), mostBytes(context, reader)), new PendingFetch.Receiver() {
+                    @Override
+                    public void onComplete(List<FetchedPartition> found, long otherShardsNanos) {
+                        context.addOtherShard(otherShardsNanos);
+                        context.respond(response(context, sessionId, found));
+                    }
+
+                    @Override
+                    public void onFailure(Throwable cause) {
+                        context.fail(cause);
+                    }
                 });
-        if (!fetch.begin()) {
-            context.whenAbandoned(fetch::abandon);
-        }
+        context.whenAbandoned(fetch::abandon);
+        fetch.begin();
     }
 
     /** A response within the client's quota, so that no later request waits for long. */

@@ -1,6 +1,7 @@
 package dev.seedlog.server.shard;
 
 import dev.seedlog.env.Clock;
+import dev.seedlog.env.RequestFailures;
 import dev.seedlog.replica.fetch.FetchSessions;
 import dev.seedlog.replica.fetch.FetchTarget;
 import dev.seedlog.replica.fetch.OtherShards;
@@ -22,6 +23,7 @@ public final class ShardFetches implements OtherShards {
     private final PartitionReader partitions;
     private final FetchSessions sessions;
     private final Clock clock;
+    private final RequestFailures failures;
     /** The receivers of results by request id. */
     private final Long2ObjectHashMap<Consumer<ShardFetchResult>> requested = new Long2ObjectHashMap<>();
     /** The fetches that this shard reads for others, by shard and id. */
@@ -31,12 +33,13 @@ public final class ShardFetches implements OtherShards {
 
     /** Creates it for the partitions and sessions of a shard. */
     public ShardFetches(ShardMailbox mailbox, PartitionOwnership ownership, PartitionReader partitions,
-                        FetchSessions sessions, Clock clock) {
+                        FetchSessions sessions, Clock clock, RequestFailures failures) {
         this.mailbox = mailbox;
         this.ownership = ownership;
         this.partitions = partitions;
         this.sessions = sessions;
         this.clock = clock;
+        this.failures = failures;
         for (int i = 0; i < mailbox.count(); i++) {
             served.add(new Long2ObjectHashMap<>());
         }
@@ -101,7 +104,7 @@ public final class ShardFetches implements OtherShards {
 
     private void serve(int from, FetchMessage.Request message) {
         long id = message.id();
-        ShardFetch fetch = new ShardFetch(partitions, message.request(), clock, result -> {
+        ShardFetch fetch = new ShardFetch(partitions, message.request(), clock, failures, result -> {
             if (!result.hasMore()) {
                 served.get(from).remove(id);
             }

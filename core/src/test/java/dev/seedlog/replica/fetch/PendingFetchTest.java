@@ -23,8 +23,10 @@ import dev.seedlog.request.grant.Grants;
 import dev.seedlog.server.connection.CountedRegion;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.message.FetchRequest;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Test;
 
 /** The partitions that a fetch reads, those in its response, and its wait. */
@@ -53,6 +55,8 @@ class PendingFetchTest {
     private long otherShardsNanos;
     /** The partitions of the newest response, or null while the fetch waits. */
     private List<FetchedPartition> response;
+    private Runnable onResponse = () -> { };
+    private Consumer<Throwable> onFailure = Assertions::fail;
 
     private void lead(int partitionCount, Integer... brokers) {
         topic = new LedTopic(partitionCount, brokers);
@@ -94,6 +98,21 @@ class PendingFetchTest {
         }
         topic.passMillis(MAX_WAIT_MS);
         assertEquals(List.of(0, 7, 2_999), named(), "in the session's order");
+    }
+
+    @Test
+    void anExceptionOfAWaitingFetchDoesNotReachTheAppend() {
+        lead(1, 1);
+        fetch(all(0));
+        minBytes = 1;
+        assertNull(fetch());
+        List<Throwable> failures = new ArrayList<>();
+        onFailure = failures::add;
+        onResponse = () -> {
+            throw new IllegalStateException("a defect");
+        };
+        topic.append(0);
+        assertEquals(1, failures.size());
     }
 
     @Test
@@ -333,9 +352,18 @@ class PendingFetchTest {
         reads = session.active().size();
         response = null;
         return new PendingFetch(partitions, shards == null ? OtherShards.NONE : shards, topic.timers(), session,
-                request, reader, MAX_BYTES, (found, nanos) -> {
-                    response = found;
-                    otherShardsNanos = nanos;
+                request, reader, MAX_BYTES, new PendingFetch.Receiver() {
+                    @Override
+                    public void onComplete(List<FetchedPartition> found, long nanos) {
+                        onResponse.run();
+                        response = found;
+                        otherShardsNanos = nanos;
+                    }
+
+                    @Override
+                    public void onFailure(Throwable cause) {
+                        onFailure.accept(cause);
+                    }
                 });
     }
 
