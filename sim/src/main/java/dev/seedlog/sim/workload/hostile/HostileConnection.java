@@ -41,6 +41,7 @@ final class HostileConnection {
     private int receivedBytes;
     private int matchedSecretBytes;
     private int nextCorrelationId;
+    private String clientId = HostileUser.NAME;
     private Runnable onReady = () -> { };
     private Consumer<CloseReason> onClosed = why -> { };
     private boolean closed;
@@ -58,10 +59,14 @@ final class HostileConnection {
 
     /** Encodes a request with its size and header. */
     static byte[] frame(Api api, short version, int correlationId, WireMessage request) {
+        return frame(api, version, correlationId, HostileUser.NAME, request);
+    }
+
+    private static byte[] frame(Api api, short version, int correlationId, String clientId, WireMessage request) {
         WireWriter writer = new WireWriter().wrap(new ExpandableArrayBuffer(), 0);
         int frame = writer.beginFrame();
         RequestHeader.builder().requestApiKey(api.id()).requestApiVersion(version).correlationId(correlationId)
-                .clientId(HostileUser.NAME).build().write(writer, api.requestHeaderVersion(version));
+                .clientId(clientId).build().write(writer, api.requestHeaderVersion(version));
         request.write(writer, version);
         writer.endFrame(frame);
         Outbound parts = new Outbound();
@@ -84,8 +89,13 @@ final class HostileConnection {
     boolean send(Api api, short version, WireMessage request, Consumer<WireMessage> onResponse) {
         int correlationId = nextCorrelationId++;
         pending.put(correlationId, new Pending(api, version, onResponse));
-        byte[] frame = frame(api, version, correlationId, request);
+        byte[] frame = frame(api, version, correlationId, clientId, request);
         return sendBytes(frame, 0, frame.length);
+    }
+
+    /** Sets the client id of later requests, which may be null. */
+    void clientId(String id) {
+        clientId = id;
     }
 
     /** Sends any bytes, such as a part of a frame. Returns false if the send buffer is full. */

@@ -29,6 +29,7 @@ public final class HostileProgram implements NodeProgram {
 
     private static List<HostileAction> actions() {
         List<HostileAction> actions = new ArrayList<>();
+        actions.add(new ExtremeRequests());
         actions.add(new DeniedFetch());
         actions.add(new InterleavedFetches());
         actions.add(new ForeignSession());

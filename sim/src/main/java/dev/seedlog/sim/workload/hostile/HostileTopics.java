@@ -91,11 +91,16 @@ final class HostileTopics {
                         .partitionResponses().get(0).errorCode(), null)), then);
     }
 
-    /** A request of any version that appends one record with acks=1. It is valid until the next one is created. */
-    ProduceRequest produce(TopicPartition partition, String value) {
+    /** A batch with one record. */
+    BufferSlice batch(String value) {
         batches.begin(0, Compression.NONE).append(env.clock().epochMillis(), null,
                 BufferSlice.of(value.getBytes(StandardCharsets.UTF_8)));
-        return produce(partition, batches.build());
+        return BufferSlice.of(batches.build().toByteArray());
+    }
+
+    /** A request of any version that appends one record with acks=1. */
+    ProduceRequest produce(TopicPartition partition, String value) {
+        return produce(partition, batch(value));
     }
 
     /** A request of any version that appends a batch with acks=1. */
