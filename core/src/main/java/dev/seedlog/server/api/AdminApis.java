@@ -79,9 +79,12 @@ public final class AdminApis {
     /** Without an authorizer, the APIs of ACLs return an error. */
     private void registerAcls() {
         if (tools.node().config().getString(BrokerConfigKeys.AUTHORIZER_CLASS_NAME).isEmpty()) {
-            apis.serve(Api.DESCRIBE_ACLS, DescribeAclsRequest::read).handledBy(AclHandlers::describe);
-            apis.serve(Api.CREATE_ACLS, CreateAclsRequest::read).handledBy(AclHandlers::create);
-            apis.serve(Api.DELETE_ACLS, DeleteAclsRequest::read).handledBy(AclHandlers::delete);
+            apis.serve(Api.DESCRIBE_ACLS, DescribeAclsRequest::read).needsNoPermission()
+                    .handledBy(AclHandlers::describe);
+            apis.serve(Api.CREATE_ACLS, CreateAclsRequest::read).needsNoPermission()
+                    .handledBy(AclHandlers::create);
+            apis.serve(Api.DELETE_ACLS, DeleteAclsRequest::read).needsNoPermission()
+                    .handledBy(AclHandlers::delete);
             return;
         }
         decided(CreateAclsHandler.CALL, row -> row.needs(AclOperation.ALTER, ResourceType.CLUSTER));

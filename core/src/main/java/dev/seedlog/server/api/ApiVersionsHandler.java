@@ -43,6 +43,7 @@ public final class ApiVersionsHandler {
     public void register(ApiTable apis) {
         apis.serve(Api.API_VERSIONS, ApiVersionsRequest::read)
                 .ownedByAnyShard()
+                .needsNoPermission()
                 .failsWith((request, version, error) -> ApiVersionsResponse.builder().errorCode(error.code()).build())
                 .handledBy(this::handle);
     }

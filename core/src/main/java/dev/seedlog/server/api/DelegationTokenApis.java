@@ -26,8 +26,11 @@ final class DelegationTokenApis {
     void register() {
         handle(CreateDelegationTokenHandler.CALL, ControllerCallHandler.row(apis, CreateDelegationTokenHandler.CALL)
                 .filteredBy(DelegationTokenFilters.CREATE));
-        handle(RenewDelegationTokenHandler.CALL, ControllerCallHandler.row(apis, RenewDelegationTokenHandler.CALL));
-        handle(ExpireDelegationTokenHandler.CALL, ControllerCallHandler.row(apis, ExpireDelegationTokenHandler.CALL));
+        // The token names the users that may renew or expire it.
+        handle(RenewDelegationTokenHandler.CALL, ControllerCallHandler.row(apis, RenewDelegationTokenHandler.CALL)
+                .needsNoPermission());
+        handle(ExpireDelegationTokenHandler.CALL, ControllerCallHandler.row(apis, ExpireDelegationTokenHandler.CALL)
+                .needsNoPermission());
     }
 
     private <Q extends WireMessage> void handle(ControllerCall<Q, ?> call, ApiRow<Q> row) {

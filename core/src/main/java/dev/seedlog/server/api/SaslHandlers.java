@@ -25,11 +25,13 @@ public final class SaslHandlers {
     public static void register(ApiTable apis) {
         apis.serve(Api.SASL_HANDSHAKE, SaslHandshakeRequest::read)
                 .ownedByAnyShard()
+                .needsNoPermission()
                 .countsAs(QuotaClass.EXEMPT)
                 .failsWith((request, version, error) -> handshakeFailure(error))
                 .handledBy(SaslHandlers::handshake);
         apis.serve(Api.SASL_AUTHENTICATE, SaslAuthenticateRequest::read)
                 .ownedByAnyShard()
+                .needsNoPermission()
                 .countsAs(QuotaClass.EXEMPT)
                 .failsWith((request, version, error) -> authenticateFailure(error))
                 .handledBy(SaslHandlers::authenticate);

@@ -24,11 +24,13 @@ public final class TelemetryHandlers {
     public static void register(ApiTable apis, ClientTelemetry telemetry) {
         apis.serve(Api.GET_TELEMETRY_SUBSCRIPTIONS, GetTelemetrySubscriptionsRequest::read)
                 .ownedByAnyShard()
+                .needsNoPermission()
                 .failsWith((request, version, error) ->
                         GetTelemetrySubscriptionsResponse.builder().errorCode(error.code()).build())
                 .handledBy((context, request) -> context.respond(telemetry.subscribe(context, request)));
         apis.serve(Api.PUSH_TELEMETRY, PushTelemetryRequest::read)
                 .ownedByAnyShard()
+                .needsNoPermission()
                 .failsWith((request, version, error) ->
                         PushTelemetryResponse.builder().errorCode(error.code()).build())
                 .handledBy((context, request) -> context.respond(PushTelemetryResponse.builder()

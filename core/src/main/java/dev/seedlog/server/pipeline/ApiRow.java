@@ -16,7 +16,8 @@ import java.util.function.Predicate;
 
 /**
  * Builds a row of an {@code ApiTable}. By default, all stable versions are supported, the first shard handles the
- * request, it counts towards the request time quota, and a failed request closes the connection.
+ * request, it counts towards the request time quota, and a failed request closes the connection. Permissions have no
+ * default: a row names them, or says that it {@link #needsNoPermission}.
  *
  * @param <Q> the request's type
  */
@@ -27,6 +28,7 @@ public final class ApiRow<Q extends WireMessage> {
     private final RequestReader<Q> reader;
     private final List<Permission<Q>> permissions = new ArrayList<>(1);
     private final List<AccessFilter<Q>> filters = new ArrayList<>(0);
+    private boolean isOpen;
     private short lowestVersion;
     private short highestVersion;
     private RequestOwner<Q> owner = new RequestOwner.FirstShard<>();
@@ -87,6 +89,12 @@ public final class ApiRow<Q extends WireMessage> {
         return this;
     }
 
+    /** Every client may send requests, as in Kafka. */
+    public ApiRow<Q> needsNoPermission() {
+        isOpen = true;
+        return this;
+    }
+
     /** The nodes of the cluster do not need the last permission. */
     public ApiRow<Q> exceptNodes() {
         Permission<Q> last = permissions.remove(permissions.size() - 1);
@@ -128,8 +136,16 @@ public final class ApiRow<Q extends WireMessage> {
         return this;
     }
 
-    /** Sets the handler and completes the row. */
+    /**
+     * Sets the handler and completes the row.
+     *
+     * @throws IllegalStateException if the row says nothing about permissions
+     */
     public void handledBy(RequestHandler<Q> handler) {
+        if (!isOpen && permissions.isEmpty() && filters.isEmpty()) {
+            throw new IllegalStateException("The row of " + api + " names no permission; call needs, filteredBy or"
+                    + " needsNoPermission");
+        }
         onComplete.accept(new ApiDefinition<>(api, lowestVersion, highestVersion, reader, owner,
                 new AccessRules<>(List.copyOf(permissions), List.copyOf(filters)), new ApiQuota<>(quota, exempt),
                 failure), handler);

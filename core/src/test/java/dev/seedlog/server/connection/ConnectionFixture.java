@@ -74,15 +74,18 @@ public final class ConnectionFixture {
         SaslHandlers.register(apis);
         apis.serve(Api.API_VERSIONS, ApiVersionsRequest::read).failsWith((request, version, error) ->
                 ApiVersionsResponse.builder().errorCode(error.code()).build())
+                .needsNoPermission()
                 .handledBy((context, request) -> onApiVersions.handle(context, request));
         apis.serve(Api.LIST_GROUPS, ListGroupsRequest::read).versions(1, 3)
+                .needsNoPermission()
                 .handledBy((context, request) -> asked.add(context));
         apis.serve(Api.FETCH, FetchRequest::read).failsWith((request, version, error) ->
                 version < FIRST_FETCH_WITH_ERROR ? null : FetchResponse.builder().errorCode(error.code()).build())
+                .needsNoPermission()
                 .handledBy((context, request) -> onFetch.handle(context, request));
         apis.serve(Api.END_TXN, (in, version) -> {
             throw new IllegalStateException("a defect of the decoder");
-        }).handledBy((context, request) -> asked.add(context));
+        }).needsNoPermission().handledBy((context, request) -> asked.add(context));
         RequestPipeline pipeline = new RequestPipeline(apis, UnexpectedFailures.passedTo(failures::add));
         ShardEnv env = new ShardEnv(clock, timers, new SeededRandom(1), network, null, null, Faults.NONE, Probes.NONE);
         host = new ConnectionManager(env, limits, budget, pipeline,

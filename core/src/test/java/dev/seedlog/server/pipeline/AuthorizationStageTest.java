@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertSame;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.seedlog.env.CloseReason;
 import dev.seedlog.env.UnexpectedFailures;
@@ -68,6 +69,14 @@ class AuthorizationStageTest {
         serve(row().needs(AclOperation.ALTER, ResourceType.CLUSTER));
         ask(false);
         assertEquals(ErrorCode.CLUSTER_AUTHORIZATION_FAILED.code(), error());
+    }
+
+    @Test
+    void aRowThatSaysNothingAboutPermissionsIsRejected() {
+        assertThrows(IllegalStateException.class, () -> serve(row()));
+        serve(row().needsNoPermission());
+        ask(false);
+        assertEquals(0, error());
     }
 
     @Test

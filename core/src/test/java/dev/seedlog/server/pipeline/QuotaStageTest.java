@@ -41,7 +41,8 @@ class QuotaStageTest {
                                                     RequestHandler<HeartbeatRequest> handler) {
         ApiTable apis = new ApiTable();
         apis.serve(Api.HEARTBEAT, HeartbeatRequest::read).countsAs(quota)
-                .exemptsFromQuotas(request -> request.groupId().equals("exempt")).handledBy(handler);
+                .exemptsFromQuotas(request -> request.groupId().equals("exempt")).needsNoPermission()
+                .handledBy(handler);
         ApiTable measured = new ApiTable();
         measured.addAll(apis.definitions(), apis, new QuotaStage(used, clock));
         @SuppressWarnings("unchecked")

@@ -51,7 +51,7 @@ class ShardRequestsTest {
     /** Each request takes 3 ms here, and 4 ms on a further shard. */
     private ShardRequests requests(int shard) {
         ApiTable apis = new ApiTable();
-        apis.serve(Api.HEARTBEAT, HeartbeatRequest::read).handledBy((context, request) -> {
+        apis.serve(Api.HEARTBEAT, HeartbeatRequest::read).needsNoPermission().handledBy((context, request) -> {
             clock.advanceMillis(3);
             context.addOtherShard(4 * NANOS_PER_MS);
             context.respond(HeartbeatResponse.builder().build());

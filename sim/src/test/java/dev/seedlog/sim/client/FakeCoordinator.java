@@ -81,20 +81,24 @@ final class FakeCoordinator implements ShardProgram {
     public void start() {
         ApiTable apis = new ApiTable();
         apis.serve(Api.API_VERSIONS, ApiVersionsRequest::read)
+                .needsNoPermission()
                 .handledBy((context, request) -> context.respond(versions(apis)));
-        apis.serve(Api.METADATA, MetadataRequest::read).handledBy((context, request) -> context.respond(metadata()));
-        apis.serve(Api.FIND_COORDINATOR, FindCoordinatorRequest::read).handledBy((context, request) ->
-                context.respond(FindCoordinatorResponse.builder().coordinators(request.coordinatorKeys().stream()
-                        .map(key -> FindCoordinatorResponse.Coordinator.builder().key(key).nodeId(1).host("broker")
-                                .port(9092).build()).toList()).build()));
-        apis.serve(Api.INIT_PRODUCER_ID, InitProducerIdRequest::read).handledBy(this::init);
-        apis.serve(Api.ADD_PARTITIONS_TO_TXN, AddPartitionsToTxnRequest::read).handledBy(this::addPartitions);
-        apis.serve(Api.ADD_OFFSETS_TO_TXN, AddOffsetsToTxnRequest::read).handledBy((context, request) ->
-                respond(context, "group " + request.groupId(), error -> AddOffsetsToTxnResponse.builder()
-                        .errorCode(error).build()));
-        apis.serve(Api.TXN_OFFSET_COMMIT, TxnOffsetCommitRequest::read).handledBy(this::commitOffsets);
-        apis.serve(Api.END_TXN, EndTxnRequest::read).handledBy(this::end);
-        apis.serve(Api.PRODUCE, ProduceRequest::read).handledBy(this::produce);
+        apis.serve(Api.METADATA, MetadataRequest::read).needsNoPermission()
+                .handledBy((context, request) -> context.respond(metadata()));
+        apis.serve(Api.FIND_COORDINATOR, FindCoordinatorRequest::read).needsNoPermission()
+                .handledBy((context, request) -> context.respond(FindCoordinatorResponse.builder().coordinators(
+                        request.coordinatorKeys().stream().map(key -> FindCoordinatorResponse.Coordinator.builder()
+                                .key(key).nodeId(1).host("broker").port(9092).build()).toList()).build()));
+        apis.serve(Api.INIT_PRODUCER_ID, InitProducerIdRequest::read).needsNoPermission().handledBy(this::init);
+        apis.serve(Api.ADD_PARTITIONS_TO_TXN, AddPartitionsToTxnRequest::read).needsNoPermission()
+                .handledBy(this::addPartitions);
+        apis.serve(Api.ADD_OFFSETS_TO_TXN, AddOffsetsToTxnRequest::read).needsNoPermission()
+                .handledBy((context, request) -> respond(context, "group " + request.groupId(),
+                        error -> AddOffsetsToTxnResponse.builder().errorCode(error).build()));
+        apis.serve(Api.TXN_OFFSET_COMMIT, TxnOffsetCommitRequest::read).needsNoPermission()
+                .handledBy(this::commitOffsets);
+        apis.serve(Api.END_TXN, EndTxnRequest::read).needsNoPermission().handledBy(this::end);
+        apis.serve(Api.PRODUCE, ProduceRequest::read).needsNoPermission().handledBy(this::produce);
         connections = new ConnectionManager(env, new ConnectionLimits(10_000, 10, 10, 600_000),
                 new RequestPipeline(apis, new RequestFailures(env.clock(), env.probes())));
         connections.listen("PLAINTEXT", new HostPort("0.0.0.0", 9092), false);

@@ -116,14 +116,15 @@ class FetcherTest {
         @Override
         public void start() {
             ApiTable apis = new ApiTable();
-            apis.serve(Api.API_VERSIONS, ApiVersionsRequest::read).handledBy((context, request) -> context.respond(
-                    ApiVersionsResponse.builder().apiKeys(apis.definitions().stream().map(each ->
-                            ApiVersionsResponse.ApiVersion.builder().apiKey(each.api().id())
-                                    .minVersion(each.lowestVersion()).maxVersion(each.highestVersion()).build())
-                            .toList()).build()));
+            apis.serve(Api.API_VERSIONS, ApiVersionsRequest::read).needsNoPermission()
+                    .handledBy((context, request) -> context.respond(ApiVersionsResponse.builder().apiKeys(
+                            apis.definitions().stream().map(each -> ApiVersionsResponse.ApiVersion.builder()
+                                    .apiKey(each.api().id()).minVersion(each.lowestVersion())
+                                    .maxVersion(each.highestVersion()).build()).toList()).build()));
             apis.serve(Api.METADATA, MetadataRequest::read)
+                    .needsNoPermission()
                     .handledBy((context, request) -> context.respond(metadata()));
-            apis.serve(Api.FETCH, FetchRequest::read).handledBy((context, request) ->
+            apis.serve(Api.FETCH, FetchRequest::read).needsNoPermission().handledBy((context, request) ->
                     env.timers().create("wait", () -> answer(context)).startIn(WAIT_MS * 1_000_000L));
             host = new ConnectionManager(env, new ConnectionLimits(10_000, 10, 10, 600_000),
                     new RequestPipeline(apis, new RequestFailures(env.clock(), env.probes())));

@@ -291,6 +291,25 @@ class AclTest extends BrokerTest {
         assertEquals(DENIED, DataPath.only(alice.answer(Api.PRODUCE, 12, ProduceResponse::read)).errorCode());
     }
 
+    @Test
+    void aTransactionCompletesAfterTheAclOfItsTopicWasRemoved() {
+        restartWith("authorizer.class.name", AUTHORIZER, "super.users", "User:admin;User:ANONYMOUS",
+                "transaction.state.log.num.partitions", "1");
+        TestClient admin = login("admin");
+        assertEquals(0, create(admin, "a"));
+        allow(admin, "a", WRITE);
+        allow(admin, TRANSACTIONAL_ID, "t", WRITE);
+        TestClient alice = login("alice");
+        TransactionalId transaction = new TransactionalId(() -> alice, world(), "t");
+        assertEquals(ErrorCode.NONE, transaction.awaitInit(60_000));
+        assertEquals(ErrorCode.NONE, transaction.add("a", 0));
+        forbid(admin, "a");
+        assertEquals(ErrorCode.NONE, transaction.end(true));
+        world().runFor(Nanos.ofSeconds(1));
+        assertEquals("CompleteCommit", transaction.describe().transactionState());
+        assertEquals(1, DataPath.fetch(admin, "a", 0, 0).lastStableOffset(), "the marker");
+    }
+
     /** Followers see uncommitted records and have no quotas. */
     @Test
     void onlyNodesMayAskAsAFollower() {

@@ -290,12 +290,12 @@ class DiskErrorsTest extends BrokerTest {
     }
 
     private TransactionalId idWithCoordinatorOnFirst() {
-        assertEquals(ErrorCode.NONE, new TransactionalId(this, world(), "any").awaitInit(60_000));
+        assertEquals(ErrorCode.NONE, new TransactionalId(this::client, world(), "any").awaitInit(60_000));
         int i = 0;
         while (!disk().names("/data", true).contains("__transaction_state-"
                 + CoordinatorRuntime.partitionFor("id" + i, 50))) {
             i++;
         }
-        return new TransactionalId(this, world(), "id" + i);
+        return new TransactionalId(this::client, world(), "id" + i);
     }
 }

@@ -200,10 +200,10 @@ class StoredStateBudgetsTest extends BrokerTest {
     @Test
     void transactionsEndWhenNewIdsAreRejected() {
         createTopic("t", 1);
-        TransactionalId first = new TransactionalId(this, world(), "first");
+        TransactionalId first = new TransactionalId(this::client, world(), "first");
         assertEquals(NONE, first.awaitInit(TIMEOUT_MS));
         fill(POLICY_VIOLATION,
-                number -> new TransactionalId(this, world(), "b".repeat(number + 1)).awaitInit(TIMEOUT_MS));
+                number -> new TransactionalId(this::client, world(), "b".repeat(number + 1)).awaitInit(TIMEOUT_MS));
         assertFull("transaction-bytes");
         assertEquals(NONE, first.add("t", 0));
 

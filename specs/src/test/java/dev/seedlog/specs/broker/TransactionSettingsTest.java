@@ -22,7 +22,7 @@ class TransactionSettingsTest extends BrokerTest {
     @BeforeEach
     void createTopic() {
         createTopic("t", 1);
-        payments = new TransactionalId(this, world(), "payments");
+        payments = new TransactionalId(this::client, world(), "payments");
     }
 
     @Test

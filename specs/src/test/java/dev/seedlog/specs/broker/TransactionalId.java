@@ -16,30 +16,31 @@ import dev.seedlog.wire.message.FindCoordinatorResponse;
 import dev.seedlog.wire.message.InitProducerIdRequest;
 import dev.seedlog.wire.message.InitProducerIdResponse;
 import java.util.List;
+import java.util.function.Supplier;
 
 /** Sends requests for a transactional id in the first protocol, with the latest producer id and epoch. */
 final class TransactionalId {
 
-    private final BrokerTest test;
+    private final Supplier<BrokerTest.TestClient> client;
     private final TestWorld world;
     private final String id;
     private InitProducerIdResponse producer = InitProducerIdResponse.builder().build();
 
-    /** Creates the client without a request. */
-    TransactionalId(BrokerTest test, TestWorld world, String id) {
-        this.test = test;
+    /** Uses the current connection of {@code client} for each request. */
+    TransactionalId(Supplier<BrokerTest.TestClient> client, TestWorld world, String id) {
+        this.client = client;
         this.world = world;
         this.id = id;
     }
 
     ErrorCode findCoordinator() {
-        return ErrorCode.forCode(test.client().call(Api.FIND_COORDINATOR, 4, FindCoordinatorRequest.builder()
+        return ErrorCode.forCode(client.get().call(Api.FIND_COORDINATOR, 4, FindCoordinatorRequest.builder()
                 .keyType((byte) 1).coordinatorKeys(List.of(id)).build(), FindCoordinatorResponse::read).coordinators()
                 .get(0).errorCode());
     }
 
     ErrorCode init(int timeoutMs) {
-        InitProducerIdResponse answer = test.client().call(Api.INIT_PRODUCER_ID, 5, InitProducerIdRequest.builder()
+        InitProducerIdResponse answer = client.get().call(Api.INIT_PRODUCER_ID, 5, InitProducerIdRequest.builder()
                 .transactionalId(id).transactionTimeoutMs(timeoutMs).build(), InitProducerIdResponse::read);
         if (answer.errorCode() == 0) {
             producer = answer;
@@ -62,7 +63,7 @@ final class TransactionalId {
 
     /** Adds partitions to the transaction. Returns the error of the first one. */
     ErrorCode add(String topic, Integer... partitions) {
-        return ErrorCode.forCode(test.client().call(Api.ADD_PARTITIONS_TO_TXN, 3, AddPartitionsToTxnRequest.builder()
+        return ErrorCode.forCode(client.get().call(Api.ADD_PARTITIONS_TO_TXN, 3, AddPartitionsToTxnRequest.builder()
                 .v3AndBelowTransactionalId(id).v3AndBelowProducerId(producer.producerId())
                 .v3AndBelowProducerEpoch(producer.producerEpoch()).v3AndBelowTopics(List.of(
                         AddPartitionsToTxnRequest.AddPartitionsToTxnTopic.builder().name(topic)
@@ -72,13 +73,13 @@ final class TransactionalId {
     }
 
     ErrorCode end(boolean isCommitted) {
-        return ErrorCode.forCode(test.client().call(Api.END_TXN, 4, EndTxnRequest.builder().transactionalId(id)
+        return ErrorCode.forCode(client.get().call(Api.END_TXN, 4, EndTxnRequest.builder().transactionalId(id)
                 .producerId(producer.producerId()).producerEpoch(producer.producerEpoch()).committed(isCommitted)
                 .build(), EndTxnResponse::read).errorCode());
     }
 
     DescribeTransactionsResponse.TransactionState describe() {
-        return test.client().call(Api.DESCRIBE_TRANSACTIONS, 0, DescribeTransactionsRequest.builder()
+        return client.get().call(Api.DESCRIBE_TRANSACTIONS, 0, DescribeTransactionsRequest.builder()
                 .transactionalIds(List.of(id)).build(), DescribeTransactionsResponse::read).transactionStates().get(0);
     }
 }

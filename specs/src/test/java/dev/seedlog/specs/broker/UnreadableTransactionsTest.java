@@ -48,8 +48,8 @@ class UnreadableTransactionsTest extends BrokerTest {
     void beginTwoTransactionalIds() {
         assertEquals(1 - DAMAGED, CoordinatorRuntime.partitionFor("invoices", PARTITIONS));
         createTopic("t", 1);
-        payments = new TransactionalId(this, world(), "payments");
-        invoices = new TransactionalId(this, world(), "invoices");
+        payments = new TransactionalId(this::client, world(), "payments");
+        invoices = new TransactionalId(this::client, world(), "invoices");
         assertEpoch(0, payments);
         assertEpoch(0, invoices);
     }

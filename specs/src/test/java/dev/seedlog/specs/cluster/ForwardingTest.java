@@ -84,7 +84,7 @@ class ForwardingTest {
     }
 
     private void start() {
-        apis.serve(Api.CREATE_TOPICS, CreateTopicsRequest::read).handledBy(
+        apis.serve(Api.CREATE_TOPICS, CreateTopicsRequest::read).needsNoPermission().handledBy(
                 (context, request) -> context.respond(CreateTopicsResponse.builder().build()));
         Script[] controller = new Script[1];
         world.node("controller").start(1, (env, control) -> controller[0] = new Script(env, control));
@@ -141,6 +141,7 @@ class ForwardingTest {
     void anAnswerWithoutAnEncodingFailsItsRequestAlone() {
         List<Integer> connections = new ArrayList<>();
         apis.serve(Api.DESCRIBE_QUORUM, DescribeQuorumRequest::read).failsWith(QuorumCalls.DESCRIBE_QUORUM::failed)
+                .needsNoPermission()
                 .handledBy((context, request) -> {
                     connections.add(host.connectionCount());
                     context.respond(withoutEncoding());
@@ -153,7 +154,7 @@ class ForwardingTest {
 
     @Test
     void anAnswerThatCannotBeReadFailsItsRequestAlone() {
-        apis.serve(Api.UNREGISTER_BROKER, UnregisterBrokerRequest::read).handledBy(
+        apis.serve(Api.UNREGISTER_BROKER, UnregisterBrokerRequest::read).needsNoPermission().handledBy(
                 (context, request) -> context.respond(new Garbage()));
         start();
         // Both requests use one connection, so the second response follows the first.
@@ -217,7 +218,7 @@ class ForwardingTest {
     void requestsDoNotWaitForOnesThatTakeLong() {
         List<RequestContext> waiting = new ArrayList<>();
         RequestHandler<DescribeQuorumRequest> slow = (context, request) -> waiting.add(context);
-        apis.serve(Api.DESCRIBE_QUORUM, DescribeQuorumRequest::read).handledBy(slow);
+        apis.serve(Api.DESCRIBE_QUORUM, DescribeQuorumRequest::read).needsNoPermission().handledBy(slow);
         start();
         for (int i = 0; i < 3; i++) {
             askQuorumThenTopics();
