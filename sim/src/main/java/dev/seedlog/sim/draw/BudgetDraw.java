@@ -22,7 +22,8 @@ final class BudgetDraw {
             return drawn.beyondBudget(true);
         }
         boolean mayLoseOne = drawn.topology().replicas() > 1 && isEligibleKept(ClusterFeatures.byDefault(
-                drawn.features().version())) && (!drawn.forcedAcks() || drawn.faults().mean(FaultKind.LOST_DISK) > 0);
+                drawn.features().version())) && (!drawn.forcedAcks() || drawn.faults().mean(FaultKind.LOST_DISK) > 0
+                || drawn.faults().mean(FaultKind.CARELESS_OPERATOR) > 0);
         if (mayLoseOne) {
             drawn.topology().replication().put(MIN_ISR, "2");
             return isEligibleKept(drawn.features()) ? drawn : drawn.beginningWith(

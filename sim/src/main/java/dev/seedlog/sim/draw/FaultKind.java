@@ -74,7 +74,9 @@ public enum FaultKind {
     /** A node is killed, and its machine loses its power soon after the restart. */
     RELAPSE("relapse", null),
     /** A node is killed, and checkpoints, indexes and leader epochs are deleted before the restart. */
-    LOST_CHECKPOINTS("lost-checkpoints", null);
+    LOST_CHECKPOINTS("lost-checkpoints", null),
+    /** An operator empties, deletes or restores a log, a segment or a log directory of a stopped broker. */
+    CARELESS_OPERATOR("careless-operator", null);
 
     private final String id;
     private final Hits.Kind hit;
@@ -101,7 +103,7 @@ public enum FaultKind {
 
     /** Whether it often has no effect, because no client reads the damage or the fault budget forbids it. */
     boolean hitsRarely() {
-        return this == BIT_ROT || this == MISDIRECTED_WRITE || this == LOST_DISK;
+        return this == BIT_ROT || this == MISDIRECTED_WRITE || this == LOST_DISK || this == CARELESS_OPERATOR;
     }
 
     /** Whether it is a compound fault of clusters. */

@@ -1,5 +1,6 @@
 package dev.seedlog.sim.fault;
 
+import dev.seedlog.base.TopicPartition;
 import dev.seedlog.base.Uuid;
 import dev.seedlog.metadata.BrokerImage;
 import dev.seedlog.metadata.ConfigResource;
@@ -10,6 +11,8 @@ import dev.seedlog.sim.cluster.CommittedMetadata;
 import dev.seedlog.sim.cluster.ServerCluster;
 import dev.seedlog.sim.cluster.ServerNode;
 import dev.seedlog.sim.draw.SwarmConfig;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -24,6 +27,7 @@ import java.util.TreeSet;
  * Without them, an ISR that shrinks while the broker is down may end with the one that lost its records.
  * <li>Until that broker has registered again, no other one may lose its power, fail to flush, or have a damaged log: if
  * it restarts, it cannot load that log.
+ * <li>A replica whose log has lost records does not count as another replica, even before its broker reports that.
  * <li>The last eligible replica of a partition without a leader may not fail to flush.
  * </ul>
  */
@@ -39,6 +43,8 @@ public final class FaultBudget {
     /** For each broker, the number of its processes at its last fault. */
     private final Map<Integer, Integer> hit = new TreeMap<>();
     private final Map<Integer, Integer> lostRecords = new TreeMap<>();
+    /** The replicas that have lost records and are still in the ISR or ELR. */
+    private final List<Map.Entry<Integer, TopicPartition>> unreported = new ArrayList<>();
     private final Set<Integer> damaged = new TreeSet<>();
 
     /** The budget of a run. It allows everything if the seed is beyond the budget. */
@@ -48,6 +54,10 @@ public final class FaultBudget {
         this.exceeded = config.beyondBudget();
         this.forcedAcks = config.forcedAcks();
         this.defaultMinIsr = Integer.parseInt(config.topology().replication().getOrDefault(MIN_ISR, "1"));
+        metadata.whenNewer((before, after) -> unreported.removeIf(replica -> {
+            PartitionImage partition = partition(after, replica.getValue());
+            return partition == null || !partition.isInSyncOrEligible(replica.getKey());
+        }));
     }
 
     /** Whether this run is beyond the budget. */
@@ -117,6 +127,16 @@ public final class FaultBudget {
         note(server, lostRecords);
     }
 
+    /** Records that one log has lost records. */
+    void logLost(ServerNode server, TopicPartition partition) {
+        unreported.add(Map.entry(server.id(), partition));
+    }
+
+    private static PartitionImage partition(MetadataImage image, TopicPartition name) {
+        TopicImage topic = image.topics().topic(name.topic());
+        return topic == null ? null : topic.partition(name.partition());
+    }
+
     /** Records that a disk was replaced after a failed flush. */
     void diskReplaced(ServerNode server) {
         note(server, hit);
@@ -152,6 +172,8 @@ public final class FaultBudget {
         TreeSet<Integer> others = new TreeSet<>(partition.isr());
         others.addAll(partition.elr());
         others.remove(broker);
+        unreported.stream().filter(replica -> partition(metadata.newest(), replica.getValue()) == partition)
+                .forEach(replica -> others.remove(replica.getKey()));
         return others.stream().anyMatch(other -> isOnline(partition.assignment().directory(other),
                 metadata.newest().cluster().broker(other)));
     }

@@ -27,6 +27,7 @@ public final class FaultPlan {
     private final List<NodeFaults> nodes = new ArrayList<>();
     private final ClockFaults clocks;
     private final ClientKills clientKills;
+    private final CarelessOperator careless;
     private final ClusterEvents moments;
     private final Map<FaultKind, Consumer<RandomSource>> actions = new EnumMap<>(FaultKind.class);
     private boolean over;
@@ -45,6 +46,7 @@ public final class FaultPlan {
         MachineFaults machines = new MachineFaults(cluster, site.episodes(), budget, totals);
         cluster.nodes().forEach(server -> nodes.add(NodeFaults.of(server, site, mix, machines, recorder)));
         this.clocks = new ClockFaults(site);
+        this.careless = new CarelessOperator(site, mix, cluster, nodes, machines);
         this.clientKills = new ClientKills(site, clients.killable());
         machines.beforeLoss(() -> nodes.forEach(node -> node.damage().restore()));
         site.episodes().listen((kind, moment) -> recorder.fault(kind.id(), moment.prefix()));
@@ -62,6 +64,7 @@ public final class FaultPlan {
         onNode(FaultKind.CLEAN_RESTART, (node, random) -> node.processes().restart(random));
         onNode(FaultKind.LOST_DISK, (node, random) -> node.loss().lose(random));
         onNode(FaultKind.LOST_CHECKPOINTS, (node, random) -> node.checkpoints().lose(random));
+        actions.put(FaultKind.CARELESS_OPERATOR, careless::act);
         onNode(FaultKind.PAUSE, (node, random) -> node.processes().pause(random));
         onNode(FaultKind.SLOW_DISK, (node, random) -> node.disk().slow(random));
         onNode(FaultKind.STUCK_DISK, (node, random) -> node.disk().stick(random));
@@ -115,6 +118,7 @@ public final class FaultPlan {
     public void heal() {
         over = true;
         moments.end();
+        careless.end();
         nodes.forEach(node -> node.processes().end());
         site.world().faults().setActive(false);
         site.world().network().heal();

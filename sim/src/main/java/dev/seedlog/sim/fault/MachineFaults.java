@@ -54,16 +54,23 @@ public final class MachineFaults {
 
     /** Removes log directories of a stopped node, which gets empty ones. */
     void loseDirectories(ServerNode server, List<String> directories) {
+        lose(server, () -> {
+            if (server.isController() && directories.contains(server.directories().get(0))) {
+                cluster.voters().lose(server.id());
+            }
+            for (String directory : directories) {
+                server.node().disk().loseDirectory(directory);
+                server.node().disk().provide(directory);
+            }
+        }, FaultKind.LOST_DISK);
+    }
+
+    /** Removes records from the disk of a stopped node. */
+    void lose(ServerNode server, Runnable loss, FaultKind kind) {
         beforeLoss.run();
         budget.diskLost(server);
-        if (server.isController() && directories.contains(server.directories().get(0))) {
-            cluster.voters().lose(server.id());
-        }
-        for (String directory : directories) {
-            server.node().disk().loseDirectory(directory);
-            server.node().disk().provide(directory);
-        }
-        episodes.happened(FaultKind.LOST_DISK);
+        loss.run();
+        episodes.happened(kind);
     }
 
     /** Counts a death within a turn. */

@@ -47,11 +47,15 @@ public final class SingleFault {
         Map<FaultKind, Long> means = kind == null || kind.lasting() ? Map.of()
                 : Map.of(kind, kind == FaultKind.CLIENT_PAUSE ? MEAN_NANOS / 4 : MEAN_NANOS);
         SimOptions world = kind == null || !kind.lasting() ? quiet.world() : often(quiet.world(), kind);
-        boolean replicated = kind == FaultKind.LOST_DISK || kind != null && kind.isOfClusters();
+        boolean replicated = losesRecords(kind) || kind != null && kind.isOfClusters();
         WorkloadPlan work = withStaticVoters(quiet.work());
         return new SwarmConfig(world, replicated ? cluster(kind) : Topology.SOLE, quiet.node(),
                 replicated ? work.forReplicas() : work, new FaultMix(means, IN_TURN_PERMILLE, MOST_DOWN_NANOS),
                 quiet.faultNanos(), quiet.features(), false);
+    }
+
+    private static boolean losesRecords(FaultKind kind) {
+        return kind == FaultKind.LOST_DISK || kind == FaultKind.CARELESS_OPERATOR;
     }
 
     /** Removes the changes of voters: they were drawn for another cluster, which may have had dynamic voters. */
@@ -81,7 +85,7 @@ public final class SingleFault {
             members.add(new Topology.Member(id,
                     EnumSet.of(id <= controllers ? ProcessRole.CONTROLLER : ProcessRole.BROKER)));
         }
-        String least = kind == FaultKind.ISOLATED_LEADER || kind == FaultKind.LOST_DISK ? "2" : "1";
+        String least = kind == FaultKind.ISOLATED_LEADER || losesRecords(kind) ? "2" : "1";
         return new Topology(members, 2, Map.of("default.replication.factor", "2",
                 "offsets.topic.replication.factor", "2", "replica.lag.time.max.ms", "5000",
                 "min.insync.replicas", least));

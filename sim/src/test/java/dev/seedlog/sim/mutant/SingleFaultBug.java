@@ -48,6 +48,8 @@ enum SingleFaultBug {
     FULL_QUEUE_FATAL(Bug.in("machine.MachineRefusals", "full/0", PlantedBugs.UnknownError.class)),
     /** A broker does not report the new log directory of a replica. */
     NEW_DIRECTORY_UNTOLD(Bug.in("replica.DirectoryAssignments", "assign/2", PlantedBugs.Nothing.class)),
+    /** Recovery does not notice a segment that has vanished from the middle of a log. */
+    MISSING_SEGMENT_OVERLOOKED(Bug.in("log.recovery.MissingSegments", "check/0", PlantedBugs.Nothing.class)),
     /** Only eight producer ids exist, and are used again. */
     PRODUCER_IDS_COME_ROUND(Bug.in("coordinator.txn.ProducerIdBlocks", "next/0", PlantedBugs.IdsComeRound.class)),
     /** A follower truncates its log to its own high watermark, not to where it diverges from the leader's (KIP-101). */

@@ -1,0 +1,121 @@
+package dev.seedlog.sim.fault;
+
+import dev.seedlog.env.RandomSource;
+import dev.seedlog.sim.cluster.ServerCluster;
+import dev.seedlog.sim.cluster.ServerNode;
+import dev.seedlog.sim.draw.FaultKind;
+import dev.seedlog.sim.draw.FaultMix;
+import dev.seedlog.simworld.SimNode;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Stops a broker, sometimes together with all others, makes one of the {@link OperatorMistakes} on its disk, and starts
+ * the brokers in a random order. The {@link FaultBudget} decides as for a lost disk.
+ */
+final class CarelessOperator {
+
+    private static final long LOOK_NANOS = 100 * FaultSite.MILLI;
+    /** A broker that has not stopped after so many looks is killed. */
+    private static final int MAX_LOOKS = 50;
+
+    private final FaultSite site;
+    private final FaultMix mix;
+    private final MachineFaults machines;
+    private final List<Broker> brokers = new ArrayList<>();
+    /** The node whose clean shutdown is awaited, or null. */
+    private SimNode stopping;
+    private boolean busy;
+    private boolean over;
+
+    private record Broker(ServerNode server, Operator operator, OperatorMistakes mistakes) {
+    }
+
+    /** Creates the operator. {@code nodes} has the faults of the cluster's nodes, in their order. */
+    CarelessOperator(FaultSite site, FaultMix mix, ServerCluster cluster, List<NodeFaults> nodes,
+                     MachineFaults machines) {
+        this.site = site;
+        this.mix = mix;
+        this.machines = machines;
+        for (int i = 0; i < nodes.size(); i++) {
+            ServerNode server = cluster.nodes().get(i);
+            if (server.isBroker()) {
+                brokers.add(new Broker(server, nodes.get(i).operator(),
+                        new OperatorMistakes(server, cluster.metadata(), machines.budget())));
+            }
+        }
+    }
+
+    void act(RandomSource random) {
+        Broker victim = FaultSite.one(brokers, random);
+        if (busy || !victim.server.isRegistered() || victim.operator.diskFailed()
+                || !machines.budget().allowsLostDisk(victim.server)) {
+            return;
+        }
+        busy = true;
+        List<Broker> stopped = new ArrayList<>(random.nextInt(3) == 0 ? brokers : List.of());
+        stopped.remove(victim);
+        stopped.add(victim);
+        boolean kills = random.nextInt(4) == 0;
+        // The victim is the last one to stop, so that it is often the last leader.
+        stop(stopped, 0, kills, () -> {
+            makeMistake(victim, random);
+            brokers.forEach(broker -> broker.mistakes.backUp(random));
+            int maxMs = (int) (mix.maxDownNanos() / FaultSite.MILLI);
+            stopped.forEach(broker -> broker.operator.startLater(FaultSite.MILLI * (1 + random.nextInt(maxMs))));
+            busy = false;
+        });
+    }
+
+    private void stop(List<Broker> stopped, int next, boolean kills, Runnable then) {
+        if (next == stopped.size()) {
+            then.run();
+            return;
+        }
+        SimNode node = stopped.get(next).server.node();
+        if (node.running() && !kills) {
+            node.resume();
+            node.stop();
+        }
+        awaitStop(node, node.incarnation(), kills ? 0 : MAX_LOOKS, () -> stop(stopped, next + 1, kills, then));
+    }
+
+    private void awaitStop(SimNode node, int incarnation, int looksLeft, Runnable then) {
+        boolean runs = node.running() && node.incarnation() == incarnation;
+        if (runs && looksLeft > 0) {
+            stopping = node;
+            site.world().in(LOOK_NANOS, () -> {
+                if (!over) {
+                    awaitStop(node, incarnation, looksLeft - 1, then);
+                }
+            });
+            return;
+        }
+        stopping = null;
+        if (runs) {
+            node.resume();
+            node.kill();
+        }
+        then.run();
+    }
+
+    private void makeMistake(Broker victim, RandomSource random) {
+        if (victim.server.node().running() || victim.operator.diskFailed()
+                || !machines.budget().allowsLostDisk(victim.server)) {
+            return;
+        }
+        Runnable mistake = victim.mistakes.draw(random);
+        if (mistake != null) {
+            machines.lose(victim.server, mistake, FaultKind.CARELESS_OPERATOR);
+        }
+    }
+
+    /** Makes no more mistakes. A clean shutdown in progress ends now. */
+    void end() {
+        over = true;
+        if (stopping != null && stopping.running()) {
+            stopping.resume();
+            stopping.kill();
+        }
+    }
+}

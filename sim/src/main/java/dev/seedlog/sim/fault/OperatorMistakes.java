@@ -1,0 +1,129 @@
+package dev.seedlog.sim.fault;
+
+import dev.seedlog.base.TopicPartition;
+import dev.seedlog.env.RandomSource;
+import dev.seedlog.log.file.LogFileNames;
+import dev.seedlog.metadata.BrokerImage;
+import dev.seedlog.sim.cluster.CommittedMetadata;
+import dev.seedlog.sim.cluster.ReplicaLog;
+import dev.seedlog.sim.cluster.ServerNode;
+import dev.seedlog.simworld.SimDisk;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * The mistakes on the disk of a stopped broker: a partition's directory is emptied, removed or restored from a backup,
+ * a segment is deleted, or a log directory is restored from a backup.
+ *
+ * <p>A mistake needs a trace. After a kill, the last seconds have left none, so segments are deleted and partitions are
+ * restored only after a clean shutdown. A restored log directory is older than the broker's registration, and has no
+ * votes. Beyond the fault budget, only whole logs are lost, because the checkers accept no gap in a log.
+ */
+final class OperatorMistakes {
+
+    private final ServerNode server;
+    private final CommittedMetadata metadata;
+    private final FaultBudget budget;
+    private final Map<String, Backup> logBackups = new TreeMap<>();
+    private final Map<String, Backup> diskBackups = new TreeMap<>();
+
+    /** The backup of a directory; its age is the log's end offset, or the number of the broker's processes. */
+    private record Backup(Runnable restore, long age) {
+    }
+
+    OperatorMistakes(ServerNode server, CommittedMetadata metadata, FaultBudget budget) {
+        this.server = server;
+        this.metadata = metadata;
+        this.budget = budget;
+    }
+
+    /** Backs up a log and a log directory, whether or not the broker runs. */
+    void backUp(RandomSource random) {
+        List<String> logs = logs();
+        String log = logs.isEmpty() ? null : FaultSite.one(logs, random);
+        if (log != null && !disk().names(log, false).contains(LogFileNames.CUT)
+                && !ReplicaLog.isBeingReplaced(disk(), log)) {
+            logBackups.put(log, new Backup(disk().backUp(log), endOffset(log)));
+        }
+        String directory = FaultSite.one(server.directories(), random);
+        if (!server.isController() || !directory.equals(server.directories().get(0))) {
+            diskBackups.computeIfAbsent(directory,
+                    path -> new Backup(disk().backUp(path), metadata.processesOf(server.id()).size()));
+        }
+    }
+
+    /** Returns one of the mistakes that are possible now, or null. */
+    Runnable draw(RandomSource random) {
+        List<String> logs = logs();
+        if (logs.isEmpty() || !metadata.newest().metadataVersion().hasDirectories()) {
+            return null;
+        }
+        String any = FaultSite.one(logs, random);
+        List<Runnable> mistakes = new ArrayList<>();
+        mistakes.add(inLog(any, random.nextInt(2) == 0 ? () -> disk().loseDirectory(any) : () -> delete(any, "")));
+        if (budget.isExceeded()) {
+            return mistakes.get(0);
+        }
+        List<String> closed = logs.stream().filter(this::isClosed).toList();
+        List<String> segmented = closed.stream().filter(log -> segments(log).size() > 1).toList();
+        if (!segmented.isEmpty()) {
+            String log = FaultSite.one(segmented, random);
+            String segment = FaultSite.one(segments(log), random);
+            mistakes.add(inLog(log, () -> delete(log, segment.substring(0, segment.indexOf('.')))));
+        }
+        closed.stream().filter(log -> logBackups.containsKey(log) && logBackups.get(log).age < endOffset(log))
+                .findFirst().ifPresent(log -> mistakes.add(inLog(log, () -> logBackups.remove(log).restore.run())));
+        BrokerImage registered = metadata.newest().cluster().broker(server.id());
+        int process = metadata.processesOf(server.id()).indexOf(registered.incarnationId());
+        diskBackups.forEach((directory, backup) -> {
+            if (backup.age <= process && registered.logDirs().size() == server.directories().size()) {
+                mistakes.add(() -> diskBackups.remove(directory).restore.run());
+            }
+        });
+        return FaultSite.one(mistakes, random);
+    }
+
+    private Runnable inLog(String log, Runnable mistake) {
+        return () -> {
+            budget.logLost(server, partitionOf(log));
+            mistake.run();
+        };
+    }
+
+    private void delete(String log, String prefix) {
+        disk().names(log, false).stream().filter(name -> name.startsWith(prefix))
+                .forEach(name -> disk().lose(log + "/" + name));
+    }
+
+    private List<String> logs() {
+        List<String> logs = new ArrayList<>();
+        for (String directory : server.directories()) {
+            disk().names(directory, true).stream().map(name -> directory + "/" + name)
+                    .filter(path -> disk().isDirectory(path) && partitionOf(path) != null
+                            && !partitionOf(path).isMetadata()).forEach(logs::add);
+        }
+        return logs;
+    }
+
+    private static TopicPartition partitionOf(String log) {
+        return LogFileNames.partitionOf(log.substring(log.lastIndexOf('/') + 1));
+    }
+
+    private boolean isClosed(String log) {
+        return disk().names(log.substring(0, log.lastIndexOf('/')), false).contains(LogFileNames.CLEAN_SHUTDOWN);
+    }
+
+    private List<String> segments(String log) {
+        return disk().names(log, false).stream().filter(name -> name.endsWith(LogFileNames.LOG)).toList();
+    }
+
+    private long endOffset(String log) {
+        return ReplicaLog.read(disk(), log, Long.MAX_VALUE).endOffset();
+    }
+
+    private SimDisk disk() {
+        return server.node().disk();
+    }
+}
