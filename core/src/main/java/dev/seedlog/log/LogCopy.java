@@ -87,10 +87,36 @@ public final class LogCopy {
                 }
             }
             int position = (int) from.context.scan().position();
+            if (from.context.scan().batch().baseOffset() > next) {
+                checkNothingSkipped(next, number, position);
+            }
             return log.reader().isWarm(number, position)
                     ? append(number, position) : 0;
         } catch (DiskException e) {
             throw from.context.health().fail("reading " + from.directory, e);
+        }
+    }
+
+    /**
+     * Checks that the batch after a gap directly follows the last copied one. No checksum covers a base offset, and the
+     * search skips a batch whose offset damage has lowered.
+     */
+    private void checkNothingSkipped(long next, int number, int position) {
+        LogState from = log.state();
+        int previous = Math.max(0, from.segments.floor(next - 1));
+        long skippedBytes = position;
+        if (next > from.segments.first().baseOffset()) {
+            if (!from.segments.get(previous).locate(next - 1, 0) || from.context.scan().batch().nextOffset() != next) {
+                // A compaction has removed the last copied batch.
+                return;
+            }
+            skippedBytes -= from.context.scan().nextPosition();
+        }
+        for (; previous < number; previous++) {
+            skippedBytes += from.segments.get(previous).sizeBytes();
+        }
+        if (skippedBytes > 0) {
+            throw new CorruptFileException(log.directory(), "the batch at offset " + next + " has a lower offset");
         }
     }
 

@@ -17,6 +17,7 @@ public final class Replica {
     private final int partition;
     private final boolean olderThanProcess;
     private PartitionLog log;
+    private boolean foundIncomplete;
     private boolean reportingIncomplete;
     private PartitionLeader leader;
     private PartitionFollower follower;
@@ -61,7 +62,13 @@ public final class Replica {
     }
 
     void reportIncomplete() {
+        foundIncomplete = true;
         reportingIncomplete = true;
+    }
+
+    /** Whether this process has found that the log is gone or lacks records. */
+    boolean wasFoundIncomplete() {
+        return foundIncomplete;
     }
 
     /** The log; null while it is being opened, and if that failed. */

@@ -502,7 +502,8 @@ public final class Replicas implements PartitionLog.Listener, BrokerRegistration
      * of a log that is gone is set aside.
      */
     private PartitionLog create(Replica replica, TopicPartition name, PartitionImage partition, PartitionLog copy) {
-        LogStore assigned = directories.place(replica.assignedDirectory(), mayBeginEmpty(partition));
+        LogStore assigned = directories.place(replica.assignedDirectory(),
+                replica.wasFoundIncomplete() || mayBeginEmpty(partition));
         if (assigned == null || recovered.hasFailed(name)) {
             return null;
         }

@@ -165,6 +165,22 @@ class DirectoryMovesTest {
         }
     }
 
+    @Test
+    void aBaseOffsetThatIsLoweredDuringTheMoveIsNoGap() {
+        Replica replica = replica(0, 4);
+        DirectoryMoves moves = moves();
+        begin(moves, replica);
+        turns(moves, 3);
+        long copied = moves.copyOf(replica).logEndOffset();
+        String file = replica.log().directory() + "/00000000000000000000.log";
+        byte[] content = disk.content(file);
+        content[(int) moves.copyOf(replica).sizeBytes() + Long.BYTES - 1] = 0;
+        disk.put(file, content);
+        turns(moves, 30);
+        assertOneFailed(moves);
+        assertEquals(copied, moves.copyOf(replica).logEndOffset());
+    }
+
     /** Seed 20261226403861: the node failed, because no batch followed the end of the copy. */
     @Test
     void copiesACompactedLogThatEndsWithAGap() {

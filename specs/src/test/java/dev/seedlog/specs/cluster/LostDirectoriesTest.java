@@ -175,6 +175,53 @@ class LostDirectoriesTest {
     }
 
     @Test
+    void aReplicaStaysEligibleWhileTheSourceOfItsMoveIsOffline() {
+        SimTopic topic = startWithOrdersInOther();
+        moveUntilTheMetadataNamesTheTarget(topic);
+        restartWithUnreadable(OTHER);
+        topic.awaitIsr(2, 2);
+        cluster.member(2).machine().kill();
+        cluster.member(1).machine().kill();
+        startAgain(1);
+        assertEquals(1, topic.awaitLeaderOtherThan(1, 2));
+    }
+
+    @Test
+    void theLastLeaderReportsItsDeletedLogWhileAnotherDirectoryIsOffline() {
+        SimTopic topic = startWithOrdersOnlyInSyncOnFirst();
+        disk(1).loseDirectory("/data/orders-0");
+        restartWithUnreadable(OTHER);
+        startAgain(2);
+        assertEquals(2, topic.awaitIsr(2, 1, 2).seenBy(2).leaderId());
+        assertEquals(topic.acknowledged, topic.awaitAllRead(2));
+    }
+
+    @Test
+    void theLastLeaderDoesNotLeadWithoutItsLogIfItsDiskFailsDuringTheReport() {
+        SimTopic topic = startWithOrdersOnlyInSyncOnFirst();
+        disk(1).loseDirectory("/data/orders-0");
+        disk(1).faults().where(path -> path.startsWith("/data/orders-0/")).failWrites(1_000);
+        cluster.start(cluster.member(1));
+        cluster.await("the disk fails", () -> disk(1).faults().failed() > 0);
+        cluster.member(1).machine().kill();
+        disk(1).faults().clear();
+        startAgain(1);
+        startAgain(2);
+        assertEquals(topic.acknowledged, topic.awaitIsr(2, 1, 2).awaitAllRead(2));
+    }
+
+    /** Both brokers are down, and broker 2 has all records but is not eligible. The checkpoints know no record yet. */
+    private SimTopic startWithOrdersOnlyInSyncOnFirst() {
+        cluster = cluster(1);
+        SimTopic topic = startWithTopics("orders").get(0);
+        cluster.member(2).machine().stop();
+        topic.awaitIsr(1, 1);
+        cluster.await("broker 2 has stopped", () -> !cluster.member(2).machine().running());
+        cluster.member(1).machine().kill();
+        return topic;
+    }
+
+    @Test
     void aReplicaWithoutItsFirstSegmentResignsAndRefetches() {
         cluster = cluster(1).with("log.roll.ms", "1");
         SimTopic topic = startWithTopics("orders").get(0);
