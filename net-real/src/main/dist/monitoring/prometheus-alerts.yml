@@ -41,6 +41,13 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} leads {{ $value }} partitions with replicas that are not in sync"
+      - alert: SeedlogDamagedReplicas
+        expr: sum by (instance) (kafka_server_replicamanager_damagedreplicacount) > 0
+        for: 5m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }} has {{ $value }} damaged replicas that no other replica has repaired"
+          description: "The node's log names the offsets after 'cannot read'. See 'A damaged disk' in OPERATION.md."
       - alert: SeedlogIsrChanges
         expr: sum by (instance) (rate(kafka_server_replicamanager_isrshrinks_total[5m])) > 0.1
         for: 10m

@@ -24,6 +24,9 @@ import java.util.TreeSet;
 /**
  * Handles AlterPartition, versions 2 and 3 (KIP-497): a leader changes its ISR, or reports that it has recovered from
  * an unclean election.
+ *
+ * <p>Unlike in Kafka, any replica may send an empty ISR to resign, because its log has damage. It leaves leadership and
+ * the ISR, provided that another member can lead. If it is not in the ISR, it leaves the ELR.
  */
 public final class AlterPartitionHandler {
 
@@ -81,6 +84,9 @@ public final class AlterPartitionHandler {
         if (problem != ErrorCode.NONE) {
             return refused(id, problem);
         }
+        if (members.isEmpty()) {
+            return resign(broker, topic, id);
+        }
         List<Integer> isr = new ArrayList<>();
         members.forEach(member -> isr.add(member.brokerId()));
         MetadataRecord record = changes.changer(topic, partition, image.cluster()::isActive)
@@ -99,6 +105,19 @@ public final class AlterPartitionHandler {
             // A reassignment is complete, and its leader no longer has a replica.
             return refused(id, ErrorCode.NEW_LEADER_ELECTED);
         }
+        return accepted(id, after);
+    }
+
+    private PartitionData resign(int broker, TopicImage topic, int id) {
+        MetadataRecord record = changes.resigned(topic, id, broker);
+        if (record == null) {
+            return refused(id, ErrorCode.ELIGIBLE_LEADERS_NOT_AVAILABLE);
+        }
+        records.add(record);
+        return accepted(id, topic.partition(id).changedBy((PartitionChangeRecord) record.value()));
+    }
+
+    private static PartitionData accepted(int id, PartitionImage after) {
         return PartitionData.builder().partitionIndex(id).leaderId(after.leader()).leaderEpoch(after.leaderEpoch())
                 .isr(after.isr()).leaderRecoveryState(after.recovery().code()).partitionEpoch(after.partitionEpoch())
                 .build();
@@ -125,13 +144,13 @@ public final class AlterPartitionHandler {
         if (asked.leaderEpoch() < partition.leaderEpoch()) {
             return ErrorCode.FENCED_LEADER_EPOCH;
         }
-        if (broker != partition.leader()) {
+        if (members.isEmpty() ? !partition.replicas().containsInt(broker) : broker != partition.leader()) {
             return ErrorCode.INVALID_REQUEST;
         }
         if (asked.partitionEpoch() < partition.partitionEpoch()) {
             return ErrorCode.INVALID_UPDATE_VERSION;
         }
-        if (!isIsrOf(partition, members)) {
+        if (!members.isEmpty() && !isIsrOf(partition, members)) {
             return ErrorCode.INVALID_REQUEST;
         }
         LeaderRecoveryState recovery = LeaderRecoveryState.ofCode(asked.leaderRecoveryState());

@@ -84,7 +84,7 @@ final class LeadershipChanges {
     /**
      * Handles a restarted broker that still has all its data in these log directories. It loses its leaderships until
      * it is unfenced, but stays in the ISRs and ELRs. Replicas in other directories leave the ISRs. They can still be
-     * eligible, because their directories may return, or their damaged logs may be restored.
+     * eligible, because their directories may return.
      */
     List<MetadataRecord> brokerRestarted(BrokerImage before, List<Uuid> directories) {
         int broker = before.id();
@@ -209,6 +209,26 @@ final class LeadershipChanges {
                 .isr(online ? partition.isr() : without(partition.isr(), broker));
         return changer.uncleanShutdown(directory.equals(DirectoryIds.INCOMPLETE) ? List.of(broker) : List.of())
                 .change(topic.id(), partitionId);
+    }
+
+    /**
+     * Removes a replica with damage from the ISR or, if it is not a member, from the ELR. The partition epoch advances
+     * in any case, so that a proposal in flight cannot add the replica again.
+     *
+     * @return null if no other ISR member can lead
+     */
+    MetadataRecord resigned(TopicImage topic, int partitionId, int broker) {
+        PartitionImage partition = topic.partition(partitionId);
+        IntPredicate others = id -> id != broker && image.cluster().isActive(id);
+        if (partition.isr().stream().noneMatch(inOnlineDirectory(partition, others)::test)) {
+            return null;
+        }
+        MetadataRecord record = changer(topic, partition, others).isr(without(partition.isr(), broker))
+                .uncleanShutdown(partition.isr().containsInt(broker) ? List.of() : List.of(broker))
+                .change(topic.id(), partitionId);
+        return record != null ? record : MetadataRecord.of(
+                PartitionChangeRecord.builder().topicId(topic.id()).partitionId(partitionId).build(),
+                rules.version().partitionRecordVersion());
     }
 
     /** Starts a change of a partition. Leaders must be active brokers whose directory is online. */

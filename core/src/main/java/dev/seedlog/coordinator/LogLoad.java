@@ -89,6 +89,7 @@ final class LogLoad<T> {
                 | DiskException | LogDirectoryOffline e) {
             LOG.error("Partition {}: coordinator unavailable, because the log cannot be read from offset {} on: {}",
                     log.partition(), position, e.getMessage());
+            log.damage().suspect(position, 0);
             buffer.release(this);
             become(LoadStage.FAILED);
         }

@@ -70,6 +70,7 @@ public final class LogCopy {
      * @throws LogDirectoryOffline if one of the two directories fails
      */
     public int advance() {
+        log.damage().checkReadable(0, Long.MAX_VALUE);
         if (!log.isAppendable() || !copy.isAppendable() || log.missingFrom() >= 0 || !prepare()) {
             return 0;
         }
@@ -94,6 +95,9 @@ public final class LogCopy {
                     ? append(number, position) : 0;
         } catch (DiskException e) {
             throw from.context.health().fail("reading " + from.directory, e);
+        } catch (CorruptFileException e) {
+            from.damage.suspect(next, 0);
+            throw e;
         }
     }
 

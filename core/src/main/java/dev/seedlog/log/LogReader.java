@@ -48,6 +48,7 @@ final class LogReader {
         }
         int first = log.segments.floor(offset);
         int number = skipsEmpty ? locateRecords(offset, bound) : locate(offset);
+        checkNothingSkipped(offset, number, bound);
         if (number == log.segments.size()) {
             return LogRead.NOTHING;
         }
@@ -63,12 +64,20 @@ final class LogReader {
             return LogRead.TOO_LARGE;
         }
         int wanted = log.context.faults().at("log.read.one-batch") ? firstBytes : Math.max(mostBytes, firstBytes);
-        int length = Math.min(wanted, endPosition(number, position, bound) - position);
+        int undamagedEnd = log.segments.get(number).damage().positionOfFirstFrom(scan.batch().nextOffset(),
+                Integer.MAX_VALUE);
+        int length = Math.min(wanted, Math.min(undamagedEnd, endPosition(number, position, bound)) - position);
         if (length <= 0) {
             return LogRead.NOTHING;
         }
         // Only the last segment can grow.
         return LogRead.found(log.segments.get(number).region(position, length), number == log.segments.size() - 1);
+    }
+
+    /** Fails if a search for an offset has passed over damage below {@code bound}. It ended in this segment. */
+    private void checkNothingSkipped(long offset, int number, long bound) {
+        log.damage.checkReadable(offset, number == log.segments.size() ? bound
+                : Math.min(bound, log.context.scan().batch().baseOffset()));
     }
 
     /** Moves the scan to the first batch from an offset on, and returns the number of its segment. */
@@ -106,9 +115,15 @@ final class LogReader {
     BatchPosition batchByTimestamp(long timestampMs, long fromOffset) {
         for (int number = 0; number < log.segments.size(); number++) {
             Segment segment = log.segments.get(number);
-            if (log.segments.endOffset(number, log.logEndOffset) > fromOffset
-                    && segment.locateTimestamp(timestampMs, fromOffset)) {
-                return located(segment);
+            long endOffset = log.segments.endOffset(number, log.logEndOffset);
+            if (endOffset > fromOffset && segment.maxTimestampMs() >= timestampMs) {
+                boolean found = segment.locateTimestamp(timestampMs, fromOffset);
+                // A damaged batch in this segment or just before it may be the first one with the timestamp.
+                checkNothingSkipped(Math.max(fromOffset, segment.baseOffset() - 1),
+                        found ? number : log.segments.size(), endOffset);
+                if (found) {
+                    return located(segment);
+                }
             }
         }
         return null;
@@ -121,6 +136,7 @@ final class LogReader {
                 latest = segment;
             }
         }
+        log.damage.checkReadable(latest.maxTimestampOffset(), latest.maxTimestampOffset() + 1);
         if (latest.maxTimestampMs() == RecordBatch.NO_TIMESTAMP
                 || !latest.locate(latest.maxTimestampOffset(), 0)) {
             return null;
@@ -132,12 +148,9 @@ final class LogReader {
         if (offset < log.logStartOffset || offset >= log.logEndOffset) {
             return null;
         }
-        for (int number = log.segments.floor(offset); number < log.segments.size(); number++) {
-            if (log.segments.get(number).locate(offset, 0)) {
-                return located(log.segments.get(number));
-            }
-        }
-        return null;
+        int number = locate(offset);
+        checkNothingSkipped(offset, number, log.logEndOffset);
+        return number == log.segments.size() ? null : located(log.segments.get(number));
     }
 
     private BatchPosition located(Segment segment) {

@@ -35,6 +35,7 @@ public final class LogState {
     public LeaderEpochs epochs = new LeaderEpochs();
     public ProducerStates producers = new ProducerStates();
     public final SnapshotFiles snapshots;
+    public final DamagedRanges damage;
     /** The base offsets in the manifest of the segments, or in its write that began last. */
     List<Long> listedSegments = List.of();
     /** The topic's id, or {@link Uuid#ZERO} if it is not known. */
@@ -82,6 +83,8 @@ public final class LogState {
         this.directory = directory;
         this.config = config;
         this.snapshots = new SnapshotFiles(context.disk(), directory);
+        this.damage = new DamagedRanges(context, partition, segments, () -> this.directory, () -> logStartOffset,
+                () -> closed);
     }
 
     /** Whether this is a copy for another log directory that has not replaced the log yet. */
@@ -157,7 +160,8 @@ public final class LogState {
 
     /** The last stable offset: no transaction below it is undecided. */
     public long lastStableOffset() {
-        return Math.min(highWatermark, Math.max(producers.firstUnstableOffset(), logStartOffset));
+        long firstUnstable = Math.min(producers.firstUnstableOffset(), damage.firstUndecidedOffset());
+        return Math.min(highWatermark, Math.max(firstUnstable, logStartOffset));
     }
 
     /** The log start for the directory's checkpoint. */

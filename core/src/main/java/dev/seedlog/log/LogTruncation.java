@@ -34,7 +34,7 @@ final class LogTruncation {
     }
 
     private static final Logger LOGGER = LoggerFactory.getLogger(LogTruncation.class);
-    private static final long RETRY_NANOS = 10_000_000_000L;
+    private static final long RETRY_NANOS = 1_000_000_000L;
 
     private final LogState log;
     private final FlushTracker flushes;
@@ -217,9 +217,10 @@ final class LogTruncation {
         log.segments.add(Segment.create(log.context, log.directory, log.logEndOffset, log.config));
     }
 
-    /** A file is damaged below the new end. Retries, because an operator may restore it; appends wait until then. */
+    /** A file is damaged below the new end. Retries when the damage is known and can be skipped; appends wait. */
     private void tryAgain(CorruptFileException damage, Runnable again) {
-        LOGGER.error("Cannot truncate log {}: {}; retrying in 10 s", log.directory, damage.getMessage());
+        LOGGER.error("Cannot truncate log {}: {}; retrying in 1 s", log.directory, damage.getMessage());
+        log.damage.suspect(damage);
         step = again;
         stepTimer.startIn(RETRY_NANOS);
     }
@@ -284,6 +285,7 @@ final class LogTruncation {
             return;
         }
         stage = Stage.NONE;
+        log.damage.refresh();
         onTruncated.run();
     }
 

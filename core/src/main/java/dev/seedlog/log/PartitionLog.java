@@ -63,6 +63,14 @@ public final class PartitionLog {
         /** A truncation is durable: the log can be appended to again. */
         default void onAppendable(PartitionLog log) {
         }
+
+        /** Bytes are {@linkplain DamagedRanges#suspect suspected} to be damaged. */
+        default void onDamageSuspected(PartitionLog log) {
+        }
+
+        /** The {@link #damage()} has changed. */
+        default void onDamageChanged(PartitionLog log) {
+        }
     }
 
     /** Creates a log with this state, which has at least one segment. */
@@ -78,6 +86,8 @@ public final class PartitionLog {
         this.retention = new Retention(log, flushes, deletes, () -> !holder.log.isAppendable());
         this.truncation = new LogTruncation(log, flushes, appender, retention, () -> holder.log.onTruncated());
         this.reader = new LogReader(log, () -> holder.log.listener.onPrefetched(holder.log));
+        log.damage.listen(() -> holder.log.listener.onDamageSuspected(holder.log),
+                () -> holder.log.listener.onDamageChanged(holder.log));
         log.producers.onHighWatermark(log.highWatermark);
     }
 
@@ -223,6 +233,9 @@ public final class PartitionLog {
             return search.get();
         } catch (DiskException e) {
             throw log.context.health().fail("reading " + log.directory, e);
+        } catch (CorruptFileException e) {
+            log.damage.suspect(e);
+            throw e;
         }
     }
 
@@ -428,6 +441,11 @@ public final class PartitionLog {
      */
     public long missingFrom() {
         return log.missingFrom;
+    }
+
+    /** The records that the log cannot read. */
+    public DamagedRanges damage() {
+        return log.damage;
     }
 
     /** The offset after the last written record. */

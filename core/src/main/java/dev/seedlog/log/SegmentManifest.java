@@ -58,7 +58,7 @@ public final class SegmentManifest {
 
     /** Whether another segment was flushed for the first time. Called after each flush, so it reads no list. */
     boolean hasNewSegment() {
-        return lastFlushed != log.segments.get(lastFlushedNumber()) && log.missingFrom < 0;
+        return lastFlushed != log.segments.get(lastFlushedNumber());
     }
 
     private int lastFlushedNumber() {

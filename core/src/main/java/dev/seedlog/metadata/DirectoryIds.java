@@ -3,7 +3,6 @@ package dev.seedlog.metadata;
 import dev.seedlog.base.Uuid;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 
 /** Directory ids that describe the state of a replica (KIP-858). */
 public final class DirectoryIds {
@@ -25,19 +24,6 @@ public final class DirectoryIds {
     /** Whether an id is reserved. */
     public static boolean isReserved(Uuid id) {
         return id.mostSignificantBits() == 0 && id.leastSignificantBits() < RESERVED_IDS;
-    }
-
-    /**
-     * The id that stands for a directory if the replica's log in it is damaged. No broker registers it, so the replica
-     * is offline. Unlike {@link #LOST}, it shows where the log has to be restored.
-     */
-    public static Uuid ofDamagedLog(Uuid directory) {
-        return new Uuid(directory.mostSignificantBits(), ~directory.leastSignificantBits());
-    }
-
-    /** The one of these directories that an id {@linkplain #ofDamagedLog stands for}, if any. */
-    public static Optional<Uuid> withDamagedLog(Uuid id, List<Uuid> directories) {
-        return directories.stream().filter(directory -> ofDamagedLog(directory).equals(id)).findFirst();
     }
 
     /**

@@ -111,7 +111,7 @@ public record BrokerRegistration(int brokerId, String clusterId, List<BrokerRegi
     }
 
     private static boolean hasInSyncOrEligible(MetadataImage metadata, int broker, Uuid directory) {
-        List<Uuid> ids = List.of(directory, DirectoryIds.LOST, DirectoryIds.ofDamagedLog(directory));
+        List<Uuid> ids = List.of(directory, DirectoryIds.LOST);
         return metadata.topics().byId().values().stream().flatMap(topic -> topic.partitions().values().stream())
                 .anyMatch(partition -> partition.isInSyncOrEligible(broker)
                         && ids.contains(partition.directoryOf(broker)));

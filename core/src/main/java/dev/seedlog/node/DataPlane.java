@@ -8,6 +8,7 @@ import dev.seedlog.coordinator.metrics.GroupMetrics;
 import dev.seedlog.env.ShardEnv;
 import dev.seedlog.forwarding.BrokerConnections;
 import dev.seedlog.forwarding.BrokerRequests;
+import dev.seedlog.log.LogScrubber;
 import dev.seedlog.log.PartitionLog;
 import dev.seedlog.log.compaction.LogCleaner;
 import dev.seedlog.log.config.CleanerConfig;
@@ -21,12 +22,14 @@ import dev.seedlog.metric.MetricReport;
 import dev.seedlog.record.Codecs;
 import dev.seedlog.replica.DirectoryMoves;
 import dev.seedlog.replica.IsrChecks;
+import dev.seedlog.replica.IsrUpdates;
 import dev.seedlog.replica.LogDirectories;
 import dev.seedlog.replica.LogMaintenance;
 import dev.seedlog.replica.LogsRecovery;
 import dev.seedlog.replica.PartitionOwners;
 import dev.seedlog.replica.Replica;
 import dev.seedlog.replica.ReplicaMetrics;
+import dev.seedlog.replica.ReplicaRepairs;
 import dev.seedlog.replica.Replicas;
 import dev.seedlog.replica.Replication;
 import dev.seedlog.replica.ReplicationThrottles;
@@ -50,6 +53,7 @@ final class DataPlane {
     private final LogMaintenance maintenance;
     private final IsrChecks isrChecks;
     private final LogCleaner cleaner;
+    private final ReplicaRepairs repairs;
     private final Coordinators coordinators;
     private final EffectiveBrokerConfigs brokerConfigs;
     private final ReplicationThrottles throttles;
@@ -87,6 +91,14 @@ final class DataPlane {
                 config.config().getLong(BrokerConfigKeys.LOG_RETENTION_CHECK_INTERVAL_MS), env.timers());
         cleaner = new LogCleaner(env, codecs, replicas::compactableLogs,
                 CleanerConfig.of(config.config(), owners.count()));
+        LogScrubber scrubber = new LogScrubber(env, replicas::compactableLogs,
+                (double) config.config().getLong(BrokerConfigKeys.SEEDLOG_SCRUB_BYTES_PER_SECOND) / owners.count(),
+                config.config().getLong(BrokerConfigKeys.SEEDLOG_SCRUB_PAUSE_MS));
+        IsrUpdates resignations = new IsrUpdates(env, config.nodeId(), () -> replicas.epoch(config.nodeId()),
+                controller);
+        repairs = new ReplicaRepairs(env, config.nodeId(), replicas, replication.following(), resignations, scrubber,
+                cleaner::onRepaired);
+        replicas.repairWith(repairs);
         brokers = new BrokerConnections(toBrokers, config.nodeId(), config.interBrokerListenerName().orElseThrow(),
                 metadata);
         verifier = new TransactionVerifier(env, brokers, metadata, config.config());
@@ -110,6 +122,7 @@ final class DataPlane {
         maintenance.start();
         isrChecks.start();
         cleaner.start();
+        repairs.start();
     }
 
     /** Applies a metadata change. */
@@ -162,6 +175,7 @@ final class DataPlane {
     void report(MetricReport report) {
         metrics.report(report);
         throttles.report(report);
+        repairs.report(report);
         groupMetrics.report(report);
         coordinators.report(report);
         verifier.report(report);
@@ -179,6 +193,7 @@ final class DataPlane {
         maintenance.stop();
         isrChecks.stop();
         cleaner.stop();
+        repairs.stop();
         replicas.tools().budget().stop();
         replicas.stop();
         brokers.close();

@@ -124,10 +124,8 @@ public final class LogsRecovery {
                 if (job.recovery.failure() instanceof CorruptFileException) {
                     LOG.error("Partition {}: offline, because its log cannot be loaded: {}",
                             job.partition, job.recovery.failure().getMessage());
-                    found.damaged().add(job.partition, job.directory);
-                } else {
-                    found.failed(job.partition);
                 }
+                found.failed(job.partition);
             }
             case FORCING -> job.forcing = true;
             default -> runnable.add(job);

@@ -136,7 +136,7 @@ public final class PartitionLookup {
             return ErrorCode.KAFKA_STORAGE_ERROR;
         }
         if (failure instanceof CorruptFileException) {
-            corruptReads.add(clock().nanoTime(), "Returned CORRUPT_MESSAGE: " + failure.getMessage(), "");
+            corruptReads.add(clock().nanoTime(), "A read has failed: " + failure.getMessage(), "");
             return ErrorCode.CORRUPT_MESSAGE;
         }
         throw failure;

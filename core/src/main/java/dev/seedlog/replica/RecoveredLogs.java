@@ -3,7 +3,6 @@ package dev.seedlog.replica;
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.base.Uuid;
 import dev.seedlog.log.PartitionLog;
-import dev.seedlog.metadata.DirectoryIds;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -20,7 +19,6 @@ final class RecoveredLogs {
 
     private final Map<TopicPartition, List<Found>> loaded = new LinkedHashMap<>();
     private final Set<TopicPartition> failed = new TreeSet<>();
-    private final DamagedLogs damaged = new DamagedLogs();
 
     private record Found(PartitionLog log, Uuid directoryId) {
 
@@ -35,12 +33,7 @@ final class RecoveredLogs {
         loaded.computeIfAbsent(log.partition(), any -> new ArrayList<>(1)).add(new Found(log, directoryId));
     }
 
-    /** The logs whose files are damaged. */
-    DamagedLogs damaged() {
-        return damaged;
-    }
-
-    /** Records a partition whose log may be in an offline directory. */
+    /** Records a partition whose log could not be loaded, or may be in an offline directory. */
     void failed(TopicPartition name) {
         failed.add(name);
     }
@@ -108,26 +101,12 @@ final class RecoveredLogs {
 
     /** Whether a partition without a loaded log may have one that could not be loaded. */
     boolean hasFailed(TopicPartition name) {
-        return failed.contains(name) || damaged.has(name);
-    }
-
-    /**
-     * The directory id to report for a replica without a usable log: that of its damaged log, or else LOST. During a
-     * move, the log is not in the assigned directory yet.
-     */
-    Uuid offlineDirectory(TopicPartition name, Uuid assigned) {
-        List<Uuid> ids = damaged.directoryIds(name);
-        if (ids.contains(assigned)) {
-            return DirectoryIds.ofDamagedLog(assigned);
-        }
-        boolean isOnlyLog = ids.size() == 1 && !failed.contains(name) && !loaded.containsKey(name);
-        return isOnlyLog ? DirectoryIds.ofDamagedLog(ids.get(0)) : DirectoryIds.LOST;
+        return failed.contains(name);
     }
 
     /** The replica of a partition was deleted. Logs that failed to load are not those of a later topic of this name. */
     void deleted(TopicPartition name) {
         failed.remove(name);
-        damaged.deleted(name);
     }
 
     /** Removes and returns the logs of other topics with this name, and those with records but without a topic id. */

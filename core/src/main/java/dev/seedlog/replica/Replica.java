@@ -6,6 +6,7 @@ import dev.seedlog.metadata.DirectoryIds;
 import dev.seedlog.metadata.PartitionImage;
 import dev.seedlog.metadata.TopicPartitionId;
 import dev.seedlog.replica.follower.PartitionFollower;
+import dev.seedlog.replica.leader.BrokerRegistrations;
 import dev.seedlog.replica.leader.PartitionLeader;
 import dev.seedlog.wire.ErrorCode;
 
@@ -22,6 +23,7 @@ public final class Replica {
     private PartitionLeader leader;
     private PartitionFollower follower;
     private ErrorCode unavailable = ErrorCode.NOT_LEADER_OR_FOLLOWER;
+    private PartitionImage metadata;
     private PartitionImage awaitingLead;
     private Uuid assignedDirectory = DirectoryIds.UNASSIGNED;
 
@@ -94,6 +96,31 @@ public final class Replica {
     /** The log directory of this replica in the metadata. */
     Uuid assignedDirectory() {
         return assignedDirectory;
+    }
+
+    /** The partition in the newest metadata. */
+    PartitionImage metadata() {
+        return metadata;
+    }
+
+    /** Whether the log has damage while this broker is in the ISR, and another member could lead in its place. */
+    boolean shouldResign(int brokerId, BrokerRegistrations brokers) {
+        return !log.damage().isEmpty() && metadata.isr().containsInt(brokerId)
+                && metadata.isr().stream().anyMatch(id -> id != brokerId && brokers.isActive(id));
+    }
+
+    /**
+     * Whether this replica may have an empty log although an offline directory could contain its records. It may if the
+     * partition is still in its first epochs, so no broker has restarted as its leader: each restart raises both
+     * epochs. A replica that has not reported a directory yet may too, unless it can be elected before it has fetched.
+     */
+    boolean mayBeginEmpty(int brokerId) {
+        return metadata.leaderEpoch() == 0 && metadata.partitionEpoch() == 0
+                || metadata.directoryOf(brokerId).equals(DirectoryIds.UNASSIGNED) && !metadata.mayBeElected(brokerId);
+    }
+
+    void metadata(PartitionImage image) {
+        metadata = image;
     }
 
     void assignedTo(Uuid directory) {

@@ -31,7 +31,6 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -62,6 +61,7 @@ public final class Replicas implements PartitionLog.Listener, BrokerRegistration
     private final FollowerReads followerReads = new FollowerReads();
     private ClusterImage cluster = ClusterImage.EMPTY;
     private RecoveredLogs recovered = new RecoveredLogs();
+    private DamageListener repairs = DamageListener.NONE;
     private boolean started;
     private boolean stopped;
 
@@ -83,6 +83,11 @@ public final class Replicas implements PartitionLog.Listener, BrokerRegistration
     /** Adds a listener for leadership changes. */
     public void listen(LeadershipListener listener) {
         listeners.add(listener);
+    }
+
+    /** Sets the listener for damage. */
+    public void repairWith(DamageListener listener) {
+        repairs = listener;
     }
 
     /** Passes on the logs found on disk. The metadata assigns or deletes them. */
@@ -151,18 +156,10 @@ public final class Replicas implements PartitionLog.Listener, BrokerRegistration
         for (BrokerImage broker : cluster.brokers().values()) {
             locate(broker);
         }
-        recovered.damaged().setAsideStrays(name -> topicIdOf(name, image));
         image.topics().byId().values().forEach(topic -> topic.partitions()
                 .forEach((number, partition) -> follow(topic, number, partition)));
         started = true;
         renameStrayLogs();
-    }
-
-    /** The topic id of this broker's replica of a partition in the metadata; zero if it has none. */
-    private Uuid topicIdOf(TopicPartition name, MetadataImage image) {
-        TopicImage topic = image.topics().topic(name.topic());
-        PartitionImage partition = topic == null ? null : topic.partition(name.partition());
-        return partition != null && partition.replicas().containsInt(brokerId) ? topic.id() : Uuid.ZERO;
     }
 
     /**
@@ -266,6 +263,7 @@ public final class Replicas implements PartitionLog.Listener, BrokerRegistration
     public void endTurn() {
         write();
         if (!stopped) {
+            repairs.endTurn();
             moves.endTurn();
             replication.following().endTurn();
             followerReads.endTurn();
@@ -323,6 +321,18 @@ public final class Replicas implements PartitionLog.Listener, BrokerRegistration
         markChanged(log);
     }
 
+    @Override
+    public void onDamageSuspected(PartitionLog log) {
+        repairs.onDamageSuspected(log);
+    }
+
+    @Override
+    public void onDamageChanged(PartitionLog log) {
+        if (byLog.containsKey(log)) {
+            repairs.onDamageChanged(byLog.get(log));
+        }
+    }
+
     private void wake(Replica replica) {
         if (replica.leader() != null) {
             replica.leader().logMoved();
@@ -365,6 +375,7 @@ public final class Replicas implements PartitionLog.Listener, BrokerRegistration
             replica = new Replica(topic.id(), topic.name(), partitionId, !started);
             found.put(partitionId, replica);
         }
+        replica.metadata(partition);
         replica.assignedTo(partition.directoryOf(brokerId));
         tools.topics().reassigned(new TopicPartition(topic.name(), partitionId),
                 partition.assignment().adding().containsInt(brokerId));
@@ -372,7 +383,7 @@ public final class Replicas implements PartitionLog.Listener, BrokerRegistration
             open(replica, partition);
         }
         if (replica.log() != null) {
-            takeRole(replica, partition);
+            takeRole(replica);
         }
     }
 
@@ -380,7 +391,9 @@ public final class Replicas implements PartitionLog.Listener, BrokerRegistration
         return new TopicPartition(replica.topic(), replica.partition());
     }
 
-    private void takeRole(Replica replica, PartitionImage partition) {
+    /** Leads or follows, as the metadata says. No appends may be queued. */
+    void takeRole(Replica replica) {
+        PartitionImage partition = replica.metadata();
         boolean isComplete = incomplete.update(replica, partition);
         boolean isOnline = directories.of(replica.log()).health().isOnline();
         if (!isOnline || !isComplete) {
@@ -422,8 +435,8 @@ public final class Replicas implements PartitionLog.Listener, BrokerRegistration
             return;
         }
         end(replica, ErrorCode.NOT_LEADER_OR_FOLLOWER);
-        if (!replica.log().isAppendable()) {
-            // A truncation must be durable before the log gets new records.
+        if (!replica.log().isAppendable() || replica.shouldResign(brokerId, this)) {
+            // A truncation must be durable before the log gets new records. A damaged log leads only as a last resort.
             replica.awaitLead(partition);
             return;
         }
@@ -437,7 +450,7 @@ public final class Replicas implements PartitionLog.Listener, BrokerRegistration
     /** Uses the log that was found on disk if it belongs to this topic, or creates one. */
     private void open(Replica replica, PartitionImage partition) {
         TopicPartition name = nameOf(replica);
-        Uuid assigned = directoryOfDamagedLog(replica).orElse(replica.assignedDirectory());
+        Uuid assigned = replica.assignedDirectory();
         PartitionLog log = recovered.take(name, replica.topicId(), assigned, directories.isOffline(assigned));
         PartitionLog copy = recovered.takeCopy(name, replica.topicId());
         if (log == null && copy != null && directories.onlineIds().size() < directories.all().size()) {
@@ -481,6 +494,9 @@ public final class Replicas implements PartitionLog.Listener, BrokerRegistration
             byLog.put(log, replica);
             directories.added(log);
             configure(replica);
+            if (!log.damage().isEmpty()) {
+                repairs.onDamageChanged(replica);
+            }
             if (isMoving) {
                 moves.resume(replica, copy);
             }
@@ -492,18 +508,13 @@ public final class Replicas implements PartitionLog.Listener, BrokerRegistration
         }
     }
 
-    /** The online directory in which this broker has reported the replica's log as damaged, if any. */
-    private Optional<Uuid> directoryOfDamagedLog(Replica replica) {
-        return DirectoryIds.withDamagedLog(replica.assignedDirectory(), directories.onlineIds());
-    }
-
     /**
      * Makes an empty log; null if no directory may have it now. If a disk fails, another directory is selected. A copy
      * of a log that is gone is set aside.
      */
     private PartitionLog create(Replica replica, TopicPartition name, PartitionImage partition, PartitionLog copy) {
         LogStore assigned = directories.place(replica.assignedDirectory(),
-                replica.wasFoundIncomplete() || mayBeginEmpty(partition));
+                replica.wasFoundIncomplete() || replica.mayBeginEmpty(brokerId));
         if (assigned == null || recovered.hasFailed(name)) {
             return null;
         }
@@ -536,18 +547,8 @@ public final class Replicas implements PartitionLog.Listener, BrokerRegistration
         end(replica, ErrorCode.KAFKA_STORAGE_ERROR);
         Uuid assigned = replica.assignedDirectory();
         if (!replica.isReportingIncomplete() && DirectoryIds.isOnline(assigned, directories.onlineIds())) {
-            replication.directories().assign(replica.id(), recovered.offlineDirectory(nameOf(replica), assigned));
+            replication.directories().assign(replica.id(), DirectoryIds.LOST);
         }
-    }
-
-    /**
-     * Whether this replica may have an empty log although an offline directory could contain its records. It may if the
-     * partition is still in its first epochs, so no broker has restarted as its leader: each restart raises both
-     * epochs. A replica that has not reported a directory yet may too, unless it can be elected before it has fetched.
-     */
-    private boolean mayBeginEmpty(PartitionImage partition) {
-        return partition.leaderEpoch() == 0 && partition.partitionEpoch() == 0
-                || partition.directoryOf(brokerId).equals(DirectoryIds.UNASSIGNED) && !partition.mayBeElected(brokerId);
     }
 
     private void configure(Replica replica) {

@@ -14,6 +14,7 @@ import dev.seedlog.wire.message.AlterPartitionRequest.BrokerState;
 import dev.seedlog.wire.message.AlterPartitionRequest.PartitionData;
 import dev.seedlog.wire.message.AlterPartitionRequest.TopicData;
 import dev.seedlog.wire.message.AlterPartitionResponse;
+import dev.seedlog.wire.message.CreateTopicsRequest.CreatableTopicConfig;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -22,7 +23,7 @@ import org.junit.jupiter.api.Test;
 /** One partition on brokers 0, 1 and 2, led by 0. */
 class AlterPartitionHandlerTest {
 
-    private final ControllerFixture cluster = new ControllerFixture().brokers(3);
+    private ControllerFixture cluster = new ControllerFixture().brokers(3);
     private Uuid topic;
 
     @BeforeEach
@@ -83,7 +84,6 @@ class AlterPartitionHandlerTest {
         refused(ErrorCode.INVALID_REQUEST, 0, isr(1, 2));
         refused(ErrorCode.INVALID_REQUEST, 0, isr(0, 7));
         refused(ErrorCode.INVALID_REQUEST, 0, isr(0, 1, 1));
-        refused(ErrorCode.INVALID_REQUEST, 0, isr());
     }
 
     /** Otherwise its leader could remove nobody from the ISR until it fetches. */
@@ -117,6 +117,42 @@ class AlterPartitionHandlerTest {
 
         assertEquals(ErrorCode.STALE_BROKER_EPOCH,
                 cluster.refusal(AlterPartitionHandler.CALL, stale).error());
+    }
+
+    @Test
+    void aLeaderResignsInFavorOfAnotherMember() {
+        AlterPartitionResponse.PartitionData result = alter(0, isr());
+
+        assertEquals(1, result.leaderId());
+        assertEquals(IntList.of(1, 2), result.isr());
+    }
+
+    @Test
+    void theLastIsrMemberCannotResign() {
+        alter(0, isr(0));
+
+        refused(ErrorCode.ELIGIBLE_LEADERS_NOT_AVAILABLE, 0, isr().partitionEpoch(1));
+    }
+
+    @Test
+    void aResignationFencesAProposalThatAddsTheReplica() {
+        alter(0, isr(0, 1));
+        assertEquals(ErrorCode.NONE, error(alter(2, isr().partitionEpoch(1)).errorCode()));
+
+        refused(ErrorCode.INVALID_UPDATE_VERSION, 0, isr(0, 1, 2).partitionEpoch(1));
+    }
+
+    @Test
+    void aReplicaStaysEligibleUntilItResignsAgain() {
+        cluster = ControllerFixture.withElr().brokers(3);
+        topic = cluster.createOne(assigned("orders", on(0, 1)).configs(List.of(CreatableTopicConfig.builder()
+                .name("min.insync.replicas").value("2").build()))).topicId();
+        refused(ErrorCode.INVALID_REQUEST, 2, isr());
+        alter(1, isr());
+        assertEquals(IntList.of(1), cluster.partition("orders", 0).elr());
+        alter(1, isr().partitionEpoch(1));
+
+        assertEquals(IntList.empty(), cluster.partition("orders", 0).elr());
     }
 
     private void refused(ErrorCode expected, int broker, PartitionData.Builder partition) {

@@ -113,8 +113,8 @@ class AlterPartitionReassignmentsHandlerTest {
         assertEquals(ErrorCode.INVALID_REPLICA_ASSIGNMENT, error(cancel().errorCode()),
                 "broker 0 left the ISR before the others");
         cluster.heartbeat(1);
-        cluster.assign(1, DirectoryIds.ofDamagedLog(ControllerFixture.directory(1)), topic, 0);
-        assertEquals(ErrorCode.INVALID_REPLICA_ASSIGNMENT, error(cancel().errorCode()), "broker 1 has a damaged log");
+        cluster.assign(1, DirectoryIds.LOST, topic, 0);
+        assertEquals(ErrorCode.INVALID_REPLICA_ASSIGNMENT, error(cancel().errorCode()), "broker 1 has no usable log");
         cluster.assign(1, ControllerFixture.directory(1), topic, 0);
         assertEquals(ErrorCode.NONE, error(cancel().errorCode()));
 

@@ -72,6 +72,11 @@ public final class LogCleaner {
         }
     }
 
+    /** Compacts a log again after its damage was repaired. */
+    public void onRepaired(PartitionLog log) {
+        uncleanable.remove(log);
+    }
+
     private void rest() {
         timer.startIn(Nanos.ofMillis(tools.settings().backoffMs()));
     }
@@ -157,7 +162,7 @@ public final class LogCleaner {
     private boolean isCleanable(PartitionLog log) {
         return log.config().compacts() && !log.isClosed() && log.isAppendable() && log.state().compaction == null
                 && !uncleanable.containsKey(log) && log.state().context.health().isOnline()
-                && !hasSegmentsBelowStart(log.state());
+                && !hasSegmentsBelowStart(log.state()) && log.damage().isEmpty();
     }
 
     /** Whether retention still has to delete segments. It cannot do that during a compaction. */

@@ -115,6 +115,9 @@ final class LogCompaction implements OngoingCompaction {
             end(Stage.ABANDONED);
             throw e;
         } catch (CorruptFileException | BadBatchException e) {
+            if (warmSegment != null) {
+                log.damage.suspect(warmSegment.baseOffset(), warmSegment.sizeBytes());
+            }
             failure = e;
             abandon();
             return false;
@@ -145,7 +148,7 @@ final class LogCompaction implements OngoingCompaction {
         }
         BatchCursor cursor = tools.chunks().load(segment, position);
         while (cursor.next() == BatchCursor.Step.BATCH) {
-            if (!map(cursor.batch())) {
+            if (!map(checked(segment, cursor.batch()))) {
                 segmentNumber = segments.size();
                 return true;
             }
@@ -153,6 +156,14 @@ final class LogCompaction implements OngoingCompaction {
         }
         advancePosition(segment, cursor);
         return true;
+    }
+
+    /** Returns a batch if its checksum is valid. A damaged key would supersede the records of another key. */
+    private static RecordBatch checked(Segment segment, RecordBatch batch) {
+        if (!batch.isCrcValid()) {
+            throw new CorruptFileException(segment.file().path(), "the checksum of " + batch + " is wrong");
+        }
+        return batch;
     }
 
     /** Whether the next bytes of a segment are in memory. If not, they are prefetched. */
@@ -276,10 +287,7 @@ final class LogCompaction implements OngoingCompaction {
         }
         BatchCursor cursor = tools.chunks().load(segment, position);
         while (cursor.next() == BatchCursor.Step.BATCH) {
-            RecordBatch batch = cursor.batch();
-            if (!batch.isCrcValid()) {
-                throw new CorruptFileException(segment.file().path(), "the checksum of " + batch + " is wrong");
-            }
+            RecordBatch batch = checked(segment, cursor.batch());
             BufferSlice left = tools.filter().filter(batch, transactions.isDiscarded(batch));
             if (left != null) {
                 output.add(left);

@@ -5,10 +5,8 @@ import dev.seedlog.base.Uuid;
 import dev.seedlog.env.DirectoryEntry;
 import dev.seedlog.env.Disk;
 import dev.seedlog.env.DiskException;
-import dev.seedlog.log.LogLocation;
 import dev.seedlog.log.PartitionLog;
 import dev.seedlog.log.file.LogFileNames;
-import dev.seedlog.log.file.PartitionMetadata;
 import dev.seedlog.log.file.SmallFiles;
 import dev.seedlog.log.segment.LogContext;
 import java.util.function.BooleanSupplier;
@@ -63,38 +61,6 @@ public final class LogDeleter {
                 + " delete it",
                 log.partition(), log.topicId(), log.logStartOffset(), log.logEndOffset(), renamed, reason,
                 log.sizeBytes());
-    }
-
-    /**
-     * Renames the directory of a log that could not be loaded, unless the log may be that of the partition's topic.
-     *
-     * @param current the partition's topic; zero if this broker has no replica of the partition
-     * @return whether there is no longer such a directory
-     */
-    boolean setAsideDamaged(TopicPartition partition, Uuid current) {
-        context.health().check();
-        String directory = LogLocation.of(context, partition).directory();
-        Uuid topicId = topicIdIn(directory);
-        if (!current.isZero() && (topicId.isZero() || topicId.equals(current))) {
-            return false;
-        }
-        forget.accept(partition);
-        // The operator may have deleted it.
-        if (context.disk().exists(directory)) {
-            StrayReason reason = StrayReason.of(topicId, current.isZero() ? StrayReason.NO_REPLICA
-                    : StrayReason.OTHER_TOPIC);
-            LOGGER.warn("The damaged log of {} with topic id {} is set aside as {}: {}. To free its space, delete it",
-                    partition, topicId, setAside(partition, directory, reason), reason);
-        }
-        return true;
-    }
-
-    private Uuid topicIdIn(String directory) {
-        try {
-            return PartitionMetadata.read(context.disk(), context.probes(), directory);
-        } catch (DiskException e) {
-            throw context.health().fail("reading the topic id in " + directory, e);
-        }
     }
 
     private String setAside(TopicPartition partition, String directory, StrayReason reason) {

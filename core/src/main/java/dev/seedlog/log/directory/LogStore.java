@@ -80,15 +80,4 @@ public interface LogStore extends CleanerCheckpoints {
     default void setAside(PartitionLog log, StrayReason reason) {
         deleter().setAside(log, reason);
     }
-
-    /**
-     * Renames the directory of a log that could not be loaded, unless the log may be that of the partition's topic.
-     *
-     * @param topicId the partition's topic; zero if this broker has no replica of the partition
-     * @return whether there is no longer such a directory
-     * @throws LogDirectoryOffline if that fails
-     */
-    default boolean setAsideDamaged(TopicPartition partition, Uuid topicId) {
-        return deleter().setAsideDamaged(partition, topicId);
-    }
 }

@@ -171,20 +171,22 @@ public final class ProducerReplay {
     private int replay(Segment segment, int batches) {
         if (!located) {
             if (!segment.locate(nextOffset, 0)) {
+                passTo(segment, endOffset);
                 return batches;
             }
             position = context.scan().position();
             located = true;
         }
-        BatchScan scan = context.scan().start(segment.file(), position, segment.sizeBytes(),
-                BatchScan.SCAN_BYTES);
+        BatchScan scan = segment.scan(position, BatchScan.SCAN_BYTES);
         int left = batches;
         while (left > 0) {
             BatchScan.Step step = scan.next();
             if (step == BatchScan.Step.INVALID) {
-                // Torn writes were truncated before, so this is damage. Skipping it would lose producer state.
+                // Torn writes were truncated before, so this is damage. The replay can resume when its range is known.
+                located = false;
                 throw corrupt(segment, scan, scan.problem());
             }
+            passTo(segment, step == BatchScan.Step.END ? endOffset : Math.min(endOffset, scan.batch().baseOffset()));
             if (step == BatchScan.Step.END || scan.batch().baseOffset() >= endOffset) {
                 break;
             }
@@ -205,6 +207,12 @@ public final class ProducerReplay {
             left--;
         }
         return left;
+    }
+
+    private void passTo(Segment segment, long offset) {
+        if (offset > nextOffset) {
+            segment.damage().onReplayed(nextOffset, offset, producers.firstOpenOffset());
+        }
     }
 
     private static CorruptFileException corrupt(Segment segment, BatchScan scan, String problem) {

@@ -310,8 +310,12 @@ public final class ProducerStates {
 
     /** The first offset of a transaction without a committed marker, or {@link Long#MAX_VALUE}. */
     public long firstUnstableOffset() {
-        long first = ongoing.isEmpty() ? Long.MAX_VALUE : ongoing.firstKey();
-        return unreplicated.isEmpty() ? first : Math.min(first, unreplicated.firstKey());
+        return unreplicated.isEmpty() ? firstOpenOffset() : Math.min(firstOpenOffset(), unreplicated.firstKey());
+    }
+
+    /** The first offset of the transactions without a marker; {@link Long#MAX_VALUE} if there is none. */
+    long firstOpenOffset() {
+        return ongoing.isEmpty() ? Long.MAX_VALUE : ongoing.firstKey();
     }
 
     /** The timestamp of the last batch in the oldest open transaction; {@link Long#MAX_VALUE} without one. */

@@ -8,6 +8,8 @@ import dev.seedlog.log.segment.Segment;
 import dev.seedlog.log.segment.SegmentTailCopy;
 import java.util.ArrayList;
 import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The part of a log after a damaged batch or a missing segment. Recovery truncates the log there; valid batches in
@@ -17,6 +19,8 @@ import java.util.List;
  * copies are durable, {@link #remove} takes the segments after it out of the log.
  */
 final class DamagedTail {
+
+    private static final Logger LOGGER = LoggerFactory.getLogger(DamagedTail.class);
 
     private final LogState log;
     private final String ending;
@@ -115,8 +119,16 @@ final class DamagedTail {
         return setAsideBytes;
     }
 
-    /** The suffix of the set-aside files. */
-    String ending() {
-        return ending;
+    /** Logs where and why the log ends, and what is set aside. */
+    void announce(long endOffset, String problem) {
+        if (setAsideBytes > 0) {
+            log.context.probes().hit("log.recovery.set-aside");
+            LOGGER.warn("Log {} ends at offset {}, where {}. {} bytes of valid batches behind it are set aside in files"
+                    + " that end with {}: rename one to end with .log to read it with kafka-dump-log, or delete it",
+                    log.directory, endOffset, problem, setAsideBytes, ending);
+        } else {
+            LOGGER.info("Log {} ends at offset {}, where {}; no valid batch follows", log.directory, endOffset,
+                    problem);
+        }
     }
 }

@@ -28,7 +28,7 @@ import org.slf4j.LoggerFactory;
  * <p>After a clean shutdown, recovery trusts all files. After a crash, it checks all segments from the recovery point
  * on. The log ends at the first damaged batch, decreasing leader epoch or lost segment. Recovery truncates the log
  * there and flushes that before anything is appended. Damage below the recovery point is no torn write, because those
- * records were flushed: the log does not load.
+ * records were flushed: the log loads with a damaged range ({@link DamageRecovery}), except for the metadata log.
  *
  * <p>Recovery deletes no valid batch, except below the log start. Valid batches after the log's end are set aside
  * ({@link DamagedTail}). If records are missing that a crash cannot take, the broker registers as one that lost data
@@ -66,6 +66,7 @@ public final class LogRecovery {
     private final RecoveryHints hints;
     private final MissingRecords missing;
     private final MissingSegments missingSegments;
+    private final DamageRecovery damage;
     private final TurnWrites turnWrites;
     private final PartitionLog.Listener listener;
     private final Runnable onForced;
@@ -105,6 +106,7 @@ public final class LogRecovery {
         this.hints = hints;
         this.missing = new MissingRecords(hints);
         this.missingSegments = new MissingSegments(log, missing);
+        this.damage = new DamageRecovery(log, hints);
         this.turnWrites = turnWrites;
         this.listener = listener;
         this.onForced = onForced;
@@ -187,10 +189,12 @@ public final class LogRecovery {
         mustForce |= LeftoverFiles.deleteOrphanIndexes(log.context.disk(), log.directory, entries, baseOffsets);
         // If the log start is unknown, records may be served again after their epochs were removed.
         long epochsFrom = hints.startKnown() || baseOffsets.isEmpty() ? Long.MAX_VALUE : baseOffsets.get(0);
-        trustsAll = hints.wasClosed(log.snapshots) & log.epochs.load(log.context, log.directory, epochsFrom);
+        boolean clean = hints.wasClosed(log.snapshots) & log.epochs.load(log.context, log.directory, epochsFrom);
         noteMissingBeginning();
         log.logStartOffset = hints.logStartOffset();
-        untrustedFrom = trustsAll ? Long.MAX_VALUE : hints.firstUntrusted(baseOffsets, log);
+        untrustedFrom = Math.min(clean ? Long.MAX_VALUE : hints.firstUntrusted(baseOffsets, log),
+                damage.readMarkers(entries, baseOffsets));
+        trustsAll = clean && untrustedFrom == Long.MAX_VALUE;
         stage = Stage.OPENING;
     }
 
@@ -249,6 +253,9 @@ public final class LogRecovery {
     }
 
     private void check() {
+        if (damage.advance()) {
+            return;
+        }
         if (check == null) {
             if (checking == distrusted.size()) {
                 endChecking();
@@ -263,6 +270,10 @@ public final class LogRecovery {
             return;
         }
         Segment segment = distrusted.get(checking);
+        if (damage.verifyAfter(check, segment)) {
+            check = null;
+            return;
+        }
         if (check.problem() != null) {
             beginCut(segment);
             return;
@@ -383,15 +394,7 @@ public final class LogRecovery {
     }
 
     private void cut(Segment segment) {
-        if (tail.setAsideBytes() > 0) {
-            log.context.probes().hit("log.recovery.set-aside");
-            LOGGER.warn("Log {} ends at offset {}, where {}. {} bytes of valid batches behind it are set aside in files"
-                    + " that end with {}: rename one to end with .log to read it with kafka-dump-log, or delete it",
-                    log.directory, check.endOffset(), check.problem(), tail.setAsideBytes(), tail.ending());
-        } else {
-            LOGGER.info("Log {} ends at offset {}, where {}; no valid batch follows", log.directory, check.endOffset(),
-                    check.problem());
-        }
+        tail.announce(check.endOffset(), check.problem());
         log.context.probes().hit("log.recovery.cut");
         beforeCut();
         while (log.segments.active() != segment) {
@@ -438,6 +441,7 @@ public final class LogRecovery {
             log.snapshots.deleteBehind(log.logEndOffset);
         }
         log.snapshots.deleteStrays(log.segments);
+        damage.addMarkedHoles();
         replay = log.replayProducers(distrusted);
         stage = Stage.REPLAYING;
     }
@@ -474,7 +478,7 @@ public final class LogRecovery {
     }
 
     private void replay() {
-        if (!replay.advance()) {
+        if (!damage.advance(replay)) {
             return;
         }
         for (Segment segment : distrusted) {
@@ -535,6 +539,7 @@ public final class LogRecovery {
                 if (cutPending) {
                     TruncationMarker.remove(log.context.disk(), log.directory);
                 }
+                damage.removeOutdatedMarkers();
                 if (loaded.recoveryPoint() == LogOffsets.NOT_KNOWN) {
                     loaded.flushes().request();
                 }

@@ -58,15 +58,11 @@ final class MissingSegments {
         if (startOffset >= endOffset) {
             return;
         }
-        if (log.isCopy()) {
+        if (!log.damage.isTolerated()) {
             throw new CorruptFileException(log.directory, "the segment at offset " + startOffset + " is missing");
         }
-        LOGGER.warn("Log {} lacks the offsets {} to {}, because their segments are missing", log.directory,
-                startOffset, endOffset - 1);
         log.context.probes().hit("log.recovery.hole");
         missing.vanished();
-        if (log.missingFrom < 0) {
-            log.missingFrom = Math.max(log.logStartOffset, log.segments.first().baseOffset());
-        }
+        log.damage.addMissing(startOffset, endOffset);
     }
 }

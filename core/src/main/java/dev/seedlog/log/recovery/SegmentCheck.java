@@ -52,11 +52,12 @@ final class SegmentCheck {
 
     /** Does a part of the work; true if it is complete. */
     boolean advance() {
-        BatchScan scan = log.context.scan().start(segment.file(), position, segment.sizeBytes(),
-                BatchScan.SCAN_BYTES);
+        BatchScan scan = segment.scan(position, BatchScan.SCAN_BYTES);
         long sliceEnd = position + SLICE_BYTES;
         while (problem == null && position < sliceEnd) {
             BatchScan.Step step = scan.next();
+            position = scan.position();
+            expectedOffset = Math.max(expectedOffset, segment.damage().endOffsetBefore(position));
             if (step == BatchScan.Step.END) {
                 return true;
             }

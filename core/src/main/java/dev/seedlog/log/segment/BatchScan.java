@@ -39,6 +39,7 @@ public final class BatchScan {
 
     private final Faults faults;
     private DiskFile file;
+    private SegmentDamage skipped;
     private long end;
     private int readAheadBytes;
     private long windowAt;
@@ -55,6 +56,7 @@ public final class BatchScan {
     /** Starts at {@code from}, where a batch must begin. The last one must end at {@code endPosition}. */
     public BatchScan start(DiskFile scanned, long from, long endPosition, int readAhead) {
         file = scanned;
+        skipped = null;
         end = endPosition;
         readAheadBytes = faults.at("log.scan.small") ? RecordBatch.HEADER_SIZE_BYTES : readAhead;
         windowBytes = 0;
@@ -65,9 +67,15 @@ public final class BatchScan {
         return this;
     }
 
+    /** Lets this scan pass over the known damage of its segment. */
+    public BatchScan skipping(SegmentDamage damage) {
+        skipped = damage.ranges().isEmpty() ? null : damage;
+        return this;
+    }
+
     /** Moves to the next batch. */
     public Step next() {
-        position = nextPosition;
+        position = skipped == null ? nextPosition : skipped.skip(nextPosition);
         long remaining = end - position;
         if (remaining <= 0) {
             return Step.END;

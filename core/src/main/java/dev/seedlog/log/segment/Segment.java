@@ -32,6 +32,7 @@ public final class Segment {
     private final OffsetIndex offsetIndex;
     private final TimeIndex timeIndex;
     private final TransactionIndex transactionIndex;
+    private final SegmentDamage damage = new SegmentDamage();
     private final long rollJitterMs;
     /** The suffixes of the file of batches and of the indexes while a compaction replaces them; else empty. */
     private String logEnding;
@@ -252,7 +253,7 @@ public final class Segment {
      */
     public boolean locate(long offset, int from) {
         int start = Math.max(from, offsetIndex.lookup(offset));
-        BatchScan scan = context.scan().start(file, start, sizeBytes, BatchScan.LOOKUP_BYTES);
+        BatchScan scan = scan(start, BatchScan.LOOKUP_BYTES);
         while (true) {
             BatchScan.Step step = scan.next();
             if (step == BatchScan.Step.END) {
@@ -288,6 +289,16 @@ public final class Segment {
         return true;
     }
 
+    /** Starts the shard's scan at a position. It skips known damage. */
+    public BatchScan scan(long position, int readAheadBytes) {
+        return context.scan().start(file, position, sizeBytes, readAheadBytes).skipping(damage);
+    }
+
+    /** The known damage. */
+    public SegmentDamage damage() {
+        return damage;
+    }
+
     /** The position at which a search for {@code offset} starts. */
     public int positionBefore(long offset) {
         return offsetIndex.lookup(offset);
@@ -317,7 +328,7 @@ public final class Segment {
         if (offset <= baseOffset) {
             return 0;
         }
-        return locate(offset, 0) ? (int) context.scan().position() : sizeBytes;
+        return damage.positionOfFirstFrom(offset, locate(offset, 0) ? (int) context.scan().position() : sizeBytes);
     }
 
     /** Removes the batches from {@code endOffset} on, which is not within a batch. */
@@ -331,6 +342,7 @@ public final class Segment {
         timeIndex.truncateTo(endOffset);
         transactionIndex.truncateTo(endOffset);
         file.truncate(position);
+        damage.truncateTo(position, endOffset);
         sizeBytes = position;
         bytesSinceIndexEntry = 0;
         maxTimestampMs = timeIndex.lastTimestamp();
@@ -345,7 +357,7 @@ public final class Segment {
     }
 
     private void noteTimestampsBehind(long offset) {
-        BatchScan scan = context.scan().start(file, offsetIndex.lookup(offset), sizeBytes, BatchScan.LOOKUP_BYTES);
+        BatchScan scan = scan(offsetIndex.lookup(offset), BatchScan.LOOKUP_BYTES);
         while (scan.next() == BatchScan.Step.BATCH) {
             noteTimestamp(scan.batch());
         }

@@ -236,7 +236,10 @@ public final class PartitionReader {
                 selector.servedByFollower();
             }
         } catch (LogDirectoryOffline | CorruptFileException e) {
-            partition.fail(lookup.errorOf(e));
+            ErrorCode error = lookup.errorOf(e);
+            // Another ISR member will serve the records, so the client gets an error that it retries.
+            boolean isLast = served instanceof PartitionLeader leader && leader.isrStatus().members() == 1;
+            partition.fail(isLast ? error : ErrorCode.KAFKA_STORAGE_ERROR);
             if (e instanceof CorruptFileException) {
                 metrics.mark(served.log().partition().topic(), TopicMeter.FAILED_FETCH_REQUESTS, 1);
             }

@@ -5,6 +5,7 @@ import dev.seedlog.base.Invariant;
 import dev.seedlog.base.Uuid;
 import dev.seedlog.log.EpochEnd;
 import dev.seedlog.log.PartitionLog;
+import dev.seedlog.log.RangeRepair;
 import dev.seedlog.log.append.AppendStatus;
 import dev.seedlog.record.BatchCursor;
 import dev.seedlog.record.RecordBatch;
@@ -15,7 +16,8 @@ import dev.seedlog.record.RecordBatch;
  *
  * <p>Invariants: the fetch offset is the log end offset, and everything before it is held by this replica. So there is
  * no fetch during a truncation, nor, with forced acknowledgements, before the log is flushed. The log is only truncated
- * to offsets from the current leader, never to this broker's own high watermark.
+ * to offsets from the current leader, never to this broker's own high watermark. A log with damage is fetched at its
+ * first damaged range instead ({@link FollowerRepair}).
  */
 public final class FollowedPartition {
 
@@ -28,6 +30,8 @@ public final class FollowedPartition {
     private final BatchCursor cursor = new BatchCursor();
     private FollowerStage stage = FollowerStage.FETCHING;
     private BufferSlice appendAfterTruncation;
+    /** Null unless the log has damage. */
+    private FollowerRepair repair;
     private long leaderHighWatermark = UNKNOWN;
     private long leaderStartOffset = UNKNOWN;
     /** The offsets that the leader has for this partition, if it is in the fetch session. */
@@ -61,7 +65,23 @@ public final class FollowedPartition {
             // Removes the epochs in which this broker was the leader and appended nothing.
             log.truncateTo(log.logEndOffset());
         }
+        beginRepair();
         forceIfItCounts();
+    }
+
+    private void beginRepair() {
+        RangeRepair first = RangeRepair.ofFirstRange(log);
+        repair = first == null ? null : new FollowerRepair(log, first);
+    }
+
+    /** The repair of the log's damage; null without damage. */
+    FollowerRepair repair() {
+        return repair;
+    }
+
+    /** The offset of the next fetch. */
+    long fetchOffset() {
+        return repair == null ? log.logEndOffset() : repair.fetchOffset();
     }
 
     private void forceIfItCounts() {
@@ -102,7 +122,7 @@ public final class FollowedPartition {
 
     /** Whether the partition can be fetched. */
     boolean isReady() {
-        return stage == FollowerStage.FETCHING && !throttled && !isForcing();
+        return stage == FollowerStage.FETCHING && !throttled && !isForcing() && (repair == null || repair.isFetching());
     }
 
     /** Whether the partition waits for a flush or a truncation. */
@@ -137,9 +157,9 @@ public final class FollowedPartition {
         return log.config().forcesAcknowledged() && log.forcedEndOffset() < log.logEndOffset();
     }
 
-    /** The epoch of the last record, or -1. */
+    /** The epoch of the last record, or -1. During a repair it is that of the wanted record, which the log had. */
     int lastEpoch() {
-        return log.leaderEpochs().latestEpoch();
+        return repair == null ? log.leaderEpochs().latestEpoch() : log.leaderEpochs().epochOf(fetchOffset());
     }
 
     boolean inSession() {
@@ -148,13 +168,13 @@ public final class FollowedPartition {
 
     /** Whether the leader's offsets for this partition are outdated. */
     boolean movedInSession() {
-        return !inSession || sessionOffset != log.logEndOffset() || sessionLastEpoch != lastEpoch()
+        return !inSession || sessionOffset != fetchOffset() || sessionLastEpoch != lastEpoch()
                 || sessionHighWatermark != log.highWatermark() || sessionStartOffset != log.logStartOffset();
     }
 
     void setInSession() {
         inSession = true;
-        sessionOffset = log.logEndOffset();
+        sessionOffset = fetchOffset();
         sessionLastEpoch = lastEpoch();
         sessionHighWatermark = log.highWatermark();
         sessionStartOffset = log.logStartOffset();
@@ -166,7 +186,7 @@ public final class FollowedPartition {
 
     /** Whether the response to the current fetch continues this log. */
     boolean isAnsweredBySession() {
-        return inSession && stage == FollowerStage.FETCHING && sessionOffset == log.logEndOffset();
+        return inSession && stage == FollowerStage.FETCHING && sessionOffset == fetchOffset();
     }
 
     long retryAtNanos() {
@@ -201,12 +221,16 @@ public final class FollowedPartition {
                     || batch.recordCount() < 0 || batch.partitionLeaderEpoch() < 0 || batch.baseOffset() < end) {
                 return "the batch at " + batch.baseOffset() + " is damaged";
             }
-            checkForGap(end == UNKNOWN ? log.logEndOffset() : end, batch);
+            checkForGap(end == UNKNOWN ? fetchOffset() : end, batch);
             end = batch.nextOffset();
             lengthBytes += batch.sizeBytes();
         }
         if (step == BatchCursor.Step.CORRUPT) {
             return cursor.problem();
+        }
+        if (repair != null) {
+            repair.take(records.slice(0, lengthBytes), leaderHighWatermark);
+            return null;
         }
         return lengthBytes == 0 ? null : appendWhole(records.slice(0, lengthBytes));
     }
@@ -258,8 +282,10 @@ public final class FollowedPartition {
 
     /** Applies the leader's high watermark and log start offset, after the records are written. */
     void applyLeaderOffsets() {
-        if (leaderHighWatermark > log.highWatermark()) {
-            log.highWatermark(leaderHighWatermark);
+        // During a repair, the records after the fetch offset may still diverge from the leader's.
+        long committedEnd = repair == null ? leaderHighWatermark : Math.min(leaderHighWatermark, repair.agreedOffset());
+        if (committedEnd > log.highWatermark()) {
+            log.highWatermark(committedEnd);
         }
         if (stage == FollowerStage.FETCHING && leaderStartOffset > log.logStartOffset()) {
             log.deleteRecordsBefore(Math.min(leaderStartOffset, log.highWatermark()));
@@ -316,6 +342,7 @@ public final class FollowedPartition {
             return;
         }
         become(FollowerStage.FETCHING);
+        beginRepair();
         if (appendAfterTruncation != null) {
             BufferSlice batches = appendAfterTruncation;
             appendAfterTruncation = null;

@@ -51,7 +51,7 @@ final class FollowerRequests {
 
     private FetchPartition position(FollowedPartition partition) {
         return FetchPartition.builder().partition(partition.partition())
-                .currentLeaderEpoch(partition.leaderEpoch()).fetchOffset(partition.log().logEndOffset())
+                .currentLeaderEpoch(partition.leaderEpoch()).fetchOffset(partition.fetchOffset())
                 .lastFetchedEpoch(partition.lastEpoch()).logStartOffset(partition.log().logStartOffset())
                 .partitionMaxBytes(settings.partitionMaxBytes()).highWatermark(partition.log().highWatermark())
                 .build();

@@ -73,6 +73,11 @@ final class OffsetLocator {
         } else if (offset > end) {
             partition.truncateFullyAndStartAt(offset);
             listener.onLocated(partition);
+        } else if (partition.repair() != null && offset > partition.fetchOffset()) {
+            // The leader has deleted the damaged records.
+            partition.repair().probeFrom(offset);
+            partition.become(FollowerStage.FETCHING);
+            listener.onLocated(partition);
         } else {
             // The leader's log has changed, and the offset is in range now.
             listener.onNotLocated(partition, ErrorCode.OFFSET_OUT_OF_RANGE);
@@ -104,6 +109,7 @@ final class OffsetLocator {
             } catch (LogDirectoryOffline e) {
                 listener.onUnusable(partition, e);
             } catch (CorruptFileException e) {
+                partition.log().damage().suspect(e);
                 listener.onNotLocated(partition, ErrorCode.KAFKA_STORAGE_ERROR);
             }
         }

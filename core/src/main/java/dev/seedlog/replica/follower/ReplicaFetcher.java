@@ -1,5 +1,6 @@
 package dev.seedlog.replica.follower;
 
+import dev.seedlog.base.BufferSlice;
 import dev.seedlog.base.HostPort;
 import dev.seedlog.base.Nanos;
 import dev.seedlog.env.CloseReason;
@@ -244,7 +245,8 @@ final class ReplicaFetcher {
         } catch (LogDirectoryOffline e) {
             unusable(partition, e);
         } catch (CorruptFileException e) {
-            // The epoch end cannot be read from the log. A copy of the log may be restored.
+            // The epoch end cannot be found in the log until the damage is known.
+            partition.log().damage().suspect(e);
             LOG.warn("{}: {}", partition, e.getMessage());
             backOff(partition, e.getMessage());
         }
@@ -284,6 +286,8 @@ final class ReplicaFetcher {
             if (partition.isGapped()) {
                 env.probes().hit("replica.gap");
             }
+        } else if (partition.repair() != null) {
+            partition.append(BufferSlice.EMPTY);
         }
         touched.add(partition);
     }

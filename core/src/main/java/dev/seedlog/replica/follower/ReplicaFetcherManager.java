@@ -65,6 +65,11 @@ public interface ReplicaFetcherManager {
     /** The leader epoch in which a log is followed, or {@link #NO_EPOCH}. */
     int epochOf(PartitionLog log);
 
+    /** Whether a followed log has damage that needs a truncation, and its leader has sent what that would remove. */
+    default boolean isRefetchable(PartitionLog log) {
+        return false;
+    }
+
     /** Stops following a partition. */
     void unfollow(PartitionLog log);
 

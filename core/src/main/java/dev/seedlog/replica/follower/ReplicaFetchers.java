@@ -82,6 +82,13 @@ public final class ReplicaFetchers implements ReplicaFetcherManager {
     }
 
     @Override
+    public boolean isRefetchable(PartitionLog log) {
+        Followed followed = byLog.get(log);
+        return followed != null && followed.partition.stage() == FollowerStage.FETCHING
+                && followed.partition.repair() != null && followed.partition.repair().isRefetchable();
+    }
+
+    @Override
     public void unfollow(PartitionLog log) {
         Followed followed = byLog.remove(log);
         if (followed != null) {

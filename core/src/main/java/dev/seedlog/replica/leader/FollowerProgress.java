@@ -1,5 +1,7 @@
 package dev.seedlog.replica.leader;
 
+import dev.seedlog.log.DamagedRanges;
+
 /**
  * The state of one follower at its leader, from the follower's fetches in this leader epoch.
  *
@@ -17,6 +19,7 @@ final class FollowerProgress {
     private long endOffset = UNKNOWN;
     private long startOffset = UNKNOWN;
     private long leaderEndAtLastFetch = UNKNOWN;
+    private int sentBytes;
     private long lastFetchNanos;
     private boolean everCaughtUp;
     private long caughtUpNanos;
@@ -74,13 +77,29 @@ final class FollowerProgress {
             // The follower has everything that the leader had at the last fetch, so it was caught up at that time.
             caughtUpNanos = everCaughtUp ? Math.max(caughtUpNanos, lastFetchNanos) : lastFetchNanos;
             everCaughtUp = true;
+        } else if (offset < endOffset) {
+            // The follower repairs its log, or has lost records. The high watermark must not wait for it.
+            everCaughtUp = false;
         }
+        sentBytes = 0;
         hasFetched = true;
         brokerEpoch = epoch;
         endOffset = offset;
         startOffset = logStartOffset;
         leaderEndAtLastFetch = Math.max(leaderEndAtLastFetch, leaderEndOffset);
         lastFetchNanos = nowNanos;
+    }
+
+    /** Records the size of the batches that were read for the last fetch. */
+    void sent(int sizeBytes) {
+        sentBytes = sizeBytes;
+    }
+
+    /** Suspects the batches of the last response if the follower fetches them again: it may have rejected them. */
+    void checkProgress(long fetchOffset, DamagedRanges damage) {
+        if (fetchOffset == endOffset && sentBytes > 0) {
+            damage.suspect(fetchOffset, sentBytes);
+        }
     }
 
     /**

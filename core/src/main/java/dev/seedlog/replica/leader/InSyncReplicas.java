@@ -104,6 +104,14 @@ final class InSyncReplicas {
         return followers.get(brokerId);
     }
 
+    /** Records the size of the batches that were read for a broker, if it still has a replica. */
+    void sent(int brokerId, int sizeBytes) {
+        FollowerProgress follower = followers.get(brokerId);
+        if (follower != null) {
+            follower.sent(sizeBytes);
+        }
+    }
+
     /** Whether a reassignment adds a broker's replica. */
     boolean isAdded(int brokerId) {
         return assignment.adding().containsInt(brokerId);

@@ -275,6 +275,7 @@ public final class PartitionLeader extends ServedPartition {
 
     /** Counts bytes that were read for a follower, for reassignments and for the throttle. */
     public void sent(int brokerId, int sizeBytes) {
+        replicas.sent(brokerId, sizeBytes);
         if (replicas.isAdded(brokerId)) {
             tools.topics().mark(log.partition().topic(), TopicMeter.REASSIGNMENT_BYTES_OUT, sizeBytes);
         }
@@ -309,6 +310,7 @@ public final class PartitionLeader extends ServedPartition {
         if (follower == null || isEpochEnded() || offset < log.logStartOffset() || offset > log.logEndOffset()) {
             return;
         }
+        follower.checkProgress(offset, log.damage());
         long before = follower.endOffset();
         long startBefore = follower.startOffset();
         follower.fetched(brokerEpoch, offset, logStartOffset, log.logEndOffset(), context.nowNanos());

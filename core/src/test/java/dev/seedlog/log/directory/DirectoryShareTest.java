@@ -107,21 +107,6 @@ class DirectoryShareTest {
     }
 
     @Test
-    void aDamagedLogThatIsSetAsideDoesNotPreventIt() {
-        PartitionLog log = withRecords();
-        closeShare();
-        world.stop();
-        start();
-        assertFalse(share.setAsideDamaged(THEIRS, log.topicId()));
-        assertTrue(share.setAsideDamaged(THEIRS, new Uuid(1, 3)));
-        assertEquals(List.of(), share.partitions());
-        closeShare();
-        world.stop();
-        start();
-        assertTrue(world.directory.stoppedCleanly());
-    }
-
-    @Test
     void theOwnersCheckpointCoversTheShare() {
         PartitionLog log = withRecords();
         log.highWatermark(3);

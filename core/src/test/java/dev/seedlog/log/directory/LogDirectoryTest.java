@@ -15,6 +15,7 @@ import dev.seedlog.log.Batches;
 import dev.seedlog.log.LogWorld;
 import dev.seedlog.log.MemoryDisk;
 import dev.seedlog.log.PartitionLog;
+import dev.seedlog.log.RangeRepair;
 import dev.seedlog.log.append.AppendResult;
 import dev.seedlog.log.append.AppendStatus;
 import dev.seedlog.log.config.LogConfig;
@@ -148,7 +149,7 @@ class LogDirectoryTest {
     }
 
     @Test
-    void rejectsALogWhoseProducersAreLostBehindDamage() {
+    void rebuildsTheProducersAroundDamage() {
         world.faults = "log.roll"::equals;
         written(8);
         world.stop();
@@ -160,8 +161,10 @@ class LogDirectoryTest {
         }
         damageFirstSegment();
         world.start();
-        assertNull(world.load());
-        assertTrue(world.recovery.failure().getMessage().contains(LOG), world.recovery.failure().getMessage());
+        PartitionLog log = world.load();
+        assertFalse(RangeRepair.ofFirstRange(log).canOverwrite(), "the producer state lacks the batch");
+        assertEquals(AppendStatus.DUPLICATE,
+                LogWorld.append(log, Batches.at(1_000).producer(5, 0, 14).records(2, 50), 2).status());
     }
 
     @Test
@@ -309,8 +312,9 @@ class LogDirectoryTest {
         damaged[damaged.length / 2] ^= 1;
         disk.put(LOG, damaged);
         world.start();
-        assertNull(world.load());
-        assertTrue(world.recovery.failure().getMessage().contains(LOG), world.recovery.failure().getMessage());
+        PartitionLog loaded = world.load();
+        assertEquals(1, loaded.damage().all().size());
+        assertEquals(20, loaded.logEndOffset());
         assertEquals(damaged.length, disk.content(LOG).length);
         assertNull(world.offline, "the other logs of the directory can be used");
     }

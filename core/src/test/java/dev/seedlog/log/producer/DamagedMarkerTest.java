@@ -1,8 +1,6 @@
 package dev.seedlog.log.producer;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertNotNull;
-import static org.junit.jupiter.api.Assertions.assertNull;
 
 import dev.seedlog.log.Batches;
 import dev.seedlog.log.LogWorld;
@@ -23,7 +21,7 @@ class DamagedMarkerTest {
 
     /** A flipped bit makes the commit an abort. */
     @Test
-    void aLogIsNotLoadedFromAMarkerThatIsDamaged() {
+    void aTransactionIsUndecidedWhileItsMarkerIsDamaged() {
         PartitionLog log = world.create();
         LogWorld.append(log, Batches.at(world.nowMs).producer(5, 0, 0).transactional().records(1, 5), 0);
         UnsafeBuffer commit = Batches.at(world.nowMs).producer(5, 0, -1).marker(true, 1);
@@ -38,13 +36,21 @@ class DamagedMarkerTest {
         content[content.length - TYPE_FROM_END] ^= 1;
         disk.put(segment, content);
         world.start();
-        assertNull(world.load());
+        PartitionLog damaged = world.load();
+        // This marker ends a later transaction of the producer, and must not decide the first one.
+        LogWorld.append(damaged, Batches.at(world.nowMs).producer(5, 0, 1).transactional().records(1, 5), 0);
+        UnsafeBuffer next = Batches.at(world.nowMs).producer(5, 0, -1).marker(true, 1);
+        damaged.appendAsLeader(next, 0, next.capacity(), 0, AppendOrigin.COORDINATOR);
+        world.turn();
+        damaged.highWatermark(4);
+        assertEquals(0, damaged.lastStableOffset());
 
         disk.kill();
-        content[content.length - TYPE_FROM_END] ^= 1;
-        disk.put(segment, content);
+        byte[] restored = disk.content(segment).clone();
+        restored[content.length - TYPE_FROM_END] ^= 1;
+        disk.put(segment, restored);
         PartitionLog repaired = world.start().load();
-        assertNotNull(repaired);
-        assertEquals(2, repaired.logEndOffset());
+        repaired.highWatermark(4);
+        assertEquals(4, repaired.lastStableOffset());
     }
 }

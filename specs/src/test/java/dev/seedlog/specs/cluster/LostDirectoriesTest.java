@@ -63,15 +63,14 @@ class LostDirectoriesTest {
         cluster.awaitReady();
     }
 
-    /** Damages forced records of a log, with which broker 1 must start. Returns the path of the log. */
-    private String damageLogOfOrders() {
+    /** Damages forced records of a log, with which broker 1 must start. */
+    private void damageLogOfOrders() {
         String log = (isInOther(1, "orders") ? OTHER : "/data") + "/orders-0";
         // The recovery point is after the records by then.
         cluster.world.runFor(70 * SimCluster.SECOND);
         cluster.member(1).machine().kill();
         flipOneBit(log);
         startAgain(1);
-        return log;
     }
 
     private void moveUntilTheMetadataNamesTheTarget(SimTopic topic) {
@@ -161,20 +160,6 @@ class LostDirectoriesTest {
     }
 
     @Test
-    void aDeletedDamagedLogIsReplicatedAgain() {
-        cluster = cluster(1).with("log.flush.interval.messages", "1");
-        SimTopic topic = startWithTopics("orders").get(0);
-        String log = damageLogOfOrders();
-        // The replica leaves the ISR at once, not only after replica.lag.time.max.ms.
-        topic.awaitLeader(1, 2).produceAll(2, 3);
-        cluster.member(1).machine().kill();
-        disk(1).loseDirectory(log);
-        startAgain(1);
-        topic.awaitIsr(2, 1, 2);
-        assertEquals(topic.acknowledged, topic.awaitAllRead(2));
-    }
-
-    @Test
     void aReplicaStaysEligibleWhileTheSourceOfItsMoveIsOffline() {
         SimTopic topic = startWithOrdersInOther();
         moveUntilTheMetadataNamesTheTarget(topic);
@@ -251,55 +236,9 @@ class LostDirectoriesTest {
     }
 
     @Test
-    void theOnlyReplicaIsServedAgainOnceItsDamagedFileIsRestored() {
-        cluster = cluster(1).with("log.flush.interval.messages", "1");
-        startWithTopics();
-        SimTopic topic = new SimTopic(cluster, "orders", 1, 1);
-        topic.produceAll(1, 5);
-        String log = damageLogOfOrders();
-        topic.awaitLeader(2, -1);
-        cluster.member(1).machine().kill();
-        flipOneBit(log);
-        startAgain(1);
-        topic.awaitLeader(2, 1).produceAll(1, 3);
-        assertEquals(topic.acknowledged, topic.awaitAllRead(1));
-    }
-
-    /** Seed 20261226601034: broker 2 was elected without its unflushed records, and the restored log was truncated. */
-    @Test
-    void aRestoredReplicaLeadsIfTheOtherLostRecords() {
+    void anEligibleReplicaDoesNotLeadAfterItsDirectoryIsRemoved() {
         SimTopic topic = startWithOrdersInOther();
-        assertRestoredLogSurvives(topic, damageLogOfOrders());
-    }
-
-    @Test
-    void aRestoredSourceOfAMoveLeadsIfTheOtherLostRecords() {
-        SimTopic topic = startWithOrdersInOther();
-        cluster.world.runFor(70 * SimCluster.SECOND);
-        moveUntilTheMetadataNamesTheTarget(topic);
-        cluster.member(1).machine().kill();
-        flipOneBit(OTHER + "/orders-0");
-        startAgain(1);
-        assertRestoredLogSurvives(topic, OTHER + "/orders-0");
-    }
-
-    /** Broker 2 loses its log, and then the damaged log of broker 1 is restored. */
-    private void assertRestoredLogSurvives(SimTopic topic, String log) {
-        topic.awaitIsr(2, 2);
-        cluster.member(2).machine().kill();
-        disk(2).loseDirectory((isInOther(2, "orders") ? OTHER : "/data") + "/orders-0");
-        startAgain(2);
-        cluster.member(1).machine().kill();
-        flipOneBit(log);
-        startAgain(1);
-        topic.awaitIsr(2, 1, 2);
-        assertEquals(topic.acknowledged, topic.awaitAllRead(2));
-    }
-
-    @Test
-    void aDamagedReplicaDoesNotLeadAfterItsDirectoryIsRemoved() {
-        SimTopic topic = startWithOrdersInOther();
-        damageLogOfOrders();
+        restartWithUnreadable(OTHER);
         topic.awaitIsr(2, 2);
         cluster.member(2).machine().kill();
         // The replica stays eligible, because its directory may return.
@@ -314,9 +253,9 @@ class LostDirectoriesTest {
     }
 
     @Test
-    void aRestoredReplicaDoesNotLeadIfItsDirectoryMayHaveLostRecords() {
+    void anEligibleReplicaDoesNotLeadIfItsDirectoryMayHaveLostRecords() {
         SimTopic topic = startWithOrdersInOther();
-        String log = damageLogOfOrders();
+        restartWithUnreadable(OTHER);
         topic.awaitIsr(2, 2);
         cluster.member(2).machine().kill();
         restartWithUnreadable(OTHER);
@@ -324,26 +263,9 @@ class LostDirectoriesTest {
         cluster.member(1).machine().stop();
         cluster.await("broker 1 has stopped", () -> !cluster.member(1).machine().running());
         cluster.member(1).machine().powerCut();
-        flipOneBit(log);
         startAgain(1);
         startAgain(2);
         assertEquals(2, topic.awaitIsr(2, 1, 2).seenBy(2).leaderId());
-    }
-
-    @Test
-    void theLastLeaderDoesNotLeadAfterItsDamagedLogIsDeleted() {
-        cluster = cluster(1).with("log.flush.interval.messages", "1");
-        SimTopic topic = startWithTopics("orders").get(0);
-        cluster.member(2).machine().kill();
-        topic.awaitIsr(1, 1);
-        String log = damageLogOfOrders();
-        topic.awaitLeader(1, -1);
-        cluster.member(1).machine().kill();
-        disk(1).loseDirectory(log);
-        startAgain(1);
-        startAgain(2);
-        topic.awaitIsr(2, 1, 2);
-        assertEquals(topic.acknowledged, topic.awaitAllRead(2));
     }
 
     @Test

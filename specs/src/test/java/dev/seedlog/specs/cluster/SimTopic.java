@@ -25,6 +25,8 @@ import dev.seedlog.wire.message.CreateTopicsRequest.CreatableReplicaAssignment;
 import dev.seedlog.wire.message.CreateTopicsRequest.CreatableTopic;
 import dev.seedlog.wire.message.CreateTopicsRequest.CreatableTopicConfig;
 import dev.seedlog.wire.message.CreateTopicsResponse;
+import dev.seedlog.wire.message.DeleteRecordsRequest;
+import dev.seedlog.wire.message.DeleteRecordsResponse;
 import dev.seedlog.wire.message.DeleteTopicsRequest;
 import dev.seedlog.wire.message.DeleteTopicsResponse;
 import dev.seedlog.wire.message.FetchRequest;
@@ -115,6 +117,14 @@ final class SimTopic {
                         .build())).build(), DeleteTopicsResponse::read);
         assertEquals(0, answer.responses().get(0).errorCode());
         cluster.await("the topic is deleted", () -> !cluster.sees(member, name));
+    }
+
+    /** Advances the log start at the leader, without waiting for its followers. */
+    void deleteRecordsBefore(int leader, long offset) {
+        cluster.call(cluster.member(leader).clients(), Api.DELETE_RECORDS, 2, DeleteRecordsRequest.builder()
+                .timeoutMs(0).topics(List.of(DeleteRecordsRequest.DeleteRecordsTopic.builder().name(name)
+                        .partitions(List.of(DeleteRecordsRequest.DeleteRecordsPartition.builder().offset(offset)
+                                .build())).build())).build(), DeleteRecordsResponse::read);
     }
 
     /** Moves the partition to other brokers, without waiting for them. */

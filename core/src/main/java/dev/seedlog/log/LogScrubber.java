@@ -1,0 +1,149 @@
+package dev.seedlog.log;
+
+import dev.seedlog.base.Nanos;
+import dev.seedlog.env.RandomSource;
+import dev.seedlog.env.ShardEnv;
+import dev.seedlog.env.Timer;
+import dev.seedlog.metric.Meter;
+import dev.seedlog.metric.MetricName;
+import dev.seedlog.metric.MetricReport;
+import java.util.ArrayDeque;
+import java.util.Collections;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Supplier;
+
+/**
+ * Finds damage in the logs of a shard before a reader needs the records. A pass verifies all logs at a limited rate,
+ * and the next one starts after a pause. {@linkplain DamagedRanges#suspect Suspected} bytes are verified at once.
+ */
+public final class LogScrubber {
+
+    /** The rate for suspected bytes. It is limited too, because a client can cause a suspicion again and again. */
+    private static final double SUSPECTED_BYTES_PER_SECOND = 256 * 1_024 * 1_024;
+    /** A smaller slice counts as this much, because it needs a disk access all the same. */
+    private static final int MIN_SLICE_BYTES = 16 * 1_024;
+    private static final double NANOS_PER_SECOND = 1_000_000_000;
+
+    private final Supplier<List<PartitionLog>> logs;
+    private final long pauseNanos;
+    private final RandomSource random;
+    private final Meter verifiedBytes;
+    private final ArrayDeque<PartitionLog> leftInPass = new ArrayDeque<>();
+    private final Set<PartitionLog> suspected = new LinkedHashSet<>();
+    private final Worker passes;
+    private final Worker suspicions;
+    private boolean stopped;
+
+    /**
+     * Creates a scrubber that is not started yet.
+     *
+     * @param logs returns a new list of all logs of the shard
+     * @param bytesPerSecond the shard's share of {@code seedlog.scrub.bytes.per.second}; 0 for no passes
+     * @param pauseMs {@code seedlog.scrub.pause.ms}
+     */
+    public LogScrubber(ShardEnv env, Supplier<List<PartitionLog>> logs, double bytesPerSecond, long pauseMs) {
+        this.logs = logs;
+        this.pauseNanos = Nanos.ofMillis(pauseMs);
+        this.random = env.random().fork("log scrubber");
+        this.verifiedBytes = new Meter("bytes", env.clock()::nanoTime);
+        this.passes = new Worker(env, "log scrubber", bytesPerSecond, this::nextInPass);
+        this.suspicions = new Worker(env, "log verification", SUSPECTED_BYTES_PER_SECOND, this::nextSuspected);
+    }
+
+    /** Starts the first pass after a pause. */
+    public void start() {
+        if (passes.bytesPerSecond > 0) {
+            passes.timer.startIn(pauseNanos);
+        }
+    }
+
+    /** Stops for good. */
+    public void stop() {
+        stopped = true;
+        passes.timer.stop();
+        suspicions.timer.stop();
+    }
+
+    /** Verifies the suspected bytes of a log. */
+    public void verifySuspected(PartitionLog log) {
+        suspected.add(log);
+        suspicions.wake();
+    }
+
+    /** Reports the verified bytes. */
+    public void report(MetricReport report) {
+        report.add(MetricName.of("kafka.log", "LogScrubber", "VerifiedBytesPerSec"), verifiedBytes);
+    }
+
+    private ScrubJob nextInPass() {
+        if (leftInPass.isEmpty()) {
+            if (passes.job != null) {
+                passes.timer.startIn(pauseNanos);
+                return null;
+            }
+            // A node that restarts before a pass ends must not leave out the same logs each time.
+            List<PartitionLog> all = logs.get();
+            Collections.rotate(all, random.nextInt(all.size() + 1));
+            leftInPass.addAll(all);
+        }
+        PartitionLog log = leftInPass.poll();
+        if (log == null) {
+            passes.timer.startIn(pauseNanos);
+            return null;
+        }
+        return new ScrubJob(log.state(), log.logStartOffset(), Long.MAX_VALUE, passes::wake);
+    }
+
+    private ScrubJob nextSuspected() {
+        while (!suspected.isEmpty()) {
+            PartitionLog log = suspected.iterator().next();
+            suspected.remove(log);
+            DamagedRanges.Suspicion suspicion = log.damage().takeSuspicion();
+            if (suspicion != null) {
+                // Its other suspicions wait behind those of other logs.
+                suspected.add(log);
+                // The verification starts at an index entry before the offset.
+                return new ScrubJob(log.state(), suspicion.offset(),
+                        suspicion.sizeBytes() + SegmentVerification.SLICE_BYTES, suspicions::wake);
+            }
+        }
+        return null;
+    }
+
+    /** Runs one job after the other at a limited rate. */
+    private final class Worker {
+        private final Timer timer;
+        private final double bytesPerSecond;
+        private final Supplier<ScrubJob> jobs;
+        /** The current or the last job; null if {@code jobs} had none. */
+        private ScrubJob job;
+
+        private Worker(ShardEnv env, String name, double bytesPerSecond, Supplier<ScrubJob> jobs) {
+            this.timer = env.timers().create(name, this::advance);
+            this.bytesPerSecond = bytesPerSecond;
+            this.jobs = jobs;
+        }
+
+        private void wake() {
+            if (!stopped && !timer.armed()) {
+                timer.startIn(0);
+            }
+        }
+
+        private void advance() {
+            if (job == null || job.isDone()) {
+                job = jobs.get();
+            }
+            if (job == null) {
+                return;
+            }
+            int sizeBytes = job.isDone() ? 0 : job.advance();
+            if (sizeBytes != ScrubJob.WAITING) {
+                verifiedBytes.mark(sizeBytes);
+                timer.startIn((long) (Math.max(sizeBytes, MIN_SLICE_BYTES) / bytesPerSecond * NANOS_PER_SECOND));
+            }
+        }
+    }
+}

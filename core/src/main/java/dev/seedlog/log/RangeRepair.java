@@ -1,0 +1,123 @@
+package dev.seedlog.log;
+
+import dev.seedlog.base.BufferSlice;
+import dev.seedlog.env.DiskException;
+import dev.seedlog.env.DiskFile;
+import dev.seedlog.env.OpenMode;
+import dev.seedlog.log.file.LogFileNames;
+import dev.seedlog.log.segment.DamagedRange;
+import dev.seedlog.log.segment.Segment;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The two ways to repair a damaged range of a log: a truncation before it, or an overwrite with the original batches.
+ *
+ * <p>An overwrite begins when a copy of the damaged bytes is durable. No valid byte of the segment changes, so a crash
+ * at any step leaves the range damaged or repaired, and the indexes stay right.
+ */
+public final class RangeRepair {
+
+    private static final Logger LOGGER = LoggerFactory.getLogger(RangeRepair.class);
+    private static final int MAX_OVERWRITE_BYTES = 16 * 1_024 * 1_024;
+
+    private final LogState log;
+    private final Segment segment;
+    private final DamagedRange range;
+    private byte[] batches;
+    private String copyPath;
+
+    private RangeRepair(LogState log, DamagedRange range) {
+        this.log = log;
+        this.segment = log.damage.segmentOf(range);
+        this.range = range;
+    }
+
+    /** The repair of a log's first damaged range; null if it has none. */
+    public static RangeRepair ofFirstRange(PartitionLog log) {
+        if (!log.damage().isEmpty()) {
+            log.damage().refresh();
+        }
+        return log.damage().isEmpty() ? null : new RangeRepair(log.state(), log.damage().all().get(0));
+    }
+
+    /** The range. */
+    public DamagedRange range() {
+        return range;
+    }
+
+    /** Where the log must be truncated to fetch the range again: at the start of its segment, or of the log. */
+    public long refetchOffset() {
+        long offset = range.isHole() ? range.startOffset() : segment.baseOffset();
+        return offset < log.compactedBelow ? log.logStartOffset : Math.max(offset, log.logStartOffset);
+    }
+
+    /**
+     * Whether the original batches alone repair the range. They do not if the producer state was rebuilt without them.
+     * In the compacted part, another replica may still have records whose tombstones this one has removed.
+     */
+    public boolean canOverwrite() {
+        return log.damage.segmentOf(range) == segment && !segment.damage().isSkippedByReplay() && !range.isHole()
+                && range.overlaps(log.logStartOffset, log.logEndOffset) && range.sizeBytes() <= MAX_OVERWRITE_BYTES
+                && range.startOffset() >= Math.max(log.logStartOffset, log.compactedBelow);
+    }
+
+    /** Sets the damaged bytes aside, and writes the original batches in their place. The log reports the end. */
+    public void overwrite(byte[] original) {
+        if (log.damage.beginOverwrite()) {
+            batches = original;
+            proceed(null, this::setAside);
+        }
+    }
+
+    private void setAside() {
+        UnsafeBuffer damaged = new UnsafeBuffer(new byte[range.sizeBytes()]);
+        segment.file().read(range.startPosition(), damaged, 0, range.sizeBytes());
+        copyPath = LogFileNames.file(log.directory, range.startOffset(), LogFileNames.LOG)
+                + log.context.newStrayEnding(log.directory, "damaged");
+        DiskFile copy = log.context.disk().open(copyPath, OpenMode.CREATE_NEW);
+        try {
+            copy.write(0, new BufferSlice[] {new BufferSlice(damaged, 0, range.sizeBytes())}, 1);
+            copy.force((generation, end, failure) -> proceed(failure, this::flushDirectory));
+        } finally {
+            copy.close();
+        }
+    }
+
+    private void flushDirectory() {
+        log.context.disk().forceDirectory(log.directory, failure -> proceed(failure, this::write));
+    }
+
+    private void write() {
+        segment.file().write(range.startPosition(), new BufferSlice[] {BufferSlice.of(batches)}, 1);
+        segment.file().force((generation, end, failure) -> proceed(failure, this::complete));
+    }
+
+    private void complete() {
+        LOGGER.warn("Partition {}: repaired {} with the leader's batches; the damaged bytes are set aside in {}",
+                log.partition, range, copyPath);
+        log.context.probes().hit("log.damage.overwritten");
+        segment.damage().remove(range);
+        log.damage.endOverwrite();
+    }
+
+    /** Takes the next step, unless the last one has failed, or a truncation or retention has changed the range. */
+    private void proceed(DiskException failure, Runnable step) {
+        if (log.closed || !log.context.health().isOnline()) {
+            return;
+        }
+        try {
+            if (failure != null) {
+                throw failure;
+            }
+            if (canOverwrite()) {
+                step.run();
+            } else {
+                log.damage.endOverwrite();
+            }
+        } catch (DiskException e) {
+            log.context.health().fail("repairing " + log.directory, e);
+        }
+    }
+}

@@ -1,0 +1,49 @@
+package dev.seedlog.log.file;
+
+import dev.seedlog.env.Disk;
+import dev.seedlog.env.OpenMode;
+
+/**
+ * An empty file in a log's directory that points recovery to known damage. Recovery examines the place again, so an
+ * outdated marker does no harm. Kafka ignores these files.
+ *
+ * @param offset the base offset of the damaged segment, or the start of the hole
+ */
+public record DamageMarker(Kind kind, long offset) {
+
+    /** What is wrong. */
+    public enum Kind {
+        /** The segment has damaged bytes. */
+        DAMAGED(".seedlog_damaged"),
+        /** The segment has damaged bytes, and the producer state was rebuilt without them. */
+        UNREPLAYED(".seedlog_unreplayed"),
+        /** The segments from this offset up to the next one are missing. */
+        MISSING(".seedlog_missing");
+
+        private final String suffix;
+
+        Kind(String suffix) {
+            this.suffix = suffix;
+        }
+    }
+
+    /** The marker with this file name; null if the file is none. */
+    public static DamageMarker of(String name) {
+        for (Kind kind : Kind.values()) {
+            if (name.endsWith(kind.suffix) && LogFileNames.offsetOf(name) >= 0) {
+                return new DamageMarker(kind, LogFileNames.offsetOf(name));
+            }
+        }
+        return null;
+    }
+
+    /** Creates the file if it does not exist. */
+    public void put(Disk disk, String directory) {
+        disk.open(LogFileNames.file(directory, offset, kind.suffix), OpenMode.CREATE).close();
+    }
+
+    /** Deletes the file if it exists. */
+    public void remove(Disk disk, String directory) {
+        SmallFiles.deleteIfExists(disk, LogFileNames.file(directory, offset, kind.suffix));
+    }
+}

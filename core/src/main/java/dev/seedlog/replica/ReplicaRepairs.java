@@ -1,0 +1,208 @@
+package dev.seedlog.replica;
+
+import dev.seedlog.base.Nanos;
+import dev.seedlog.env.ShardEnv;
+import dev.seedlog.env.Timer;
+import dev.seedlog.log.LogScrubber;
+import dev.seedlog.log.PartitionLog;
+import dev.seedlog.log.RangeRepair;
+import dev.seedlog.log.file.CorruptFileException;
+import dev.seedlog.log.file.LogDirectoryOffline;
+import dev.seedlog.metadata.PartitionImage;
+import dev.seedlog.metric.MetricName;
+import dev.seedlog.metric.MetricReport;
+import dev.seedlog.replica.follower.ReplicaFetcherManager;
+import dev.seedlog.replica.leader.IsrAnswer;
+import dev.seedlog.replica.leader.IsrProposal;
+import dev.seedlog.replica.leader.IsrProposals;
+import dev.seedlog.wire.ErrorCode;
+import dev.seedlog.wire.message.AlterPartitionResponse;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Repairs the replicas of a shard whose logs have damaged ranges. Such a replica resigns from leadership and the ISR if
+ * another member can lead, and its fetcher gets the range from the leader. The last ISR member keeps leading.
+ *
+ * <p>Invariant: a replica gives up valid records only after the leader has sent them, and the controller has confirmed
+ * that the replica is in neither the ISR nor the ELR. Until then it may be elected, and is better than an empty one.
+ */
+public final class ReplicaRepairs implements DamageListener {
+
+    private static final Logger LOG = LoggerFactory.getLogger(ReplicaRepairs.class);
+    private static final long CHECK_INTERVAL_NANOS = Nanos.ofMillis(200);
+
+    private final ShardEnv env;
+    private final int brokerId;
+    private final Replicas replicas;
+    private final ReplicaFetcherManager following;
+    private final IsrProposals resignations;
+    private final LogScrubber scrubber;
+    private final Consumer<PartitionLog> onRepaired;
+    private final Timer timer;
+    private final Map<Replica, Repair> repairs = new LinkedHashMap<>();
+    private boolean checkDue;
+    private boolean stopped;
+
+    /** The state of one replica's repair. */
+    private static final class Repair {
+        /** The damage has changed since the fetcher began. */
+        private boolean outdated;
+        /** Counts such changes: a resignation from before one allows no truncation. */
+        private int changes;
+        private boolean resigning;
+    }
+
+    /**
+     * Creates it without repairs.
+     *
+     * @param resignations sends to the controller, independently of the proposals of leaders
+     * @param onRepaired receives each log that has no damage any more
+     */
+    public ReplicaRepairs(ShardEnv env, int brokerId, Replicas replicas, ReplicaFetcherManager following,
+                          IsrProposals resignations, LogScrubber scrubber, Consumer<PartitionLog> onRepaired) {
+        this.env = env;
+        this.brokerId = brokerId;
+        this.replicas = replicas;
+        this.following = following;
+        this.resignations = resignations;
+        this.scrubber = scrubber;
+        this.onRepaired = onRepaired;
+        // The end of the turn checks, when all appends are written.
+        this.timer = env.timers().create("replica repairs", () -> checkDue = true);
+    }
+
+    @Override
+    public void onDamageSuspected(PartitionLog log) {
+        scrubber.verifySuspected(log);
+    }
+
+    @Override
+    public void onDamageChanged(Replica replica) {
+        Repair repair = repairs.computeIfAbsent(replica, any -> new Repair());
+        repair.outdated = true;
+        repair.changes++;
+        checkDue = true;
+        if (!stopped) {
+            timer.startIn(0);
+        }
+    }
+
+    @Override
+    public void endTurn() {
+        if (checkDue && !stopped) {
+            checkDue = false;
+            List.copyOf(repairs.keySet()).forEach(this::check);
+            if (!repairs.isEmpty() && !timer.armed()) {
+                timer.startIn(CHECK_INTERVAL_NANOS);
+            }
+        }
+        resignations.endTurn();
+    }
+
+    private void check(Replica replica) {
+        PartitionLog log = replica.log();
+        if (!isUsable(log)) {
+            repairs.remove(replica);
+            return;
+        }
+        if (replica.metadata().replicas().size() == 1) {
+            log.damage().acceptHoles();
+        }
+        log.damage().refresh();
+        Repair repair = repairs.get(replica);
+        if (log.damage().isEmpty()) {
+            LOG.info("Partition {}: the log has no damage any more", replica);
+            repairs.remove(replica);
+            onRepaired.accept(log);
+        }
+        if (repair.outdated && isUsable(log)) {
+            repair.outdated = false;
+            // Recovery distinguishes damage from a torn write only below the recovery point.
+            log.requestForce();
+            following.unfollow(log);
+            replicas.takeRole(replica);
+        } else if (replica.awaitingLead() != null) {
+            replicas.takeRole(replica);
+        }
+        boolean truncates = following.isRefetchable(log) && !replica.metadata().isr().containsInt(brokerId);
+        if (!repair.resigning && (truncates || replica.shouldResign(brokerId, replicas))) {
+            resign(replica, repair, truncates);
+        }
+    }
+
+    private static boolean isUsable(PartitionLog log) {
+        return !log.isClosed() && log.state().context.health().isOnline();
+    }
+
+    private void resign(Replica replica, Repair repair, boolean truncates) {
+        PartitionImage partition = replica.metadata();
+        int changes = repair.changes;
+        repair.resigning = true;
+        resignations.propose(new IsrProposal(replica.topicId(), replica.partition(), partition.leaderEpoch(),
+                partition.partitionEpoch(), List.of(), new IsrAnswer() {
+                    @Override
+                    public void committed(AlterPartitionResponse.PartitionData state) {
+                        repair.resigning = false;
+                        LOG.info("Partition {}: broker {} has resigned because of damage; leader {}, ISR {}", replica,
+                                brokerId, state.leaderId(), state.isr());
+                        if (truncates && changes == repair.changes && following.isRefetchable(replica.log())
+                                && following.epochOf(replica.log()) == partition.leaderEpoch()) {
+                            truncate(replica);
+                        }
+                    }
+
+                    @Override
+                    public void refused(ErrorCode error) {
+                        repair.resigning = false;
+                    }
+                }));
+    }
+
+    private void truncate(Replica replica) {
+        PartitionLog log = replica.log();
+        RangeRepair first = RangeRepair.ofFirstRange(log);
+        if (first == null) {
+            return;
+        }
+        long offset = first.refetchOffset();
+        LOG.warn("Partition {}: fetches its log again from offset {} on, to repair {}", replica, offset,
+                first.range());
+        env.probes().hit("replica.repair.truncated");
+        following.unfollow(log);
+        try {
+            if (offset > log.logStartOffset()) {
+                log.truncateTo(offset);
+            } else {
+                log.truncateFullyAndStartAt(offset);
+            }
+        } catch (LogDirectoryOffline | CorruptFileException e) {
+            // The directory's listener knows, or the scrubber adds a range.
+            LOG.debug("Partition {}: not truncated: {}", replica, e.getMessage());
+        }
+        onDamageChanged(replica);
+    }
+
+    /** Starts the scrubber. */
+    public void start() {
+        scrubber.start();
+    }
+
+    /** Reports the replicas with damage. */
+    public void report(MetricReport report) {
+        scrubber.report(report);
+        report.gauge(MetricName.of("kafka.server", "ReplicaManager", "DamagedReplicaCount"), repairs.size());
+    }
+
+    /** Stops for good. */
+    public void stop() {
+        stopped = true;
+        timer.stop();
+        scrubber.stop();
+        resignations.stop();
+    }
+}
