@@ -55,6 +55,10 @@ public final class SwarmDraw {
             // With one batch per fetch, the logs of the voters differ more often.
             config.node().put("controller.quorum.fetch.max.bytes", "1");
         }
+        if (topology.replicas() > 1 && config.faults().mean(FaultKind.BIT_ROT) > 0) {
+            // Only batches below the checkpointed recovery point are damaged.
+            config.node().put("log.flush.offset.checkpoint.interval.ms", "2000");
+        }
         drawRareSettings(root.fork("rare settings"), config.node());
         if (root.fork("authorizer").nextInt(AUTHORIZED_RUNS) == 0) {
             // Nodes and other clients do not log in, and may do everything.
@@ -106,6 +110,8 @@ public final class SwarmDraw {
         if (random.nextInt(4) == 0) {
             node.put("queued.max.requests", "1");
         }
+        // Nothing else may ever read a damaged batch. Frequent passes cost events, so most runs have few.
+        node.put("seedlog.scrub.pause.ms", random.nextInt(4) == 0 ? "2000" : "20000");
     }
 
     /** Draws the limit of open log files. In half of the runs it is so low that files are closed and opened again. */

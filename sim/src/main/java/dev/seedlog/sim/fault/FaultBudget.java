@@ -8,6 +8,8 @@ import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.PartitionImage;
 import dev.seedlog.metadata.TopicImage;
 import dev.seedlog.sim.cluster.CommittedMetadata;
+import dev.seedlog.sim.cluster.DamagedFiles;
+import dev.seedlog.sim.cluster.ReplicaLog;
 import dev.seedlog.sim.cluster.ServerCluster;
 import dev.seedlog.sim.cluster.ServerNode;
 import dev.seedlog.sim.draw.SwarmConfig;
@@ -25,8 +27,8 @@ import java.util.TreeSet;
  * <li>A broker may lose unflushed records or its disk if each of its partitions has another replica in the ISR or ELR
  * and in an online directory, min.insync.replicas is at least 2, and eligible leader replicas are enabled (KIP-966).
  * Without them, an ISR that shrinks while the broker is down may end with the one that lost its records.
- * <li>Until that broker has registered again, no other one may lose its power, fail to flush, or have a damaged log: if
- * it restarts, it cannot load that log.
+ * <li>Until that broker has registered again, no other one may lose its power, fail to flush, or have a damaged log.
+ * Nor may a broker lose data while another one has a damaged log.
  * <li>A replica whose log has lost records does not count as another replica, even before its broker reports that.
  * <li>The last eligible replica of a partition without a leader may not fail to flush.
  * </ul>
@@ -94,6 +96,24 @@ public final class FaultBudget {
     /** Whether a broker's log may be damaged. */
     boolean allowsDamagedLog(ServerNode server) {
         return exceeded || isNoOtherPending(server, lostRecords);
+    }
+
+    /**
+     * Whether a broker could get a record again without an operator: another replica of the partition has a log without
+     * damage that reaches beyond it. Beyond the budget, an unclean election or a lost disk could prevent that.
+     */
+    boolean isReplicated(ServerNode server, TopicPartition name, long offset) {
+        TopicImage topic = metadata.newest().topics().topic(name.topic());
+        PartitionImage partition = topic == null ? null : topic.partition(name.partition());
+        return !exceeded && partition != null && partition.replicas().stream()
+                .flatMap(broker -> cluster.broker(broker).stream())
+                .anyMatch(other -> other != server && hasWholeLog(other, name, offset));
+    }
+
+    private static boolean hasWholeLog(ServerNode server, TopicPartition name, long offset) {
+        String directory = server.directoryOf(name);
+        return directory != null && !DamagedFiles.isDamaged(server, name)
+                && ReplicaLog.read(server.node().disk(), directory, offset).endOffset() > offset;
     }
 
     /** Records a damaged log. */

@@ -5,6 +5,8 @@ import dev.seedlog.env.RandomSource;
 import dev.seedlog.log.file.LogFileNames;
 import dev.seedlog.record.BatchCursor;
 import dev.seedlog.record.RecordBatch;
+import dev.seedlog.sim.cluster.DamagedFiles;
+import dev.seedlog.sim.cluster.ReplicaLog;
 import dev.seedlog.sim.cluster.ServerNode;
 import dev.seedlog.sim.draw.FaultKind;
 import dev.seedlog.sim.workload.Recorder;
@@ -17,9 +19,13 @@ import org.agrona.concurrent.UnsafeBuffer;
  * Damages a partition's log: a bit flips, or a part of a batch is written over the records of another one on the same
  * disk. The operator has a copy of the bytes and restores them after a while, so no record may be lost.
  *
- * <p>Recovery could mistake damage for a torn end. So the bytes are restored before a power failure, and before a start
- * if the damage is not below the recovery point. Until then, records after the damage may be unreadable. But clients
- * must never see a wrong record, and the node must not stop.
+ * <p>A flipped bit in a closed segment is <i>lasting</i> if another replica has the batch: the broker must repair it,
+ * also after the end of all faults. The operator only restores it when no whole replica is left, or when the batch is
+ * below the log start.
+ *
+ * <p>Recovery could mistake damage for a torn end. So the bytes are restored before a start if the damage is not
+ * below the recovery point and, unless it is lasting, before a power failure. Until then, damaged records may be
+ * unreadable. But clients must never see a wrong record, and the node must not stop.
  *
  * <p>Producer snapshots and leader epochs are rebuilt from the segments, so they may be damaged at any time.
  *
@@ -33,6 +39,7 @@ public final class LogDamage {
     /** The maximum time that damaged bytes are in flight after the repair. */
     private static final long ON_THE_WAY_NANOS = 30_000 * FaultSite.MILLI;
     private static final String SEGMENT_SUFFIX = ".log";
+    private static final long LOOK_NANOS = 500 * FaultSite.MILLI;
     private static final int LENGTH_AT = 8;
     private static final int MAGIC_AT = 16;
     private static final int SECTOR_BYTES = 512;
@@ -68,7 +75,7 @@ public final class LogDamage {
     }
 
     /** The current damage, with the incarnation of the node that had loaded its logs before it, or 0. */
-    private record Damage(DamagedBatches batches, int loadedIncarnation, Episodes.Episode[] episode) {
+    private record Damage(DamagedBatches batches, int loadedIncarnation, boolean lasting, Episodes.Episode episode) {
     }
 
     /** Creates the faults of one node's logs. */
@@ -94,9 +101,39 @@ public final class LogDamage {
             int mask = 1 << random.nextInt(Byte.SIZE);
             if (!hidesBatches(segment, batch, place, mask)) {
                 Runnable repair = disk().rot(segment.path, batch.position + place, mask);
-                begin(FaultKind.BIT_ROT, random, new DamagedBatches(List.of(segment.place(batch)), repair));
+                DamagedBatches batches = new DamagedBatches(List.of(segment.place(batch)), repair);
+                if (isClosed(segment) && budget.isReplicated(server, segment.partition, batch.baseOffset)) {
+                    begin(FaultKind.BIT_ROT, batches, true);
+                    watch(damage);
+                } else {
+                    begin(FaultKind.BIT_ROT, random, batches);
+                }
             }
         }
+    }
+
+    private boolean isClosed(Segment segment) {
+        List<String> names = ReplicaLog.segments(disk(), segment.directory);
+        return !segment.path.endsWith(names.get(names.size() - 1));
+    }
+
+    /** Ends lasting damage when the broker has repaired it, or when it never will. */
+    private void watch(Damage watched) {
+        site.world().in(LOOK_NANOS, () -> {
+            if (damage != watched) {
+                return;
+            }
+            Place place = watched.batches.places.get(0);
+            boolean isDeleted = place.baseOffset
+                    < CheckpointLoss.checkpoint(disk(), place.directory, LogFileNames.LOG_STARTS, place.partition);
+            if (!DamagedFiles.isDamaged(server, place.partition)) {
+                end(false);
+            } else if (isDeleted || !budget.isReplicated(server, place.partition, place.baseOffset)) {
+                end(true);
+            } else {
+                watch(watched);
+            }
+        });
     }
 
     /**
@@ -202,15 +239,21 @@ public final class LogDamage {
     }
 
     private void begin(FaultKind kind, RandomSource random, DamagedBatches batches) {
+        begin(kind, batches, false);
+        // Long durations are as likely as short ones, because clients rarely read old records.
+        site.world().in(FaultSite.MILLI * (1 + random.nextInt(LONGEST_MS)), damage.episode::end);
+    }
+
+    private void begin(FaultKind kind, DamagedBatches batches, boolean lasting) {
         batches.places.forEach(place -> recorder.damaged(place.partition, Long.MAX_VALUE));
-        damage = new Damage(batches, loadedIncarnation(), new Episodes.Episode[1]);
         if (!batches.places.isEmpty()) {
             budget.logDamaged(server);
         }
-        Episodes.Episode episode = site.episodes().begin(kind, this::repair);
-        damage.episode[0] = episode;
-        // Long durations are as likely as short ones, because clients rarely read old records.
-        site.world().in(FaultSite.MILLI * (1 + random.nextInt(LONGEST_MS)), episode::end);
+        damage = new Damage(batches, loadedIncarnation(), lasting, site.episodes().begin(kind, () -> {
+            if (damage != null && !lasting) {
+                end(true);
+            }
+        }));
     }
 
     /** The incarnation that has loaded its logs, or 0. A node loads them after it has the metadata, and then serves. */
@@ -227,17 +270,17 @@ public final class LogDamage {
         return (kind == 0 ? LENGTH_AT : MAGIC_AT) + random.nextInt(Integer.BYTES);
     }
 
-    /** Restores the bytes, before a power failure or at the end of all faults. */
+    /** Restores the bytes before a power failure, unless the damage is lasting. */
     public void restore() {
-        if (damage != null) {
-            damage.episode[0].end();
+        if (damage != null && !damage.lasting) {
+            end(true);
         }
     }
 
     /** Restores the bytes before a start that would recover the damaged batches. */
     public void beforeStart() {
         if (damage != null && damage.batches.places.stream().anyMatch(this::isRecovered)) {
-            restore();
+            end(true);
         }
     }
 
@@ -251,15 +294,21 @@ public final class LogDamage {
     }
 
     /**
-     * Restores the bytes. A node that has loaded its logs since may have rejected the damaged one, so it is restarted.
+     * Ends the damage. After the bytes are restored, a node that may have noticed the damage is restarted: it only
+     * examines a damaged range again at its start.
      */
-    private void repair() {
+    private void end(boolean restores) {
         Damage over = damage;
         damage = null;
-        over.batches.repair.run();
+        over.episode.end();
+        if (restores) {
+            over.batches.repair.run();
+        }
         long until = site.world().nowNanos() + ON_THE_WAY_NANOS;
         over.batches.places.forEach(place -> recorder.damaged(place.partition, until));
-        boolean restarts = server.node().running() && server.node().incarnation() != over.loadedIncarnation;
+        boolean noticed = server.node().incarnation() != over.loadedIncarnation || over.batches.places.stream()
+                .anyMatch(place -> DamagedFiles.isMarked(disk(), server.directoryOf(place.partition)));
+        boolean restarts = restores && noticed && server.node().running();
         budget.logRepaired(server, restarts);
         if (restarts) {
             operator.restart();

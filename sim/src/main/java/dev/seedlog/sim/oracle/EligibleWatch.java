@@ -1,6 +1,7 @@
 package dev.seedlog.sim.oracle;
 
 import dev.seedlog.base.InvariantViolation;
+import dev.seedlog.base.TopicPartition;
 import dev.seedlog.metadata.BrokerImage;
 import dev.seedlog.metadata.ConfigResource;
 import dev.seedlog.metadata.LeaderRecoveryState;
@@ -8,13 +9,14 @@ import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.PartitionImage;
 import dev.seedlog.sim.cluster.ChangedPartition;
 import java.util.List;
+import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 
 /**
  * Checks eligible leader replicas (KIP-966): a replica with every acknowledged record must stay eligible while fewer
- * than min.insync.replicas others are.
+ * than min.insync.replicas others are. A replica with damage lacks some.
  */
-record EligibleWatch(MetadataImage before, MetadataImage after) {
+record EligibleWatch(MetadataImage before, MetadataImage after, BiPredicate<Integer, TopicPartition> isDamaged) {
 
     /** Compares the two images. There may be several changes between them. */
     void check() {
@@ -28,7 +30,7 @@ record EligibleWatch(MetadataImage before, MetadataImage after) {
         PartitionImage was = partition.was();
         PartitionImage is = partition.is();
         List<Integer> forgotten = complete(was).filter(id -> !is.isInSyncOrEligible(id) && is.replicas().contains(id)
-                && !is.isIncomplete(id)).toList();
+                && !is.isIncomplete(id) && !isDamaged.test(id, partition.partition())).toList();
         long left = complete(is).count();
         int needed = Math.min(minIsr(partition.topic().name()), is.replicas().size());
         if (!forgotten.isEmpty() && is.recovery() != LeaderRecoveryState.RECOVERING && left < needed

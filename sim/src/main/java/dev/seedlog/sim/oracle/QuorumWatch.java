@@ -1,11 +1,13 @@
 package dev.seedlog.sim.oracle;
 
 import dev.seedlog.base.Invariant;
+import dev.seedlog.base.TopicPartition;
 import dev.seedlog.quorum.QuorumObserver;
 import dev.seedlog.sim.cluster.CommittedMetadata;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.BiPredicate;
 
 /**
  * Compares the replicas of the metadata log: each epoch has at most one leader (Raft 5.2), and all nodes have the same
@@ -18,8 +20,13 @@ public final class QuorumWatch implements QuorumObserver {
 
     /** Checks the metadata of a new cluster, and its eligible leader replicas. */
     public QuorumWatch(CommittedMetadata metadata) {
+        this(metadata, (broker, partition) -> false);
+    }
+
+    /** The same for a cluster whose logs may be damaged. {@code isDamaged} tells whether a broker's replica is. */
+    public QuorumWatch(CommittedMetadata metadata, BiPredicate<Integer, TopicPartition> isDamaged) {
         metadata.observe(this);
-        metadata.whenNewer((before, after) -> new EligibleWatch(before, after).check());
+        metadata.whenNewer((before, after) -> new EligibleWatch(before, after, isDamaged).check());
     }
 
     @Override

@@ -8,6 +8,7 @@ import dev.seedlog.metadata.ConfigsImage;
 import dev.seedlog.metadata.PartitionImage;
 import dev.seedlog.record.RecordReader;
 import dev.seedlog.sim.cluster.ChangedPartition;
+import dev.seedlog.sim.cluster.DamagedFiles;
 import dev.seedlog.sim.cluster.ReplicaLog;
 import dev.seedlog.sim.cluster.ServerCluster;
 import dev.seedlog.sim.cluster.ServerNode;
@@ -178,7 +179,9 @@ public final class ReplicaWatch implements LogObserver {
                 }
             });
             long expected = log(replica.topicId, partition).lastStableOffset(change.highWatermark);
-            if (change.lastStableOffset != expected) {
+            // A transaction stays undecided while its marker may be among damaged batches.
+            boolean mayBeLower = DamagedFiles.isMarked(replica.node.disk(), replica.directory);
+            if (mayBeLower ? change.lastStableOffset > expected : change.lastStableOffset != expected) {
                 recorder.broken("wrong-stable-offset", replica.directory + " has the last stable offset "
                         + change.lastStableOffset + " instead of " + expected + ", and the high watermark "
                         + change.highWatermark);

@@ -2,6 +2,7 @@ package dev.seedlog.sim.run;
 
 import dev.seedlog.sim.cluster.ChangedPartition;
 import dev.seedlog.sim.cluster.CommittedMetadata;
+import dev.seedlog.sim.cluster.DamagedFiles;
 import dev.seedlog.sim.cluster.ServerCluster;
 import dev.seedlog.sim.oracle.QuietReplicas;
 import dev.seedlog.sim.workload.AuditorProgram;
@@ -89,6 +90,9 @@ public final class ConvergenceCheck {
         if (!converges(() -> clients.unfinished() == null)) {
             String unfinished = clients.unfinished();
             return unfinished == null ? "a node has ended" : unfinished;
+        }
+        if (!converges(() -> DamagedFiles.damagedReplicas(cluster).isEmpty())) {
+            return "damage was not repaired: " + DamagedFiles.damagedReplicas(cluster);
         }
         if (!converges(() -> placement.unsettled().isEmpty())) {
             return "partitions have not come to rest: " + placement.unsettled();

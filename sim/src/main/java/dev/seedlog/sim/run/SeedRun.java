@@ -6,6 +6,7 @@ import dev.seedlog.histories.Op;
 import dev.seedlog.record.CodecInstances;
 import dev.seedlog.sim.cluster.ClientMachines;
 import dev.seedlog.sim.cluster.CommittedMetadata;
+import dev.seedlog.sim.cluster.DamagedFiles;
 import dev.seedlog.sim.cluster.NodeFactory;
 import dev.seedlog.sim.cluster.SeedlogNodes;
 import dev.seedlog.sim.cluster.ServerCluster;
@@ -81,7 +82,8 @@ public final class SeedRun {
         world.observe(timeline::add);
         metadata.whenNewer(timeline::add);
         metadata.whenNewer(new PartitionCounts(totals)::look);
-        new QuorumWatch(metadata);
+        new QuorumWatch(metadata, (broker, partition) ->
+                cluster.broker(broker).filter(server -> DamagedFiles.isDamaged(server, partition)).isPresent());
         this.replicas = new ReplicaWatch(world, cluster, recorder);
         this.workload = new Workload(cluster.bootstrap(), config.work(), recorder,
                 CodecInstances.pureJava());
