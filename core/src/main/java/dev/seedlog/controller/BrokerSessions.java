@@ -35,6 +35,15 @@ final class BrokerSessions {
         }
     }
 
+    /**
+     * Lets the new session of a broker begin earlier, because its node is known to have been silent. Three quarters of
+     * the session always remain, so that a live broker has time for a heartbeat.
+     */
+    void backdate(int brokerId, long silentNanos) {
+        sessions.computeIfPresent(brokerId, (id, session) ->
+                new BrokerSession(session.lastContactNanos() - Math.min(silentNanos, timeoutNanos / 4)));
+    }
+
     /** Records that a process registers now. */
     void registering(long nowNanos) {
         registrationNanos = nowNanos;

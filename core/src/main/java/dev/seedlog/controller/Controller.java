@@ -45,6 +45,8 @@ public final class Controller implements ReplicatedMachine<MetadataRecord>, Cont
     private MetadataUsage usage = MetadataUsage.EMPTY;
     private MetadataUsage usageBeforeTransaction;
     private boolean active;
+    private int predecessorId = -1;
+    private long predecessorSilentNanos;
     private long nextRebalanceNanos = NEVER;
     private long nextUncleanElectionNanos = NEVER;
     private long nextNoOpNanos = NEVER;
@@ -149,6 +151,7 @@ public final class Controller implements ReplicatedMachine<MetadataRecord>, Cont
         certain.features().checkSupported(supported);
         active = true;
         sessions.beginAll(certain.cluster(), at.nowNanos());
+        sessions.backdate(predecessorId, predecessorSilentNanos);
         scheduleRebalance(at);
         scheduleUncleanElections(at);
         scheduleNoOp(at);
@@ -226,6 +229,17 @@ public final class Controller implements ReplicatedMachine<MetadataRecord>, Cont
 
     private static long after(long intervalNanos, DecisionPoint at) {
         return intervalNanos == 0 ? NEVER : at.nowNanos() + intervalNanos;
+    }
+
+    /**
+     * Names the quorum's previous leader before this controller becomes active. If that node is a broker too, the time
+     * that the quorum waits for a silent leader counts towards its session.
+     *
+     * @param nodeId -1 if it is unknown, or this node
+     */
+    public void succeed(int nodeId, long fetchTimeoutNanos) {
+        predecessorId = nodeId;
+        predecessorSilentNanos = fetchTimeoutNanos;
     }
 
     /** Reports the heartbeats of brokers, the clients that have a quota, and the budgets. */

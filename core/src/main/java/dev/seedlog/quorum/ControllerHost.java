@@ -46,6 +46,8 @@ public final class ControllerHost implements ControllerGateway {
     private final Timer linger;
     private final ArrayDeque<Runnable> gathered = new ArrayDeque<>();
     private long loadedOffset;
+    /** The leader that this node has followed last; -1 if it has followed none since it was the leader itself. */
+    private int followedId = -1;
 
     /**
      * Creates an inactive controller.
@@ -69,10 +71,13 @@ public final class ControllerHost implements ControllerGateway {
     }
 
     /** Starts the controller if this node leads the epoch, and otherwise ends it. */
-    void onRole(RaftRole role, int epoch) {
+    void onRole(RaftRole role, int epoch, int leaderId) {
         if (role == RaftRole.LEADER) {
+            controller.succeed(followedId, driver.settings().timeouts().fetchNanos());
+            followedId = -1;
             begin(epoch);
         } else {
+            followedId = role == RaftRole.FOLLOWER ? leaderId : followedId;
             end();
         }
     }

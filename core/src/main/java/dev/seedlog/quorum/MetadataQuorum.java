@@ -244,7 +244,7 @@ public final class MetadataQuorum implements ControllerLocation {
             if (role == RaftRole.LEADER) {
                 LOG.info("Controller: node {} was elected in epoch {}", leaderId, epoch);
             }
-            controller.ifPresent(host -> host.onRole(role, epoch));
+            controller.ifPresent(host -> host.onRole(role, epoch, leaderId));
             onLeaderChange.forEach(Runnable::run);
         }
 

@@ -3,6 +3,8 @@ package dev.seedlog.sim.scenario;
 import static dev.seedlog.sim.scenario.TopicOption.minIsr;
 import static dev.seedlog.sim.scenario.TopicOption.partitions;
 import static dev.seedlog.sim.scenario.TopicOption.replicas;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -122,6 +124,23 @@ class ClassicStoriesTest {
             paused.resume();
             paused.expectServing().expectCaughtUp();
             t.consumer().expectReadsExactly(10);
+        }
+    }
+
+    @Test
+    void aPausedControllerDelaysOtherPartitionsForOneBrokerSession() {
+        try (var t = ScenarioSetup.seeded(5).brokers(3).topic("orders", partitions(2), minIsr(2))) {
+            var controller = t.controller();
+            String ledElsewhere = t.leaderOf("orders-0").id() == controller.id() ? "orders-1" : "orders-0";
+            var producer = t.producer().to(ledElsewhere).acksAll().sendEvery(100).expectProgress(5);
+            controller.pause();
+            t.runFor(500);
+            int acked = producer.acked();
+            t.runFor(6_000);
+            assertEquals(acked, producer.acked(), "the paused broker is still in the ISR");
+            t.runFor(3_000);
+            assertTrue(producer.acked() > acked, "the session of 9 s includes the election");
+            controller.resume().expectServing();
         }
     }
 
