@@ -6,6 +6,7 @@ import dev.seedlog.env.Faults;
 import dev.seedlog.env.SeededRandom;
 import dev.seedlog.env.TimerQueue;
 import dev.seedlog.env.UnexpectedFailures;
+import dev.seedlog.group.classic.NameFilter;
 import dev.seedlog.group.machine.GroupMachine;
 import dev.seedlog.machine.Command;
 import dev.seedlog.machine.FakeClock;
@@ -153,7 +154,7 @@ final class GroupStory {
     }
 
     List<String> list(List<String> states, List<String> types) {
-        var reply = submit(groups -> groups.list(states, types));
+        var reply = submit(groups -> groups.list(new NameFilter(states), new NameFilter(types)));
         return reply.answer().stream().map(ListGroupsResponse.ListedGroup::groupId).toList();
     }
 

@@ -109,7 +109,7 @@ public final class ClassicGroups implements Groups {
     }
 
     /** Lists groups. */
-    public List<ListGroupsResponse.ListedGroup> list(List<String> states, List<String> types) {
+    public List<ListGroupsResponse.ListedGroup> list(NameFilter states, NameFilter types) {
         return describeGroups.list(states, types);
     }
 

@@ -6,7 +6,6 @@ import dev.seedlog.wire.message.DescribeGroupsResponse;
 import dev.seedlog.wire.message.ListGroupsResponse;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 
 /** Handles DescribeGroups and ListGroups. */
 final class DescribeGroups {
@@ -46,30 +45,18 @@ final class DescribeGroups {
     }
 
     /** Lists the groups in these states and of these types; an empty list matches any. */
-    List<ListGroupsResponse.ListedGroup> list(List<String> states, List<String> types) {
+    List<ListGroupsResponse.ListedGroup> list(NameFilter states, NameFilter types) {
         List<ListGroupsResponse.ListedGroup> listed = new ArrayList<>();
-        if (!wanted(CLASSIC, types)) {
+        if (!types.accepts(CLASSIC)) {
             return listed;
         }
         for (ClassicGroup group : groups.all()) {
-            if (wanted(group.state().text(), states)) {
+            if (states.accepts(group.state().text())) {
                 listed.add(ListGroupsResponse.ListedGroup.builder().groupId(group.id())
                         .protocolType(group.protocolType() == null ? "" : group.protocolType())
                         .groupState(group.state().text()).groupType(CLASSIC).build());
             }
         }
         return listed;
-    }
-
-    private static boolean wanted(String text, List<String> filter) {
-        if (filter.isEmpty()) {
-            return true;
-        }
-        for (String each : filter) {
-            if (each.toLowerCase(Locale.ROOT).equals(text.toLowerCase(Locale.ROOT))) {
-                return true;
-            }
-        }
-        return false;
     }
 }

@@ -6,6 +6,7 @@ import dev.seedlog.group.GroupCoordinatorMetrics;
 import dev.seedlog.group.GroupRecord;
 import dev.seedlog.group.classic.ClassicGroups;
 import dev.seedlog.group.classic.JoinCommand;
+import dev.seedlog.group.classic.NameFilter;
 import dev.seedlog.group.offsets.GroupExpiration;
 import dev.seedlog.group.offsets.OffsetCommit;
 import dev.seedlog.group.offsets.OffsetFetch;
@@ -130,7 +131,7 @@ public final class GroupMachine implements CoordinatorMachine<GroupRecord> {
     }
 
     /** ListGroups. */
-    public Command<GroupRecord, List<ListGroupsResponse.ListedGroup>> list(List<String> states, List<String> types) {
+    public Command<GroupRecord, List<ListGroupsResponse.ListedGroup>> list(NameFilter states, NameFilter types) {
         return at -> Decision.read(groups.list(states, types));
     }
 

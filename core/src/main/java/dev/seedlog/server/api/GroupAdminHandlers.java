@@ -2,6 +2,7 @@ package dev.seedlog.server.api;
 
 import dev.seedlog.coordinator.CoordinatorRuntime;
 import dev.seedlog.group.GroupRecord;
+import dev.seedlog.group.classic.NameFilter;
 import dev.seedlog.group.machine.GroupMachine;
 import dev.seedlog.machine.Refusal;
 import dev.seedlog.machine.Reply;
@@ -64,7 +65,9 @@ public final class GroupAdminHandlers {
     void list(RequestContext context, ListGroupsRequest request) {
         ResultCollector<ListGroupsResponse> answers = new ResultCollector<>(context,
                 parts -> context.respond(listed(parts)));
-        coordinators.submitToAll(groups -> groups.list(request.statesFilter(), request.typesFilter()),
+        NameFilter states = new NameFilter(request.statesFilter());
+        NameFilter types = new NameFilter(request.typesFilter());
+        coordinators.submitToAll(groups -> groups.list(states, types),
                 () -> part(answers.next(GroupAdminHandlers::notListed)));
         answers.allAsked();
     }

@@ -1,9 +1,9 @@
 package dev.seedlog.server.api;
 
 import dev.seedlog.coordinator.CoordinatorRuntime;
-import dev.seedlog.env.Timers;
 import dev.seedlog.machine.Refusal;
 import dev.seedlog.machine.Reply;
+import dev.seedlog.replica.leader.TurnBudget;
 import dev.seedlog.request.ClientPattern;
 import dev.seedlog.request.RequestContext;
 import dev.seedlog.txn.TransactionFilter;
@@ -30,13 +30,13 @@ import java.util.List;
 public final class TransactionAdminHandlers {
 
     private final CoordinatorRuntime<TransactionRecord, TransactionMachine> coordinators;
-    private final Timers timers;
+    private final TurnBudget budget;
 
     /** Creates the handlers. */
     public TransactionAdminHandlers(CoordinatorRuntime<TransactionRecord, TransactionMachine> coordinators,
-                                    Timers timers) {
+                                    TurnBudget budget) {
         this.coordinators = coordinators;
-        this.timers = timers;
+        this.budget = budget;
     }
 
     void describe(RequestContext context, DescribeTransactionsRequest request) {
@@ -76,7 +76,7 @@ public final class TransactionAdminHandlers {
             if (pattern == null) {
                 context.respond(all);
             } else {
-                new PendingIdFilter(context, pattern, all, timers).advance();
+                new PendingIdFilter(context, pattern, all, budget).begin();
             }
         });
         TransactionFilter filter = new TransactionFilter(request);

@@ -46,7 +46,8 @@ public final class TransactionApis {
                 .ownedByShard((request, shards) -> shards.ofTransactionalId(request.transactionalId()))
                 .needs(AclOperation.WRITE, ResourceType.TRANSACTIONAL_ID, EndTxnRequest::transactionalId)
                 .failsWith(EndTxnHandler::failed).handledBy(new EndTxnHandler(tools.transactions())::handle);
-        registerListing(apis, new TransactionAdminHandlers(tools.transactions(), tools.env().timers()));
+        registerListing(apis,
+                new TransactionAdminHandlers(tools.transactions(), tools.replicas().tools().budget()));
     }
 
     private static void registerListing(ApiTable apis, TransactionAdminHandlers admin) {
