@@ -54,6 +54,7 @@ public final class FlushTracker {
     private boolean identityChanged;
     private boolean namesUncertain;
     private long unforcedRecords;
+    private int pendingRolls;
     private int roundOperations;
     private long roundStartNanos;
     private long roundEndOffset;
@@ -126,6 +127,18 @@ public final class FlushTracker {
         } catch (DiskException e) {
             log.context.health().fail("deleting a marker in " + log.directory, e);
         }
+    }
+
+    /** The active segment was sealed. The roll is pending until its files and its producer snapshot are flushed. */
+    void onRolled(Segment segment) {
+        onSealed(segment);
+        pendingRolls++;
+        log.context.rolls().add(1);
+    }
+
+    private void endRolls() {
+        log.context.rolls().add(-pendingRolls);
+        pendingRolls = 0;
     }
 
     /** A segment was sealed and is not flushed as a whole yet. */
@@ -414,6 +427,9 @@ public final class FlushTracker {
         if (metadataTruncations == log.truncations) {
             log.recoveryPoint = Math.max(log.recoveryPoint, metadataEndOffset);
         }
+        if (sealed.isEmpty()) {
+            endRolls();
+        }
         if (!onMetadataRest.isEmpty()) {
             List<Runnable> waiting = List.copyOf(onMetadataRest);
             onMetadataRest.clear();
@@ -455,6 +471,7 @@ public final class FlushTracker {
     /** The log is closed and may be deleted: the results of running operations are ignored. */
     void stop() {
         stage = Stage.STOPPED;
+        endRolls();
         flushTimer.stop();
         epochsFile.abandon();
         manifest.abandon();

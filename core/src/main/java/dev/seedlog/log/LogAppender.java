@@ -160,7 +160,7 @@ final class LogAppender {
             return;
         }
         active.seal();
-        flushes.onSealed(active);
+        flushes.onRolled(active);
         flushes.snapshotAt(baseOffset);
         log.segments.add(Segment.create(log.context, log.directory, baseOffset, log.config));
         flushes.onDirectoryChanged();

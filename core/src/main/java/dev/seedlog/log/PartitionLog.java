@@ -336,6 +336,8 @@ public final class PartitionLog {
         // On a busy partition, records are queued at any time.
         write();
         int expired = find(() -> retention.countExpired(log.context.clock().epochMillis()));
+        // Without room for a roll, the active segment expires at the next check.
+        expired -= expired == log.segments.size() && !log.context.rolls().hasRoom() ? 1 : 0;
         if (expired == 0 || !appender.isQueueEmpty() || !isAppendable() || log.missingFrom >= 0) {
             return 0;
         }

@@ -23,6 +23,7 @@ public final class LogContext {
     private final RandomSource random;
     private final BatchScan scan;
     private final OpenLogFiles openFiles;
+    private final PendingRolls rolls;
     private final MetricTimer flushes;
 
     /**
@@ -40,6 +41,7 @@ public final class LogContext {
         this.random = env.random().fork("log");
         this.scan = new BatchScan(env.faults());
         this.openFiles = new OpenLogFiles(mostOpenFiles);
+        this.rolls = new PendingRolls(mostOpenFiles);
         this.flushes = new MetricTimer(env.clock()::nanoTime);
     }
 
@@ -92,6 +94,11 @@ public final class LogContext {
     /** Measures the flushes of the logs. */
     public MetricTimer flushes() {
         return flushes;
+    }
+
+    /** The rolls of the logs that are not flushed yet. */
+    public PendingRolls rolls() {
+        return rolls;
     }
 
     OpenLogFiles openFiles() {

@@ -220,12 +220,14 @@ public final class Segment {
 
     /** Whether the segment must roll before batches of this size, timestamp and last offset are appended. */
     public boolean shouldRoll(LogConfig config, int batchesBytes, int queuedBytes, long timestampMs, long lastOffset) {
-        return (long) sizeBytes + queuedBytes > (long) config.segmentBytes() - batchesBytes
+        boolean overflows = lastOffset - baseOffset > Integer.MAX_VALUE
+                || (long) sizeBytes + queuedBytes + batchesBytes > Integer.MAX_VALUE;
+        boolean isDue = (long) sizeBytes + queuedBytes > (long) config.segmentBytes() - batchesBytes
                 && sizeBytes + queuedBytes > 0
                 || context.faults().at("log.roll")
                 || sizeBytes > 0 && waitedMs(timestampMs) > config.segmentMs() - rollJitterMs
-                || offsetIndex.isFull() || timeIndex.isFull()
-                || lastOffset - baseOffset > Integer.MAX_VALUE;
+                || offsetIndex.isFull() || timeIndex.isFull();
+        return overflows || isDue && context.rolls().hasRoom();
     }
 
     private long waitedMs(long timestampMs) {

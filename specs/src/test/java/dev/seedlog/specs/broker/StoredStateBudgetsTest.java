@@ -11,6 +11,7 @@ import dev.seedlog.log.Batches;
 import dev.seedlog.metadata.ConfigResource;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.ErrorCode;
+import dev.seedlog.wire.Payload;
 import dev.seedlog.wire.message.AlterConfigsRequest;
 import dev.seedlog.wire.message.AlterConfigsResponse;
 import dev.seedlog.wire.message.CreateAclsRequest;
@@ -25,6 +26,9 @@ import dev.seedlog.wire.message.JoinGroupRequest;
 import dev.seedlog.wire.message.JoinGroupResponse;
 import dev.seedlog.wire.message.OffsetCommitRequest;
 import dev.seedlog.wire.message.OffsetCommitResponse;
+import dev.seedlog.wire.message.ProduceRequest;
+import dev.seedlog.wire.message.ProduceResponse;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -221,6 +225,29 @@ class StoredStateBudgetsTest extends BrokerTest {
         assertFull("producer-bytes");
         assertEquals(NONE, produce("flooded", 0, 1), "a known producer");
         assertEquals(NONE, produce("other", producers, 0));
+    }
+
+    /** Appends a batch to each partition in one request, and returns the number of all segments. */
+    private double segmentsAfterProduce(int partitions, long timestampMs) {
+        List<ProduceRequest.PartitionProduceData> batches = new ArrayList<>();
+        for (int i = 0; i < partitions; i++) {
+            batches.add(ProduceRequest.PartitionProduceData.builder().index(i).records(
+                    Payload.of(BufferSlice.of(DataPath.bytes(Batches.at(timestampMs).records(1, 1))))).build());
+        }
+        client().call(Api.PRODUCE, DataPath.PRODUCE_VERSION, ProduceRequest.builder().acks(DataPath.ALL)
+                .timeoutMs(TIMEOUT_MS).topicData(List.of(ProduceRequest.TopicProduceData.builder().name("t")
+                        .partitionData(batches).build())).build(), ProduceResponse::read);
+        world().runFor(Nanos.ofSeconds(1));
+        return metrics().entrySet().stream().filter(metric -> metric.getKey().contains("NumLogSegments,topic=t,"))
+                .mapToDouble(Map.Entry::getValue).sum();
+    }
+
+    @Test
+    void oneRequestCannotRollAllSegmentsAtOnce() {
+        createTopic("t", 20, "segment.ms", "1");
+        assertEquals(20, segmentsAfterProduce(20, DataPath.NOW));
+        assertEquals(36, segmentsAfterProduce(20, DataPath.NOW + 10));
+        assertEquals(40, segmentsAfterProduce(20, DataPath.NOW + 10), "the others roll with their next batch");
     }
 
     @Test
