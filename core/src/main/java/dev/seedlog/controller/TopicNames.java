@@ -1,6 +1,7 @@
 package dev.seedlog.controller;
 
 import dev.seedlog.metadata.TopicsImage;
+import java.util.List;
 
 /** Validates topic names. */
 public final class TopicNames {
@@ -43,28 +44,25 @@ public final class TopicNames {
         if (name.indexOf('.') < 0 && name.indexOf('_') < 0) {
             return null;
         }
-        for (String other : topics.idByName().keySet()) {
-            if (collide(name, other)) {
-                return other;
+        return colliding(topics, "", name.replace('.', '_'));
+    }
+
+    /** Tries both characters at each place, but only as long as an existing name begins that way. */
+    private static String colliding(TopicsImage topics, String prefix, String rest) {
+        int separator = rest.indexOf('_');
+        if (separator < 0) {
+            return topics.topic(prefix + rest) == null ? null : prefix + rest;
+        }
+        for (String either : List.of(".", "_")) {
+            String longer = prefix + rest.substring(0, separator) + either;
+            String next = topics.idByName().ceilingKey(longer);
+            String found = next == null || !next.startsWith(longer) ? null
+                    : colliding(topics, longer, rest.substring(separator + 1));
+            if (found != null) {
+                return found;
             }
         }
         return null;
-    }
-
-    private static boolean collide(String one, String other) {
-        if (one.length() != other.length()) {
-            return false;
-        }
-        for (int i = 0; i < one.length(); i++) {
-            if (unified(one.charAt(i)) != unified(other.charAt(i))) {
-                return false;
-            }
-        }
-        return true;
-    }
-
-    private static char unified(char c) {
-        return c == '.' ? '_' : c;
     }
 
     private static boolean isLegal(char c) {

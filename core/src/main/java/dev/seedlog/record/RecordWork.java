@@ -8,11 +8,12 @@ public final class RecordWork {
     /** The bytes that are read or copied between two checks of the work that is done. */
     static final int PIECE_BYTES = 64 * 1024;
 
-    private static final int PER_BATCH = 500;
+    private static final int PER_BATCH = 1_000;
     private static final int PER_RECORD = 24;
     private static final int PER_HEADER = 12;
     private static final int CHECKSUM_BYTES_PER_UNIT = 8;
     private static final int PER_COMPRESSED_BYTE = 2;
+    private static final int PER_DEFLATED_BYTE = 8;
     private static final int PER_INFLATED_BYTE = 2;
     private static final int PER_BYTE_OF_FAST_COMPRESSOR = 8;
     private static final int PER_BYTE_OF_SLOW_COMPRESSOR = 48;
@@ -24,9 +25,11 @@ public final class RecordWork {
 
     /** The work for a batch as a whole: to read it, to verify its checksum, and to pass it to its codec. */
     public static long ofBatch(RecordBatch batch) {
-        boolean isCompressed = batch.compressionId() != Compression.NONE.id();
-        return PER_BATCH + (isCompressed ? (long) PER_COMPRESSED_BYTE * batch.sizeBytes()
-                : batch.sizeBytes() / CHECKSUM_BYTES_PER_UNIT);
+        if (batch.compressionId() == Compression.NONE.id()) {
+            return PER_BATCH + batch.sizeBytes() / CHECKSUM_BYTES_PER_UNIT;
+        }
+        long perByte = batch.compressionId() == Compression.GZIP.id() ? PER_DEFLATED_BYTE : PER_COMPRESSED_BYTE;
+        return PER_BATCH + perByte * batch.sizeBytes();
     }
 
     static long ofReading(Compression compression, long decompressedBytes, long records, long headers) {

@@ -38,6 +38,7 @@ public final class WireReader {
     private int limit;
     private long memoryBytes;
     private long maxMemoryBytes;
+    private long elementsLeft;
 
     /**
      * Starts to read {@code lengthBytes} bytes at {@code offset}.
@@ -52,12 +53,19 @@ public final class WireReader {
         limit = offset + lengthBytes;
         memoryBytes = 0;
         maxMemoryBytes = Long.MAX_VALUE;
+        elementsLeft = Long.MAX_VALUE;
         return this;
     }
 
     /** Rejects the message as soon as {@link #memoryBytes()} would exceed a limit, until the next {@code wrap}. */
     public WireReader limitMemory(long maxBytes) {
         maxMemoryBytes = maxBytes;
+        return this;
+    }
+
+    /** Rejects the message if all its arrays together have more elements, until the next {@code wrap}. */
+    public WireReader limitElements(int maxElements) {
+        elementsLeft = maxElements;
         return this;
     }
 
@@ -216,6 +224,11 @@ public final class WireReader {
         if (count > remaining() / minElementBytes) {
             throw malformed(field, count + " elements do not fit in the " + remaining() + " bytes that are left");
         }
+        if (count > elementsLeft) {
+            throw malformed(field, "has " + count + " elements, but the message may only have " + elementsLeft
+                    + " more; send smaller requests");
+        }
+        elementsLeft -= count;
         count((long) ELEMENT_BYTES * count, field);
         return count;
     }

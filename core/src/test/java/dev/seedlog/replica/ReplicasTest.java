@@ -207,12 +207,13 @@ class ReplicasTest {
     @Test
     void aPartitionThatFailsBeforeTheWaitFailsItsPart() {
         fixture.withTopic(1);
-        PendingProduce pending = new PendingProduce(Acks.ALL, () -> { });
+        boolean[] isComplete = {false};
+        PendingProduce pending = new PendingProduce(Acks.ALL, () -> isComplete[0] = true);
         PendingProduce.Part part = pending.add(fixture.leader(), fixture.append(Acks.ALL, 1));
         fixture.world.directory.health().goOffline("another part's append failed", null);
         fixture.replicas.directoryOffline(fixture.world.directory);
         pending.begin(fixture.timers, 1_000_000_000L);
-        assertTrue(pending.done(), "the fetch must not wait for an offline partition");
+        assertTrue(isComplete[0], "the fetch must not wait for an offline partition");
         assertEquals(ErrorCode.KAFKA_STORAGE_ERROR, part.error());
     }
 

@@ -15,7 +15,7 @@ import java.util.List;
  *
  * @param <P> the state of one partition
  */
-abstract class PendingParts<P extends PendingParts.Part> implements Waiter {
+abstract class PendingParts<P extends PendingParts.Part> {
 
     private final Runnable onComplete;
     private final List<P> parts = new ArrayList<>();
@@ -89,38 +89,37 @@ abstract class PendingParts<P extends PendingParts.Part> implements Waiter {
         } else {
             state.waiting = true;
             waitingParts++;
-            part.leader().await(this);
+            part.leader().await(new PartWaiter(part));
         }
     }
 
-    @Override
-    public void moved(ServedPartition partition) {
-        for (int i = 0; i < parts.size(); i++) {
-            P part = parts.get(i);
-            if (waitsFor(part, partition) && isReached(part)) {
+    /** Waits for one partition, so that its progress costs the same in a request with thousands of others. */
+    private final class PartWaiter implements Waiter {
+        private final P part;
+
+        private PartWaiter(P part) {
+            this.part = part;
+        }
+
+        @Override
+        public void moved(ServedPartition partition) {
+            if (isReached(part)) {
                 decide(part, resultOf(part));
+                completeIfDecided();
             }
         }
-        completeIfDecided();
-    }
 
-    @Override
-    public void aborted(ServedPartition partition, ErrorCode why) {
-        for (int i = 0; i < parts.size(); i++) {
-            if (waitsFor(parts.get(i), partition)) {
-                decide(parts.get(i), why);
-            }
+        @Override
+        public void aborted(ServedPartition partition, ErrorCode why) {
+            decide(part, why);
+            completeIfDecided();
         }
-        completeIfDecided();
-    }
 
-    @Override
-    public boolean done() {
-        return done;
-    }
-
-    private static boolean waitsFor(Part part, ServedPartition partition) {
-        return part.waiting && part.leader == partition;
+        @Override
+        public boolean done() {
+            Part state = part;
+            return !state.waiting;
+        }
     }
 
     /** A partition was not finished in time. */

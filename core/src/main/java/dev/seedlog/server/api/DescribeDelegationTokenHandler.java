@@ -7,13 +7,13 @@ import dev.seedlog.request.RequestContext;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.WireMessage;
 import dev.seedlog.wire.message.DescribeDelegationTokenRequest;
-import dev.seedlog.wire.message.DescribeDelegationTokenRequest.DescribeDelegationTokenOwner;
 import dev.seedlog.wire.message.DescribeDelegationTokenResponse;
 import dev.seedlog.wire.message.DescribeDelegationTokenResponse.DescribedDelegationToken;
 import dev.seedlog.wire.message.DescribeDelegationTokenResponse.DescribedDelegationTokenRenewer;
 import dev.seedlog.wire.metadata.DelegationTokenRecord;
 import dev.seedlog.wire.sasl.DelegationTokenKey;
-import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * Handles DescribeDelegationToken, versions 1 to 3 (KIP-48): the tokens that some users own, requested or may renew. A
@@ -48,18 +48,18 @@ final class DescribeDelegationTokenHandler {
         } else if (key == null) {
             context.respond(failed(ErrorCode.DELEGATION_TOKEN_AUTH_DISABLED));
         } else {
+            Set<String> users = request.owners() == null ? null : new TreeSet<>(request.owners().stream()
+                    .map(user -> new Principal(user.principalType(), user.principalName()).inAcls()).toList());
             context.respond(DescribeDelegationTokenResponse.builder().tokens(
                     metadata.image().security().tokens().values().stream()
-                            .filter(token -> isOfAny(token, request.owners()))
+                            .filter(token -> users == null || isOfAny(token, users))
                             .map(token -> described(token, context.version())).toList()).build());
         }
     }
 
-    private static boolean isOfAny(DelegationTokenRecord token, List<DescribeDelegationTokenOwner> users) {
-        return users == null || users.stream()
-                .map(user -> new Principal(user.principalType(), user.principalName()).inAcls())
-                .anyMatch(user -> token.owner().equals(user) || token.requester().equals(user)
-                        || token.renewers().contains(user));
+    private static boolean isOfAny(DelegationTokenRecord token, Set<String> users) {
+        return users.contains(token.owner()) || users.contains(token.requester())
+                || token.renewers().stream().anyMatch(users::contains);
     }
 
     private DescribedDelegationToken described(DelegationTokenRecord token, short version) {

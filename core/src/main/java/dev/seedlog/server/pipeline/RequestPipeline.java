@@ -26,6 +26,9 @@ import org.agrona.DirectBuffer;
  */
 public final class RequestPipeline {
 
+    /** A request is handled in one turn, and each element of its arrays takes a few microseconds. */
+    private static final int MAX_ELEMENTS = 250_000;
+
     private final ApiTable apis;
     private final RequestFailures failures;
     private final WireReader reader = new WireReader();
@@ -91,7 +94,7 @@ public final class RequestPipeline {
         Q body;
         try {
             reader.wrap(request.buffer(), request.offset(), request.lengthBytes())
-                    .limitMemory(connection.maxRequestBytes());
+                    .limitMemory(connection.maxRequestBytes()).limitElements(MAX_ELEMENTS);
             header = RequestHeader.read(reader, api.requestHeaderVersion(request.version()));
             // As in Kafka, bytes after the body are ignored: librdkafka 2.1 and later appends some to Metadata
             // requests.

@@ -15,7 +15,9 @@ import dev.seedlog.record.CompressionLevels;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.message.DeleteTopicsRequest;
 import dev.seedlog.wire.message.DeleteTopicsResponse;
+import dev.seedlog.wire.message.ListGroupsRequest;
 import dev.seedlog.wire.message.ProduceResponse;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -88,6 +90,13 @@ class TurnBudgetTest extends BrokerTest {
 
         assertEquals(0, DataPath.produce(client(), "other", 0, DataPath.batch(1)).errorCode());
         assertTrue(DataPath.listOffset(client(), 7, "t", -1).offset() < 80);
+    }
+
+    @Test
+    void aRequestWithTooManyElementsClosesItsConnection() {
+        client().send(Api.LIST_GROUPS, 4, ListGroupsRequest.builder().statesFilter(Collections.nCopies(250_001, ""))
+                .build());
+        client().awaitClosed();
     }
 
     @Test
