@@ -3,6 +3,8 @@ package dev.seedlog.replica.leader;
 import dev.seedlog.base.BufferSlice;
 import dev.seedlog.replica.leader.TurnBudget.Progress;
 import dev.seedlog.request.RequestContext;
+import dev.seedlog.request.grant.Grant;
+import dev.seedlog.request.grant.Grants;
 import dev.seedlog.wire.ErrorCode;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -19,9 +21,11 @@ public final class DeferredAppends {
     /** Above this, the batches of closed connections are dropped, because no client's budget limits them any more. */
     private static final long MAX_ABANDONED_BYTES = 8L * 1024 * 1024;
     private static final AppendOutcome DROPPED = AppendOutcome.refused(ErrorCode.REQUEST_TIMED_OUT, null);
+    private static final AppendOutcome DENIED = AppendOutcome.refused(ErrorCode.TOPIC_AUTHORIZATION_FAILED, null);
     private static final AppendOutcome FAILED = AppendOutcome.refused(ErrorCode.UNKNOWN_SERVER_ERROR, null);
 
     private final AppendTools tools;
+    private final Grants grants;
     private final TurnBudget budget;
     private final Map<PartitionLeader, Queue> queues = new LinkedHashMap<>();
     private long abandonedBytes;
@@ -29,13 +33,16 @@ public final class DeferredAppends {
     /**
      * The records of a request for one partition.
      *
+     * @param grant is renewed before each step, so that a removed ACL denies a batch that waits
      * @param verification lets a transaction begin with the batch; null if it waited for none
      */
-    public record Batch(RequestContext request, BufferSlice records, Acks acks, TransactionVerification verification) {
+    public record Batch(RequestContext request, Grant grant, BufferSlice records, Acks acks,
+                        TransactionVerification verification) {
     }
 
     /** Starts without batches. */
-    public DeferredAppends(AppendTools tools) {
+    public DeferredAppends(AppendTools tools, Grants grants) {
+        this.grants = grants;
         this.tools = tools;
         this.budget = tools.budget();
     }
@@ -69,6 +76,7 @@ public final class DeferredAppends {
     /** A batch with its own copy of the records. */
     private static final class Waiting {
         private final RequestContext request;
+        private final Grant grant;
         private final Acks acks;
         private final TransactionVerification verification;
         private final Consumer<AppendOutcome> then;
@@ -79,6 +87,7 @@ public final class DeferredAppends {
         private Waiting(Batch batch, Consumer<AppendOutcome> then) {
             this.request = batch.request;
             this.records = BufferSlice.of(batch.records.toByteArray());
+            this.grant = batch.grant;
             this.acks = batch.acks;
             this.verification = batch.verification;
             this.then = then;
@@ -132,7 +141,8 @@ public final class DeferredAppends {
             if (!batches.isEmpty()) {
                 Waiting first = batches.iterator().next();
                 AppendOutcome[] outcome = {FAILED};
-                first.request.resume(() -> outcome[0] = append.apply(first));
+                first.request.resume(() ->
+                        outcome[0] = grants.renew(first.grant) == null ? DENIED : append.apply(first));
                 if (outcome[0] == AppendOutcome.UNFINISHED) {
                     return Progress.NEXT_SLICE;
                 }

@@ -52,7 +52,7 @@ final class ProduceHandler {
         this.metadata = tools.metadata();
         this.timers = tools.env().timers();
         this.verifier = tools.verifier();
-        this.deferred = new DeferredAppends(tools.replicas().tools());
+        this.deferred = new DeferredAppends(tools.replicas().tools(), lookup.grants());
     }
 
     void handle(RequestContext context, ProduceRequest request) {
@@ -101,7 +101,7 @@ final class ProduceHandler {
             return answer.pending.addRefused(ErrorCode.TRANSACTIONAL_ID_AUTHORIZATION_FAILED,
                     "the request has records of a transaction, but no transactional id");
         }
-        return answer.appendOrDefer(answer.parts.size(), replica.leader(), records, null);
+        return answer.appendOrDefer(answer.parts.size(), grant, replica.leader(), records, null);
     }
 
     private static ProduceResponse.PartitionProduceResponse withLeader(
@@ -147,7 +147,7 @@ final class ProduceHandler {
         }
 
         /** Appends records and returns their part, or returns null and sets the part at {@code place} later. */
-        private PendingProduce.Part appendOrDefer(int place, PartitionLeader leader, BufferSlice records,
+        private PendingProduce.Part appendOrDefer(int place, Grant grant, PartitionLeader leader, BufferSlice records,
                                                   TransactionVerification verification) {
             boolean mayAttempt = deferred.mayAttempt(leader);
             if (mayAttempt) {
@@ -158,7 +158,7 @@ final class ProduceHandler {
                 }
             }
             undecided++;
-            whenAbandoned(deferred.add(leader, new DeferredAppends.Batch(context, records, acks, verification),
+            whenAbandoned(deferred.add(leader, new DeferredAppends.Batch(context, grant, records, acks, verification),
                     mayAttempt, outcome -> {
                         parts.set(place, pending.add(leader, outcome));
                         oneDecided();
@@ -193,7 +193,7 @@ final class ProduceHandler {
                 if (lookup.grants().renew(grant) == null) {
                     parts.set(place, pending.addRefused(ErrorCode.TOPIC_AUTHORIZATION_FAILED, null));
                 } else if (error == ErrorCode.NONE) {
-                    parts.set(place, appendOrDefer(place, leader, copy, verification));
+                    parts.set(place, appendOrDefer(place, grant, leader, copy, verification));
                 } else {
                     parts.set(place, pending.addRefused(error,
                             "the transaction coordinator has not confirmed the transaction"));
