@@ -66,10 +66,23 @@ node_start_apart() {
     local -a voters=(--override "controller.quorum.voters=100@localhost:$controller_port"
         --override controller.listener.names=CONTROLLER)
     shift 3
-    node_start "$folder/controller" "$port" "$controller_port" "$@" "${voters[@]}" --override node.id=100 \
-        --override process.roles=controller --override "listeners=CONTROLLER://localhost:$controller_port"
+    local -a controller=("$@" "${voters[@]}" --override node.id=100 --override process.roles=controller
+        --override "listeners=CONTROLLER://localhost:$controller_port")
+    [[ ${SEEDLOG_CI_TARGET:-seedlog} == kafka ]] || node_format "$folder/controller" "${controller[@]}"
+    node_start "$folder/controller" "$port" "$controller_port" "${controller[@]}"
     node_start "$folder" "$port" "$controller_port" "$@" "${voters[@]}" --override node.id=1 \
         --override process.roles=broker --override "listeners=$(node_listeners "$port")"
+}
+
+# node_format FOLDER ARGUMENTS: formats a controller, unless it is formatted
+node_format() {
+    local folder=$1 setting
+    local -a security=() overrides=()
+    [[ -z ${NODE_SECURITY:-} ]] || mapfile -t security <"$NODE_SECURITY/server.properties"
+    for setting in "${security[@]}"; do overrides+=(--override "$setting"); done
+    mkdir -p "$folder"
+    bin/seedlog format --ignore-formatted --cluster-id of-the-clients --dir "$folder/data" "${overrides[@]}" "${@:2}" \
+        >>"$folder/out" 2>>"$folder/err" || node_fail "$folder" "format"
 }
 
 # Starts a node with the arguments of its last start, and waits until it is ready.

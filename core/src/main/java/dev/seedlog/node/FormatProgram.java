@@ -6,7 +6,6 @@ import dev.seedlog.base.config.ProcessRole;
 import dev.seedlog.env.NodeControl;
 import dev.seedlog.env.NodeProgram;
 import dev.seedlog.env.ShardEnv;
-import dev.seedlog.env.ShardMessage;
 import dev.seedlog.env.ShardProgram;
 import dev.seedlog.quorum.Formatting;
 import dev.seedlog.record.CodecInstances;
@@ -46,7 +45,7 @@ public final class FormatProgram implements NodeProgram {
     public ShardProgram createShard(ShardEnv env, NodeControl control) {
         return env.shards().self() == ApiRouting.FIRST_SHARD
                 ? new FormatShard(config, codecs, options, formatting(), env, control)
-                : new Idle(control);
+                : new ToolShard(control::stopped);
     }
 
     private Formatting formatting() {
@@ -54,26 +53,5 @@ public final class FormatProgram implements NodeProgram {
             return Formatting.NONE;
         }
         return options.standalone() || !config.voters().isEmpty() ? Formatting.VOTER : Formatting.OBSERVER;
-    }
-
-    /** Another shard, which does nothing. */
-    private record Idle(NodeControl control) implements ShardProgram {
-        @Override
-        public void start() {
-            control.stopped();
-        }
-
-        @Override
-        public void onMail(int fromShard, ShardMessage message) {
-            throw new IllegalStateException("formatting uses no messages");
-        }
-
-        @Override
-        public void endTurn() {
-        }
-
-        @Override
-        public void stop() {
-        }
     }
 }

@@ -82,17 +82,22 @@ final class FormatShard implements ShardProgram, NodeDirectories.Listener {
             return;
         }
         guarded(() -> MetadataBootstrap.prepare(env, directories.metadata(),
-                QuorumSettings.of(config, options.clusterId(), endpoints()), QuorumTools.of(codecs, env.timers()),
-                formatting, options.firstRecords(), records -> close(), this::fail));
+                QuorumSettings.of(config, options.clusterId(),
+                        endpoints(config, formatting == Formatting.VOTER && config.voters().isEmpty())),
+                QuorumTools.of(codecs, env.timers()), formatting, options.firstRecords(), records -> close(),
+                this::fail));
     }
 
-    /** The addresses of the only voter. They are written to the log, so the port must be fixed. */
-    private Endpoints endpoints() {
+    /**
+     * The addresses of a controller.
+     *
+     * @param isOnlyVoter whether they are written to the log, so that host and port must be fixed
+     */
+    static Endpoints endpoints(NodeConfig config, boolean isOnlyVoter) {
         List<Endpoints.Endpoint> endpoints = new ArrayList<>();
         for (ListenerConfig listener : config.listeners()) {
             if (listener.controller()) {
-                if (formatting == Formatting.VOTER && config.voters().isEmpty()
-                        && (listener.advertised().port() == 0 || listener.advertised().host().isEmpty())) {
+                if (isOnlyVoter && (listener.advertised().port() == 0 || listener.advertised().host().isEmpty())) {
                     throw new ConfigException("listeners: the listener " + listener.name() + " of the only voter needs"
                             + " a host and a port, so that others find it");
                 }

@@ -112,7 +112,7 @@ final class NodeDirectories implements LogDirectory.Listener {
 
     /** Creates a cluster id, because this node founds a cluster. */
     void found() {
-        clusterId = newId().toString();
+        clusterId = newId(random).toString();
     }
 
     /** Sets the id of the cluster that the node joins. */
@@ -134,7 +134,7 @@ final class NodeDirectories implements LogDirectory.Listener {
         }
         for (LogDirectory directory : all) {
             try {
-                directory.open(owner(newId()));
+                directory.open(owner(newId(random)));
             } catch (LogDirectoryOffline e) {
                 // The listener was notified; the node can use the others.
                 opened();
@@ -233,7 +233,8 @@ final class NodeDirectories implements LogDirectory.Listener {
         throw new IllegalArgumentException(path + " is not a directory of this node");
     }
 
-    private Uuid newId() {
+    /** A random id for a cluster or a directory. */
+    static Uuid newId(RandomSource random) {
         Uuid id;
         do {
             id = new Uuid(random.nextLong(), random.nextLong());

@@ -69,7 +69,7 @@ final class NodeQuorum {
      * @throws IllegalStateException if this node would found its cluster again, without the existing partitions
      */
     void start(ControllerRole role) {
-        boolean soleVoter = MetadataBootstrap.maySoleVoterFormat(config);
+        boolean soleVoter = MetadataBootstrap.isSoleVoter(config);
         if (soleVoter && node.directories().haveLostMetadata()) {
             throw new IllegalStateException("the metadata directory " + config.metadataLogDir()
                     + " has no metadata log, but there are partitions in " + String.join(", ", config.logDirs())

@@ -18,6 +18,7 @@ import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metric.MetricReport;
 import dev.seedlog.quorum.MetadataBootstrap;
 import dev.seedlog.quorum.QuorumObserver;
+import dev.seedlog.quorum.QuorumSettings;
 import dev.seedlog.record.CodecInstances;
 import dev.seedlog.record.Codecs;
 import dev.seedlog.server.admission.ConnectionCounts;
@@ -94,7 +95,7 @@ final class NodeShard implements ShardProgram, NodeDirectories.Listener {
             metadata.check();
             if (belongs) {
                 openDirectories();
-            } else if (MetadataBootstrap.maySoleVoterFormat(config)) {
+            } else if (QuorumSettings.isStandalone(config)) {
                 directories.found();
                 openDirectories();
             } else {

@@ -40,11 +40,13 @@ final class KernelRecovery {
     /** The voter sets and kraft.versions in the latest snapshot and the log after it. */
     ControlHistory controls(MetadataLogReader reader) {
         ControlHistory controls = new ControlHistory(FormerVoters.restored(env.disk(), directory, settings));
+        MetadataRepair.formerControls(env.disk(), tools.records(), log.directory())
+                .forEach(control -> controls.add(control.at(-1)));
         SnapshotId latest = snapshots.latest();
         long from = log.logStartOffset();
         if (latest.isPresent()) {
             new SnapshotReader(env.disk(), tools.records()).readControls(snapshots.path(latest)).controls()
-                    .forEach(control -> controls.add(at(control, latest.endOffset() - 1)));
+                    .forEach(control -> controls.add(control.at(latest.endOffset() - 1)));
             from = Math.max(from, latest.endOffset());
         }
         List<ControlRecord> found = new ArrayList<>();
@@ -55,11 +57,6 @@ final class KernelRecovery {
         });
         found.forEach(controls::add);
         return controls;
-    }
-
-    private static ControlRecord at(ControlRecord control, long offset) {
-        return control instanceof ControlRecord.Voters change ? new ControlRecord.Voters(offset, change.voters())
-                : new ControlRecord.Version(offset, ((ControlRecord.Version) control).kraftVersion());
     }
 
     /** The reason why the replica cannot find its voters; null if it can. */

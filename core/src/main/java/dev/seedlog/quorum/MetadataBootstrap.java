@@ -27,7 +27,7 @@ import java.util.function.Consumer;
 
 /**
  * Reads the first records of a cluster from {@code bootstrap.checkpoint}. Also formats an empty directory if this node
- * is the only voter, so that a single node starts without a format command.
+ * has no quorum settings, so that a single node starts without a format command.
  *
  * <p>With {@code controller.quorum.voters}, voters are static and kraft.version is 0. Otherwise this node is the only
  * voter, kraft.version is 1, and a snapshot at offset 0 contains both, as after Kafka's format command with {@code
@@ -63,25 +63,28 @@ public final class MetadataBootstrap {
     }
 
     /**
-     * Checks before anything is written that this node may format its metadata directory. One of several static voters
-     * may not: a voter with an empty disk could elect a leader that lacks committed records.
+     * Checks before anything is written that this node may start with its metadata directory. A node cannot tell a new
+     * disk from a lost one. A static voter with an empty disk could elect a leader that lacks committed records, and a
+     * sole voter would found a new cluster beside the nodes that have joined it.
      *
-     * @throws ConfigException if the directory is empty and the node may not format it
+     * @throws ConfigException if the directory is empty and only an operator may format it
      */
     public static void requireFormatted(Disk disk, NodeConfig node) {
         String path = node.metadataLogDir();
-        boolean fixedVoter = node.voters().stream().anyMatch(voter -> voter.id() == node.nodeId());
-        if (!fixedVoter || maySoleVoterFormat(node)
+        boolean isStaticVoter = node.voters().stream().anyMatch(voter -> voter.id() == node.nodeId());
+        if (QuorumSettings.isStandalone(node) || !isStaticVoter && !isSoleVoter(node)
                 || disk.exists(path) && DirectoryIdentity.read(disk, path) != null) {
             return;
         }
-        throw new ConfigException("the metadata directory " + path + " is not formatted, and this node cannot do that"
-                + " by itself because it is not the only voter: format the directories of all controllers with the"
-                + " same cluster id before the first start (seedlog format --cluster-id ID)");
+        throw new ConfigException("the metadata directory " + path + " is not formatted. For a new cluster, "
+                + (isStaticVoter ? "format the directories of all controllers with the same cluster id before the first"
+                        + " start (seedlog format --cluster-id ID)" : "run 'seedlog format --standalone --cluster-id"
+                        + " ID'; to join one, add its controllers to controller.quorum.bootstrap.servers")
+                + ". If this node has lost its disk, see specs/OPERATION.md, \"A lost quorum\"");
     }
 
-    /** Whether this node may found a cluster by itself. */
-    public static boolean maySoleVoterFormat(NodeConfig node) {
+    /** Whether this node is a controller, and its configuration names no other one. */
+    public static boolean isSoleVoter(NodeConfig node) {
         if (!node.has(ProcessRole.CONTROLLER)) {
             return false;
         }
@@ -121,7 +124,7 @@ public final class MetadataBootstrap {
      *
      * @param directory the metadata log directory, which is open
      * @param formatting how an empty directory may be formatted; without a user's decision, see {@link
-     *     #maySoleVoterFormat}
+     *     #isSoleVoter}
      * @param first the first records of a new cluster, see {@link
      *     dev.seedlog.metadata.BootstrapRecords#checkpoint(dev.seedlog.metadata.ClusterFeatures)}
      * @param onReady receives the records, in this turn or a later one, when everything is durable

@@ -48,6 +48,9 @@ public final class MetadataLoader {
 
     /** Replaces the metadata by a snapshot. */
     void load(SnapshotId id) {
+        if (isApplied(id)) {
+            return;
+        }
         env.probes().hit("quorum.snapshot.loaded");
         SnapshotReader.Content content = new SnapshotReader(env.disk(), tools.records())
                 .read(driver.snapshots().path(id), Math.max(0, id.endOffset() - 1));
@@ -57,6 +60,23 @@ public final class MetadataLoader {
         bytesSinceSnapshot = 0;
         changed = true;
         publish();
+    }
+
+    /** Whether the metadata is at least as new as a snapshot. That happens while the log is fetched again. */
+    private boolean isApplied(SnapshotId id) {
+        return loader.nextOffset() > 0 && id.endOffset() <= loader.nextOffset();
+    }
+
+    /** See {@link RaftListener#checkSnapshot}. */
+    void check(SnapshotId id, List<MetadataRecord> records) {
+        if (loader.nextOffset() == 0 || isApplied(id) || loader.inTransaction()) {
+            return;
+        }
+        String contradiction = SnapshotLineage.contradiction(loader.latest(),
+                ImageSnapshot.image(records, SupportedFeatures.CURRENT), driver.settings().nodeId());
+        if (contradiction != null) {
+            throw new OtherHistoryException("controller " + driver.quorumState().leaderId(), contradiction);
+        }
     }
 
     /** Applies newly committed records. */
@@ -72,8 +92,7 @@ public final class MetadataLoader {
     }
 
     private void take(RecordBatch batch) {
-        tools.observer().committed(driver.settings().nodeId(), new QuorumObserver.CommittedBatch(batch.baseOffset(),
-                batch.nextOffset(), batch.partitionLeaderEpoch(), batch.crc()));
+        tools.observer().committed(driver.settings().nodeId(), QuorumObserver.CommittedBatch.of(batch));
         if (batch.isControl()) {
             loader.skipTo(batch.nextOffset(), batch.partitionLeaderEpoch());
         } else {

@@ -9,7 +9,8 @@ import org.agrona.concurrent.UnsafeBuffer;
 /** Reads written batches of the metadata log. */
 final class MetadataLogReader {
 
-    private static final int WINDOW_BYTES = 256 * 1024;
+    /** The max size of one read, unless a batch is larger. */
+    static final int WINDOW_BYTES = 256 * 1024;
     /** A replica that is caught up reads little at a time. The buffer grows as needed. */
     private static final int FIRST_WINDOW_BYTES = 8 * 1024;
 
@@ -42,7 +43,23 @@ final class MetadataLogReader {
      * @throws CorruptFileException if a batch is missing or corrupt
      */
     long readSome(long from, long to, BatchVisitor visitor) {
-        LogRead read = log.read(from, WINDOW_BYTES, true, to);
+        return read(from, to, WINDOW_BYTES, visitor);
+    }
+
+    /** Like {@link #readSome}, but only verifies the batches. */
+    long verifySome(long from, long to) {
+        return readSome(from, to, batch -> { });
+    }
+
+    /** The batch that contains an offset. */
+    QuorumObserver.CommittedBatch batchAt(long offset) {
+        QuorumObserver.CommittedBatch[] found = new QuorumObserver.CommittedBatch[1];
+        read(offset, log.logEndOffset(), 1, batch -> found[0] = QuorumObserver.CommittedBatch.of(batch));
+        return found[0];
+    }
+
+    private long read(long from, long to, int maxBytes, BatchVisitor visitor) {
+        LogRead read = log.read(from, maxBytes, true, to);
         if (read.outOfRange() || read.region() == null) {
             throw new CorruptFileException(log.directory(), "there is no record at offset " + from + " although the log"
                     + " begins at " + log.logStartOffset() + " and ends at " + log.logEndOffset());
@@ -62,6 +79,12 @@ final class MetadataLogReader {
             if (!cursor.batch().isCrcValid()) {
                 throw new CorruptFileException(log.directory(), "the batch at " + cursor.batch().baseOffset()
                         + " has a wrong checksum");
+            }
+            // The checksum does not cover the base offset. This log has no gaps.
+            if (cursor.batch().baseOffset() > next || cursor.batch().nextOffset() <= next
+                    || next > from && cursor.batch().baseOffset() != next) {
+                throw new CorruptFileException(log.directory(), "the batch at offset " + next + " has the base offset "
+                        + cursor.batch().baseOffset());
             }
             next = cursor.batch().nextOffset();
             visitor.onBatch(cursor.batch());

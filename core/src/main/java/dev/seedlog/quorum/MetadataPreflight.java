@@ -3,6 +3,7 @@ package dev.seedlog.quorum;
 import dev.seedlog.base.config.NodeConfig;
 import dev.seedlog.env.DirectoryEntry;
 import dev.seedlog.env.Disk;
+import dev.seedlog.log.file.CorruptFileException;
 import dev.seedlog.metadata.FeaturesImage;
 import dev.seedlog.metadata.MetadataRecord;
 import dev.seedlog.metadata.SupportedFeatures;
@@ -42,11 +43,11 @@ public final class MetadataPreflight {
      *
      * @throws dev.seedlog.metadata.UnsupportedFeatureException with each finalized feature that is not supported
      * @throws dev.seedlog.metadata.MetadataReplayException if a record type is unknown
-     * @throws dev.seedlog.log.file.CorruptFileException if a snapshot is corrupt
+     * @throws CorruptFileException if {@code bootstrap.checkpoint} is corrupt
      */
     public static void check(Disk disk, RecordReader reader, NodeConfig node) {
         MetadataPreflight preflight = new MetadataPreflight(disk, reader);
-        preflight.read(node.metadataLogDir(), MetadataBootstrap.maySoleVoterFormat(node));
+        preflight.read(node.metadataLogDir(), MetadataBootstrap.isSoleVoter(node));
         preflight.features.checkSupported(SupportedFeatures.CURRENT);
     }
 
@@ -64,7 +65,12 @@ public final class MetadataPreflight {
         }
         String bootstrap = directory + "/" + MetadataBootstrap.FILE;
         if (snapshot.isPresent() && snapshot.endOffset() > 0) {
-            take(files.read(partition + "/" + snapshot.fileName(), snapshot.endOffset() - 1).records());
+            try {
+                take(files.read(partition + "/" + snapshot.fileName(), snapshot.endOffset() - 1).records());
+            } catch (CorruptFileException e) {
+                // The replica repairs or reports that when it opens the log.
+                return;
+            }
         } else if (disk.exists(bootstrap)) {
             take(files.read(bootstrap, 0).records());
         }

@@ -9,6 +9,7 @@ import dev.seedlog.log.directory.LogDirectory;
 import dev.seedlog.log.file.LogDirectoryOffline;
 import dev.seedlog.metadata.ClusterChanges;
 import dev.seedlog.metadata.MetadataImage;
+import dev.seedlog.metadata.MetadataRecord;
 import dev.seedlog.metadata.SupportedFeatures;
 import dev.seedlog.metadata.TopicImage;
 import dev.seedlog.raft.QuorumDescription;
@@ -231,6 +232,11 @@ public final class MetadataQuorum implements ControllerLocation {
         @Override
         public void onLoadSnapshot(SnapshotId id) {
             loader.load(id);
+        }
+
+        @Override
+        public void checkSnapshot(SnapshotId id, List<MetadataRecord> records) {
+            loader.check(id, records);
         }
 
         @Override

@@ -2,6 +2,7 @@ package dev.seedlog.quorum;
 
 import dev.seedlog.base.Uuid;
 import dev.seedlog.metadata.MetadataImage;
+import dev.seedlog.record.RecordBatch;
 
 /** Observes the replicas of the metadata log, so that a test can compare them. */
 public interface QuorumObserver {
@@ -19,6 +20,12 @@ public interface QuorumObserver {
      * @param checksum the checksum of its records
      */
     record CommittedBatch(long baseOffset, long nextOffset, int epoch, long checksum) {
+
+        /** The position and the checksum of a batch. */
+        static CommittedBatch of(RecordBatch batch) {
+            return new CommittedBatch(batch.baseOffset(), batch.nextOffset(), batch.partitionLeaderEpoch(),
+                    batch.crc());
+        }
     }
 
     /** A node became the leader of an epoch. */

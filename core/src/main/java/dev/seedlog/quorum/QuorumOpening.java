@@ -5,6 +5,7 @@ import dev.seedlog.base.TopicPartition;
 import dev.seedlog.base.Uuid;
 import dev.seedlog.env.DirectoryEntry;
 import dev.seedlog.env.Disk;
+import dev.seedlog.env.DiskDone;
 import dev.seedlog.env.ShardEnv;
 import dev.seedlog.env.Timer;
 import dev.seedlog.log.PartitionLog;
@@ -12,13 +13,17 @@ import dev.seedlog.log.config.LogConfig;
 import dev.seedlog.log.directory.LogDirectory;
 import dev.seedlog.log.file.CorruptFileException;
 import dev.seedlog.log.recovery.LogRecovery;
+import dev.seedlog.log.recovery.RecoveryHints;
+import dev.seedlog.raft.ControlHistory;
 import dev.seedlog.raft.SnapshotId;
+import dev.seedlog.raft.VoterSet;
 import dev.seedlog.raft.message.MetadataPartition;
+import dev.seedlog.record.RecordReader;
 import java.util.function.Consumer;
 
 /**
  * Opens the metadata log: creates or recovers it, a bounded part per turn. Also completes the replacement of the log by
- * a snapshot from the leader, if a crash interrupted it.
+ * a snapshot from the leader, if a crash interrupted it. A log under repair is set aside, and an empty one created.
  */
 final class QuorumOpening {
 
@@ -48,29 +53,33 @@ final class QuorumOpening {
     private final PartitionLog.Listener listener;
     private final SnapshotStore snapshots;
     private final Consumer<PartitionLog> onOpen;
-    private final Consumer<String> onFailure;
+    private final RecordReader records;
+    private final MetadataRepair repair;
     private final Consumer<Runnable> guard;
     private final Timer next;
     private Stage stage = Stage.NAMING;
     private LogRecovery recovery;
     private boolean forcing;
     private PartitionLog log;
+    private long committedOffset;
+    private ControlHistory controls = new ControlHistory(VoterSet.EMPTY);
 
     /**
      * Creates it without starting. {@code onOpen} is called in this turn or a later one.
      *
      * @param guard runs the work of later turns, and handles disk errors and corrupt files
      */
-    QuorumOpening(ShardEnv env, LogDirectory directory, LogConfig config, PartitionLog.Listener listener,
-                  SnapshotStore snapshots, Consumer<PartitionLog> onOpen, Consumer<String> onFailure,
+    QuorumOpening(ShardEnv env, LogDirectory directory, LogConfig config, QuorumTools tools,
+                  PartitionLog.Listener listener, SnapshotStore snapshots, Consumer<PartitionLog> onOpen,
                   Consumer<Runnable> guard) {
+        this.records = tools.records();
+        this.repair = new MetadataRepair(env, directory, PARTITION, tools, this::afterDisk);
         this.disk = env.disk();
         this.directory = directory;
         this.config = config;
         this.listener = listener;
         this.snapshots = snapshots;
         this.onOpen = onOpen;
-        this.onFailure = onFailure;
         this.guard = guard;
         this.next = env.timers().create("metadata log opening", () -> guard.accept(this::load));
     }
@@ -81,27 +90,72 @@ final class QuorumOpening {
 
     void start() {
         disk.createDirectories(path(directory));
-        force(directory.path(), () -> force(path(directory), this::onNamed));
+        disk.forceDirectory(directory.path(),
+                afterDisk(() -> disk.forceDirectory(path(directory), afterDisk(this::onNamed))));
     }
 
-    private void force(String names, Runnable then) {
-        disk.forceDirectory(names, failure -> guard.accept(() -> {
+    /**
+     * Marks the log as damaged, then opens an empty one in its place.
+     *
+     * @param damaged the opening of the damaged log
+     */
+    void startRepair(QuorumOpening damaged, String damage, ControlHistory known) {
+        repair.begin(damage, known, () -> {
+            if (damaged.log != null) {
+                damaged.log.close();
+                directory.forget(PARTITION);
+            }
+            start();
+        });
+    }
+
+    /** The offset below which the log was known to be committed. */
+    long committedOffset() {
+        return committedOffset;
+    }
+
+    /** The voters in the valid part of the files, if the log cannot be opened. */
+    ControlHistory controls() {
+        return controls;
+    }
+
+    private DiskDone afterDisk(Runnable then) {
+        return failure -> guard.accept(() -> {
             if (failure != null) {
-                onFailure.accept(directory.health().fail("opening the metadata log", failure).getMessage());
+                throw directory.health().fail("opening the metadata log", failure);
             } else if (directory.health().isOnline()) {
                 then.run();
             }
-        }));
+        });
     }
 
     private void onNamed() {
         become(Stage.LOADING);
+        if (MetadataRepair.isPending(disk, path(directory))) {
+            repair.setAside(this::create);
+            return;
+        }
+        requireCommitted();
         if (hasLog()) {
             recovery = directory.recover(PARTITION, config, listener, this::onForced);
             load();
         } else {
-            loaded(directory.create(PARTITION, Uuid.METADATA_TOPIC_ID, config, listener));
+            create();
         }
+    }
+
+    private void create() {
+        loaded(directory.create(PARTITION, Uuid.METADATA_TOPIC_ID, config, listener));
+    }
+
+    /** Looks for damage before recovery does, which would truncate committed records like a torn write. */
+    private void requireCommitted() {
+        RecoveryHints hints = directory.hintsFor(PARTITION);
+        committedOffset = Math.max(CommitMark.read(disk, path(directory), ""), hints.highWatermark());
+        MetadataCopy copy = MetadataCopy.read(disk, records, path(directory), "",
+                Math.max(hints.recoveryPoint(), hints.logStartOffset()), batch -> { });
+        controls = copy.controls();
+        copy.requireWhole(committedOffset);
     }
 
     /** Whether the log has records, or a snapshot other than the one from formatting. */
@@ -124,8 +178,7 @@ final class QuorumOpening {
                     return;
                 }
                 case FAILED -> {
-                    onFailure.accept("the metadata log cannot be loaded: " + recovery.failure().getMessage());
-                    return;
+                    throw recovery.failure();
                 }
                 case FORCING -> {
                     forcing = true;
@@ -180,6 +233,10 @@ final class QuorumOpening {
                 && snapshots.upTo(log.logEndOffset()).endOffset() < start) {
             throw new CorruptFileException(log.directory(), "the log begins at offset " + start
                     + ", and there is no snapshot of the records before it");
+        }
+        if (log.logEndOffset() < committedOffset) {
+            throw new CorruptFileException(log.directory(), "the log ends at offset " + log.logEndOffset()
+                    + ", but the records below " + committedOffset + " were committed");
         }
         become(Stage.OPEN);
         onOpen.accept(log);

@@ -7,8 +7,10 @@ import dev.seedlog.metric.ConnectionMeter;
 import dev.seedlog.metric.MetricName;
 import dev.seedlog.metric.MetricReport;
 import dev.seedlog.metric.TrafficMeter;
+import dev.seedlog.raft.LeaderInfo;
 import dev.seedlog.raft.RaftEffect;
 import dev.seedlog.raft.RaftInput;
+import dev.seedlog.raft.RaftRequest;
 import dev.seedlog.raft.RaftResponse;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.ErrorCode;
@@ -24,7 +26,13 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The connections to other replicas, opened when needed. */
+/**
+ * The connections to other replicas, opened when needed.
+ *
+ * <p>Each fetch on a connection waits for a {@link HistoryCheck}, until the peer has passed one as the leader. A leader
+ * that the kernel does not follow because it contradicts the known epoch is probed, too. A peer with another history
+ * gets no more requests on its connection, so that its epochs do not disturb this replica's quorum.
+ */
 final class QuorumPeers {
 
     private static final Logger LOG = LoggerFactory.getLogger(QuorumPeers.class);
@@ -39,17 +47,22 @@ final class QuorumPeers {
     private final PeerMessages messages;
     private final Map<Integer, Peer> peers = new TreeMap<>();
     private final Consumer<String> onForeign;
+    private final OtherLeaders otherLeaders;
+    private final Consumer<Runnable> guard;
     private final ConnectionMeter connections;
+    private HistoryCheck history;
     private boolean known;
-    private boolean closed;
 
     /**
      * Creates it without connections.
      *
      * @param onForeign called if another node belongs to another cluster
+     * @param guard runs the work for a response, which may read the log
      */
     QuorumPeers(ShardEnv env, QuorumSettings settings, QuorumTools tools, Consumer<RaftInput> kernel,
-                Consumer<String> onForeign) {
+                Consumer<String> onForeign, OtherLeaders otherLeaders, Consumer<Runnable> guard) {
+        this.otherLeaders = otherLeaders;
+        this.guard = guard;
         this.onForeign = onForeign;
         this.connections = new ConnectionMeter(env.clock()::nanoTime);
         this.env = env;
@@ -57,6 +70,11 @@ final class QuorumPeers {
         this.tools = tools;
         this.kernel = kernel;
         this.messages = new PeerMessages(settings.listener(), tools.records());
+    }
+
+    /** Begins to send the requests of a new kernel. */
+    void open(HistoryCheck check) {
+        history = check;
     }
 
     /** This node has metadata of the cluster, so it does not stop because another node belongs to another one. */
@@ -68,13 +86,33 @@ final class QuorumPeers {
     void send(RaftEffect.SendRequest send) {
         HostPort address = send.destination().addressOf(settings.listener());
         Peer peer = peers.computeIfAbsent(send.destinationId(), Peer::new);
-        Api api = PeerMessages.api(send.request());
-        boolean sent = address != null && !closed && peer.connect(address) && peer.channel.send(api,
-                api.highestVersion(), PeerMessages.message(send.request()), settings.timeouts().requestNanos(),
-                new Answer(api, send.correlationId(), address));
-        if (!sent) {
-            kernel.accept(new RaftInput.RequestFailed(send.correlationId()));
+        Pending pending = new Pending(peer, send, history);
+        if (address == null || history == null || !peer.connect(address)) {
+            pending.fail();
+        } else {
+            pending.begin();
         }
+    }
+
+    /** Probes a leader that a response names, if the kernel will not fetch from it. Returns whether there is one. */
+    private boolean probeIfIgnored(RaftResponse response) {
+        LeaderInfo leader = response instanceof RaftResponse.Fetch fetch ? fetch.leader()
+                : response instanceof RaftResponse.Vote vote ? vote.leader() : null;
+        if (history == null || leader == null || leader.leaderId() == settings.nodeId()
+                || !history.isIgnored(leader)) {
+            return false;
+        }
+        Peer peer = peers.computeIfAbsent(leader.leaderId(), Peer::new);
+        HostPort address = peer.connected ? peer.address : leader.endpoints().addressOf(settings.listener());
+        if (!peer.isProbed && address != null && peer.connect(address)
+                && peer.verdict == HistoryCheck.Verdict.UNKNOWN) {
+            HistoryCheck.Probe probe = history.probe(leader.epoch());
+            if (probe != null) {
+                peer.isProbed = true;
+                peer.probe(probe, ignored -> peer.isProbed = false, () -> peer.isProbed = false);
+            }
+        }
+        return true;
     }
 
     /** The peers without a connection, with the reasons. */
@@ -95,7 +133,8 @@ final class QuorumPeers {
 
     /** Closes all connections. */
     void close() {
-        closed = true;
+        history = null;
+        otherLeaders.stop();
         for (Peer peer : peers.values()) {
             if (peer.channel != null) {
                 peer.channel.close(CloseReason.DONE);
@@ -103,23 +142,112 @@ final class QuorumPeers {
         }
     }
 
+    /** One request of the kernel, with the probes before it. */
+    private final class Pending {
+
+        private final Peer peer;
+        private final RaftEffect.SendRequest send;
+        /** The check of the kernel that has sent the request. A later kernel must not get the result. */
+        private final HistoryCheck check;
+
+        private Pending(Peer peer, RaftEffect.SendRequest send, HistoryCheck check) {
+            this.peer = peer;
+            this.send = send;
+            this.check = check;
+        }
+
+        void begin() {
+            if (peer.verdict == HistoryCheck.Verdict.OTHER) {
+                fail();
+            } else if (peer.verdict == HistoryCheck.Verdict.UNKNOWN
+                    && send.request() instanceof RaftRequest.Fetch fetch) {
+                probeOr(fetch.currentLeaderEpoch(), this::sendRequest, response -> onProbed(fetch, response));
+            } else if (!peer.connected && send.request() instanceof RaftRequest.EndQuorumEpoch end) {
+                // A restarted leader would end the other history's epoch, and win the next election with its votes.
+                probeOr(end.leaderEpoch(), this::sendRequest, response -> {
+                    if (probeIfIgnored(response)) {
+                        fail();
+                    } else {
+                        sendRequest();
+                    }
+                });
+            } else {
+                sendRequest();
+            }
+        }
+
+        private void probeOr(int epoch, Runnable otherwise, Consumer<RaftResponse> then) {
+            HistoryCheck.Probe probe = check.probe(epoch);
+            if (probe == null) {
+                otherwise.run();
+            } else {
+                peer.probe(probe, response -> {
+                    if (peer.verdict == HistoryCheck.Verdict.OTHER) {
+                        fail();
+                    } else {
+                        then.accept(response);
+                    }
+                }, this::fail);
+            }
+        }
+
+        /** The rejection of a probe stands for that of the fetch, which must not follow: the peer may lead by then. */
+        private void onProbed(RaftRequest.Fetch fetch, RaftResponse response) {
+            if (response.error() == ErrorCode.NONE) {
+                sendRequest();
+            } else if (response instanceof RaftResponse.Fetch rejection && mayLeadLater(fetch, rejection.leader())) {
+                // The kernel would keep that epoch for good, even if it is of another history.
+                probeOr(rejection.leader().epoch(), () -> deliver(response), ignored -> deliver(response));
+            } else {
+                deliver(response);
+            }
+        }
+
+        /** Bootstrap servers have negative ids. */
+        private boolean mayLeadLater(RaftRequest.Fetch fetch, LeaderInfo leader) {
+            return leader.leaderId() >= 0 && leader.epoch() > fetch.currentLeaderEpoch()
+                    && (peer.id < 0 || peer.id == leader.leaderId());
+        }
+
+        private void sendRequest() {
+            peer.call(send.request(), this::deliver, this::fail);
+        }
+
+        private void deliver(RaftResponse response) {
+            if (response instanceof RaftResponse.Fetch && response.error() == ErrorCode.NONE) {
+                otherLeaders.stop();
+            }
+            probeIfIgnored(response);
+            kernel.accept(new RaftInput.ResponseReceived(send.correlationId(), response));
+        }
+
+        void fail() {
+            if (check == history) {
+                kernel.accept(new RaftInput.RequestFailed(send.correlationId()));
+            }
+        }
+    }
+
     /** Handles the response to one request. */
     private final class Answer implements ResponseHandler {
-        private final Api api;
-        private final long correlationId;
-        private final HostPort from;
 
-        private Answer(Api api, long correlationId, HostPort from) {
-            this.from = from;
+        private final Api api;
+        private final HostPort from;
+        private final Consumer<RaftResponse> onResponse;
+        private final Runnable onLost;
+
+        private Answer(Api api, HostPort from, Consumer<RaftResponse> onResponse, Runnable onLost) {
             this.api = api;
-            this.correlationId = correlationId;
+            this.from = from;
+            this.onResponse = onResponse;
+            this.onLost = onLost;
         }
 
         @Override
         public void onResponse(WireReader body, short version) {
             RaftResponse response = messages.read(api, body, version);
             checkCluster(response);
-            kernel.accept(new RaftInput.ResponseReceived(correlationId, response));
+            guard.accept(() -> onResponse.accept(response));
         }
 
         /**
@@ -139,7 +267,7 @@ final class QuorumPeers {
 
         @Override
         public void onLost(CloseReason why) {
-            kernel.accept(new RaftInput.RequestFailed(correlationId));
+            onLost.run();
         }
     }
 
@@ -151,6 +279,10 @@ final class QuorumPeers {
         private long backoffNanos;
         private long retryAtNanos = Long.MIN_VALUE;
         private boolean connected;
+        /** The result of the probes on the current connection. */
+        private HistoryCheck.Verdict verdict;
+        /** Whether a probe is in flight that no request of the kernel waits for. */
+        private boolean isProbed;
         private CloseReason endedWhy;
         /** Whether the last connection was closed by the peer or the network. */
         private boolean ended;
@@ -181,9 +313,32 @@ final class QuorumPeers {
             }
             address = to;
             connected = false;
+            verdict = HistoryCheck.Verdict.UNKNOWN;
             channel = new RequestChannel(env, tools.frames(), to, "raft-client-" + settings.nodeId(),
                     LARGEST_RESPONSE_BYTES, this);
             return true;
+        }
+
+        void call(RaftRequest request, Consumer<RaftResponse> onResponse, Runnable onLost) {
+            Api api = PeerMessages.api(request);
+            if (channel.closed() || !channel.send(api, api.highestVersion(), PeerMessages.message(request),
+                    settings.timeouts().requestNanos(), new Answer(api, address, onResponse, onLost))) {
+                onLost.run();
+            }
+        }
+
+        /** Sends a probe. {@code onResponse} is called when {@link #verdict} has the result. */
+        void probe(HistoryCheck.Probe probe, Consumer<RaftResponse> onResponse, Runnable onLost) {
+            RaftRequest.Fetch asked = probe.request();
+            call(asked, response -> {
+                verdict = HistoryCheck.judge(probe, response);
+                if (verdict == HistoryCheck.Verdict.OTHER) {
+                    otherLeaders.found(new OtherHistoryException("the controller at " + address, "it leads epoch "
+                            + asked.currentLeaderEpoch() + " without the record that this node has committed at offset "
+                            + asked.fetchOffset()), asked.currentLeaderEpoch() - asked.lastFetchedEpoch());
+                }
+                onResponse.accept(response);
+            }, onLost);
         }
 
         @Override

@@ -20,6 +20,11 @@ final class QuorumReport {
         if (driver.stage() != RaftDriver.Stage.RUNNING) {
             return "the metadata log to be opened, which reads all of it that was not forced";
         }
+        if (driver.isUnderRepair()) {
+            return "the leader's metadata log, which replaces the damaged one; " + leader() + "; this node has it up to"
+                    + " offset " + driver.endOffset() + " and does not vote; if the other voters are no majority, see"
+                    + " 'seedlog recover'" + unreached();
+        }
         if (driver.quorumState().hasLeader()) {
             return "what the metadata quorum has committed; " + leader() + "; this node has the log up to offset "
                     + driver.endOffset() + unreached();

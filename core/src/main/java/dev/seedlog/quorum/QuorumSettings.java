@@ -38,8 +38,9 @@ public record QuorumSettings(String clusterId, int nodeId, Endpoints endpoints, 
      *
      * @param staticVoters {@code controller.quorum.voters}; empty with dynamic voters
      * @param bootstrapServers {@code controller.quorum.bootstrap.servers}, to find the leader while no voter is known
+     * @param isStandalone whether neither of them is set
      */
-    public record Contacts(VoterSet staticVoters, List<Endpoints> bootstrapServers) {
+    public record Contacts(VoterSet staticVoters, List<Endpoints> bootstrapServers, boolean isStandalone) {
 
         /** Copies the list. */
         public Contacts {
@@ -82,8 +83,16 @@ public record QuorumSettings(String clusterId, int nodeId, Endpoints endpoints, 
                 .withRetention(-1, -1)
                 .withCleanupPolicy(false, false);
         return new QuorumSettings(clusterId, node.nodeId(), endpoints, listener,
-                new Contacts(new VoterSet(voters), bootstrapServers(node, endpoints, listener)), timeouts, log,
-                SnapshotPolicy.of(config));
+                new Contacts(new VoterSet(voters), bootstrapServers(node, endpoints, listener),
+                        isStandalone(node)), timeouts, log, SnapshotPolicy.of(config));
+    }
+
+    /**
+     * Whether a node has no quorum settings, which only a controller may. It founds a cluster by itself, which no other
+     * node can join.
+     */
+    public static boolean isStandalone(NodeConfig node) {
+        return node.voters().isEmpty() && node.bootstrapControllers().isEmpty();
     }
 
     /** The bootstrap servers without this node itself. */

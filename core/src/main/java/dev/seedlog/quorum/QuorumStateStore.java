@@ -59,6 +59,10 @@ final class QuorumStateStore {
         }
     }
 
+    boolean isWriting() {
+        return writing != null;
+    }
+
     private void writeNext() {
         writing = waiting;
         waiting = null;

@@ -3,6 +3,7 @@ package dev.seedlog.quorum;
 import dev.seedlog.base.HostPort;
 import dev.seedlog.base.Invariant;
 import dev.seedlog.base.InvariantViolation;
+import dev.seedlog.base.Nanos;
 import dev.seedlog.env.Clock;
 import dev.seedlog.env.DiskException;
 import dev.seedlog.env.ShardEnv;
@@ -17,6 +18,7 @@ import dev.seedlog.metric.MetricReport;
 import dev.seedlog.raft.ControlHistory;
 import dev.seedlog.raft.QuorumDescription;
 import dev.seedlog.raft.QuorumState;
+import dev.seedlog.raft.QuorumStateFile;
 import dev.seedlog.raft.RaftEffect;
 import dev.seedlog.raft.RaftInput;
 import dev.seedlog.raft.RaftKernel;
@@ -44,7 +46,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class RaftDriver implements PartitionLog.Listener, RaftEffects.Driver {
 
-    /** The stages of a replica, in order. FAILED may follow any other. */
+    /** The stages of a replica, in order. FAILED may follow any other, and OPENING follows DAMAGED. */
     public enum Stage {
         /** Nothing yet. */
         NEW,
@@ -52,6 +54,8 @@ public final class RaftDriver implements PartitionLog.Listener, RaftEffects.Driv
         OPENING,
         /** The replica is a member of the quorum. */
         RUNNING,
+        /** The log is damaged. The replica waits for its last writes, then opens an empty log to fetch it again. */
+        DAMAGED,
         /** The replica has left the quorum. */
         STOPPED,
         /** The log directory failed or contains invalid data. */
@@ -60,6 +64,7 @@ public final class RaftDriver implements PartitionLog.Listener, RaftEffects.Driv
 
     private static final Logger LOGGER = LoggerFactory.getLogger(RaftDriver.class);
     private static final long NO_OFFSET = -1;
+    private static final long WRITES_POLL_NANOS = Nanos.ofMillis(10);
 
     private final ShardEnv env;
     private final LogDirectory directory;
@@ -69,18 +74,21 @@ public final class RaftDriver implements PartitionLog.Listener, RaftEffects.Driv
     private final Timer timer;
     private final Clock clock;
     private final SnapshotStore snapshots;
-    private final QuorumOpening opening;
+    private final Timer repairTimer;
     private final QuorumPeers peers;
     private ControlHistory controls;
     private final ArrayDeque<RaftInput> inputs = new ArrayDeque<>();
     private final ArrayDeque<Runnable> callbacks = new ArrayDeque<>();
     private Stage stage = Stage.NEW;
+    private QuorumOpening opening;
+    private String damage;
     private PartitionLog log;
     private MetadataLogReader reader;
     private RaftEffects effects;
     private RaftKernel kernel;
     private boolean stepping;
     private boolean notifying;
+    private boolean hasRejectedJoin;
     private long appendedAt = NO_OFFSET;
     private long nextHandle;
     private Runnable onShutdown;
@@ -96,9 +104,10 @@ public final class RaftDriver implements PartitionLog.Listener, RaftEffects.Driv
         this.clock = new ElapsedClock(env.clock());
         this.timer = env.timers().create("raft", () -> give(new RaftInput.TimerFired()));
         this.snapshots = new SnapshotStore(env.disk(), QuorumOpening.path(directory));
-        this.opening = new QuorumOpening(env, directory, settings.log(), this, snapshots,
-                this::onOpen, this::fail, this::whileOpening);
-        this.peers = new QuorumPeers(env, settings, tools, this::give, this::fail);
+        this.repairTimer = env.timers().create("metadata log repair", () -> guarded(this::beginRepair));
+        OtherLeaders otherLeaders = new OtherLeaders(env.timers(), settings.timeouts(),
+                () -> controls.lastVersion() >= ControlHistory.DYNAMIC_VOTERS_VERSION, this::failUnlessLeader);
+        this.peers = new QuorumPeers(env, settings, tools, this::give, this::fail, otherLeaders, this::whileRunning);
         this.controls = new ControlHistory(settings.staticVoters());
     }
 
@@ -112,8 +121,14 @@ public final class RaftDriver implements PartitionLog.Listener, RaftEffects.Driv
 
     /** Starts to open the log. {@link RaftListener#onStarted()} is called in a later turn. */
     public void start() {
-        become(Stage.OPENING);
+        beginOpening();
         whileOpening(opening::start);
+    }
+
+    private void beginOpening() {
+        become(Stage.OPENING);
+        opening = new QuorumOpening(env, directory, settings.log(), tools, this, snapshots, this::onOpen,
+                this::whileOpening);
     }
 
     /** After a shutdown, the log must not be loaded any more: its directory is being closed. */
@@ -133,14 +148,69 @@ public final class RaftDriver implements PartitionLog.Listener, RaftEffects.Driv
             fail(problem);
             return;
         }
+        if (kernel == null) {
+            callbacks.add(listener::onStarted);
+        }
         kernel = recovery.kernel(controls);
+        peers.open(new HistoryCheck(settings.clusterId(), kernel, new MetadataLogView(log, snapshots),
+                new MetadataLogReader(log)));
         if (log.logEndOffset() > 0) {
             peers.belongsToCluster();
         }
         effects = new RaftEffects(this, settings, listener, env, tools, log, snapshots, peers);
         become(Stage.RUNNING);
-        callbacks.add(listener::onStarted);
-        give(new RaftInput.Start());
+        give(new RaftInput.Start(opening.committedOffset(), MetadataRepair.isPending(env.disk(), log.directory())));
+    }
+
+    /** Drops the kernel. The repair begins in a later turn, because the controller may be among the callers. */
+    private void onDamage(CorruptFileException found) {
+        if (stage != Stage.OPENING && stage != Stage.RUNNING) {
+            return;
+        }
+        if (stage == Stage.OPENING) {
+            controls = opening.controls();
+        }
+        if (found.path().endsWith(QuorumStateFile.NAME)) {
+            // No other replica knows this one's vote.
+            fail(found.getMessage());
+        } else if (!MetadataRepair.hasSource(settings, controls.lastVoters(), stage == Stage.RUNNING)) {
+            fail(MetadataRepair.withoutOtherVoter(found.getMessage()));
+        } else if (onShutdown != null) {
+            shutdownCompleted();
+            runCallbacks();
+        } else {
+            damage = found.getMessage();
+            become(Stage.DAMAGED);
+            inputs.clear();
+            callbacks.clear();
+            leave();
+            repairTimer.startIn(0);
+            // The batches of this turn are in receive buffers, which are reused after it.
+            directory.turnWrites().writeAll();
+        }
+    }
+
+    private void beginRepair() {
+        if (effects != null) {
+            effects.rejectPending();
+            listener.onRole(RaftRole.RESIGNED, quorumState().epoch(), -1);
+            if (effects.isWriting()) {
+                repairTimer.startIn(WRITES_POLL_NANOS);
+                return;
+            }
+        }
+        QuorumOpening damaged = opening;
+        beginOpening();
+        opening.startRepair(damaged, damage, controls);
+    }
+
+    private void leave() {
+        timer.stop();
+        repairTimer.stop();
+        peers.close();
+        if (effects != null) {
+            effects.close();
+        }
     }
 
     @Override
@@ -244,11 +314,30 @@ public final class RaftDriver implements PartitionLog.Listener, RaftEffects.Driv
 
     /** Handles a request of another replica. The reply is called once, unless this replica fails. */
     public void handle(RaftRequest request, RaftReply reply) {
-        if (stage == Stage.RUNNING) {
+        if (stage == Stage.RUNNING && isJoiningStandaloneNode(request)) {
+            reply.reply(new RaftResponse.Refused(ErrorCode.INVALID_REQUEST), Payload.EMPTY);
+        } else if (stage == Stage.RUNNING) {
             give(new RaftInput.RequestReceived(effects.expectReply(reply), request));
         } else {
             reply.reply(new RaftResponse.Refused(ErrorCode.BROKER_NOT_AVAILABLE), Payload.EMPTY);
         }
+    }
+
+    /**
+     * Whether another node fetches from a sole voter without quorum settings. Such a voter would found a new cluster
+     * after the loss of its disk, so no node may depend on it.
+     */
+    private boolean isJoiningStandaloneNode(RaftRequest request) {
+        if (!settings.contacts().isStandalone() || voters().size() != 1
+                || !(request instanceof RaftRequest.Fetch fetch) || !fetch.replica().isPresent()) {
+            return false;
+        }
+        if (!hasRejectedJoin) {
+            hasRejectedJoin = true;
+            LOGGER.warn("Node {} cannot join: this node has no quorum settings, so it is a cluster of its own. To let"
+                    + " others join, restart it with controller.quorum.bootstrap.servers", fetch.replica().id());
+        }
+        return true;
     }
 
     /** Resigns as the leader of an epoch, because the controller cannot continue. */
@@ -258,9 +347,10 @@ public final class RaftDriver implements PartitionLog.Listener, RaftEffects.Driv
 
     /** Resigns if this replica leads, then stops. {@code done} is called after that. */
     public void shutdown(long timeoutNanos, Runnable done) {
-        if (stage == Stage.NEW || stage == Stage.OPENING) {
+        if (stage == Stage.NEW || stage == Stage.OPENING || stage == Stage.DAMAGED) {
             // The log may still be opening, but is not needed.
             become(Stage.STOPPED);
+            leave();
         }
         if (stage != Stage.RUNNING) {
             done.run();
@@ -278,9 +368,7 @@ public final class RaftDriver implements PartitionLog.Listener, RaftEffects.Driv
             return;
         }
         become(Stage.STOPPED);
-        timer.stop();
-        peers.close();
-        snapshots.close();
+        leave();
         if (onShutdown != null) {
             callbacks.add(onShutdown);
             onShutdown = null;
@@ -309,23 +397,30 @@ public final class RaftDriver implements PartitionLog.Listener, RaftEffects.Driv
         fail(reason.getMessage());
     }
 
+    private void failUnlessLeader(String why) {
+        if (!leads()) {
+            fail(why);
+        }
+    }
+
     private void fail(String why) {
         if (stage == Stage.FAILED || stage == Stage.STOPPED) {
             return;
         }
         become(Stage.FAILED);
-        timer.stop();
         inputs.clear();
         callbacks.clear();
-        peers.close();
+        leave();
         listener.onFatal(why);
     }
 
-    /** Runs {@code work}, and stops the replica if it fails. */
+    /** Runs {@code work}, and stops the replica if it fails. Damage in the log or a snapshot starts a repair. */
     void guarded(Runnable work) {
         try {
             work.run();
-        } catch (LogDirectoryOffline | CorruptFileException | BadBatchException | MetadataReplayException
+        } catch (CorruptFileException e) {
+            onDamage(e);
+        } catch (LogDirectoryOffline | OtherHistoryException | BadBatchException | MetadataReplayException
                 | UnsupportedFeatureException e) {
             fail(e.getMessage());
         } catch (DiskException e) {
@@ -358,12 +453,21 @@ public final class RaftDriver implements PartitionLog.Listener, RaftEffects.Driv
 
     /** Whether this node knows everything that was committed when it started. */
     boolean caughtUp() {
-        return kernel != null && kernel.caughtUp();
+        return hasCurrentKernel() && kernel.caughtUp();
+    }
+
+    /** Whether the log is being fetched again after damage. */
+    boolean isUnderRepair() {
+        return hasCurrentKernel() ? kernel.isUnderRepair() : damage != null;
+    }
+
+    private boolean hasCurrentKernel() {
+        return kernel != null && stage != Stage.DAMAGED && stage != Stage.OPENING;
     }
 
     /** The state of the quorum; null if this replica is not the leader. */
     public QuorumDescription describe() {
-        return kernel == null ? null : kernel.describe();
+        return hasCurrentKernel() ? kernel.describe() : null;
     }
 
     /** The latest epoch, its leader, and this replica's vote. */
@@ -435,7 +539,9 @@ public final class RaftDriver implements PartitionLog.Listener, RaftEffects.Driv
 
     private void become(Stage next) {
         boolean ends = next == Stage.FAILED || next == Stage.STOPPED && stage != Stage.FAILED;
-        Invariant.check(ends || next.ordinal() == stage.ordinal() + 1, "quorum-driver-stage",
+        boolean repairs = next == Stage.DAMAGED && stage == Stage.OPENING
+                || next == Stage.OPENING && stage == Stage.DAMAGED;
+        Invariant.check(ends || repairs || next.ordinal() == stage.ordinal() + 1, "quorum-driver-stage",
                 stage + " cannot become " + next);
         stage = next;
     }

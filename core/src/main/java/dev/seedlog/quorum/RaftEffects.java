@@ -9,18 +9,23 @@ import dev.seedlog.log.LogRead;
 import dev.seedlog.log.PartitionLog;
 import dev.seedlog.log.append.AppendOrigin;
 import dev.seedlog.log.append.AppendResult;
+import dev.seedlog.log.file.CorruptFileException;
 import dev.seedlog.metric.MetricReport;
 import dev.seedlog.raft.QuorumStateFile;
 import dev.seedlog.raft.RaftEffect;
 import dev.seedlog.raft.RaftInput;
+import dev.seedlog.raft.RaftResponse;
 import dev.seedlog.raft.RaftRole;
 import dev.seedlog.raft.SnapshotId;
 import dev.seedlog.raft.VoterSet;
 import dev.seedlog.raft.message.ControlRecords;
 import dev.seedlog.raft.message.SlicePayload;
+import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.Payload;
 import java.util.TreeMap;
 import org.agrona.MutableDirectBuffer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Executes the kernel's effects on log, disk and network. */
 final class RaftEffects {
@@ -50,6 +55,9 @@ final class RaftEffects {
         VoterSet voters();
     }
 
+    private static final Logger LOG = LoggerFactory.getLogger(RaftEffects.class);
+    private static final int MIN_VOTERS_FOR_REPAIR = 3;
+
     private final Driver driver;
     private final QuorumSettings settings;
     private final RaftListener listener;
@@ -62,11 +70,15 @@ final class RaftEffects {
     private final QuorumStateStore quorumState;
     private final SnapshotReader reader;
     private final SnapshotRetention retention;
+    private final MetadataLogReader logReader;
+    private final CommitMark commitMark;
+    private final MetadataScrubber scrubber;
     private final TreeMap<Long, RaftReply> replies = new TreeMap<>();
     private long nextRequestId;
     private RaftEffect.ForceLog force;
     private boolean forceRequested;
     private RaftInput whenAppendable;
+    private SnapshotId lastRejected = SnapshotId.NONE;
 
     RaftEffects(Driver driver, QuorumSettings settings, RaftListener listener, ShardEnv env, QuorumTools tools,
                 PartitionLog log, SnapshotStore snapshots, QuorumPeers peers) {
@@ -83,6 +95,30 @@ final class RaftEffects {
                 generation -> driver.give(new RaftInput.QuorumStatePersisted(generation)), driver::diskFailed);
         this.reader = new SnapshotReader(env.disk(), tools.records());
         this.retention = new SnapshotRetention(env, log, snapshots, settings.snapshots(), reader);
+        this.logReader = new MetadataLogReader(log);
+        this.commitMark = new CommitMark(env.disk(), log.directory());
+        this.scrubber = new MetadataScrubber(env.timers(), log, snapshots, reader, () -> driver.voters().size()
+                >= MIN_VOTERS_FOR_REPAIR || driver.voters().voter(settings.nodeId()) == null, driver::whileRunning);
+    }
+
+    /** Releases files and timers. Writes that have begun continue, see {@link #isWriting()}. */
+    void close() {
+        scrubber.stop();
+        commitMark.close();
+        snapshots.close();
+    }
+
+    /** Rejects the requests that the kernel has not replied to, because it is dropped. */
+    void rejectPending() {
+        while (!replies.isEmpty()) {
+            replies.pollFirstEntry().getValue().reply(new RaftResponse.Refused(ErrorCode.BROKER_NOT_AVAILABLE),
+                    Payload.EMPTY);
+        }
+    }
+
+    /** Whether the quorum state or a snapshot is being written. */
+    boolean isWriting() {
+        return quorumState.isWriting() || snapshots.isWriting();
     }
 
     /** Reports the elections, appends and commits. */
@@ -111,8 +147,7 @@ final class RaftEffects {
         } else if (effect instanceof RaftEffect.ReplyWithRecords reply) {
             replyWithRecords(reply);
         } else if (effect instanceof RaftEffect.ReplyWithSnapshot reply) {
-            replies.remove(reply.requestId()).reply(reply.header(), Payload.of(snapshots.region(
-                    reply.header().snapshotId(), reply.header().position(), reply.maxBytes())));
+            replyWithSnapshot(reply);
         } else if (effect instanceof RaftEffect.CommitAdvanced commit) {
             driver.later(() -> committed(commit.highWatermark()));
         } else if (effect instanceof RaftEffect.LoadSnapshot load) {
@@ -125,6 +160,12 @@ final class RaftEffects {
                     tools.observer().leads(settings.nodeId(), changed.epoch());
                 }
                 listener.onRole(changed.role(), changed.epoch(), changed.leaderId());
+            });
+        } else if (effect instanceof RaftEffect.RepairCompleted) {
+            MetadataRepair.complete(env, log, failure -> {
+                if (failure != null) {
+                    driver.diskFailed(failure);
+                }
             });
         } else if (effect instanceof RaftEffect.ShutdownCompleted) {
             driver.shutdownCompleted();
@@ -182,14 +223,33 @@ final class RaftEffects {
 
     private void replyWithRecords(RaftEffect.ReplyWithRecords reply) {
         log.write();
-        LogRead read = log.read(reply.fromOffset(), Math.max(1, reply.maxBytes()), true, reply.toOffset());
+        // The follower would reject a damaged batch again and again. The loader verifies the newer ones.
+        long toOffset = reply.fromOffset() < log.highWatermark()
+                ? logReader.verifySome(reply.fromOffset(), reply.toOffset()) : reply.toOffset();
+        LogRead read = log.read(reply.fromOffset(), Math.max(1, reply.maxBytes()), true, toOffset);
         replies.remove(reply.requestId()).reply(reply.header(),
                 read.region() == null ? Payload.EMPTY : Payload.of(read.region()));
+    }
+
+    private void replyWithSnapshot(RaftEffect.ReplyWithSnapshot reply) {
+        RaftResponse.FetchSnapshot header = reply.header();
+        if (header.position() == 0) {
+            reader.readControls(snapshots.path(header.snapshotId()));
+        }
+        replies.remove(reply.requestId()).reply(header,
+                Payload.of(snapshots.region(header.snapshotId(), header.position(), reply.maxBytes())));
+    }
+
+    private void markCommitted() {
+        if (log.isAppendable()) {
+            commitMark.advanceTo(Math.min(log.highWatermark(), log.forcedEndOffset()));
+        }
     }
 
     private void committed(long highWatermark) {
         log.write();
         log.highWatermark(highWatermark);
+        markCommitted();
         metrics.committed(highWatermark);
         listener.onCommitted(highWatermark);
     }
@@ -212,6 +272,18 @@ final class RaftEffects {
     private void install(RaftEffect.InstallSnapshot install) {
         log.write();
         force = null;
+        try {
+            listener.checkSnapshot(install.id(),
+                    reader.read(snapshots.partPath(install.id()), install.id().endOffset() - 1).records());
+        } catch (CorruptFileException e) {
+            if (!install.id().equals(lastRejected)) {
+                LOG.warn("The leader has sent a damaged snapshot, which is fetched again: {}", e.getMessage());
+            }
+            lastRejected = install.id();
+            snapshots.abandonDownload(install.id());
+            driver.give(new RaftInput.SnapshotRejected(install.generation()));
+            return;
+        }
         snapshots.finishDownload(install.id(), failure -> {
             if (failure != null) {
                 driver.diskFailed(failure);
@@ -248,6 +320,7 @@ final class RaftEffects {
 
     /** Reports the pending flush to the kernel if it is complete. */
     void onForced() {
+        markCommitted();
         if (force != null && log.isAppendable() && log.forcedEndOffset() >= force.endOffset()) {
             RaftInput done = new RaftInput.LogForced(force.generation(), force.endOffset());
             force = null;

@@ -1,7 +1,9 @@
 package dev.seedlog.quorum;
 
+import dev.seedlog.metadata.MetadataRecord;
 import dev.seedlog.raft.RaftRole;
 import dev.seedlog.raft.SnapshotId;
+import java.util.List;
 
 /** Callbacks of a replica, called between the steps of the kernel. */
 public interface RaftListener {
@@ -11,6 +13,12 @@ public interface RaftListener {
 
     /** A snapshot replaces everything read from the log so far. {@link #onCommitted} follows with later records. */
     void onLoadSnapshot(SnapshotId id);
+
+    /**
+     * Checks a snapshot from the leader before it replaces the log, and throws if it is of another history. This alone
+     * is called during a step.
+     */
+    void checkSnapshot(SnapshotId id, List<MetadataRecord> records);
 
     /** The high watermark has advanced. */
     void onCommitted(long highWatermark);

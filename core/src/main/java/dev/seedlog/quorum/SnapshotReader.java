@@ -18,6 +18,7 @@ import dev.seedlog.record.RecordReader;
 import dev.seedlog.wire.WireFormatException;
 import dev.seedlog.wire.WireReader;
 import dev.seedlog.wire.message.SnapshotHeaderRecord;
+import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.List;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -55,11 +56,24 @@ final class SnapshotReader {
      * @throws CorruptFileException if the file is corrupt or incomplete
      */
     Content read(String path, long offset) {
-        List<ControlRecord> controls = new ArrayList<>();
         List<MetadataRecord> records = new ArrayList<>();
+        return read(path, records, batch -> decode(reader, batch, offset, records));
+    }
+
+    /**
+     * Verifies a complete snapshot, but decodes only the control records and the timestamp.
+     *
+     * @throws CorruptFileException if the file is corrupt or incomplete
+     */
+    Content readControls(String path) {
+        return read(path, List.of(), batch -> { });
+    }
+
+    private Content read(String path, List<MetadataRecord> records, BatchVisitor decoder) {
+        List<ControlRecord> controls = new ArrayList<>();
         long[] timestampMs = {NONE};
         boolean[] complete = {false};
-        forEachBatch(path, batch -> {
+        forEachBatch(path, 0, batch -> {
             if (complete[0]) {
                 throw new CorruptFileException(path, "there is more behind its last record");
             }
@@ -67,26 +81,13 @@ final class SnapshotReader {
                 ControlRecords.collect(reader, batch, controls);
                 complete[0] = frame(path, batch, timestampMs);
             } else {
-                decode(reader, batch, offset, records);
+                decoder.onBatch(batch);
             }
         });
         if (!complete[0]) {
             throw new CorruptFileException(path, "its last record is missing");
         }
         return new Content(timestampMs[0], controls, records);
-    }
-
-    /** Reads only the control records and the timestamp, which are in the first batch. */
-    Content readControls(String path) {
-        List<ControlRecord> controls = new ArrayList<>();
-        long[] timestampMs = {NONE};
-        forEachBatch(path, batch -> {
-            if (batch.isControl()) {
-                ControlRecords.collect(reader, batch, controls);
-                frame(path, batch, timestampMs);
-            }
-        });
-        return new Content(timestampMs[0], controls, List.of());
     }
 
     /** Decodes the metadata records of a batch. */
@@ -122,19 +123,45 @@ final class SnapshotReader {
      */
     boolean forEachWholeBatch(String path, BatchVisitor visitor) {
         try {
-            forEachBatch(path, visitor);
+            forEachBatch(path, 0, visitor);
             return true;
         } catch (CorruptFileException e) {
             return false;
         }
     }
 
-    private void forEachBatch(String path, BatchVisitor visitor) {
+    /** The first position from {@code from} on where a batch with this base offset may begin; -1 if there is none. */
+    long findOffset(String path, long from, long baseOffset) {
+        DiskFile file = disk.open(path, OpenMode.READ);
+        try {
+            UnsafeBuffer window = new UnsafeBuffer(new byte[(int) Math.min(file.size(), WINDOW_BYTES)]);
+            long position = from;
+            while (position + Long.BYTES <= file.size()) {
+                int length = (int) Math.min(window.capacity(), file.size() - position);
+                readFully(file, position, window, length);
+                for (int i = 0; i + Long.BYTES <= length; i++, position++) {
+                    if (window.getLong(i, ByteOrder.BIG_ENDIAN) == baseOffset) {
+                        return position;
+                    }
+                }
+            }
+            return NONE;
+        } finally {
+            file.close();
+        }
+    }
+
+    /**
+     * Passes on the batches of a file from a position on.
+     *
+     * @throws CorruptFileException at the first batch that is corrupt or incomplete
+     */
+    void forEachBatch(String path, long from, BatchVisitor visitor) {
         DiskFile file = disk.open(path, OpenMode.READ);
         try {
             long size = file.size();
             UnsafeBuffer window = new UnsafeBuffer(new byte[(int) Math.min(size, WINDOW_BYTES)]);
-            long position = 0;
+            long position = from;
             while (position < size) {
                 int length = (int) Math.min(window.capacity(), size - position);
                 readFully(file, position, window, length);
@@ -155,7 +182,7 @@ final class SnapshotReader {
     private static UnsafeBuffer larger(String path, UnsafeBuffer window, int length, long remaining) {
         boolean whole = length == remaining || length < RecordBatch.LENGTH_PREFIX_BYTES;
         long batchBytes = whole ? Long.MAX_VALUE : RecordBatch.LENGTH_PREFIX_BYTES
-                + (long) window.getInt(Long.BYTES, java.nio.ByteOrder.BIG_ENDIAN);
+                + (long) window.getInt(Long.BYTES, ByteOrder.BIG_ENDIAN);
         if (batchBytes > Math.min(remaining, LARGEST_BATCH_BYTES)) {
             throw new CorruptFileException(path, "it ends within a batch");
         }

@@ -28,6 +28,7 @@ final class SnapshotStore {
     private final TreeMap<SnapshotId, Long> sizes = new TreeMap<>();
     private SnapshotId downloading = SnapshotId.NONE;
     private DiskFile download;
+    private int finishing;
 
     SnapshotStore(Disk disk, String directory) {
         this.disk = disk;
@@ -36,6 +37,7 @@ final class SnapshotStore {
 
     /** Lists the snapshots, and deletes incomplete and deleted ones. */
     void open() {
+        sizes.clear();
         for (DirectoryEntry entry : disk.list(directory)) {
             Optional<SnapshotId> finished = SnapshotId.parse(entry.name());
             if (entry.directory()) {
@@ -85,6 +87,16 @@ final class SnapshotStore {
         return directory + "/" + id.fileName();
     }
 
+    /** The path of a snapshot that is not complete yet. */
+    String partPath(SnapshotId id) {
+        return directory + "/" + id.partFileName();
+    }
+
+    /** Whether a snapshot is being made durable. */
+    boolean isWriting() {
+        return finishing > 0;
+    }
+
     /** A part of a complete snapshot. The caller owns the reference. */
     FileRegion region(SnapshotId id, long position, int maxBytes) {
         DiskFile file = disk.open(path(id), OpenMode.READ);
@@ -118,7 +130,7 @@ final class SnapshotStore {
     void abandonDownload(SnapshotId id) {
         if (downloading.equals(id)) {
             endDownload();
-            disk.delete(directory + "/" + id.partFileName());
+            disk.delete(partPath(id));
         }
     }
 
@@ -139,11 +151,16 @@ final class SnapshotStore {
     }
 
     private DiskFile create(SnapshotId id) {
-        return SmallFiles.createAnew(disk, directory + "/" + id.partFileName());
+        return SmallFiles.createAnew(disk, partPath(id));
     }
 
-    private void finish(SnapshotId id, DiskFile file, DiskDone done) {
+    private void finish(SnapshotId id, DiskFile file, DiskDone finished) {
         long size = file.size();
+        finishing++;
+        DiskDone done = failure -> {
+            finishing--;
+            finished.onDone(failure);
+        };
         file.force((generation, end, failure) -> {
             file.close();
             if (failure != null) {
@@ -151,7 +168,7 @@ final class SnapshotStore {
                 return;
             }
             try {
-                disk.rename(directory + "/" + id.partFileName(), path(id));
+                disk.rename(partPath(id), path(id));
                 disk.forceDirectory(directory, problem -> {
                     if (problem == null) {
                         sizes.put(id, size);

@@ -9,11 +9,24 @@ public sealed interface ControlRecord {
     /** The record's offset. */
     long offset();
 
+    /** The same record at another offset. Those of a snapshot are in force from its last offset on. */
+    ControlRecord at(long otherOffset);
+
     /** A VotersRecord. */
     record Voters(long offset, VoterSet voters) implements ControlRecord {
+
+        @Override
+        public ControlRecord at(long otherOffset) {
+            return new Voters(otherOffset, voters);
+        }
     }
 
     /** A KRaftVersionRecord. */
     record Version(long offset, int kraftVersion) implements ControlRecord {
+
+        @Override
+        public ControlRecord at(long otherOffset) {
+            return new Version(otherOffset, kraftVersion);
+        }
     }
 }

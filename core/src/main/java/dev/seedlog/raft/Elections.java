@@ -48,6 +48,9 @@ final class Elections {
     }
 
     private boolean grants(RaftRequest.Vote request) {
+        if (!state.mayVote()) {
+            return false;
+        }
         boolean upToDate = new OffsetAndEpoch(request.lastOffset(), request.lastEpoch())
                 .compareTo(state.log.end()) >= 0;
         if (request.preVote()) {
@@ -57,9 +60,6 @@ final class Elections {
                 case FOLLOWER -> !((FollowerState) state.role).leaderAnswers(state.timerNow);
                 case UNATTACHED, PROSPECTIVE, CANDIDATE, RESIGNED -> true;
             };
-        }
-        if (!state.identity.local().isPresent()) {
-            return false;
         }
         return switch (state.role.role()) {
             case UNATTACHED, PROSPECTIVE -> {

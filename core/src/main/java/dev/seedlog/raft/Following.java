@@ -91,6 +91,11 @@ final class Following {
         if (response.highWatermark() >= 0) {
             state.commitOfLeader(response.highWatermark());
         }
+        if (state.underRepair && batches.isEmpty() && state.caughtUp) {
+            // The durable log equals that of a current leader, which has each record that can still be committed.
+            state.underRepair = false;
+            state.out.add(new RaftEffect.RepairCompleted());
+        }
         return true;
     }
 
@@ -153,16 +158,19 @@ final class Following {
         }
     }
 
+    void rejected(RaftInput.SnapshotRejected rejected) {
+        if (state.log.truncated(rejected.generation()) && state.role instanceof FollowerState follower) {
+            state.peers.backOff(follower.leaderId, state.now);
+        }
+    }
+
     void installed(RaftInput.SnapshotInstalled done) {
         if (!state.log.installed(done.generation(), done.id())) {
             return;
         }
         state.controls.clear();
         for (ControlRecord control : done.controls()) {
-            long offset = done.id().endOffset() - 1;
-            state.controls.add(control instanceof ControlRecord.Voters change
-                    ? new ControlRecord.Voters(offset, change.voters())
-                    : new ControlRecord.Version(offset, ((ControlRecord.Version) control).kraftVersion()));
+            state.controls.add(control.at(done.id().endOffset() - 1));
         }
         state.out.add(new RaftEffect.LoadSnapshot(done.id()));
         state.commit(done.id().endOffset());
@@ -314,9 +322,11 @@ final class Following {
         return state.quorum.isForced() && state.log.isForced() && !state.log.isRewriting();
     }
 
+    /** A fetch. The leader does not delay it if even an empty response is news: that the log is complete. */
     private RaftRequest.Fetch fetchRequest() {
+        long highWatermark = state.caughtUp && !state.underRepair ? state.highWatermark : -1;
         return new RaftRequest.Fetch(state.identity.clusterId(), state.identity.local(), state.epoch(),
-                state.log.endOffset(), state.log.lastEpoch(), state.highWatermark, state.timeouts.fetchMaxBytes(),
+                state.log.endOffset(), state.log.lastEpoch(), highWatermark, state.timeouts.fetchMaxBytes(),
                 state.timeouts.fetchMaxWaitMs());
     }
 }

@@ -29,6 +29,8 @@ final class KernelState {
     long highWatermark = -1;
     /** Whether the high watermark has reached everything that was committed when this replica started. */
     boolean caughtUp;
+    /** Whether the log may lack records that this replica has acknowledged. It then acts as an observer. */
+    boolean underRepair;
     boolean shuttingDown;
     boolean stopped;
     long shutdownDeadline = RaftOutput.NO_DEADLINE;
@@ -67,7 +69,12 @@ final class KernelState {
      * one with records that the others need to elect a leader (Raft dissertation, section 4.2.2).
      */
     boolean isVoter() {
-        return identity.local().isPresent() && (voters().isVoter(identity.local()) || isRemovalPending());
+        return mayVote() && (voters().isVoter(identity.local()) || isRemovalPending());
+    }
+
+    /** Whether this replica may grant votes. An observer may: it can be a voter without knowing it yet. */
+    boolean mayVote() {
+        return identity.local().isPresent() && !underRepair;
     }
 
     /** The correct entry of the voter set for this replica. */
@@ -87,7 +94,7 @@ final class KernelState {
     }
 
     boolean isOnlyVoter() {
-        return identity.local().isPresent() && voters().isOnlyVoter(identity.local());
+        return mayVote() && voters().isOnlyVoter(identity.local());
     }
 
     /** The epoch and leader for responses. A candidate that has won is included before its leadership is durable. */

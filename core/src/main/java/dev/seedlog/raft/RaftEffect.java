@@ -111,6 +111,10 @@ public sealed interface RaftEffect {
     record RoleChanged(RaftRole role, int epoch, int leaderId, long epochStartOffset) implements RaftEffect {
     }
 
+    /** The log has everything that this replica may have acknowledged before it was damaged. */
+    record RepairCompleted() implements RaftEffect {
+    }
+
     /** The shutdown is complete. */
     record ShutdownCompleted(boolean timedOut) implements RaftEffect {
     }

@@ -5,8 +5,19 @@ import java.util.List;
 /** An event for {@link RaftKernel#step}. */
 public sealed interface RaftInput {
 
-    /** The first input. */
-    record Start() implements RaftInput {
+    /**
+     * The first input.
+     *
+     * @param committedOffset the log is known to be committed below this offset
+     * @param underRepair whether the log has lost records that this replica may have acknowledged. It then neither
+     *     votes nor starts elections until {@link RaftEffect.RepairCompleted}
+     */
+    record Start(long committedOffset, boolean underRepair) implements RaftInput {
+
+        /** The start with a whole log, of which only the snapshot is known to be committed. */
+        public Start() {
+            this(0, false);
+        }
     }
 
     /** The deadline of the last step has passed. Early or late timers are harmless. */
@@ -72,6 +83,10 @@ public sealed interface RaftInput {
      * @param controls the control records in the snapshot, in order; their offsets are irrelevant
      */
     record SnapshotInstalled(long generation, SnapshotId id, List<ControlRecord> controls) implements RaftInput {
+    }
+
+    /** The bytes of a {@link RaftEffect.InstallSnapshot} were corrupt. The log is unchanged. */
+    record SnapshotRejected(long generation) implements RaftInput {
     }
 
     /** The state machine cannot continue as the leader of this epoch. Ignored for other epochs. */

@@ -127,10 +127,15 @@ public final class RaftKernel {
 
     /**
      * Whether the high watermark has reached everything that was committed when this replica started. The initial high
-     * watermark is only that of the latest snapshot.
+     * watermark is only what it knew before.
      */
     public boolean caughtUp() {
         return state.caughtUp;
+    }
+
+    /** Whether the log may lack records that this replica has acknowledged, so that it takes no part in elections. */
+    public boolean isUnderRepair() {
+        return state.underRepair;
     }
 
     /** The log end offset and the last epoch, after all effects so far. */
@@ -198,6 +203,8 @@ public final class RaftKernel {
             state.log.truncated(truncated.generation());
         } else if (input instanceof RaftInput.SnapshotInstalled installed) {
             following.installed(installed);
+        } else if (input instanceof RaftInput.SnapshotRejected rejected) {
+            following.rejected(rejected);
         } else if (input instanceof RaftInput.PeerRefuses peer) {
             following.peerRefuses(peer.peerId());
         } else if (input instanceof RaftInput.SnapshotWritten written) {
@@ -207,20 +214,22 @@ public final class RaftKernel {
         } else if (input instanceof RaftInput.ShutdownRequested shutdown) {
             state.shuttingDown = true;
             state.shutdownDeadline = state.now + shutdown.timeoutNanos();
-        } else if (input instanceof RaftInput.Start) {
-            start();
+        } else if (input instanceof RaftInput.Start start) {
+            start(start);
         } else {
             throw new IllegalArgumentException("not an input of the kernel: " + input);
         }
     }
 
-    private void start() {
+    private void start(RaftInput.Start start) {
+        state.underRepair = start.underRepair();
         SnapshotId latest = state.view.latestSnapshotId();
         if (latest.isPresent()) {
             state.out.add(new RaftEffect.LoadSnapshot(latest));
-            if (latest.endOffset() > 0) {
-                state.commit(latest.endOffset());
-            }
+        }
+        long committed = Math.max(latest.endOffset(), start.committedOffset());
+        if (committed > 0) {
+            state.commit(committed);
         }
         changes.initialize();
     }

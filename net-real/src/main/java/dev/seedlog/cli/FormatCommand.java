@@ -1,6 +1,5 @@
 package dev.seedlog.cli;
 
-import dev.seedlog.base.config.ConfigException;
 import dev.seedlog.base.config.NodeConfig;
 import dev.seedlog.metadata.ClusterFeatures;
 import dev.seedlog.metadata.MetadataRecord;
@@ -10,7 +9,6 @@ import dev.seedlog.node.FormatOptions;
 import dev.seedlog.node.FormatProgram;
 import dev.seedlog.real.SystemRandom;
 import dev.seedlog.record.CodecInstances;
-import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,9 +23,9 @@ import picocli.CommandLine.Spec;
 /** Formats the directories of a node before its first start. */
 @Command(name = "format", mixinStandardHelpOptions = true, versionProvider = BuildVersion.class, sortOptions = false,
         description = {"Formats the directories of a node before its first start.", "",
-            "Controllers with controller.quorum.voters need it, with the same cluster id on each, unless there is only",
-            "one. With dynamic voters, only the first controller needs it, with --standalone. All other nodes format",
-            "their directories themselves.", ""},
+            "Controllers with controller.quorum.voters need it, with the same cluster id on each. With",
+            "controller.quorum.bootstrap.servers, only the first controller needs it, with --standalone. All other",
+            "nodes format their directories themselves.", ""},
         footer = {"", "Exit status: 0 formatted, 2 usage or configuration, 5 formatting failed."})
 public final class FormatCommand implements Callable<Integer> {
 
@@ -76,23 +74,13 @@ public final class FormatCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         PrintWriter err = spec.commandLine().getErr();
-        try {
+        return OfflineTool.exitStatusOf(spec, () -> {
             NodeConfig config = options.configure(environment, err);
             Formatter.format(config, new FormatProgram(config, CodecInstances.fastest(),
                     new FormatOptions(clusterId, standalone, ignoreFormatted, features(), credentials())));
             spec.commandLine().getOut().println("formatted " + String.join(", ", config.logDirs()) + " for node "
                     + config.nodeId() + " of cluster " + clusterId);
-            return ExitStatus.OK;
-        } catch (ConfigException e) {
-            e.problems().forEach(problem -> err.println(spec.qualifiedName() + ": " + problem));
-            return ExitStatus.USAGE;
-        } catch (IllegalArgumentException | IllegalStateException e) {
-            err.println(spec.qualifiedName() + ": " + e.getMessage());
-            return ExitStatus.USAGE;
-        } catch (IOException e) {
-            err.println(spec.qualifiedName() + ": " + e.getMessage());
-            return ExitStatus.FAILURE;
-        }
+        });
     }
 
     private List<MetadataRecord> credentials() {

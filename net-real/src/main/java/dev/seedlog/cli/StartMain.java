@@ -16,6 +16,6 @@ public final class StartMain {
     /** The commands for nodes: {@code start}, {@code format}, {@code cluster}. */
     public static CommandLine commandLine() {
         return SeedlogCommand.commandLine(new StartCommand(new RealNodeRunner(System.out, System.err)),
-                new FormatCommand(), new ClusterCommand(StartMain.class));
+                new FormatCommand(), new RecoverCommand(), new ClusterCommand(StartMain.class));
     }
 }

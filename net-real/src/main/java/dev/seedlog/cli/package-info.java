@@ -1,4 +1,5 @@
 /**
- * The command line: the common parts of all commands, and {@code seedlog start}, {@code format} and {@code cluster}.
+ * The command line: the common parts of all commands, and {@code seedlog start}, {@code format}, {@code recover} and
+ * {@code cluster}.
  */
 package dev.seedlog.cli;

@@ -6,6 +6,9 @@ import dev.seedlog.base.Uuid;
 import dev.seedlog.base.config.ProcessRole;
 import dev.seedlog.metadata.BrokerImage;
 import dev.seedlog.metadata.ClusterFeatures;
+import dev.seedlog.node.RecoverOptions;
+import dev.seedlog.node.RecoverProgram;
+import dev.seedlog.record.CodecInstances;
 import dev.seedlog.sim.draw.SwarmConfig;
 import dev.seedlog.sim.draw.Topology;
 import dev.seedlog.sim.report.Totals;
@@ -18,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 
 /** A node under test: how it is started, and started again. */
 public final class ServerNode {
@@ -115,6 +119,11 @@ public final class ServerNode {
     /** Formats its directories. */
     void format() {
         node.start(1, factory.format(settings, features));
+    }
+
+    /** Runs {@code seedlog recover} instead of the node, which must be stopped. */
+    public void recover(RecoverOptions options, Consumer<String> out) {
+        node.start(1, new RecoverProgram(SeedlogNodes.config(settings), CodecInstances.pureJava(), options, out));
     }
 
     /** Its process, on its machine. */

@@ -207,8 +207,7 @@ public record Topology(List<Member> members, int replicas, Map<String, String> r
             return member.equals(members.stream().filter(each -> each.is(ProcessRole.CONTROLLER)).findFirst()
                     .orElseThrow());
         }
-        return member.is(ProcessRole.CONTROLLER)
-                && members.stream().filter(each -> each.is(ProcessRole.CONTROLLER)).count() > 1;
+        return member.is(ProcessRole.CONTROLLER) && !isSole();
     }
 
     /** The other port of a controller that changes its port. */

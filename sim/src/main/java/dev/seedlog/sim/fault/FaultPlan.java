@@ -25,6 +25,7 @@ public final class FaultPlan {
     private final FaultMix mix;
     private final Totals totals;
     private final List<NodeFaults> nodes = new ArrayList<>();
+    private final MetadataDamage metadataDamage;
     private final ClockFaults clocks;
     private final ClientKills clientKills;
     private final CarelessOperator careless;
@@ -45,6 +46,7 @@ public final class FaultPlan {
         FaultBudget budget = new FaultBudget(cluster, config);
         MachineFaults machines = new MachineFaults(cluster, site.episodes(), budget, totals);
         cluster.nodes().forEach(server -> nodes.add(NodeFaults.of(server, site, mix, machines, recorder)));
+        this.metadataDamage = new MetadataDamage(site, cluster, config);
         this.clocks = new ClockFaults(site);
         this.careless = new CarelessOperator(site, mix, cluster, nodes, machines);
         this.clientKills = new ClientKills(site, clients.killable());
@@ -112,6 +114,9 @@ public final class FaultPlan {
                 every(mix.mean(kind), site.random(kind), action);
             }
         });
+        if (mix.mean(FaultKind.BIT_ROT) > 0) {
+            every(mix.mean(FaultKind.BIT_ROT), site.world().random("faults/metadata-rot"), metadataDamage::flip);
+        }
     }
 
     /** Ends all faults, and starts the stopped nodes. */

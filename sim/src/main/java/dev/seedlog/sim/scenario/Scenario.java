@@ -127,6 +127,11 @@ public final class Scenario implements AutoCloseable {
         return nodes;
     }
 
+    /** A node's copy of the metadata log. */
+    public ScenarioMetadataLog metadataLogOf(ScenarioNode node) {
+        return new ScenarioMetadataLog(story, node);
+    }
+
     /** Reassigns partitions. */
     public ScenarioOperator operator() {
         return operator;

@@ -325,6 +325,14 @@ public final class ScenarioNode {
         return this;
     }
 
+    /** Expects that the process ends by itself, with an error that contains this text. */
+    public ScenarioNode expectFails(String text) {
+        mayEnd();
+        story.await(this + " fails with: " + text, () -> !machine().running()
+                && String.valueOf(machine().fatalReason()).contains(text), () -> "" + machine().fatalReason());
+        return this;
+    }
+
     /** Expects that the process ends. */
     public ScenarioNode expectDown() {
         story.await(this + " is down", () -> !machine().running(), () -> "it runs");

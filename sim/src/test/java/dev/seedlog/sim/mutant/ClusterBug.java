@@ -36,6 +36,10 @@ enum ClusterBug {
     /** A quorum leader commits records of an earlier epoch by counting replicas (Raft 5.4.2). */
     EARLIER_EPOCH_COUNTED(Bug.in("raft.Leading", "updateHighWatermark/1", PlantedRaftBugs.EarlierEpochCounted.class),
             "metadataOfAnEarlierEpochIsNotCommittedBecauseAMajorityHasIt"),
+    /** A voter votes while it fetches its damaged metadata log again. */
+    VOTE_UNDER_REPAIR(Bug.in("raft.KernelState", "mayVote/0", PlantedBugs.Always.class),
+            "aVoterUnderRepairDoesNotVote"),
+
     /** A replica that leaves an ISR below its minimum does not become eligible to lead (KIP-966). */
     NOBODY_ELIGIBLE(Bug.in("controller.PartitionChangeBuilder", "chooseEligible/0", PlantedBugs.Nothing.class),
             "anElrMemberLeadsAfterTheLastIsrMemberLostItsDisk"),

@@ -127,7 +127,8 @@ class HardStoriesTest {
             producer.send(5).expectAcked(16);
             t.runFor(20_000);
             t.expectLeader("orders-0", next);
-            t.consumer().expectReadsExactly(16);
+            // The old leader has not heard of its successor yet, and would serve its old end.
+            t.consumerPinnedTo(next).expectReadsExactly(16);
         }
     }
 
@@ -163,6 +164,27 @@ class HardStoriesTest {
     }
 
     /** Figure 8 of the Raft paper. Each fetch returns a single batch, so that a follower can have a part of the log. */
+    @Test
+    void aVoterUnderRepairDoesNotVote() {
+        try (var t = ScenarioSetup.seeded(11).controllers(3).brokers(1).start()) {
+            ScenarioNode leader = t.controller();
+            ScenarioNode damaged = t.node(leader.id() % 3 + 1);
+            ScenarioNode behind = t.node(damaged.id() % 3 + 1).kill();
+            t.topic("orders", partitions(1), replicas(1)).runFor(100);
+            leader.kill();
+            t.metadataLogOf(damaged.kill()).damageFirstBatch();
+            t.metadataLogOf(damaged.start()).expectSetAside();
+            behind.start();
+            // Only the leader has the topic now.
+            t.expectNoElection(10_000);
+            damaged.powerCut().start();
+            t.expectNoElection(10_000);
+            leader.start();
+            t.metadataLogOf(damaged).expectRepaired();
+            t.producer().acksAll().send(1).expectAcked(1);
+        }
+    }
+
     @Test
     void metadataOfAnEarlierEpochIsNotCommittedBecauseAMajorityHasIt() {
         try (var t = ScenarioSetup.seeded(9).controllers(3).brokers(1).with("controller.quorum.fetch.max.bytes", "1")

@@ -190,7 +190,7 @@ final class SimCluster {
         return members.get(id - 1);
     }
 
-    private NodeConfig config(Member member) {
+    NodeConfig config(Member member) {
         String host = member.machine().host();
         List<String> listeners = new ArrayList<>();
         if (member.isBroker()) {

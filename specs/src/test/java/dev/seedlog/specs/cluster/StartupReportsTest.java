@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.seedlog.env.OpenMode;
+import dev.seedlog.node.ToolShard;
 import dev.seedlog.quorum.QuorumObserver;
 import dev.seedlog.simworld.SimOptions;
 import java.util.ArrayList;
@@ -83,11 +85,18 @@ class StartupReportsTest {
         SimOptions.DiskOptions disk = options.disk();
         SimCluster cluster = new SimCluster(8, options.withDisk(new SimOptions.DiskOptions(7 * SECOND, 7 * SECOND, 0,
                 disk.capacityBytes())), BOTH).with("controller.quorum.election.timeout.ms", "60000")
-                .with("initial.broker.registration.timeout.ms", "600000").with("broker.session.timeout.ms", "60000");
+                .with("initial.broker.registration.timeout.ms", "600000").with("broker.session.timeout.ms", "60000")
+                .with("controller.quorum.voters", null);
         cluster.start(cluster.member(1), reports);
         cluster.world.runFor(200 * SECOND);
         cluster.createTopic(cluster.member(1), "orders");
-        cluster.member(1).machine().powerCut();
+        // A leftover file makes the recovery of this log wait for a flush.
+        cluster.member(1).machine().kill();
+        cluster.member(1).machine().start(1, (env, control) -> new ToolShard(() -> {
+            env.disk().open("/data/orders-0/00000000000000000000.log.deleted", OpenMode.CREATE).close();
+            control.stopped();
+        }));
+        cluster.await("the file exists", () -> !cluster.member(1).machine().running());
         cluster.start(cluster.member(1), reports);
         cluster.world.runFor(200 * SECOND);
         for (String part : List.of("opening a log directory writes: /data", "first metadata of this cluster",
@@ -98,7 +107,7 @@ class StartupReportsTest {
 
     @Test
     void aServingNodeReportsNothing() {
-        SimCluster cluster = cluster(5, BOTH);
+        SimCluster cluster = cluster(5, BOTH).with("controller.quorum.voters", null);
         cluster.start(cluster.member(1), reports);
         cluster.awaitReady();
         cluster.world.runFor(200 * SECOND);

@@ -1,9 +1,13 @@
 package dev.seedlog.specs.interop;
 
+import dev.seedlog.cli.FormatCommand;
+import dev.seedlog.cli.SeedlogCommand;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.io.PrintWriter;
 import java.io.UncheckedIOException;
+import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -111,8 +115,23 @@ public final class DataDirectory {
         return seedlog;
     }
 
-    /** Starts Seedlog on this directory without waiting, because it may fail. */
+    /** Formats the directory with Seedlog. If that fails, the start shows the reason again. */
+    private void format() {
+        List<String> arguments = new ArrayList<>(List.of("format", "--cluster-id", CLUSTER_ID, "--config",
+                configFile().toString()));
+        if (!settings.containsKey("controller.quorum.voters")) {
+            arguments.add("--standalone");
+        }
+        PrintWriter nowhere = new PrintWriter(Writer.nullWriter());
+        SeedlogCommand.execute(SeedlogCommand.commandLine(new FormatCommand()).setOut(nowhere).setErr(nowhere),
+                arguments.toArray(String[]::new));
+    }
+
+    /** Starts Seedlog on this directory without waiting, because it may fail. A new directory is formatted first. */
     ForkedJvm runSeedlog() {
+        if (Files.notExists(path().resolve("meta.properties"))) {
+            format();
+        }
         return ForkedJvm.start(output("seedlog"), Map.of(), "dev.seedlog.cli.StartMain",
                 List.of("start", "--config", configFile().toString()));
     }

@@ -79,7 +79,6 @@ class ServedApisTest {
     private RealNode start() throws InterruptedException {
         List<ConfigEntry> entries = new ArrayList<>(StandaloneDefaults.entries());
         entries.add(new ConfigEntry("listeners", ports.listeners(), "test"));
-        entries.add(new ConfigEntry("controller.quorum.bootstrap.servers", "localhost:" + ports.controller(), "test"));
         entries.add(new ConfigEntry("log.dirs", data.toString(), "test"));
         CountDownLatch ready = new CountDownLatch(1);
         RealNode node = RealNode.start(RealNodeOptions.named("served"),

@@ -94,7 +94,7 @@ final class QuorumNode implements ShardProgram, LogDirectory.Listener, BrokerLif
     public void onOpen(LogDirectory opened) {
         QuorumSettings settings = new QuorumSettings("cluster", setup.id(),
                 Endpoints.of(LISTENER, new HostPort(host, PORT)), LISTENER,
-                new QuorumSettings.Contacts(setup.staticVoters(), List.of()),
+                new QuorumSettings.Contacts(setup.staticVoters(), List.of(), false),
                 RaftTimeouts.DEFAULT, LogConfig.DEFAULT.withCleanupPolicy(false, false), setup.snapshots());
         QuorumTools tools = QuorumTools.of(new Codecs(CodecInstances.pureJava()), env.timers());
         MetadataBootstrap.prepare(env, directory, settings, tools, Formatting.VOTER,

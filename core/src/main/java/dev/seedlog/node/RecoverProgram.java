@@ -1,0 +1,110 @@
+package dev.seedlog.node;
+
+import dev.seedlog.base.config.ConfigException;
+import dev.seedlog.base.config.NodeConfig;
+import dev.seedlog.env.Disk;
+import dev.seedlog.env.DiskException;
+import dev.seedlog.env.DiskLock;
+import dev.seedlog.env.NodeControl;
+import dev.seedlog.env.NodeProgram;
+import dev.seedlog.env.ShardEnv;
+import dev.seedlog.env.ShardProgram;
+import dev.seedlog.log.file.CorruptFileException;
+import dev.seedlog.log.file.LogFileNames;
+import dev.seedlog.metadata.MetadataReplayException;
+import dev.seedlog.metadata.UnsupportedFeatureException;
+import dev.seedlog.quorum.QuorumRecovery;
+import dev.seedlog.quorum.QuorumTools;
+import dev.seedlog.raft.Endpoints;
+import dev.seedlog.record.CodecInstances;
+import dev.seedlog.record.Codecs;
+import dev.seedlog.server.shard.ApiRouting;
+import java.util.List;
+import java.util.function.Consumer;
+
+/**
+ * Rebuilds the metadata log of a stopped controller from the best surviving copy, after a majority of the controllers
+ * has lost its disks. See {@link QuorumRecovery}.
+ */
+public final class RecoverProgram implements NodeProgram {
+
+    private static final int CONFIGURATION = 2;
+    private static final int FAILURE = 5;
+
+    private final NodeConfig config;
+    private final CodecInstances instances;
+    private final RecoverOptions options;
+    private final Consumer<String> out;
+
+    /**
+     * Creates the program.
+     *
+     * @param out receives the lines for the operator, on the first shard
+     */
+    public RecoverProgram(NodeConfig config, CodecInstances instances, RecoverOptions options, Consumer<String> out) {
+        this.config = config;
+        this.instances = instances;
+        this.options = options;
+        this.out = out;
+    }
+
+    @Override
+    public ShardProgram createShard(ShardEnv env, NodeControl control) {
+        return new ToolShard(env.shards().self() == ApiRouting.FIRST_SHARD ? () -> run(env, control)
+                : control::stopped);
+    }
+
+    private void run(ShardEnv env, NodeControl control) {
+        Codecs codecs = new Codecs(instances);
+        try {
+            recover(env, control, QuorumTools.of(codecs, env.timers()));
+        } catch (ConfigException e) {
+            control.fatal(CONFIGURATION, e.getMessage());
+        } catch (CorruptFileException | DiskException | MetadataReplayException | UnsupportedFeatureException e) {
+            control.fatal(FAILURE, e.getMessage());
+        } finally {
+            codecs.close();
+        }
+    }
+
+    private void recover(ShardEnv env, NodeControl control, QuorumTools tools) {
+        DiskLock lock = options.execute() ? lock(env.disk()) : null;
+        QuorumRecovery recovery = new QuorumRecovery(env.disk(), tools.records(), config, options.sources(),
+                options.chosen());
+        print(recovery.findings(env.clock().epochMillis()));
+        String obstacle = recovery.obstacle();
+        if (obstacle != null) {
+            throw new ConfigException(obstacle);
+        }
+        Endpoints endpoints = FormatShard.endpoints(config, recovery.needsEndpoints());
+        print(recovery.plan());
+        if (lock == null) {
+            out.accept("Nothing was changed. Stop all nodes of the cluster, then repeat this command with --execute.");
+            control.stopped();
+            return;
+        }
+        recovery.execute(env, tools.builder(), endpoints, NodeDirectories.newId(env.random()), failure -> {
+            lock.release();
+            if (failure != null) {
+                control.fatal(FAILURE, failure.getMessage() + "; repeat the command before you start this node");
+                return;
+            }
+            out.accept("Done.");
+            recovery.nextSteps().forEach(out);
+            control.stopped();
+        });
+    }
+
+    private DiskLock lock(Disk disk) {
+        DiskLock lock = disk.tryLock(config.metadataLogDir() + "/" + LogFileNames.LOCK);
+        if (lock == null) {
+            throw new ConfigException(config.metadataLogDir() + " is in use: stop node " + config.nodeId() + " first");
+        }
+        return lock;
+    }
+
+    private void print(List<String> paragraph) {
+        paragraph.forEach(out);
+        out.accept("");
+    }
+}

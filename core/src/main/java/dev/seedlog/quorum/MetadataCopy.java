@@ -1,0 +1,177 @@
+package dev.seedlog.quorum;
+
+import dev.seedlog.env.DirectoryEntry;
+import dev.seedlog.env.Disk;
+import dev.seedlog.log.file.CorruptFileException;
+import dev.seedlog.log.file.LogFileNames;
+import dev.seedlog.raft.ControlHistory;
+import dev.seedlog.raft.ControlRecord;
+import dev.seedlog.raft.OffsetAndEpoch;
+import dev.seedlog.raft.SnapshotId;
+import dev.seedlog.raft.VoterSet;
+import dev.seedlog.raft.message.ControlRecords;
+import dev.seedlog.record.RecordBatch;
+import dev.seedlog.record.RecordReader;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * The usable part of the files of a metadata log: the newest valid snapshot, and the valid batches that continue it
+ * without a gap. Reading changes no file.
+ */
+final class MetadataCopy {
+
+    private final SnapshotReader files;
+    private final RecordReader records;
+    private final String directory;
+    private final BatchVisitor visitor;
+    private final TreeMap<SnapshotId, String> snapshots = new TreeMap<>();
+    private final TreeMap<Long, String> segments = new TreeMap<>();
+    private final ControlHistory controls = new ControlHistory(VoterSet.EMPTY);
+    private SnapshotId snapshot = SnapshotId.NONE;
+    private OffsetAndEpoch end = new OffsetAndEpoch(0, 0);
+    private long lastTimestampMs = -1;
+    private CorruptFileException damagedSnapshot;
+    private CorruptFileException damagedSegment;
+    /** The offset of the batch that is read next, whether it continues the snapshot or not. */
+    private long scannedOffset;
+    private long damagedOffset = Long.MAX_VALUE;
+
+    private MetadataCopy(Disk disk, RecordReader records, String directory, BatchVisitor visitor) {
+        this.files = new SnapshotReader(disk, records);
+        this.records = records;
+        this.directory = directory;
+        this.visitor = visitor;
+    }
+
+    /**
+     * Reads the files in a log's directory.
+     *
+     * @param ending the suffix of files that were set aside together; empty for those in use
+     * @param verifyFrom segments from this offset on are verified even if the snapshot covers them
+     * @param visitor receives the usable batches after the snapshot
+     */
+    static MetadataCopy read(Disk disk, RecordReader records, String directory, String ending, long verifyFrom,
+                             BatchVisitor visitor) {
+        MetadataCopy copy = new MetadataCopy(disk, records, directory, visitor);
+        for (DirectoryEntry entry : disk.list(directory)) {
+            if (entry.name().endsWith(ending)) {
+                copy.add(entry.name().substring(0, entry.name().length() - ending.length()), entry.name());
+            }
+        }
+        copy.readSnapshot();
+        Long first = copy.segments.floorKey(Math.min(verifyFrom, copy.end.offset()));
+        copy.segments.tailMap(first == null ? 0 : first).forEach(copy::readSegment);
+        return copy;
+    }
+
+    /** Whether a file with this name is a segment or a snapshot. */
+    static boolean hasRecords(String name) {
+        return SnapshotId.parse(name).isPresent() || isSegment(name);
+    }
+
+    private static boolean isSegment(String name) {
+        return LogFileNames.offsetOf(name) >= 0 && LogFileNames.isFile(name, LogFileNames.offsetOf(name),
+                LogFileNames.LOG);
+    }
+
+    private void add(String usualName, String name) {
+        SnapshotId.parse(usualName).ifPresent(id -> snapshots.put(id, directory + "/" + name));
+        if (isSegment(usualName)) {
+            segments.put(LogFileNames.offsetOf(usualName), directory + "/" + name);
+        }
+    }
+
+    private void readSnapshot() {
+        for (Map.Entry<SnapshotId, String> each : snapshots.descendingMap().entrySet()) {
+            try {
+                SnapshotReader.Content content = files.readControls(each.getValue());
+                snapshot = each.getKey();
+                content.controls().forEach(control -> controls.add(control.at(snapshot.endOffset() - 1)));
+                end = new OffsetAndEpoch(snapshot.endOffset(), snapshot.epoch());
+                lastTimestampMs = content.lastContainedTimestampMs();
+                return;
+            } catch (CorruptFileException e) {
+                damagedSnapshot = damagedSnapshot == null ? e : damagedSnapshot;
+            }
+        }
+    }
+
+    private void readSegment(long baseOffset, String path) {
+        scannedOffset = baseOffset;
+        long position = 0;
+        while (position >= 0) {
+            try {
+                files.forEachBatch(path, position, this::take);
+                return;
+            } catch (CorruptFileException e) {
+                damagedSegment = damagedSegment == null ? e : damagedSegment;
+                damagedOffset = Math.min(damagedOffset, scannedOffset);
+                boolean isCovered = end.offset() > 0 && end.offset() == snapshot.endOffset();
+                position = isCovered ? files.findOffset(path, position + 1, end.offset()) : -1;
+            }
+        }
+    }
+
+    private void take(RecordBatch batch) {
+        scannedOffset = batch.nextOffset();
+        if (batch.baseOffset() != end.offset() || batch.partitionLeaderEpoch() < end.epoch()) {
+            return;
+        }
+        if (batch.isControl()) {
+            List<ControlRecord> found = new ArrayList<>();
+            ControlRecords.collect(records, batch, found);
+            found.forEach(controls::add);
+        }
+        end = new OffsetAndEpoch(batch.nextOffset(), batch.partitionLeaderEpoch());
+        lastTimestampMs = batch.maxTimestamp();
+        visitor.onBatch(batch);
+    }
+
+    /**
+     * Checks that the files have no damage other than that of a crash.
+     *
+     * @param committedOffset the offset below which the log was committed and flushed
+     * @throws CorruptFileException if they have
+     */
+    void requireWhole(long committedOffset) {
+        if (damagedSnapshot != null) {
+            throw damagedSnapshot;
+        }
+        if (end.offset() < committedOffset) {
+            throw new CorruptFileException(damagedSegment == null ? directory : damagedSegment.path(), "the valid"
+                    + " records end at offset " + end.offset() + ", but those below " + committedOffset
+                    + " were committed");
+        }
+        if (damagedOffset < committedOffset) {
+            throw damagedSegment;
+        }
+    }
+
+    /** The snapshot that the batches continue, or {@link SnapshotId#NONE}. */
+    SnapshotId snapshot() {
+        return snapshot;
+    }
+
+    /** The path of {@link #snapshot()}, which must be present. */
+    String snapshotPath() {
+        return snapshots.get(snapshot);
+    }
+
+    /** The end of the usable records. */
+    OffsetAndEpoch end() {
+        return end;
+    }
+
+    /** The wall-clock time of the last usable record, or -1. */
+    long lastTimestampMs() {
+        return lastTimestampMs;
+    }
+
+    /** The voter sets and kraft.versions in the usable records. */
+    ControlHistory controls() {
+        return controls;
+    }
+}

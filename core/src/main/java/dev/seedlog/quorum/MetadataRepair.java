@@ -1,0 +1,157 @@
+package dev.seedlog.quorum;
+
+import dev.seedlog.base.TopicPartition;
+import dev.seedlog.env.DirectoryEntry;
+import dev.seedlog.env.Disk;
+import dev.seedlog.env.DiskDone;
+import dev.seedlog.env.DiskFile;
+import dev.seedlog.env.OpenMode;
+import dev.seedlog.env.ShardEnv;
+import dev.seedlog.log.PartitionLog;
+import dev.seedlog.log.directory.LogDirectory;
+import dev.seedlog.log.file.CorruptFileException;
+import dev.seedlog.log.file.FileReplacement;
+import dev.seedlog.log.file.LogFileNames;
+import dev.seedlog.raft.ControlHistory;
+import dev.seedlog.raft.ControlRecord;
+import dev.seedlog.raft.VoterSet;
+import dev.seedlog.record.RecordReader;
+import java.util.List;
+import java.util.function.Function;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Replaces a damaged metadata log by an empty one, which the replica then fetches from the leader like a new one.
+ *
+ * <p>Segments and snapshots are set aside. Epoch and vote stay in {@code quorum-state}. A marker file is durable before
+ * the first record is gone, and until the replica has the leader's whole log. While it exists, the replica neither
+ * votes nor campaigns, because it may lack records that it has acknowledged (Alagappan et al., "Protocol-Aware Recovery
+ * for Consensus-Based Storage", FAST 2018). A start that finds the marker begins the repair again.
+ *
+ * <p>The marker has the format of a snapshot. It contains the last known voters, so that the replica finds the leader.
+ */
+final class MetadataRepair {
+
+    /** The name of the marker in the directory of the metadata log. Kafka ignores it. */
+    static final String MARKER = ".seedlog_repair";
+    /** The reason in the names of files that are set aside. */
+    static final String REASON = "damaged";
+
+    private static final Logger LOG = LoggerFactory.getLogger(MetadataRepair.class);
+
+    private final ShardEnv env;
+    private final LogDirectory directory;
+    private final TopicPartition partition;
+    private final QuorumTools tools;
+    private final String path;
+    private final Function<Runnable, DiskDone> afterDisk;
+
+    /**
+     * Creates it without changing a file.
+     *
+     * @param afterDisk returns a callback that runs the next step if the disk operation has succeeded
+     */
+    MetadataRepair(ShardEnv env, LogDirectory directory, TopicPartition partition, QuorumTools tools,
+                   Function<Runnable, DiskDone> afterDisk) {
+        this.env = env;
+        this.directory = directory;
+        this.tools = tools;
+        this.partition = partition;
+        this.path = directory.path() + "/" + partition;
+        this.afterDisk = afterDisk;
+    }
+
+    /** Whether a repair of the log in this directory has begun and not completed. */
+    static boolean isPending(Disk disk, String directory) {
+        return disk.exists(directory + "/" + MARKER);
+    }
+
+    /** The voters and the kraft.version from before the repair; empty if the marker is missing or corrupt. */
+    static List<ControlRecord> formerControls(Disk disk, RecordReader records, String directory) {
+        try {
+            return isPending(disk, directory)
+                    ? new SnapshotReader(disk, records).readControls(directory + "/" + MARKER).controls() : List.of();
+        } catch (CorruptFileException e) {
+            return List.of();
+        }
+    }
+
+    /**
+     * Whether another voter may lead, so that the log can be fetched again.
+     *
+     * @param voters the last voters in the log
+     * @param areCurrent whether they are from the whole log; those of a damaged one may be outdated
+     */
+    static boolean hasSource(QuorumSettings settings, VoterSet voters, boolean areCurrent) {
+        VoterSet known = voters.size() > 0 ? voters : settings.staticVoters();
+        return known.voters().stream().anyMatch(voter -> voter.key().id() != settings.nodeId())
+                || (!areCurrent || known.size() == 0) && !settings.contacts().bootstrapServers().isEmpty();
+    }
+
+    /** Writes the marker. {@code done} is called when it is durable. */
+    void begin(String damage, ControlHistory controls, Runnable done) {
+        LOG.error("The metadata log is damaged: {}. This node fetches it again from the leader, and does not vote until"
+                + " then", damage);
+        env.probes().hit("quorum.repair.begun");
+        if (isPending(env.disk(), path)) {
+            done.run();
+            return;
+        }
+        long nowMs = env.clock().epochMillis();
+        FileReplacement.start(env.disk(), path, MARKER, SnapshotEncoder.encode(tools.builder(), 0, nowMs, nowMs,
+                controls.lastVersion(), controls.lastVoters(), List.of()), afterDisk.apply(done));
+    }
+
+    /** Sets the files of the closed log aside. {@code done} is called when a new log can be created. */
+    void setAside(Runnable done) {
+        String ending = directory.context().newStrayEnding(path, REASON);
+        boolean kept = false;
+        for (DirectoryEntry entry : env.disk().list(path)) {
+            String file = path + "/" + entry.name();
+            if ((MetadataCopy.hasRecords(entry.name()) || entry.name().equals(CommitMark.FILE)) && !isEmpty(file)) {
+                env.disk().rename(file, file + ending);
+                kept = true;
+            } else if (!entry.directory() && isDerived(entry.name())) {
+                env.disk().delete(file);
+            }
+        }
+        if (kept) {
+            LOG.warn("The segments and snapshots of the metadata log are set aside as {}/*{}. They can be deleted when"
+                    + " the repair is complete", path, ending);
+        }
+        directory.forget(partition);
+        env.disk().forceDirectory(path, afterDisk.apply(() -> directory.checkpoint(afterDisk.apply(done))));
+    }
+
+    private boolean isEmpty(String name) {
+        DiskFile file = env.disk().open(name, OpenMode.READ);
+        try {
+            return file.size() == 0;
+        } finally {
+            file.close();
+        }
+    }
+
+    /** Whether a file only describes the records that are set aside. */
+    private static boolean isDerived(String name) {
+        boolean isOfLog = LogFileNames.offsetOf(name) >= 0 || name.startsWith(LogFileNames.LEADER_EPOCHS)
+                || name.startsWith(LogFileNames.PARTITION_METADATA) || name.startsWith(".seedlog_");
+        return isOfLog && !name.equals(MARKER) && !name.endsWith(LogFileNames.STRAY);
+    }
+
+    /** Deletes the marker from a log's directory. If a power failure undoes that, the repair is repeated. */
+    static void complete(ShardEnv env, PartitionLog log, DiskDone done) {
+        LOG.info("The metadata log is repaired up to offset {}", log.logEndOffset());
+        env.probes().hit("quorum.repair.completed");
+        env.disk().delete(log.directory() + "/" + MARKER);
+        env.disk().forceDirectory(log.directory(), done);
+    }
+
+    /** The error of a replica that has no leader to fetch from. */
+    static String withoutOtherVoter(String damage) {
+        return "the metadata log is damaged, and no other voter has a copy: " + damage + ". All files are kept."
+                + " 'seedlog recover' shows what can be saved from them or from a broker's copy"
+                + " (specs/OPERATION.md, \"A lost quorum\")";
+    }
+}

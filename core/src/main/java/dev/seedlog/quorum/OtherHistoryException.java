@@ -1,0 +1,20 @@
+package dev.seedlog.quorum;
+
+/** The leader would replace metadata that this node has committed. The node stops before it changes a file. */
+final class OtherHistoryException extends RuntimeException {
+
+    private static final long serialVersionUID = 1L;
+
+    /**
+     * Creates the error for the operator.
+     *
+     * @param leader the controller with the other history
+     * @param evidence the difference between the histories
+     */
+    OtherHistoryException(String leader, String evidence) {
+        super(leader + " has another history of the metadata under this cluster's id: " + evidence + ". Controllers"
+                + " were probably formatted again or restored from old copies. This node has kept its files, which may"
+                + " be the only copy. Stop all nodes, and compare their copies with 'seedlog recover'"
+                + " (specs/OPERATION.md, \"A lost quorum\")");
+    }
+}

@@ -1,0 +1,197 @@
+package dev.seedlog.quorum;
+
+import dev.seedlog.base.Uuid;
+import dev.seedlog.base.config.ConfigException;
+import dev.seedlog.base.config.NodeConfig;
+import dev.seedlog.base.config.ProcessRole;
+import dev.seedlog.env.Disk;
+import dev.seedlog.env.DiskDone;
+import dev.seedlog.env.ShardEnv;
+import dev.seedlog.log.directory.DirectoryIdentity;
+import dev.seedlog.log.directory.MetaProperties;
+import dev.seedlog.log.file.LogFileNames;
+import dev.seedlog.raft.ControlHistory;
+import dev.seedlog.raft.Endpoints;
+import dev.seedlog.raft.QuorumState;
+import dev.seedlog.raft.QuorumStateFile;
+import dev.seedlog.raft.RaftEffect;
+import dev.seedlog.raft.ReplicaKey;
+import dev.seedlog.raft.Voter;
+import dev.seedlog.raft.VoterSet;
+import dev.seedlog.raft.message.ControlRecords;
+import dev.seedlog.record.BatchBuilder;
+import dev.seedlog.record.RecordReader;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * The plan to rebuild a lost quorum from the best surviving copy of the metadata log. Making it changes no file.
+ *
+ * <p>The best copy is the one that Raft would elect: the highest last epoch, then the highest end offset. It becomes
+ * this controller's log, in an epoch far above all known ones. That fences the old quorum: its leaders are rejected,
+ * and a node that has committed more than the copy has stops ({@link HistoryCheck}). Static voters stay as they are
+ * configured. Dynamic voters are replaced by this controller alone.
+ */
+public final class QuorumRecovery {
+
+    /** The increase of the epoch: more than the elections that the lost voters can have seen without the survivors. */
+    static final int EPOCH_STEP = 100_000;
+
+    private final NodeConfig config;
+    private final MetaProperties own;
+    private final List<SurvivingCopy> copies = new ArrayList<>();
+    private final SurvivingCopy best;
+    private final boolean isChosen;
+    private final String clusterId;
+
+    /**
+     * Reads this node's copy and others.
+     *
+     * @param sources log directories of other nodes, or directories of metadata logs
+     * @param chosen the source to use even if it is not the best one, or null
+     * @throws ConfigException if a source does not exist, has no metadata log, or is of another cluster
+     */
+    public QuorumRecovery(Disk disk, RecordReader records, NodeConfig config, List<String> sources, String chosen) {
+        this.config = config;
+        this.own = DirectoryIdentity.read(disk, config.metadataLogDir());
+        this.isChosen = chosen != null;
+        Set<String> paths = new LinkedHashSet<>(List.of(config.metadataLogDir()));
+        paths.addAll(sources);
+        if (isChosen) {
+            paths.add(chosen);
+        }
+        for (String path : paths) {
+            List<SurvivingCopy> found = disk.exists(path) ? SurvivingCopy.at(disk, records, path) : List.of();
+            if (found.isEmpty() && !path.equals(config.metadataLogDir())) {
+                throw new ConfigException(path + " has no metadata log: name a directory with meta.properties and "
+                        + QuorumOpening.PARTITION);
+            }
+            copies.addAll(found);
+        }
+        // The sort is stable, so this node's own copy wins a tie.
+        copies.sort(Comparator.comparing((SurvivingCopy copy) -> copy.files().end()).reversed());
+        this.best = copies.stream().filter(copy -> copy.files().end().offset() > 0)
+                .filter(copy -> !isChosen || copy.source().equals(chosen)).findFirst().orElse(null);
+        this.clusterId = commonClusterId();
+    }
+
+    private String commonClusterId() {
+        String id = own == null ? null : own.clusterId();
+        for (SurvivingCopy copy : copies) {
+            if (id != null && copy.clusterId() != null && !id.equals(copy.clusterId())) {
+                throw new ConfigException(copy.name() + " belongs to cluster " + copy.clusterId() + ", not " + id);
+            }
+            id = id == null ? copy.clusterId() : id;
+        }
+        return id;
+    }
+
+    /** The lines that describe the copies, with their ages at this time. */
+    public List<String> findings(long nowMs) {
+        List<String> lines = new ArrayList<>();
+        lines.add(copies.isEmpty() ? config.metadataLogDir() + " has no metadata log."
+                : "Copies of the metadata" + (clusterId == null ? "" : " of cluster " + clusterId) + ", newest first:");
+        copies.forEach(copy -> lines.addAll(copy.describe(nowMs)));
+        return lines;
+    }
+
+    /** The reason why this node cannot be recovered from these copies, and the remedy; null if it can. */
+    public String obstacle() {
+        if (best == null) {
+            return "no copy has usable records. Copy meta.properties and " + QuorumOpening.PARTITION + " of a surviving"
+                    + " controller or broker into a directory on this machine, and name it with --from";
+        }
+        for (SurvivingCopy copy : copies) {
+            if (!isChosen && copy != best && copy.contradicts(best)) {
+                return best.name() + " and " + copy.name() + " have different histories. The newer one may be of"
+                        + " controllers that were formatted again. Choose the one that has your topics with --use DIR";
+            }
+        }
+        if (!config.has(ProcessRole.CONTROLLER)) {
+            return "node " + config.nodeId() + " is no controller. To use its copy, run this command on a controller"
+                    + " with --from";
+        }
+        if (own != null && own.nodeId() != config.nodeId()) {
+            return config.metadataLogDir() + " belongs to node " + own.nodeId() + ", not " + config.nodeId();
+        }
+        if (!isDynamic() && config.voters().isEmpty()) {
+            return "the copy is of a quorum with static voters: set controller.quorum.voters";
+        }
+        return clusterId == null ? "the cluster id is unknown: copy meta.properties with the metadata log" : null;
+    }
+
+    private boolean isDynamic() {
+        return best.files().controls().lastVersion() >= ControlHistory.DYNAMIC_VOTERS_VERSION;
+    }
+
+    private int newEpoch() {
+        return copies.stream().mapToInt(SurvivingCopy::knownEpoch).max().orElseThrow() + EPOCH_STEP;
+    }
+
+    /** The lines that say what {@link #execute} does, and what is lost. There must be no {@link #obstacle()}. */
+    public List<String> plan() {
+        long end = best.files().end().offset();
+        List<String> lines = new ArrayList<>();
+        lines.add("Plan for controller " + config.nodeId() + ":");
+        lines.add("  - take the metadata up to offset " + end + " from " + best.name());
+        if (copies.stream().anyMatch(copy -> copy.source().equals(config.metadataLogDir()))) {
+            lines.add("  - keep its present files as " + config.metadataLogDir() + "/" + QuorumOpening.PARTITION + "."
+                    + RecoveredLog.REASON + "-*" + LogFileNames.STRAY);
+        }
+        lines.add("  - continue in epoch " + newEpoch() + ", which fences the old quorum");
+        if (isDynamic()) {
+            lines.add("  - make it the only voter");
+        }
+        long committed = copies.stream().filter(copy -> copy == best || !copy.contradicts(best))
+                .mapToLong(SurvivingCopy::committedOffset).max().orElseThrow();
+        if (committed > end) {
+            lines.add("WARNING: the changes from offset " + end + " to " + committed + " were committed, and are not in"
+                    + " this copy.");
+        }
+        lines.add("If any node has a newer copy, its further changes are lost. Brokers have copies, too: run this"
+                + " command without --execute on each.");
+        return lines;
+    }
+
+    /** The lines that say what the operator does after {@link #execute}. */
+    public List<String> nextSteps() {
+        if (isDynamic()) {
+            return List.of("Next: start this controller, then all other nodes. Do not run 'recover' or 'format' on"
+                    + " them.", "Then make the other controllers voters: kafka-metadata-quorum.sh add-controller.");
+        }
+        return config.voters().size() == 1 ? List.of("Next: start this controller, then all brokers.")
+                : List.of("Next: run 'recover' with the same copy on each other controller; do not format them. Then"
+                        + " start all nodes.");
+    }
+
+    /** Whether {@link #execute} writes this node's addresses to the log. */
+    public boolean needsEndpoints() {
+        return isDynamic();
+    }
+
+    /**
+     * Replaces this node's metadata log. The caller holds the lock of its directory.
+     *
+     * @param endpoints the addresses of this controller
+     * @param newDirectoryId the id of the directory, if it is not formatted
+     * @param done called in a later turn, when everything is durable or the disk has failed
+     */
+    public void execute(ShardEnv env, BatchBuilder builder, Endpoints endpoints, Uuid newDirectoryId, DiskDone done) {
+        MetaProperties identity = new DirectoryIdentity(clusterId, config.nodeId(), newDirectoryId)
+                .resolve(config.metadataLogDir(), own);
+        RecoveredLog log = new RecoveredLog(env, config.metadataLogDir(), best);
+        int version = best.files().controls().lastVersion();
+        VoterSet voters = QuorumSettings.of(config, clusterId, endpoints).staticVoters();
+        if (isDynamic()) {
+            voters = new VoterSet(List.of(Voter.of(new ReplicaKey(config.nodeId(), identity.directoryId()),
+                    endpoints)));
+            log.append(ControlRecords.votersBatch(builder, new RaftEffect.AppendVoters(best.files().end().offset(),
+                    newEpoch(), version, voters), env.clock().epochMillis()));
+        }
+        log.install(QuorumStateFile.write(new QuorumState(newEpoch(), -1, ReplicaKey.NONE), version, voters),
+                identity.equals(own) ? null : identity, done);
+    }
+}

@@ -1,0 +1,178 @@
+package dev.seedlog.quorum;
+
+import dev.seedlog.env.DirectoryEntry;
+import dev.seedlog.env.Disk;
+import dev.seedlog.log.directory.DirectoryIdentity;
+import dev.seedlog.log.directory.MetaProperties;
+import dev.seedlog.log.file.CorruptFileException;
+import dev.seedlog.metadata.ImageLoader;
+import dev.seedlog.metadata.MetadataImage;
+import dev.seedlog.metadata.MetadataRecord;
+import dev.seedlog.metadata.SupportedFeatures;
+import dev.seedlog.raft.SnapshotId;
+import dev.seedlog.record.BatchCursor;
+import dev.seedlog.record.RecordBatch;
+import dev.seedlog.record.RecordReader;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.agrona.ExpandableArrayBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/** One node's copy of the metadata log, as {@link QuorumRecovery} finds it on a disk. */
+final class SurvivingCopy {
+
+    private static final long MS_PER_SECOND = 1_000;
+    private static final int SIXTY = 60;
+
+    private final String source;
+    private final String ending;
+    private final MetaProperties owner;
+    private final MetadataCopy files;
+    private final long committedOffset;
+    private final int knownEpoch;
+    private final TreeMap<Long, QuorumObserver.CommittedBatch> batches = new TreeMap<>();
+    private final ExpandableArrayBuffer bytes = new ExpandableArrayBuffer();
+    private final MetadataImage image;
+    private int sizeBytes;
+
+    private SurvivingCopy(Disk disk, RecordReader records, String source, String directory, String ending) {
+        this.source = source;
+        this.ending = ending;
+        this.owner = DirectoryIdentity.read(disk, directory.substring(0, Math.max(0, directory.lastIndexOf('/'))));
+        this.files = MetadataCopy.read(disk, records, directory, ending, Long.MAX_VALUE, this::add);
+        this.committedOffset = Math.max(CommitMark.read(disk, directory, ending), files.snapshot().endOffset());
+        this.knownEpoch = Math.max(files.end().epoch(), epochIn(disk, directory));
+        this.image = load(disk, records);
+    }
+
+    /**
+     * The copies at a path: the log in use and, during a repair, the files that were set aside.
+     *
+     * @param source a log directory, or the directory of a metadata log
+     */
+    static List<SurvivingCopy> at(Disk disk, RecordReader records, String source) {
+        String below = source + "/" + QuorumOpening.PARTITION;
+        String directory = disk.exists(below) ? below : source;
+        boolean isUnderRepair = MetadataRepair.isPending(disk, directory);
+        SortedSet<String> endings = new TreeSet<>();
+        for (DirectoryEntry entry : disk.list(directory)) {
+            int aside = entry.name().indexOf("." + MetadataRepair.REASON + "-");
+            if (MetadataCopy.hasRecords(entry.name())) {
+                endings.add("");
+            } else if (isUnderRepair && aside > 0) {
+                endings.add(entry.name().substring(aside));
+            }
+        }
+        return endings.stream().map(ending -> new SurvivingCopy(disk, records, source, directory, ending)).toList();
+    }
+
+    private static int epochIn(Disk disk, String directory) {
+        try {
+            return QuorumStateStore.read(disk, directory).epoch();
+        } catch (CorruptFileException e) {
+            // The new epoch is far above the log's.
+            return 0;
+        }
+    }
+
+    private void add(RecordBatch batch) {
+        batches.put(batch.baseOffset(), QuorumObserver.CommittedBatch.of(batch));
+        bytes.putBytes(sizeBytes, batch.buffer(), batch.bufferOffset(), batch.sizeBytes());
+        sizeBytes = Math.addExact(sizeBytes, batch.sizeBytes());
+    }
+
+    /** Replays the copy, which also shows that a node can start with it. */
+    private MetadataImage load(Disk disk, RecordReader records) {
+        ImageLoader loader = new ImageLoader(SupportedFeatures.CURRENT);
+        SnapshotId snapshot = files.snapshot();
+        if (snapshot.isPresent()) {
+            loader.snapshot(snapshot.endOffset(), snapshot.epoch(), -1,
+                    new SnapshotReader(disk, records).read(files.snapshotPath(), snapshot.endOffset()).records());
+        }
+        BatchCursor cursor = new BatchCursor().wrap(new UnsafeBuffer(batchBytes()), 0, sizeBytes);
+        while (cursor.next() == BatchCursor.Step.BATCH) {
+            RecordBatch batch = cursor.batch();
+            if (!batch.isControl()) {
+                List<MetadataRecord> decoded = new ArrayList<>();
+                SnapshotReader.decode(records, batch, batch.baseOffset(), decoded);
+                loader.records(batch.baseOffset(), batch.partitionLeaderEpoch(), batch.maxTimestamp(), decoded);
+            }
+        }
+        return loader.latest();
+    }
+
+    /** Whether this copy has records that one Raft log cannot have together with those of a later copy. */
+    boolean contradicts(SurvivingCopy later) {
+        for (QuorumObserver.CommittedBatch batch : batches.values()) {
+            QuorumObserver.CommittedBatch other = later.batches.get(batch.baseOffset());
+            if (other != null && !other.equals(batch)
+                    && (other.epoch() == batch.epoch() || batch.baseOffset() < committedOffset)) {
+                return true;
+            }
+        }
+        boolean overlaps = files.end().offset() > later.files.snapshot().endOffset();
+        return !overlaps && owner != null && SnapshotLineage.contradiction(image, later.image, owner.nodeId()) != null;
+    }
+
+    /** The lines that describe this copy to the operator. */
+    List<String> describe(long nowMs) {
+        List<String> lines = new ArrayList<>();
+        lines.add("  " + name());
+        lines.add(files.end().offset() == 0 ? "      no usable records" : "      epoch " + files.end().epoch()
+                + ", end offset " + files.end().offset() + ", last record "
+                + age(nowMs - files.lastTimestampMs()) + " ago; topics: " + image.topics().byId().size()
+                + ", brokers: " + image.cluster().brokers().size());
+        try {
+            files.requireWhole(committedOffset);
+        } catch (CorruptFileException e) {
+            lines.add("      damaged: " + e.getMessage());
+        }
+        return lines;
+    }
+
+    private static String age(long millis) {
+        long seconds = Math.max(0, millis) / MS_PER_SECOND;
+        long minutes = seconds / SIXTY;
+        return minutes == 0 ? seconds + " s" : (minutes < SIXTY ? "" : minutes / SIXTY + " h ") + minutes % SIXTY
+                + " min";
+    }
+
+    /** The path and the node, for the operator. */
+    String name() {
+        return source + (owner == null ? "" : " (node " + owner.nodeId() + ")")
+                + (ending.isEmpty() ? "" : ", files *" + ending);
+    }
+
+    /** The path at which it was found. */
+    String source() {
+        return source;
+    }
+
+    /** The id of its cluster; null if {@code meta.properties} was not copied with it. */
+    String clusterId() {
+        return owner == null ? null : owner.clusterId();
+    }
+
+    MetadataCopy files() {
+        return files;
+    }
+
+    /** The offset below which its node knew the log to be committed. Damage may have left less. */
+    long committedOffset() {
+        return committedOffset;
+    }
+
+    /** The latest epoch that its node knew. */
+    int knownEpoch() {
+        return knownEpoch;
+    }
+
+    /** The usable batches after the snapshot. */
+    byte[] batchBytes() {
+        return Arrays.copyOf(bytes.byteArray(), sizeBytes);
+    }
+}

@@ -1,0 +1,75 @@
+package dev.seedlog.cli;
+
+import dev.seedlog.base.config.NodeConfig;
+import dev.seedlog.node.RecoverOptions;
+import dev.seedlog.node.RecoverProgram;
+import dev.seedlog.record.CodecInstances;
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** Rebuilds a lost metadata quorum from the best surviving copy. */
+@Command(name = "recover", mixinStandardHelpOptions = true, versionProvider = BuildVersion.class, sortOptions = false,
+        description = {"Rebuilds the metadata quorum after a majority of the controllers has lost its disks.", "",
+            "Each controller and each broker has a copy of the metadata. This command compares the copy of this node",
+            "with those of --from, and shows how it would make the newest one the log of this controller. It changes",
+            "nothing without --execute, and keeps the files that it replaces. See specs/OPERATION.md.", ""},
+        footer = {"", "Exit status: 0 shown or done, 2 usage, configuration or no usable copy, 5 a disk has failed."})
+public final class RecoverCommand implements Callable<Integer> {
+
+    private final Map<String, String> environment;
+
+    @Spec
+    private CommandSpec spec;
+
+    @Mixin
+    private NodeOptions options = new NodeOptions();
+
+    @Option(names = "--from", paramLabel = "DIR",
+            description = "A directory with meta.properties and __cluster_metadata-0 of another node; repeatable.")
+    private List<Path> sources = new ArrayList<>();
+
+    @Option(names = "--use", paramLabel = "DIR",
+            description = "Takes the copy in this directory even if it is not the newest.")
+    private Path chosen;
+
+    @Option(names = "--execute", description = "Carries out the plan. All nodes of the cluster must be stopped.")
+    private boolean execute;
+
+    /** Uses the environment of this process. */
+    public RecoverCommand() {
+        this(System.getenv());
+    }
+
+    RecoverCommand(Map<String, String> environment) {
+        this.environment = environment;
+    }
+
+    @Override
+    public Integer call() {
+        PrintWriter out = spec.commandLine().getOut();
+        PrintWriter err = spec.commandLine().getErr();
+        return OfflineTool.exitStatusOf(spec, () -> {
+            NodeConfig config = options.configure(environment, err);
+            RecoverOptions recover = new RecoverOptions(sources.stream().map(each -> named(each, config)).toList(),
+                    chosen == null ? null : named(chosen, config), execute);
+            OfflineTool.run("recover", config, new RecoverProgram(config, CodecInstances.fastest(), recover,
+                    out::println));
+        });
+    }
+
+    /** The absolute path, or the configured one if it is this node's own directory. */
+    private static String named(Path directory, NodeConfig config) {
+        Path absolute = directory.toAbsolutePath().normalize();
+        return absolute.equals(Path.of(config.metadataLogDir()).toAbsolutePath().normalize())
+                ? config.metadataLogDir() : absolute.toString();
+    }
+}

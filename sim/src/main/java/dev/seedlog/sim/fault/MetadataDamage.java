@@ -1,0 +1,70 @@
+package dev.seedlog.sim.fault;
+
+import dev.seedlog.env.RandomSource;
+import dev.seedlog.sim.cluster.ServerCluster;
+import dev.seedlog.sim.cluster.ServerNode;
+import dev.seedlog.sim.draw.FaultKind;
+import dev.seedlog.sim.draw.SwarmConfig;
+import java.util.List;
+
+/**
+ * Flips bits in the metadata log and its snapshots. Nobody restores the files: the node must find the damage and fetch
+ * the log again.
+ *
+ * <p>The budget leaves a majority that can elect a leader. A broker without the controller role may be hit at any
+ * time. A controller is only hit among three or more static voters, and only if no other one has damage.
+ */
+final class MetadataDamage {
+
+    /** The time after which the end of a repair is durable, even on a stuck disk. */
+    private static final long SETTLE_NANOS = 15_000 * FaultSite.MILLI;
+    private static final int MIN_VOTERS = 3;
+    private static final int SNAPSHOT_ONE_IN = 3;
+
+    private final FaultSite site;
+    private final List<ServerNode> candidates;
+    private final boolean keepsCheckpoints;
+    private MetadataFiles damagedVoter;
+    private String damagedFile;
+    private long setAsideBefore;
+    private long healedAtNanos;
+
+    MetadataDamage(FaultSite site, ServerCluster cluster, SwarmConfig config) {
+        this.site = site;
+        boolean canSpareVoter = !config.topology().changingVoters()
+                && cluster.nodes().stream().filter(ServerNode::isController).count() >= MIN_VOTERS;
+        this.candidates = cluster.nodes().stream().filter(each -> canSpareVoter || !each.isController()).toList();
+        this.keepsCheckpoints = config.faults().mean(FaultKind.LOST_CHECKPOINTS) == 0;
+    }
+
+    void flip(RandomSource random) {
+        boolean isVoterDamaged = isVoterDamaged();
+        ServerNode server = candidates.isEmpty() ? null : FaultSite.one(candidates, random);
+        if (server == null || server.isController() && isVoterDamaged) {
+            return;
+        }
+        MetadataFiles files = new MetadataFiles(server.node().disk(), server.directories().get(0));
+        String name = random.nextInt(SNAPSHOT_ONE_IN) == 0 ? files.damageSnapshot(random) : null;
+        if (name == null && keepsCheckpoints) {
+            // After a power failure, only the checkpoint shows that a damaged batch is no torn write.
+            name = files.damageSegment(random, files.checkpointedHighWatermark());
+        }
+        if (name != null && server.isController()) {
+            damagedVoter = files;
+            damagedFile = name;
+            setAsideBefore = files.setAside();
+            healedAtNanos = Long.MAX_VALUE;
+        }
+    }
+
+    private boolean isVoterDamaged() {
+        if (damagedVoter == null) {
+            return false;
+        }
+        boolean isHealed = !damagedVoter.isUnderRepair()
+                && (damagedVoter.setAside() > setAsideBefore || !damagedVoter.has(damagedFile));
+        long now = site.world().nowNanos();
+        healedAtNanos = isHealed ? Math.min(healedAtNanos, now) : Long.MAX_VALUE;
+        return !isHealed || now - healedAtNanos < SETTLE_NANOS;
+    }
+}

@@ -1,0 +1,133 @@
+package dev.seedlog.sim.fault;
+
+import dev.seedlog.base.BufferSlice;
+import dev.seedlog.base.Nanos;
+import dev.seedlog.base.TopicPartition;
+import dev.seedlog.env.DiskFile;
+import dev.seedlog.env.RandomSource;
+import dev.seedlog.log.file.LogFileNames;
+import dev.seedlog.log.file.SmallFiles;
+import dev.seedlog.node.ToolShard;
+import dev.seedlog.raft.SnapshotId;
+import dev.seedlog.raft.message.MetadataPartition;
+import dev.seedlog.record.BatchCursor;
+import dev.seedlog.simworld.SimDisk;
+import dev.seedlog.simworld.SimNode;
+import dev.seedlog.simworld.SimWorld;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/** The files of a node's metadata log: damages them for good, and shows how far their repair is. */
+public final class MetadataFiles {
+
+    private static final TopicPartition PARTITION = new TopicPartition(MetadataPartition.TOPIC,
+            MetadataPartition.INDEX);
+    private static final String REPAIR_MARKER = ".seedlog_repair";
+    private static final int LENGTH_AT = 8;
+    private static final int MAGIC_AT = 16;
+
+    private final SimDisk disk;
+    private final String directory;
+
+    /** The files in the log directory of a machine. */
+    public MetadataFiles(SimDisk disk, String logDirectory) {
+        this.disk = disk;
+        this.directory = logDirectory + "/" + PARTITION;
+    }
+
+    /**
+     * Flips a bit in a batch of a segment.
+     *
+     * @param belowOffset the batch begins below this offset
+     * @return the name of the segment; null if there is no such batch
+     */
+    public String damageSegment(RandomSource random, long belowOffset) {
+        return damage(random, names(LogFileNames.LOG), belowOffset);
+    }
+
+    /** Flips a bit in the newest snapshot, and returns its name; null if there is none. */
+    public String damageSnapshot(RandomSource random) {
+        List<String> names = names(SnapshotId.SUFFIX);
+        return damage(random, names.subList(Math.max(0, names.size() - 1), names.size()), Long.MAX_VALUE);
+    }
+
+    /** Spares the base offset and the leader epoch, which no checksum covers. */
+    private String damage(RandomSource random, List<String> names, long belowOffset) {
+        if (names.isEmpty()) {
+            return null;
+        }
+        String name = names.get(random.nextInt(names.size()));
+        byte[] content = disk.content(directory + "/" + name);
+        List<Integer> positions = new ArrayList<>();
+        BatchCursor cursor = new BatchCursor().wrap(new UnsafeBuffer(content), 0, content.length);
+        while (cursor.next() == BatchCursor.Step.BATCH && cursor.batch().baseOffset() < belowOffset) {
+            int place = random.nextInt(Integer.BYTES + cursor.batch().sizeBytes() - MAGIC_AT);
+            positions.add(cursor.batch().bufferOffset()
+                    + (place < Integer.BYTES ? LENGTH_AT + place : MAGIC_AT + place - Integer.BYTES));
+        }
+        if (positions.isEmpty()) {
+            return null;
+        }
+        disk.corrupt(directory + "/" + name, positions.get(random.nextInt(positions.size())),
+                1 << random.nextInt(Byte.SIZE));
+        return name;
+    }
+
+    /** The high watermark in the node's checkpoint, or 0. */
+    long checkpointedHighWatermark() {
+        return CheckpointLoss.checkpoint(disk, directory, LogFileNames.HIGH_WATERMARKS, PARTITION);
+    }
+
+    /** Whether the node has begun a repair and not completed it. */
+    public boolean isUnderRepair() {
+        return has(REPAIR_MARKER);
+    }
+
+    /** Whether there is a file with this name. */
+    public boolean has(String name) {
+        return names(name).contains(name);
+    }
+
+    /** The number of files that the node has set aside as damaged. */
+    public long setAside() {
+        return names(LogFileNames.STRAY).stream().filter(name -> name.contains(".damaged-")).count();
+    }
+
+    /** The content of all segments and snapshots in use, by name. */
+    public Map<String, ByteBuffer> records() {
+        Map<String, ByteBuffer> found = new TreeMap<>();
+        for (String suffix : List.of(LogFileNames.LOG, SnapshotId.SUFFIX)) {
+            names(suffix).forEach(name -> found.put(name, ByteBuffer.wrap(disk.content(directory + "/" + name))));
+        }
+        return found;
+    }
+
+    private List<String> names(String suffix) {
+        return !disk.isDirectory(directory) ? List.of()
+                : disk.names(directory, false).stream().filter(name -> name.endsWith(suffix)).sorted().toList();
+    }
+
+    /** Copies the log and {@code meta.properties} into a directory of a machine whose process is stopped. */
+    public void copyTo(SimWorld world, SimNode machine, String target) {
+        String parent = directory.substring(0, directory.lastIndexOf('/'));
+        Map<String, byte[]> files = new TreeMap<>();
+        files.put(LogFileNames.META_PROPERTIES, disk.content(parent + "/" + LogFileNames.META_PROPERTIES));
+        names("").forEach(name -> files.put(PARTITION + "/" + name, disk.content(directory + "/" + name)));
+        machine.start(1, (env, control) -> new ToolShard(() -> {
+            env.disk().createDirectories(target + "/" + PARTITION);
+            files.forEach((name, content) -> {
+                DiskFile file = SmallFiles.createAnew(env.disk(), target + "/" + name);
+                if (content.length > 0) {
+                    file.write(0, new BufferSlice[] {BufferSlice.of(content)}, 1);
+                }
+                file.close();
+            });
+            control.stopped();
+        }));
+        world.runUntil(() -> !machine.running(), Nanos.ofSeconds(1));
+    }
+}

@@ -1,0 +1,78 @@
+package dev.seedlog.sim.scenario;
+
+import dev.seedlog.env.RandomSource;
+import dev.seedlog.node.RecoverOptions;
+import dev.seedlog.sim.fault.MetadataFiles;
+import dev.seedlog.simworld.SimNode;
+import java.util.ArrayList;
+import java.util.List;
+
+/** A node's copy of the metadata log, with its faults and the operator's tools. */
+public final class ScenarioMetadataLog {
+
+    private final Story story;
+    private final ScenarioNode node;
+    private final MetadataFiles files;
+
+    ScenarioMetadataLog(Story story, ScenarioNode node) {
+        this.story = story;
+        this.node = node;
+        this.files = new MetadataFiles(node.server().node().disk(), node.server().directories().get(0));
+    }
+
+    /** Flips a bit in the first batch of the log. */
+    public ScenarioMetadataLog damageFirstBatch() {
+        return damaged(files.damageSegment(random(), 1));
+    }
+
+    /** Flips a bit in the newest snapshot. */
+    public ScenarioMetadataLog damageSnapshot() {
+        return damaged(files.damageSnapshot(random()));
+    }
+
+    private RandomSource random() {
+        return story.cluster().world().random("metadata damage");
+    }
+
+    private ScenarioMetadataLog damaged(String name) {
+        if (name == null) {
+            throw story.failure(node + " has a metadata file to damage", "it has none", null);
+        }
+        story.timeline().note(node + " has damage in its metadata file " + name);
+        return this;
+    }
+
+    /** Expects that the node finds damage and sets its files aside. */
+    public ScenarioMetadataLog expectSetAside() {
+        story.await(node + " sets its metadata log aside", () -> files.setAside() > 0, () -> "it has not");
+        return this;
+    }
+
+    /** Expects that the node sets its files aside and fetches the whole log again. */
+    public ScenarioMetadataLog expectRepaired() {
+        expectSetAside();
+        story.await(node + " has repaired its metadata log", () -> !files.isUnderRepair(), () -> "it is under repair");
+        return this;
+    }
+
+    /**
+     * Runs {@code seedlog recover --execute} on the stopped node.
+     *
+     * @param sources the nodes whose copies the operator brings to this one
+     */
+    public ScenarioMetadataLog recoverFrom(ScenarioNode... sources) {
+        SimNode machine = node.server().node();
+        List<String> paths = new ArrayList<>();
+        for (ScenarioNode source : sources) {
+            paths.add("/copy-of-" + source.id());
+            new ScenarioMetadataLog(story, source).files.copyTo(story.cluster().world(), machine,
+                    paths.get(paths.size() - 1));
+        }
+        node.server().recover(new RecoverOptions(paths, null, true), story.timeline()::note);
+        node.expectDown();
+        if (machine.fatalReason() != null) {
+            throw story.failure(node + " is recovered", machine.fatalReason(), null);
+        }
+        return this;
+    }
+}

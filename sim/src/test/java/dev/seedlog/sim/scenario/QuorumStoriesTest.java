@@ -1,0 +1,107 @@
+package dev.seedlog.sim.scenario;
+
+import static dev.seedlog.sim.scenario.TopicOption.minIsr;
+import static dev.seedlog.sim.scenario.TopicOption.partitions;
+import static dev.seedlog.sim.scenario.TopicOption.replicas;
+
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** Damaged metadata logs heal themselves, and an operator rebuilds a lost quorum. */
+class QuorumStoriesTest {
+
+    private static final String SNAPSHOT_BYTES = "metadata.log.max.record.bytes.between.snapshots";
+
+    private static Scenario withOrders(ScenarioSetup setup) {
+        Scenario t = setup.topic("orders", partitions(1), replicas(3), minIsr(2));
+        t.producer().acksAll().send(10).expectAcked(10);
+        return t;
+    }
+
+    @Test
+    void aDamagedLeaderResignsAndIsRepairedWhileItRuns() {
+        try (var t = withOrders(ScenarioSetup.seeded(1))) {
+            ScenarioNode leader = t.controller();
+            t.metadataLogOf(leader).damageFirstBatch().expectRepaired();
+            t.expectControllerOtherThan(leader).kill();
+            // The next election needs the vote of the repaired node.
+            t.expectElection();
+            t.topic("payments", replicas(1)).consumer().expectReadsExactly(10);
+        }
+    }
+
+    @Test
+    void aDynamicVoterRepairsASnapshotThatItFindsDamagedAtItsStart() {
+        try (var t = withOrders(ScenarioSetup.seeded(2).changingVoters().with(SNAPSHOT_BYTES, "500"))) {
+            t.voters().add(t.node(2)).add(t.node(3));
+            t.metadataLogOf(t.node(2).stop()).damageSnapshot();
+            t.metadataLogOf(t.node(2).start().expectServing()).expectRepaired();
+            t.node(1).kill();
+            t.expectElection();
+            t.consumer().expectReadsExactly(10);
+        }
+    }
+
+    @Test
+    void aBrokerRepairsItsCopyAndKeepsItsPartitions() {
+        try (var t = withOrders(ScenarioSetup.seeded(3).controllers(1).with(SNAPSHOT_BYTES, "500"))) {
+            ScenarioNode leader = t.leaderOf("orders-0");
+            t.metadataLogOf(leader).damageSnapshot().expectRepaired();
+            t.topic("payments").expectLeader("orders-0", leader);
+            t.consumer().expectReadsExactly(10);
+        }
+    }
+
+    @Test
+    void aSoleVoterWithADamagedSnapshotStopsAndIsRecoveredFromItsLog() {
+        try (var t = ScenarioSetup.seeded(4).brokers(1).with(SNAPSHOT_BYTES, "500").topic("orders", partitions(1))) {
+            t.producer().acksAll().send(10).expectAcked(10);
+            t.metadataLogOf(t.node(1).stop()).damageSnapshot();
+            t.metadataLogOf(t.node(1).start().expectFails("no other voter has a copy")).recoverFrom();
+            t.node(1).start().expectServing();
+            t.consumer().expectReadsExactly(10);
+        }
+    }
+
+    @Test
+    void staticVotersAreRebuiltFromTheNewerCopyOfABroker() {
+        try (var t = withOrders(ScenarioSetup.seeded(5).controllers(3).with(SNAPSHOT_BYTES, "500"))) {
+            t.node(1).stop();
+            t.topic("payments", partitions(1)).runFor(1_000);
+            List.of(4, 5, 6).forEach(id -> t.node(id).kill());
+            List.of(2, 3).forEach(id -> t.node(id).loseDisk());
+            List.of(3, 2, 1).forEach(id -> t.metadataLogOf(t.node(id)).recoverFrom(t.node(4)));
+            t.nodes().forEach(ScenarioNode::start);
+            t.expectElection();
+            t.topic("refunds").leaderOf("payments-0");
+            t.consumer().expectReadsExactly(10);
+        }
+    }
+
+    @Test
+    void theOnlySurvivorOfBothRolesServesItsRecordsAgain() {
+        try (var t = withOrders(ScenarioSetup.seeded(7))) {
+            t.runFor(1_000).node(1).kill();
+            List.of(2, 3).forEach(id -> t.node(id).loseDisk());
+            t.metadataLogOf(t.node(1)).recoverFrom();
+            List.of(2, 3).forEach(id -> t.metadataLogOf(t.node(id)).recoverFrom(t.node(1)));
+            t.node(1).start();
+            t.node(2).start().expectServing();
+            t.expectLeader("orders-0", t.node(1)).expectInSync("orders-0");
+            t.consumer().expectReadsExactly(10);
+        }
+    }
+
+    @Test
+    void dynamicVotersAreRebuiltAroundTheSurvivor() {
+        try (var t = withOrders(ScenarioSetup.seeded(6).controllers(3).changingVoters())) {
+            t.voters().add(t.node(2)).add(t.node(3));
+            t.runFor(1_000);
+            List.of(1, 2).forEach(id -> t.node(id).loseDisk());
+            t.metadataLogOf(t.node(3).kill()).recoverFrom();
+            List.of(1, 2, 3).forEach(id -> t.node(id).start());
+            t.expectController(t.node(3)).voters().expect(t.node(3)).add(t.node(1)).add(t.node(2));
+            t.topic("payments").consumer().expectReadsExactly(10);
+        }
+    }
+}
