@@ -5,6 +5,7 @@ import dev.seedlog.env.RequestFailures;
 import dev.seedlog.quorum.MetadataQuorum;
 import dev.seedlog.quorum.QuorumHandlers;
 import dev.seedlog.request.grant.Authorizer;
+import dev.seedlog.request.memory.MemoryBudget;
 import dev.seedlog.server.api.AdminApis;
 import dev.seedlog.server.api.AdminTools;
 import dev.seedlog.server.api.ApiVersionsHandler;
@@ -29,9 +30,10 @@ final class ControllerApis {
 
     /** Registers the APIs. The listeners are open already, because other voters must know their ports. */
     static void register(ApiTable apis, AdminTools tools, BrokerWatches watches, Probes probes,
-                         RequestFailures failures) {
+                         RequestFailures failures,
+                         MemoryBudget memory) {
         MetadataQuorum quorum = tools.quorum();
-        Authorizer authorizer = StandardAuthorizer.of(tools.node(), quorum::image, quorum.driver().clock());
+        Authorizer authorizer = StandardAuthorizer.of(tools.node(), quorum::image, quorum.driver().clock(), memory);
         RequestStage[] stages = {new QuotaStage(ClientQuotas.NONE, quorum.driver().clock()),
             new AuthorizationStage(authorizer, quorum::image), new NodeRequestStage(),
             new AccessStage(authorizer, quorum::image)};

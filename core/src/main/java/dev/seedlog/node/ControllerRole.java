@@ -21,6 +21,7 @@ import dev.seedlog.metric.MetricReport;
 import dev.seedlog.quorum.ControllerHost;
 import dev.seedlog.quorum.MetadataQuorum;
 import dev.seedlog.raft.Endpoints;
+import dev.seedlog.request.memory.MemoryBudget;
 import dev.seedlog.server.admission.ConnectionCounts;
 import dev.seedlog.server.admission.ConnectionLimits;
 import dev.seedlog.server.api.AdminTools;
@@ -52,6 +53,7 @@ final class ControllerRole {
     private final LogLevels logLevels;
     private final ApiTable apis = new ApiTable();
     private final RequestFailures failures;
+    private final MemoryBudget memory;
     private final ConnectionManager connections;
     private final ConnectionCounts counts;
     private final BrokerWatches watches;
@@ -76,8 +78,8 @@ final class ControllerRole {
         this.failures = new RequestFailures(env.clock(), env.probes());
         this.counts = new ConnectionCounts(env.network(), limits,
                 NodeLimits.of(env, config).connections(ProcessRole.CONTROLLER));
-        this.connections = new ConnectionManager(env, limits, MemoryBudgets.ofController(env, config),
-                new RequestPipeline(apis, failures), counts,
+        this.memory = MemoryBudgets.ofController(env, config);
+        this.connections = new ConnectionManager(env, limits, memory, new RequestPipeline(apis, failures), counts,
                 SaslListeners.of(config, env, () -> MetadataImage.EMPTY), CertificatePrincipals.of(config));
         connections.hold();
         listeners.open(connections, true);
@@ -109,7 +111,7 @@ final class ControllerRole {
         quorum.whenLeaderChanges(watches::leadershipChanged);
         ControllerApis.register(apis, new AdminTools(ProcessRole.CONTROLLER, config,
                 new ClusterIdentity(clusterId, config.nodeId()), quorum, controller,
-                new BrokerLoggers(logLevels, config.nodeId())), watches, env.probes(), failures);
+                new BrokerLoggers(logLevels, config.nodeId())), watches, env.probes(), failures, memory);
         connections.serve();
         registration = new ControllerRegistration(env, channels.lifecycle(), config.nodeId(), endpoints);
     }

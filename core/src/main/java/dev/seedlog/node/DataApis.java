@@ -13,6 +13,7 @@ import dev.seedlog.replica.fetch.PartitionReader;
 import dev.seedlog.replica.fetch.ReplicaSelector;
 import dev.seedlog.request.grant.Authorizer;
 import dev.seedlog.request.grant.Grants;
+import dev.seedlog.request.memory.MemoryBudget;
 import dev.seedlog.server.api.FetchHandler;
 import dev.seedlog.server.api.GroupApis;
 import dev.seedlog.server.api.PartitionApis;
@@ -46,14 +47,14 @@ final class DataApis {
      * @param quotas the client quotas
      */
     DataApis(ShardEnv env, NodeConfig node, DataPlane data, MetadataView metadata, ShardMailbox post,
-             ClientQuotas quotas, Authorizer authorizer, RequestFailures failures) {
+             ClientQuotas quotas, Authorizer authorizer, RequestFailures failures, MemoryBudget memory) {
         this.env = env;
         this.data = data;
         this.metadata = metadata;
         this.lookup = new PartitionLookup(data.replicas(), metadata, new Grants(authorizer, metadata, env.clock()));
         PartitionOwners owners = data.owners();
-        sessions = new FetchSessions(slots(node, owners), owners, env.clock(),
-                env.random().fork("fetch sessions"), env.faults(), env.probes());
+        sessions = new FetchSessions(slots(node, owners),
+                node.config().getLong(BrokerConfigKeys.CONNECTIONS_MAX_IDLE_MS), owners, env, memory);
         reader = new PartitionReader(lookup, new ReplicaSelector(node, metadata, env.probes()));
         this.telemetry = new ClientTelemetry(env, metadata, data.codecs(),
                 node.config().getInt(BrokerConfigKeys.TELEMETRY_MAX_BYTES));

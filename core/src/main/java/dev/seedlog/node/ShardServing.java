@@ -69,10 +69,10 @@ final class ShardServing {
         this.quotas = new ShardQuotas(env, metadata, QuotaWindows.ofClients(config.config()),
                 post::sendToOthers);
         this.quotaStage = new QuotaStage(quotas, env.clock());
-        Authorizer authorizer = StandardAuthorizer.of(config, metadata, env.clock());
+        Authorizer authorizer = StandardAuthorizer.of(config, metadata, env.clock(), memory);
         this.authorization = new AuthorizationStage(authorizer, metadata);
         this.access = new AccessStage(authorizer, metadata);
-        this.dataApis = new DataApis(env, config, data, metadata, post, quotas, authorizer, failures);
+        this.dataApis = new DataApis(env, config, data, metadata, post, quotas, authorizer, failures, memory);
         dataApis.register(localApis);
         new ApiVersionsHandler(forClients, metadata, features).register(localApis);
         SaslHandlers.register(localApis);
@@ -88,7 +88,7 @@ final class ShardServing {
         ApiTable checked = checked();
         ApiTable gated = new ApiTable();
         gated.addAll(localApis.definitions(), checked,
-                new MetadataGateStage(gate, new RequestPipeline(checked, failures)));
+                new MetadataGateStage(gate, new RequestPipeline(checked, failures), memory));
         begin(localApis.definitions(), gated, admission);
     }
 
@@ -106,7 +106,7 @@ final class ShardServing {
 
     private void begin(List<ApiDefinition<?>> apis, ApiTable own, ConnectionAdmission admission) {
         RequestPipeline pipeline = new RequestPipeline(forClients, failures);
-        ShardRequests requests = new ShardRequests(post, new RequestPipeline(own, failures), env.clock());
+        ShardRequests requests = new ShardRequests(post, new RequestPipeline(own, failures), env.clock(), memory);
         PartitionOwnership partitions = new PartitionOwnership(data.owners(), metadata);
         forClients.addAll(apis, own, quotaStage, authorization, new NodeRequestStage(), new ApiRouting(requests,
                 new RequestOwnership(data.owners(), partitions, data.coordinators().groups(),

@@ -1,6 +1,8 @@
 package dev.seedlog.request;
 
 import dev.seedlog.env.CloseReason;
+import dev.seedlog.request.memory.MemoryAccount;
+import dev.seedlog.request.memory.MemoryBudget;
 import dev.seedlog.wire.WireMessage;
 
 /** The origin of a request that another shard or node has forwarded. */
@@ -18,6 +20,10 @@ public final class ForwardedRequest extends RequestOrigin {
 
     private final ClientInfo client;
     private final Sender sender;
+    /** The request whose client pays for the memory, or else the budget for an account of its own; or neither. */
+    private RequestContext whole;
+    private MemoryBudget budget;
+    private MemoryAccount account;
     private RequestContext context;
     private boolean closed;
 
@@ -29,7 +35,7 @@ public final class ForwardedRequest extends RequestOrigin {
 
     /** Creates the origin of work for a request on the same shard. An exception of the sender fails that request. */
     public static ForwardedRequest of(RequestContext whole, ClientInfo client, Sender sender) {
-        return new ForwardedRequest(client, new Sender() {
+        ForwardedRequest part = new ForwardedRequest(client, new Sender() {
             @Override
             public void onResponse(WireMessage response) {
                 whole.resume(() -> sender.onResponse(response));
@@ -40,6 +46,43 @@ public final class ForwardedRequest extends RequestOrigin {
                 whole.resume(() -> sender.onDisconnect(why));
             }
         });
+        part.whole = whole;
+        return part;
+    }
+
+    /** Creates the origin of a request from another shard. Its memory here is charged to a budget of this shard. */
+    public static ForwardedRequest of(MemoryBudget budget, ClientInfo client, Sender sender) {
+        ForwardedRequest request = new ForwardedRequest(client, sender);
+        request.budget = budget;
+        return request;
+    }
+
+    @Override
+    public void charge(long bytes) {
+        if (closed) {
+            return;
+        }
+        if (whole != null) {
+            whole.hold(bytes);
+        } else if (budget != null) {
+            if (account == null) {
+                account = budget.open(new Owner());
+            }
+            account.charge(bytes);
+        }
+    }
+
+    @Override
+    public long maxRequestBytes() {
+        return whole != null ? whole.connection().maxRequestBytes()
+                : budget != null ? budget.maxRequestBytes() : super.maxRequestBytes();
+    }
+
+    private void end() {
+        closed = true;
+        if (account != null) {
+            account.close();
+        }
     }
 
     @Override
@@ -55,9 +98,14 @@ public final class ForwardedRequest extends RequestOrigin {
     @Override
     public void close(CloseReason why) {
         if (!closed) {
-            closed = true;
+            end();
             sender.onDisconnect(why);
         }
+    }
+
+    /** The version of the request, after {@link #begin}. */
+    public short version() {
+        return context.version();
     }
 
     /** The time that further shards have worked on the request. */
@@ -68,7 +116,7 @@ public final class ForwardedRequest extends RequestOrigin {
     /** Drops the response, because the client has disconnected. */
     public void abandon() {
         if (!closed) {
-            closed = true;
+            end();
             if (context != null && !context.responded()) {
                 context.abandon();
             }
@@ -85,8 +133,22 @@ public final class ForwardedRequest extends RequestOrigin {
         if (closed) {
             ResponseRegions.release(done.response());
         } else {
-            closed = true;
+            end();
             sender.onResponse(done.response());
+        }
+    }
+
+    /** An eviction drops the request and closes the client's connection on its shard. */
+    private final class Owner implements MemoryAccount.Owner {
+        @Override
+        public String user() {
+            return client.user();
+        }
+
+        @Override
+        public void evict() {
+            abandon();
+            sender.onDisconnect(CloseReason.OVER_LIMIT);
         }
     }
 }

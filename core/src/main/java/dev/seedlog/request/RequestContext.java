@@ -5,6 +5,7 @@ import dev.seedlog.env.RequestFailures;
 import dev.seedlog.machine.Refusal;
 import dev.seedlog.machine.Reply;
 import dev.seedlog.metric.RequestTimes;
+import dev.seedlog.request.memory.ResponseMemory;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.WireMessage;
 import dev.seedlog.wire.message.RequestHeader;
@@ -39,6 +40,7 @@ public final class RequestContext {
     private RequestTimes times;
     private long otherShardsNanos;
     private long heldBytes;
+    private boolean released;
 
     /** Creates the context of a request that another shard has read. */
     public RequestContext(RequestOrigin connection, Api api, RequestHeader header) {
@@ -133,8 +135,32 @@ public final class RequestContext {
 
     /** Charges memory to the client until the response is sent or dropped. */
     public void hold(long bytes) {
-        heldBytes += bytes;
-        connection.charge(bytes);
+        if (!released) {
+            heldBytes += bytes;
+            connection.charge(bytes);
+        }
+    }
+
+    /** Releases all memory of the request, because its response was sent. */
+    public void release() {
+        hold(-heldBytes);
+        released = true;
+    }
+
+    /**
+     * Charges a part of the response while the response is built. A handler does so if one element of a request can ask
+     * for much, and stops when {@link #holdsTooMuch()}.
+     *
+     * @return the part
+     */
+    public <P extends WireMessage> P holdPart(P part) {
+        hold(ResponseMemory.of(part, version(), connection.maxRequestBytes()));
+        return part;
+    }
+
+    /** Whether the request and the parts of its response take more than half of the budget. */
+    public boolean holdsTooMuch() {
+        return heldBytes / 2 > connection.maxRequestBytes();
     }
 
     /** The memory that is charged for this request. */

@@ -28,6 +28,7 @@ public final class WireWriter {
     private MutableDirectBuffer buffer;
     private int start;
     private int position;
+    private long objects;
     private long maxBufferedBytes = Integer.MAX_VALUE;
     private final List<FileRegion> regions = new ArrayList<>(0);
     private int[] regionPositions = new int[0];
@@ -42,6 +43,7 @@ public final class WireWriter {
         buffer = target;
         start = offset;
         position = offset;
+        objects = 0;
         regions.clear();
         return this;
     }
@@ -54,8 +56,7 @@ public final class WireWriter {
 
     private void checkRoom(int moreBytes, String field) {
         if ((long) bufferedBytes() + moreBytes > maxBufferedBytes) {
-            throw new WireEncodingException(field, "the message needs more than the " + maxBufferedBytes
-                    + " bytes of memory that it may take");
+            throw new MessageTooLargeException(field, maxBufferedBytes);
         }
     }
 
@@ -71,6 +72,11 @@ public final class WireWriter {
     /** The number of bytes in the buffer, without file regions. */
     public int bufferedBytes() {
         return position - start;
+    }
+
+    /** The number of elements written in all arrays, except in those of 4-byte numbers, which are no objects. */
+    public long objects() {
+        return objects;
     }
 
     /** Adds everything written to a message. The buffer must not change until it is sent. */
@@ -281,6 +287,7 @@ public final class WireWriter {
             return 0;
         }
         checkRoom(elements.size(), field);
+        objects += elements instanceof IntList ? 0 : elements.size();
         writeLength(flexible, elements.size());
         return elements.size();
     }

@@ -27,6 +27,8 @@ import java.util.function.Consumer;
 public final class FetchSession implements FollowerLiveness, Waiter {
 
     private static final int NOT_KEPT = 0;
+    /** The estimated memory of a partition in a session, or in a fetch that waits. */
+    private static final int PARTITION_BYTES = 512;
 
     private final Principal owner;
     private final boolean byTopicId;
@@ -37,6 +39,7 @@ public final class FetchSession implements FollowerLiveness, Waiter {
     /** The active partitions, in the order in which they are read. */
     private final SortedMap<Long, SessionPartition> active = new TreeMap<>();
     private int id = NOT_KEPT;
+    private long memoryBytes;
     private long lastPlace;
     private long lastUsedNanos;
     private int epoch = 1;
@@ -100,6 +103,25 @@ public final class FetchSession implements FollowerLiveness, Waiter {
         return partitions.size();
     }
 
+    /** The estimated memory of the partitions. */
+    long memoryBytes() {
+        return memoryBytes;
+    }
+
+    /** The estimated memory of a request on this session. It reads all active partitions, whichever it names. */
+    public long requestMemoryBytes() {
+        return (long) PARTITION_BYTES * active.size();
+    }
+
+    private static long bytesOf(FetchTarget target) {
+        return PARTITION_BYTES + (target.topic() == null ? 0 : Character.BYTES * target.topic().length());
+    }
+
+    /** Whether a request waits for new data. */
+    boolean isAwaited() {
+        return !waiting.isEmpty();
+    }
+
     void used(long nowNanos) {
         lastUsedNanos = nowNanos;
         incremental = true;
@@ -112,6 +134,7 @@ public final class FetchSession implements FollowerLiveness, Waiter {
             partition = new SessionPartition(target, wanted, onMoved);
             partition.place(++lastPlace);
             partitions.put(target, partition);
+            memoryBytes += bytesOf(target);
         } else {
             partition.want(wanted);
         }
@@ -121,6 +144,7 @@ public final class FetchSession implements FollowerLiveness, Waiter {
     void forget(FetchTarget target) {
         SessionPartition forgotten = partitions.remove(target);
         if (forgotten != null) {
+            memoryBytes -= bytesOf(target);
             forgotten.unwatch();
             active.remove(forgotten.place());
         }
@@ -131,6 +155,7 @@ public final class FetchSession implements FollowerLiveness, Waiter {
         id = NOT_KEPT;
         partitions.values().forEach(SessionPartition::unwatch);
         partitions.clear();
+        memoryBytes = 0;
         active.clear();
         waiting.clear();
     }

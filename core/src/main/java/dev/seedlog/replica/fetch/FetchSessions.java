@@ -6,21 +6,27 @@ import dev.seedlog.env.Clock;
 import dev.seedlog.env.Faults;
 import dev.seedlog.env.Probes;
 import dev.seedlog.env.RandomSource;
+import dev.seedlog.env.ShardEnv;
+import dev.seedlog.env.Timer;
 import dev.seedlog.metric.Meter;
 import dev.seedlog.metric.MetricName;
 import dev.seedlog.metric.MetricReport;
 import dev.seedlog.replica.PartitionOwners;
+import dev.seedlog.request.ClientInfo;
 import dev.seedlog.request.Principal;
+import dev.seedlog.request.memory.MemoryBudget;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.message.FetchRequest;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 
 /**
  * The fetch sessions of a shard (KIP-227; Kafka's FetchSessionCache). The number of sessions is limited. When all slots
  * are used, a new session evicts one that was not used for two minutes. A follower's session also evicts a consumer's,
- * and a larger session evicts a smaller one that is old enough.
+ * and a larger session evicts a smaller one that is old enough. Sessions are charged to the memory budget, and
+ * removed when they were not used for {@code connections.max.idle.ms}.
  *
  * <p>A session belongs to the user that created it. For all others, it does not exist.
  */
@@ -39,32 +45,29 @@ public final class FetchSessions {
     private final Faults faults;
     private final Probes probes;
     private final Meter evictions;
+    private final long idleTimeoutNanos;
+    private final Timer idleCheck;
+    private final MemoryBudget budget;
+    private final Map<Integer, SessionMemory> memory = new LinkedHashMap<>();
     private final Map<Integer, FetchSession> sessions = new LinkedHashMap<>();
 
     /**
-     * Creates a cache without sessions.
+     * Creates the cache of a shard, without sessions. The session id modulo the number of shards is the shard.
      *
-     * @param slots {@code max.incremental.fetch.session.cache.slots}
-     * @param random generates session ids
+     * @param slots this shard's part of {@code max.incremental.fetch.session.cache.slots}
+     * @param idleTimeoutMs the time after which an unused session is removed; -1 for never
      */
-    public FetchSessions(int slots, Clock clock, RandomSource random, Faults faults, Probes probes) {
-        this(slots, PartitionOwners.ONLY, clock, random, faults, probes);
-    }
-
-    /**
-     * Creates the cache of one of several shards. The session id modulo the number of shards is the shard.
-     *
-     * @param slots the number of sessions on this shard
-     */
-    public FetchSessions(int slots, PartitionOwners shards, Clock clock, RandomSource random, Faults faults,
-                         Probes probes) {
+    public FetchSessions(int slots, long idleTimeoutMs, PartitionOwners shards, ShardEnv env, MemoryBudget budget) {
+        this.clock = env.clock();
         this.evictions = new Meter("evictions", clock::nanoTime);
         this.shards = shards;
         this.slots = slots;
-        this.clock = clock;
-        this.random = random;
-        this.faults = faults;
-        this.probes = probes;
+        this.idleTimeoutNanos = Nanos.ofMillis(idleTimeoutMs);
+        this.idleCheck = env.timers().create("idle fetch sessions", this::endIdle);
+        this.random = env.random().fork("fetch sessions");
+        this.faults = env.faults();
+        this.probes = env.probes();
+        this.budget = budget;
     }
 
     /**
@@ -95,15 +98,15 @@ public final class FetchSessions {
      * Returns the session of a valid fetch, after applying the request's changes. A new session is kept for later
      * requests if the client asks for one and a slot is free or can be evicted.
      */
-    public FetchSession open(FetchRequest request, short version, Principal principal) {
+    public FetchSession open(FetchRequest request, short version, ClientInfo client) {
+        Principal principal = client.principal();
         if (isFull(request)) {
             close(request.sessionId(), principal);
             FetchSession session = new FetchSession(principal, byTopicId(version), FetchReader.isFollower(request),
                     clock.nanoTime());
             putAll(session, request, version);
             if (request.sessionEpoch() == FIRST_EPOCH && session.size() > 0 && tryEvict(session)) {
-                session.keep(newId());
-                sessions.put(session.id(), session);
+                keep(session, client.user());
             }
             return session;
         }
@@ -115,11 +118,38 @@ public final class FetchSessions {
             }
         }
         session.used(clock.nanoTime());
+        memory.get(session.id()).update();
         if (session.size() == 0) {
             // No partition is left, so the client continues without a session.
             end(session.id());
         }
         return session;
+    }
+
+    private void keep(FetchSession session, String user) {
+        int id = newId();
+        session.keep(id);
+        sessions.put(id, session);
+        memory.put(id, new SessionMemory(budget, session, user, () -> {
+            evictions.mark();
+            end(id);
+        }));
+        armIdleCheck();
+    }
+
+    private void endIdle() {
+        for (FetchSession session : List.copyOf(sessions.values())) {
+            if (!session.isAwaited() && clock.nanoTime() - session.lastFetchNanos() >= idleTimeoutNanos) {
+                end(session.id());
+            }
+        }
+        armIdleCheck();
+    }
+
+    private void armIdleCheck() {
+        if (idleTimeoutNanos > 0 && !sessions.isEmpty() && !idleCheck.armed()) {
+            idleCheck.startIn(idleTimeoutNanos / 2);
+        }
     }
 
     private static void putAll(FetchSession session, FetchRequest request, short version) {
@@ -147,6 +177,7 @@ public final class FetchSessions {
     void end(int sessionId) {
         FetchSession session = sessions.remove(sessionId);
         if (session != null) {
+            memory.remove(sessionId).close();
             session.end();
         }
     }

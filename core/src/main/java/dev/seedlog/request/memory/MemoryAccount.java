@@ -64,7 +64,7 @@ public final class MemoryAccount {
 
     /** The most that one decoded request or one response may take. */
     public long maxRequestBytes() {
-        return budget.maxRequestBytes(ofNode);
+        return ofNode ? budget.limitBytes() : budget.maxRequestBytes();
     }
 
     /** Lets the account use the reserve, because it serves another node of the cluster. */

@@ -84,6 +84,11 @@ public final class MemoryBudget {
         return usedBytes - Math.min(nodeBytes, reserveBytes);
     }
 
+    /** The most that one decoded request or one encoded response of a client may take. */
+    public long maxRequestBytes() {
+        return limitBytes / REQUEST_PART;
+    }
+
     /** The number of accounts that were evicted. */
     public long evictions() {
         return evictions;
@@ -105,10 +110,6 @@ public final class MemoryBudget {
             MemorySurvey survey = new MemorySurvey(accounts, areNodesProtected());
             evict(survey.largest(Usage::bytes, usedBytes() - shortBytes - spareBytes));
         }
-    }
-
-    long maxRequestBytes(boolean ofNode) {
-        return ofNode ? limitBytes : limitBytes / REQUEST_PART;
     }
 
     boolean hasRoom(boolean forNode, long bytes) {

@@ -7,8 +7,8 @@ import dev.seedlog.wire.WireWriter;
 /** Estimates the memory of a response that is not encoded yet. */
 public final class ResponseMemory {
 
-    /** Objects take about four times their encoded size. This leaves a margin. */
-    private static final int OBJECT_FACTOR = 8;
+    /** The estimate for an element of an array, without its strings and bytes. */
+    private static final int OBJECT_BYTES = 96;
 
     private ResponseMemory() {
     }
@@ -29,6 +29,6 @@ public final class ResponseMemory {
         } catch (WireEncodingException e) {
             // The request fails when its response is sent. Until then, the part that was measured counts.
         }
-        return (long) OBJECT_FACTOR * measure.bufferedBytes();
+        return OBJECT_BYTES * measure.objects() + measure.bufferedBytes();
     }
 }

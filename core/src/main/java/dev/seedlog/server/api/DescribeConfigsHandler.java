@@ -38,7 +38,9 @@ final class DescribeConfigsHandler {
     void handle(RequestContext context, DescribeConfigsRequest request) {
         List<DescribeConfigsResponse.DescribeConfigsResult> results = new ArrayList<>(request.resources().size());
         for (DescribeConfigsRequest.DescribeConfigsResource resource : request.resources()) {
-            results.add(describe(resource, request));
+            results.add(context.holdsTooMuch()
+                    ? refused(resource, ErrorCode.MESSAGE_TOO_LARGE, ResultCollector.RESPONSE_FULL)
+                    : context.holdPart(describe(resource, request)));
         }
         context.respond(DescribeConfigsResponse.builder().results(results).build());
     }

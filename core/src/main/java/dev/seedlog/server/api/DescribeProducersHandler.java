@@ -31,7 +31,10 @@ public final class DescribeProducersHandler {
             Grant grant = lookup.authorize(context.client(), AclOperation.READ, topic.name());
             List<DescribeProducersResponse.PartitionResponse> partitions = new ArrayList<>();
             for (int i = 0; i < topic.partitionIndexes().size(); i++) {
-                partitions.add(describe(grant, topic.name(), topic.partitionIndexes().getInt(i)));
+                int partition = topic.partitionIndexes().getInt(i);
+                partitions.add(context.holdsTooMuch()
+                        ? answer(partition, ErrorCode.MESSAGE_TOO_LARGE, ResultCollector.RESPONSE_FULL, List.of())
+                        : context.holdPart(describe(grant, topic.name(), partition)));
             }
             topics.add(DescribeProducersResponse.TopicResponse.builder().name(topic.name()).partitions(partitions)
                     .build());

@@ -71,7 +71,8 @@ public final class FetchHandler {
             context.respond(FetchResponse.builder().errorCode(refused.code()).build());
             return;
         }
-        FetchSession session = sessions.open(request, context.version(), principal);
+        FetchSession session = sessions.open(request, context.version(), context.client());
+        context.hold(session.requestMemoryBytes());
         int sessionId = session.id();
         shards.endSession(request.sessionId(), principal);
         FetchReader reader = FetchReader.of(request, context.version(), context.client());

@@ -47,7 +47,8 @@ public final class GroupAdminHandlers {
                     refusal -> DescribeGroupsResponse.DescribedGroup.builder().groupId(groupId)
                             .errorCode(refusal.error().code()).build());
             boolean knowsNotFound = context.version() >= FIRST_DESCRIBE_VERSION_WITH_NOT_FOUND;
-            coordinators.submit(groupId, groups -> groups.describe(groupId, knowsNotFound), reply);
+            coordinators.submit(groupId,
+                    groups -> ResultCollector.charged(context, groups.describe(groupId, knowsNotFound)), reply);
         }
         answers.allAsked();
     }

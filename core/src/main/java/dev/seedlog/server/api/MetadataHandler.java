@@ -83,8 +83,11 @@ final class MetadataHandler {
             }
         } else {
             // As in Kafka, a duplicate topic is described once.
-            for (MetadataRequest.MetadataRequestTopic topic : new LinkedHashSet<>(request.topics())) {
-                topics.add(find(image, listener, topic, context.version(), operations));
+            Set<String> described = new LinkedHashSet<>();
+            for (MetadataRequest.MetadataRequestTopic topic : request.topics()) {
+                if (described.add(topic.topicId().isZero() ? "name " + topic.name() : "id " + topic.topicId())) {
+                    topics.add(find(image, listener, topic, context.version(), operations));
+                }
             }
         }
         return MetadataResponse.builder().brokers(brokers).clusterId(cluster.clusterId())

@@ -40,7 +40,7 @@ public final class OffsetFetchHandler {
     void handle(RequestContext context, OffsetFetchRequest request) {
         if (context.version() < FIRST_VERSION_OF_MANY) {
             OffsetFetchRequest.OffsetFetchRequestGroup group = onlyGroup(request);
-            fetch(identified(group), request.requireStable(), context.guard(new Reply<>() {
+            fetch(context, identified(group), request.requireStable(), context.guard(new Reply<>() {
                 @Override
                 public void answer(OffsetFetchResponse.OffsetFetchResponseGroup answer) {
                     context.respond(ofOnlyGroup(answer));
@@ -62,21 +62,23 @@ public final class OffsetFetchHandler {
             Reply<OffsetFetchResponse.OffsetFetchResponseGroup> reply =
                     answers.next(refusal -> refused(group, refusal));
             if (byId) {
-                fetchById(group, request.requireStable(), reply);
+                fetchById(context, group, request.requireStable(), reply);
             } else {
-                fetch(identified(group), request.requireStable(), reply);
+                fetch(context, identified(group), request.requireStable(), reply);
             }
         }
         answers.allAsked();
     }
 
-    private void fetch(OffsetFetchRequest.OffsetFetchRequestGroup group, boolean requireStable,
+    private void fetch(RequestContext context, OffsetFetchRequest.OffsetFetchRequestGroup group, boolean requireStable,
                        Reply<OffsetFetchResponse.OffsetFetchResponseGroup> reply) {
         if (requireStable) {
-            coordinators.submitLatestRead(group.groupId(), groups -> groups.fetch(group, true),
+            coordinators.submitLatestRead(group.groupId(),
+                    groups -> ResultCollector.charged(context, groups.fetch(group, true)),
                     GroupRecord.noOp(group.groupId()), reply);
         } else {
-            coordinators.submit(group.groupId(), groups -> groups.fetch(group, false), reply);
+            coordinators.submit(group.groupId(),
+                    groups -> ResultCollector.charged(context, groups.fetch(group, false)), reply);
         }
     }
 
@@ -95,8 +97,8 @@ public final class OffsetFetchHandler {
     }
 
     /** Fetches by the current names of the topics. The response has their ids. */
-    private void fetchById(OffsetFetchRequest.OffsetFetchRequestGroup group, boolean requireStable,
-                           Reply<OffsetFetchResponse.OffsetFetchResponseGroup> reply) {
+    private void fetchById(RequestContext context, OffsetFetchRequest.OffsetFetchRequestGroup group,
+                           boolean requireStable, Reply<OffsetFetchResponse.OffsetFetchResponseGroup> reply) {
         TopicsImage topics = metadata.image().topics();
         List<OffsetFetchResponse.OffsetFetchResponseTopics> unknown = new ArrayList<>();
         OffsetFetchRequest.OffsetFetchRequestGroup named = group;
@@ -112,7 +114,7 @@ public final class OffsetFetchHandler {
             }
             named = group.toBuilder().topics(known).build();
         }
-        fetch(named, requireStable, new Reply<>() {
+        fetch(context, named, requireStable, new Reply<>() {
             @Override
             public void answer(OffsetFetchResponse.OffsetFetchResponseGroup answer) {
                 List<OffsetFetchResponse.OffsetFetchResponseTopics> all = new ArrayList<>(unknown);

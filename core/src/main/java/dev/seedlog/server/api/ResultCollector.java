@@ -1,8 +1,13 @@
 package dev.seedlog.server.api;
 
+import dev.seedlog.machine.Command;
+import dev.seedlog.machine.Decision;
 import dev.seedlog.machine.Refusal;
+import dev.seedlog.machine.RefusedException;
 import dev.seedlog.machine.Reply;
 import dev.seedlog.request.RequestContext;
+import dev.seedlog.wire.ErrorCode;
+import dev.seedlog.wire.WireMessage;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -15,6 +20,9 @@ import java.util.function.Function;
  * @param <A> the type of a result
  */
 final class ResultCollector<A> {
+
+    /** The error message for the parts of a request that no longer fit into its response. */
+    static final String RESPONSE_FULL = "The response would take too much memory. Ask for less in one request.";
 
     private final RequestContext context;
     private final Consumer<List<A>> whenComplete;
@@ -47,6 +55,21 @@ final class ResultCollector<A> {
                 answer(onRefusal.apply(refusal));
             }
         });
+    }
+
+    /**
+     * Wraps a read whose result can be much larger than its part of the request. The result is charged to the client
+     * before it waits for a commit. When the response is full, the read is rejected with MESSAGE_TOO_LARGE.
+     */
+    static <T, P extends WireMessage> Command<T, P> charged(RequestContext context, Command<T, P> read) {
+        return at -> {
+            if (context.holdsTooMuch()) {
+                throw new RefusedException(ErrorCode.MESSAGE_TOO_LARGE, RESPONSE_FULL);
+            }
+            Decision<T, P> decision = read.decide(at);
+            context.holdPart(decision.answer());
+            return decision;
+        };
     }
 
     /** Called after the last {@link #next}. */

@@ -48,7 +48,8 @@ public final class TransactionAdminHandlers {
             if (transactionalId.isEmpty()) {
                 reply.refuse(Refusal.of(ErrorCode.INVALID_REQUEST));
             } else {
-                coordinators.submit(transactionalId, machine -> machine.describe(transactionalId), reply);
+                coordinators.submit(transactionalId,
+                        machine -> ResultCollector.charged(context, machine.describe(transactionalId)), reply);
             }
         }
         answers.allAsked();

@@ -341,7 +341,7 @@ public final class ClientConnection extends RequestOrigin implements ConnectionH
                 sendRefused = true;
             } else {
                 lastActiveNanos = host.nanoTime();
-                head.hold(-head.heldBytes());
+                head.release();
                 measure();
                 host.sent(this);
                 host.requests().sent(head);

@@ -17,6 +17,7 @@ import dev.seedlog.metric.MetricName;
 import dev.seedlog.metric.MetricReport;
 import dev.seedlog.metric.TrafficMeter;
 import dev.seedlog.request.RequestContext;
+import dev.seedlog.request.ResponseRegions;
 import dev.seedlog.request.memory.MemoryBudget;
 import dev.seedlog.server.admission.ConnectionAdmission;
 import dev.seedlog.server.admission.ConnectionCounts;
@@ -28,6 +29,7 @@ import dev.seedlog.server.pipeline.RequestPipeline;
 import dev.seedlog.server.sasl.SaslListeners;
 import dev.seedlog.server.security.CertificatePrincipals;
 import dev.seedlog.wire.Api;
+import dev.seedlog.wire.MessageTooLargeException;
 import dev.seedlog.wire.WireWriter;
 import dev.seedlog.wire.frame.FrameBuffers;
 import dev.seedlog.wire.message.ResponseHeader;
@@ -350,9 +352,7 @@ public final class ConnectionManager {
 
     /** Releases a response that is not sent. */
     void discard(RequestContext context) {
-        if (context.response() != null && encode(context)) {
-            outbound.releaseRegions();
-        }
+        ResponseRegions.release(context.response());
     }
 
     void forget(ClientConnection connection) {
@@ -430,6 +430,10 @@ public final class ConnectionManager {
             try {
                 write(context);
                 return true;
+            } catch (MessageTooLargeException e) {
+                discard(context);
+                context.connection().reject("its response is too large: " + e.getMessage());
+                return false;
             } catch (RuntimeException | StackOverflowError e) {
                 writer.addTo(outbound.clear());
                 outbound.releaseRegions();

@@ -16,9 +16,6 @@ import java.util.TreeSet;
 /** The operations that a client may perform, by an unchanging list of ACLs. Decisions are kept. */
 final class ClientPermissions {
 
-    private static final int MOST_RESOURCES = 10_000;
-    /** Clients can ask for longer names, but keeping them would let a client without permissions fill the memory. */
-    private static final int LONGEST_KEPT_NAME = 256;
     private static final int ALL = 2;
     private static final byte DENY = 2;
     private static final String ANY_PRINCIPAL = "User:*";
@@ -33,9 +30,12 @@ final class ClientPermissions {
     private final String host;
     private final boolean superUser;
     private final boolean allowsWithoutAcl;
+    private final DecisionMemory memory;
     private final Map<ResourceType, Map<String, Integer>> known = new EnumMap<>(ResourceType.class);
 
-    ClientPermissions(AclsImage acls, String principal, String host, boolean superUser, boolean allowsWithoutAcl) {
+    ClientPermissions(AclsImage acls, String principal, String host, boolean superUser, boolean allowsWithoutAcl,
+                      DecisionMemory memory) {
+        this.memory = memory;
         this.acls = acls;
         this.principal = principal;
         this.host = host;
@@ -49,16 +49,15 @@ final class ClientPermissions {
             return Authorizer.ALL_OPERATIONS;
         }
         Map<String, Integer> ofType = known.get(type);
-        if (ofType == null || ofType.size() > MOST_RESOURCES) {
+        if (ofType == null) {
             ofType = new LinkedHashMap<>();
             known.put(type, ofType);
         }
         Integer operations = ofType.get(name);
         if (operations == null) {
             operations = decide(type, name);
-            if (name.length() <= LONGEST_KEPT_NAME) {
-                ofType.put(name, operations);
-            }
+            ofType.put(name, operations);
+            memory.add(name);
         }
         return operations;
     }

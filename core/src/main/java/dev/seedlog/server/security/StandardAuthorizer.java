@@ -11,6 +11,7 @@ import dev.seedlog.request.ClientInfo;
 import dev.seedlog.request.Principal;
 import dev.seedlog.request.RequestContext;
 import dev.seedlog.request.grant.Authorizer;
+import dev.seedlog.request.memory.MemoryBudget;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
@@ -20,17 +21,17 @@ import java.util.TreeSet;
  * Decides by the ACLs in the metadata, with the rules of Kafka's StandardAuthorizer: a matching DENY has precedence;
  * without a matching ALLOW an operation is denied. Super users may do everything.
  *
- * <p>Decisions are kept for each client until an ACL changes. So a request usually costs two lookups.
+ * <p>Decisions are kept for each client until an ACL changes, or until they take too much memory. So a request
+ * usually costs two lookups.
  */
 public final class StandardAuthorizer implements Authorizer {
-
-    private static final int MOST_CLIENTS = 10_000;
 
     private final MetadataView metadata;
     private final Set<String> superUsers;
     private final boolean allowsWithoutAcl;
     private final DenialLog denials;
     private final Map<Identity, ClientPermissions> clients = new LinkedHashMap<>();
+    private final DecisionMemory memory;
     private AclsImage acls = AclsImage.EMPTY;
 
     /** The part of a client that ACLs depend on. */
@@ -44,7 +45,9 @@ public final class StandardAuthorizer implements Authorizer {
      * @param superUsers {@code super.users}, such as {@code User:admin}
      * @param allowsWithoutAcl {@code allow.everyone.if.no.acl.found}
      */
-    public StandardAuthorizer(MetadataView metadata, Set<String> superUsers, boolean allowsWithoutAcl, Clock clock) {
+    public StandardAuthorizer(MetadataView metadata, Set<String> superUsers, boolean allowsWithoutAcl, Clock clock,
+                              MemoryBudget budget) {
+        this.memory = new DecisionMemory(budget, clients::clear);
         this.metadata = metadata;
         this.superUsers = new TreeSet<>(superUsers);
         this.allowsWithoutAcl = allowsWithoutAcl;
@@ -52,10 +55,10 @@ public final class StandardAuthorizer implements Authorizer {
     }
 
     /** The authorizer in a node's configuration. */
-    public static Authorizer of(NodeConfig node, MetadataView metadata, Clock clock) {
+    public static Authorizer of(NodeConfig node, MetadataView metadata, Clock clock, MemoryBudget budget) {
         return node.config().getString(BrokerConfigKeys.AUTHORIZER_CLASS_NAME).isEmpty() ? NONE
                 : new StandardAuthorizer(metadata, node.superUsers(),
-                        node.config().getBoolean(BrokerConfigKeys.ALLOW_EVERYONE_IF_NO_ACL_FOUND), clock);
+                        node.config().getBoolean(BrokerConfigKeys.ALLOW_EVERYONE_IF_NO_ACL_FOUND), clock, budget);
     }
 
     @Override
@@ -75,8 +78,8 @@ public final class StandardAuthorizer implements Authorizer {
 
     private ClientPermissions permissionsOf(ClientInfo client) {
         AclsImage current = metadata.image().security().acls();
-        if (current != acls || clients.size() > MOST_CLIENTS) {
-            clients.clear();
+        if (current != acls || memory.isFull()) {
+            memory.evict();
             acls = current;
         }
         Identity identity = new Identity(client.principal(), client.address().host());
@@ -85,9 +88,10 @@ public final class StandardAuthorizer implements Authorizer {
             String principal = client.principal().inAcls();
             known = new ClientPermissions(acls, principal, identity.host(), superUsers.contains(principal),
                     // Before the metadata is loaded, there may be ACLs.
-                    allowsWithoutAcl && !metadata.image().isEmpty());
+                    allowsWithoutAcl && !metadata.image().isEmpty(), memory);
             if (!metadata.image().isEmpty()) {
                 clients.put(identity, known);
+                memory.add(principal);
             }
         }
         return known;

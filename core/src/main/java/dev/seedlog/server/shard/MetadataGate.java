@@ -37,6 +37,16 @@ public final class MetadataGate {
         passHeld();
     }
 
+    /** Whether an action would have to wait. */
+    public boolean isClosed() {
+        return !open && seenByAll() < shown;
+    }
+
+    /** Whether an action waits. */
+    public boolean isHolding() {
+        return !held.isEmpty();
+    }
+
     /** Runs an action when all shards have applied the current metadata, perhaps at once. */
     public void pass(Runnable then) {
         held.add(new Held(shown, then));
@@ -49,11 +59,16 @@ public final class MetadataGate {
         passHeld();
     }
 
-    private void passHeld() {
+    private long seenByAll() {
         long all = shown;
         for (long each : seen) {
             all = Math.min(all, each);
         }
+        return all;
+    }
+
+    private void passHeld() {
+        long all = seenByAll();
         while (!held.isEmpty() && (open || held.peek().change <= all)) {
             held.poll().then.run();
         }

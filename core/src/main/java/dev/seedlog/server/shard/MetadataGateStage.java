@@ -4,6 +4,8 @@ import dev.seedlog.env.CloseReason;
 import dev.seedlog.request.ForwardedRequest;
 import dev.seedlog.request.RequestContext;
 import dev.seedlog.request.RequestHandler;
+import dev.seedlog.request.memory.MemoryBudget;
+import dev.seedlog.request.memory.ResponseBacklog;
 import dev.seedlog.server.pipeline.ApiDefinition;
 import dev.seedlog.server.pipeline.RequestPipeline;
 import dev.seedlog.server.pipeline.RequestStage;
@@ -14,13 +16,15 @@ public final class MetadataGateStage implements RequestStage {
 
     private final MetadataGate gate;
     private final RequestPipeline ungated;
+    private final ResponseBacklog waiting;
 
     /**
      * Creates the stage.
      *
      * @param ungated the pipeline before the gate
      */
-    public MetadataGateStage(MetadataGate gate, RequestPipeline ungated) {
+    public MetadataGateStage(MetadataGate gate, RequestPipeline ungated, MemoryBudget budget) {
+        this.waiting = new ResponseBacklog(budget);
         this.gate = gate;
         this.ungated = ungated;
     }
@@ -34,7 +38,14 @@ public final class MetadataGateStage implements RequestStage {
         ForwardedRequest origin = ForwardedRequest.of(context, context.client(), new ForwardedRequest.Sender() {
             @Override
             public void onResponse(WireMessage response) {
-                gate.pass(() -> context.resume(() -> context.respond(response)));
+                if (!gate.isHolding()) {
+                    waiting.clear();
+                }
+                if (gate.isClosed() && !waiting.tryAdd(response, context.version())) {
+                    onDisconnect(CloseReason.OVER_LIMIT);
+                } else {
+                    gate.pass(() -> context.resume(() -> context.respond(response)));
+                }
             }
 
             @Override

@@ -8,10 +8,13 @@ import dev.seedlog.request.ClientInfo;
 import dev.seedlog.request.ForwardedRequest;
 import dev.seedlog.request.RequestContext;
 import dev.seedlog.request.ResponseRegions;
+import dev.seedlog.request.memory.MemoryBudget;
+import dev.seedlog.request.memory.ResponseBacklog;
 import dev.seedlog.server.connection.FrameLoans;
 import dev.seedlog.server.connection.Loan;
 import dev.seedlog.server.pipeline.RequestPipeline;
 import dev.seedlog.wire.WireMessage;
+import dev.seedlog.wire.message.ProduceResponse;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -23,6 +26,8 @@ public final class ShardRequests {
     private final ShardMailbox post;
     private final RequestPipeline own;
     private final Clock clock;
+    private final MemoryBudget budget;
+    private final ResponseBacklog mailed;
     private final Long2ObjectHashMap<Asked> asked = new Long2ObjectHashMap<>();
     private final List<Long2ObjectHashMap<ForwardedRequest>> served = new ArrayList<>();
     private final List<List<Loan>> borrowed = new ArrayList<>();
@@ -39,8 +44,11 @@ public final class ShardRequests {
      *
      * @param own handles requests on this shard without routing
      * @param clock measures the time that requests of other shards take here
+     * @param budget is charged for the memory that they take here
      */
-    public ShardRequests(ShardMailbox post, RequestPipeline own, Clock clock) {
+    public ShardRequests(ShardMailbox post, RequestPipeline own, Clock clock, MemoryBudget budget) {
+        this.budget = budget;
+        this.mailed = new ResponseBacklog(budget);
         this.post = post;
         this.own = own;
         this.clock = clock;
@@ -155,11 +163,19 @@ public final class ShardRequests {
             return;
         }
         WorkTime time = new WorkTime(clock);
-        ForwardedRequest source = new ForwardedRequest(client, new ForwardedRequest.Sender() {
+        ForwardedRequest source = ForwardedRequest.of(budget, client, new ForwardedRequest.Sender() {
             @Override
             public void onResponse(WireMessage response) {
-                long furtherNanos = served.get(from).remove(number).otherShardsNanos();
-                post.send(from, new RequestMessage.Response(number, response, time.nanos() + furtherNanos));
+                ForwardedRequest done = served.get(from).get(number);
+                // The response to a produce is no larger than its request, which is charged.
+                if (response instanceof ProduceResponse || mailed.tryAdd(response, done.version())) {
+                    served.get(from).remove(number);
+                    post.send(from,
+                            new RequestMessage.Response(number, response, time.nanos() + done.otherShardsNanos()));
+                } else {
+                    ResponseRegions.release(response);
+                    onDisconnect(CloseReason.OVER_LIMIT);
+                }
             }
 
             @Override
@@ -171,10 +187,12 @@ public final class ShardRequests {
         served.get(from).put(number, source);
         handler.accept(source);
         time.stop();
+        budget.enforce();
     }
 
     /** Returns loans, after the writes of the turn have returned. */
     public void endTurn() {
+        mailed.clear();
         for (int shard = 0; shard < borrowed.size(); shard++) {
             if (!borrowed.get(shard).isEmpty()) {
                 post.send(shard, new RequestMessage.Returned(List.copyOf(borrowed.get(shard))));

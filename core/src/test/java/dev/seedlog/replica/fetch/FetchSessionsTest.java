@@ -5,13 +5,19 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.seedlog.base.HostPort;
 import dev.seedlog.base.Nanos;
 import dev.seedlog.env.Clock;
 import dev.seedlog.env.Faults;
 import dev.seedlog.env.Probes;
 import dev.seedlog.env.SeededRandom;
+import dev.seedlog.env.ShardEnv;
+import dev.seedlog.env.TimerQueue;
 import dev.seedlog.log.LogRead;
+import dev.seedlog.replica.PartitionOwners;
+import dev.seedlog.request.ClientInfo;
 import dev.seedlog.request.Principal;
+import dev.seedlog.request.memory.MemoryBudget;
 import dev.seedlog.server.connection.CountedRegion;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.IntList;
@@ -27,7 +33,10 @@ class FetchSessionsTest {
     private static final short VERSION_BY_ID = 13;
 
     private final SettableClock clock = new SettableClock();
-    private final FetchSessions sessions = new FetchSessions(2, clock, new SeededRandom(1), Faults.NONE, Probes.NONE);
+    private final TimerQueue timers = new TimerQueue(clock);
+    private final FetchSessions sessions = new FetchSessions(2, -1, PartitionOwners.ONLY,
+            new ShardEnv(clock, timers, new SeededRandom(1), null, null, null, Faults.NONE, Probes.NONE),
+            new MemoryBudget(1_000_000, timers, Probes.NONE));
 
     @Test
     void aFetchThatWantsNoSessionGetsNone() {
@@ -120,7 +129,7 @@ class FetchSessionsTest {
 
     private FetchSession open(FetchRequest request) {
         assertEquals(ErrorCode.NONE, sessions.check(request, VERSION, ALICE));
-        return sessions.open(request, VERSION, ALICE);
+        return sessions.open(request, VERSION, new ClientInfo(ALICE, new HostPort("10.0.0.1", 4_000), "PLAINTEXT"));
     }
 
     /** Whether a response contains a partition. If so, the session records its offsets. */

@@ -12,14 +12,17 @@ import dev.seedlog.base.config.StandaloneDefaults;
 import dev.seedlog.env.Faults;
 import dev.seedlog.env.Probes;
 import dev.seedlog.env.SeededRandom;
+import dev.seedlog.env.ShardEnv;
 import dev.seedlog.log.LogRead;
 import dev.seedlog.replica.LedTopic;
 import dev.seedlog.replica.PartitionLookup;
+import dev.seedlog.replica.PartitionOwners;
 import dev.seedlog.replica.leader.PartitionLeader;
 import dev.seedlog.request.ClientInfo;
 import dev.seedlog.request.Principal;
 import dev.seedlog.request.grant.Authorizer;
 import dev.seedlog.request.grant.Grants;
+import dev.seedlog.request.memory.MemoryBudget;
 import dev.seedlog.server.connection.CountedRegion;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.message.FetchRequest;
@@ -60,7 +63,9 @@ class PendingFetchTest {
 
     private void lead(int partitionCount, Integer... brokers) {
         topic = new LedTopic(partitionCount, brokers);
-        sessions = new FetchSessions(10, topic.clock(), new SeededRandom(1), Faults.NONE, Probes.NONE);
+        sessions = new FetchSessions(10, -1, PartitionOwners.ONLY, new ShardEnv(topic.clock(), topic.timers(),
+                new SeededRandom(1), null, null, null, Faults.NONE, Probes.NONE),
+                new MemoryBudget(100_000_000, topic.timers(), Probes.NONE));
         NodeConfig node = NodeConfig.of(Config.of(StandaloneDefaults.entries()));
         Grants grants = new Grants(Authorizer.NONE, topic::image, topic.clock());
         partitions = new PartitionReader(new PartitionLookup(topic.replicas(), topic::image, grants),
@@ -345,7 +350,7 @@ class PendingFetchTest {
     private PendingFetch pending(FetchRequest.FetchPartition... changed) {
         FetchRequest request = request(sessionId, epoch++, changed);
         assertEquals(ErrorCode.NONE, sessions.check(request, VERSION, CLIENT.principal()));
-        session = sessions.open(request, VERSION, CLIENT.principal());
+        session = sessions.open(request, VERSION, CLIENT);
         sessionId = session.id();
         FetchReader reader = new FetchReader(brokerId, brokerId < 0 ? -1 : 100 + brokerId, (byte) 0, null, CLIENT);
         session.setReader(reader, partitions.acls());

@@ -4,12 +4,15 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.seedlog.base.HostPort;
 import dev.seedlog.env.CloseReason;
+import dev.seedlog.env.Probes;
+import dev.seedlog.env.TimerQueue;
 import dev.seedlog.env.UnexpectedFailures;
 import dev.seedlog.machine.FakeClock;
 import dev.seedlog.request.ClientInfo;
 import dev.seedlog.request.ForwardedRequest;
 import dev.seedlog.request.Principal;
 import dev.seedlog.request.RequestContext;
+import dev.seedlog.request.memory.MemoryBudget;
 import dev.seedlog.server.pipeline.ApiTable;
 import dev.seedlog.server.pipeline.RequestPipeline;
 import dev.seedlog.wire.Api;
@@ -56,7 +59,8 @@ class ShardRequestsTest {
             context.addOtherShard(4 * NANOS_PER_MS);
             context.respond(HeartbeatResponse.builder().build());
         });
-        return new ShardRequests(posts[shard], new RequestPipeline(apis, UnexpectedFailures.forbidden()), clock);
+        return new ShardRequests(posts[shard], new RequestPipeline(apis, UnexpectedFailures.forbidden()), clock,
+                new MemoryBudget(1_000_000, new TimerQueue(clock), Probes.NONE));
     }
 
     private void turn(int shard) {

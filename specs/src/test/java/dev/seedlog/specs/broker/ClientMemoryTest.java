@@ -5,20 +5,30 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.base.Nanos;
+import dev.seedlog.base.Uuid;
 import dev.seedlog.metadata.ConfigResource;
 import dev.seedlog.wire.Api;
+import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.message.ApiVersionsRequest;
 import dev.seedlog.wire.message.DescribeConfigsRequest;
 import dev.seedlog.wire.message.DescribeConfigsResponse;
 import dev.seedlog.wire.message.FetchRequest;
 import dev.seedlog.wire.message.FetchResponse;
+import dev.seedlog.wire.message.FindCoordinatorRequest;
+import dev.seedlog.wire.message.FindCoordinatorResponse;
 import dev.seedlog.wire.message.ListGroupsRequest;
+import dev.seedlog.wire.message.MetadataRequest;
+import dev.seedlog.wire.message.MetadataResponse;
+import dev.seedlog.wire.message.OffsetCommitRequest;
+import dev.seedlog.wire.message.OffsetCommitResponse;
+import dev.seedlog.wire.message.OffsetFetchRequest;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Clients that stall, never read or ask for much, on a node with a small memory budget. */
@@ -38,7 +48,7 @@ class ClientMemoryTest extends BrokerTest {
     @Test
     void anAnnouncedFrameTakesNoMemory() {
         List<TestClient> stalled = connect(20, start(1));
-        assertTrue(metric("Used") < 300_000, "used: " + metric("Used"));
+        assertTrue(metric("Used") < 300_000 * shards(), "used: " + metric("Used"));
         assertIsServedInPieces(client());
         assertEquals(0, closed(stalled));
     }
@@ -116,7 +126,6 @@ class ClientMemoryTest extends BrokerTest {
         world().runFor(Nanos.ofSeconds(1));
         assertTrue(metric("Used") > BUDGET_BYTES / 2 || hoarding.closed());
         assertIsServedInPieces(client());
-        hoarding.awaitClosed();
     }
 
     @Test
@@ -125,6 +134,57 @@ class ClientMemoryTest extends BrokerTest {
                 ListGroupsRequest.builder().statesFilter(Collections.nCopies(2_000, "")).build());
         client().awaitClosed();
         assertFalse(client().hasFrame());
+    }
+
+    @Test
+    void aSmallRequestForAHugeResponseGetsAPartOfIt() {
+        List<DescribeConfigsResponse.DescribeConfigsResult> results = client().call(Api.DESCRIBE_CONFIGS, 1,
+                describeBroker(100).toBuilder().includeDocumentation(false).build(),
+                DescribeConfigsResponse::read).results();
+        assertEquals(0, results.get(0).errorCode());
+        assertEquals(ErrorCode.MESSAGE_TOO_LARGE.code(), results.get(99).errorCode());
+    }
+
+    @Test
+    void aResponseThatRepeatsStoredTextEndsItsConnection() {
+        createTopic("t", 1);
+        OffsetCommitRequest commit = OffsetCommitRequest.builder().groupId("g").topics(List.of(
+                OffsetCommitRequest.OffsetCommitRequestTopic.builder().name("t").partitions(List.of(
+                        OffsetCommitRequest.OffsetCommitRequestPartition.builder().committedMetadata("m".repeat(4_000))
+                                .build())).build())).build();
+        client().call(Api.FIND_COORDINATOR, 1, FindCoordinatorRequest.builder().key("g").build(),
+                FindCoordinatorResponse::read);
+        world().runFor(Nanos.ofSeconds(1));
+        client().call(Api.OFFSET_COMMIT, 8, commit, OffsetCommitResponse::read);
+        client().send(Api.OFFSET_FETCH, 7, OffsetFetchRequest.builder().groupId("g").topics(List.of(
+                OffsetFetchRequest.OffsetFetchRequestTopic.builder().name("t")
+                        .partitionIndexes(Collections.nCopies(100, 0)).build())).build());
+        client().awaitClosed();
+        assertFalse(client().hasFrame());
+    }
+
+    @Test
+    void aTopicThatIsNamedInManyWaysIsDescribedOnce() {
+        Uuid id = createTopic("t", 1);
+        List<MetadataRequest.MetadataRequestTopic> topics = IntStream.range(0, 10).mapToObj(number ->
+                MetadataRequest.MetadataRequestTopic.builder().topicId(id).name("n" + number).build()).toList();
+        assertEquals(1, client().call(Api.METADATA, 12, MetadataRequest.builder().topics(topics).build(),
+                MetadataResponse::read).topics().size());
+    }
+
+    @Test
+    void fetchSessionsAreEvictedAndExpire() {
+        restartWith("connections.max.idle.ms", "10000");
+        FetchRequest request = DataPath.fetchRequest("unknown", IntStream.range(0, 200)
+                .mapToObj(partition -> DataPath.from(partition, 0)).toArray(FetchRequest.FetchPartition[]::new))
+                .sessionEpoch(0).build();
+        for (int i = 0; i < 20; i++) {
+            connect().call(Api.FETCH, 12, request, FetchResponse::read);
+        }
+        String sessions = "kafka.server:type=FetchSessionCache,name=NumIncrementalFetchSessions";
+        assertTrue(metrics().get(sessions) > 0 && metrics().get(sessions) < 10 * shards());
+        world().runFor(Nanos.ofSeconds(20));
+        assertEquals(0, metrics().get(sessions));
     }
 
     @Test

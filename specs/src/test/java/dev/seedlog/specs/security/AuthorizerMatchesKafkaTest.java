@@ -5,12 +5,15 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.seedlog.base.HostPort;
 import dev.seedlog.base.Uuid;
 import dev.seedlog.env.Clock;
+import dev.seedlog.env.Probes;
+import dev.seedlog.env.TimerQueue;
 import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.MetadataRecord;
 import dev.seedlog.metadata.RecordApplier;
 import dev.seedlog.metadata.SupportedFeatures;
 import dev.seedlog.request.ClientInfo;
 import dev.seedlog.request.Principal;
+import dev.seedlog.request.memory.MemoryBudget;
 import dev.seedlog.server.security.StandardAuthorizer;
 import dev.seedlog.wire.metadata.AccessControlEntryRecord;
 import dev.seedlog.wire.metadata.RemoveAccessControlEntryRecord;
@@ -80,7 +83,7 @@ class AuthorizerMatchesKafkaTest {
             MetadataImage[] image = {applier.apply(MetadataImage.EMPTY, MetadataRecord.of(
                     dev.seedlog.wire.metadata.ProducerIdsRecord.builder().nextProducerId(1).build()), 0)};
             StandardAuthorizer ours = new StandardAuthorizer(() -> image[0], Set.of("User:root", "User:other"),
-                    allowsWithoutAcl, CLOCK);
+                    allowsWithoutAcl, CLOCK, new MemoryBudget(100_000, new TimerQueue(CLOCK), Probes.NONE));
             List<Uuid> ids = new ArrayList<>();
             for (int change = 0; change < CHANGES; change++) {
                 MetadataRecord record;

@@ -1,0 +1,48 @@
+package dev.seedlog.replica.fetch;
+
+import dev.seedlog.request.memory.MemoryAccount;
+import dev.seedlog.request.memory.MemoryBudget;
+
+/** Charges a fetch session that is kept. An eviction costs its client one full fetch. */
+final class SessionMemory implements MemoryAccount.Owner {
+
+    private final FetchSession session;
+    private final String user;
+    private final Runnable end;
+    private final MemoryAccount account;
+
+    /**
+     * Opens the account.
+     *
+     * @param end removes the session
+     */
+    SessionMemory(MemoryBudget budget, FetchSession session, String user, Runnable end) {
+        this.session = session;
+        this.user = user;
+        this.end = end;
+        this.account = budget.open(this);
+        if (session.ofFollower()) {
+            account.markAsNode();
+        }
+        update();
+    }
+
+    /** Charges the partitions that were added, and releases those that were removed. */
+    void update() {
+        account.charge(session.memoryBytes() - account.bytes());
+    }
+
+    void close() {
+        account.close();
+    }
+
+    @Override
+    public String user() {
+        return user;
+    }
+
+    @Override
+    public void evict() {
+        end.run();
+    }
+}

@@ -1,0 +1,40 @@
+package dev.seedlog.request.memory;
+
+import dev.seedlog.wire.WireMessage;
+
+/**
+ * Limits responses that are on their way to their connections, where no eviction can free them. Without it, a shard
+ * would build the responses to all pipelined requests before the first is charged to its client.
+ */
+public final class ResponseBacklog {
+
+    /** Responses up to this size are always accepted. The charges of their requests limit their number. */
+    private static final int SMALL_BYTES = 4 * 1024;
+
+    private final long maxBytes;
+    private long bytes;
+
+    /** Creates an empty backlog that may take half as much as a budget. */
+    public ResponseBacklog(MemoryBudget budget) {
+        this.maxBytes = budget.limitBytes() / 2;
+    }
+
+    /**
+     * Counts a response.
+     *
+     * @return false if the backlog is full; the caller drops the response and disconnects its client
+     */
+    public boolean tryAdd(WireMessage response, short version) {
+        long responseBytes = ResponseMemory.of(response, version, maxBytes);
+        if (responseBytes > SMALL_BYTES && bytes > maxBytes) {
+            return false;
+        }
+        bytes += responseBytes;
+        return true;
+    }
+
+    /** All responses have left. */
+    public void clear() {
+        bytes = 0;
+    }
+}
