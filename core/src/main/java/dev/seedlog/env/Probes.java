@@ -21,6 +21,16 @@ public interface Probes {
     }
 
     /**
+     * A memory budget was enforced. This is reported once a second while it has work.
+     *
+     * @param excessBytes the memory above the limit; negative below it
+     * @param leakedBytes the memory that is charged for requests on connections that have none
+     */
+    default void memoryChecked(long excessBytes, long leakedBytes) {
+        // Only the simulator checks the accounts.
+    }
+
+    /**
      * This broker has become the leader of a partition.
      *
      * @param directory the path of the partition's log

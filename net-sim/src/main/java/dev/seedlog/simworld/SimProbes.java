@@ -5,11 +5,12 @@ import dev.seedlog.env.Probes;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Counts the rare paths that ran, and forwards log events. */
+/** Counts the rare paths that ran, and forwards the events of logs and memory budgets. */
 public final class SimProbes {
 
     private final Map<String, long[]> counts = new TreeMap<>();
     private LogObserver logs = LogObserver.NONE;
+    private MemoryObserver memory = MemoryObserver.NONE;
 
     SimProbes() {
     }
@@ -17,6 +18,11 @@ public final class SimProbes {
     /** Sets the observer of all logs. */
     public void observeLogs(LogObserver observer) {
         logs = observer;
+    }
+
+    /** Sets the observer of all memory budgets. */
+    public void observeMemory(MemoryObserver observer) {
+        memory = observer;
     }
 
     /**
@@ -47,6 +53,11 @@ public final class SimProbes {
             @Override
             public void hit(String id) {
                 node.rarePathRan(ran(id));
+            }
+
+            @Override
+            public void memoryChecked(long excessBytes, long leakedBytes) {
+                memory.memoryChecked(node, excessBytes, leakedBytes);
             }
 
             @Override

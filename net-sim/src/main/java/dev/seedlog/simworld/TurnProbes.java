@@ -28,6 +28,11 @@ final class TurnProbes implements Probes {
     }
 
     @Override
+    public void memoryChecked(long excessBytes, long leakedBytes) {
+        node.memoryChecked(excessBytes, leakedBytes);
+    }
+
+    @Override
     public void hit(String id) {
         node.hit(id);
     }

@@ -202,6 +202,11 @@ public final class ClientConnection extends RequestOrigin implements ConnectionH
         return memory;
     }
 
+    /** The memory that is charged for requests although there are none; 0 unless there is a bug, or a loan. */
+    long leakedBytes() {
+        return inFlight.isEmpty() ? memory.requestBytes() - memory.frameBytes() : 0;
+    }
+
     private boolean isLoggingIn() {
         return login != null && !login.hasSucceeded();
     }

@@ -470,6 +470,9 @@ public final class ConnectionManager {
         if (!budget.hasWaiters()) {
             limitReads(Integer.MAX_VALUE);
         }
+        budget.enforce();
+        env.probes().memoryChecked(budget.usedBytes() - budget.limitBytes(),
+                loans.isEmpty() ? connections.stream().mapToLong(ClientConnection::leakedBytes).sum() : 0);
     }
 
     private void closeIdle() {

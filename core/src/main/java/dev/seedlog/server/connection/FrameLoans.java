@@ -17,6 +17,7 @@ public final class FrameLoans {
 
     private final FrameBuffers buffers;
     private final List<Loan> ofTurn = new ArrayList<>();
+    private int open;
 
     /** Starts without loans. */
     FrameLoans(FrameBuffers buffers) {
@@ -51,7 +52,8 @@ public final class FrameLoans {
         return new Lent(new BufferSlice(copy, 0, bytes.lengthBytes()), begin(client, copy));
     }
 
-    private static Loan begin(RequestOrigin client, MutableDirectBuffer buffer) {
+    private Loan begin(RequestOrigin client, MutableDirectBuffer buffer) {
+        open++;
         client.charge(buffer.capacity());
         return new Loan(client, buffer);
     }
@@ -59,9 +61,15 @@ public final class FrameLoans {
     /** A borrower has returned a loan. */
     public void returned(Loan loan) {
         if (loan.returnedByOne()) {
+            open--;
             loan.client().charge(-loan.buffer().capacity());
             buffers.release(loan.buffer());
         }
+    }
+
+    /** Whether all loans were returned. */
+    boolean isEmpty() {
+        return open == 0;
     }
 
     /** Ends the turn. Its frames cannot be lent afterwards. */

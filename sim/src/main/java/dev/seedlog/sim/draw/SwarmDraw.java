@@ -10,6 +10,7 @@ import dev.seedlog.sim.workload.WorkloadPlan;
 import dev.seedlog.sim.workload.hostile.StateFlood;
 import dev.seedlog.simworld.SimOptions;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -35,6 +36,17 @@ public final class SwarmDraw {
     private SwarmDraw(RandomSource random, RandomSource workStream) {
         this.random = random;
         this.workStream = workStream;
+    }
+
+    /** Half of the runs with a hostile client have a memory budget and deadlines that it reaches. */
+    private static void drawMemory(RandomSource random, int shards, Map<String, String> node) {
+        if (random.nextInt(2) == 0) {
+            node.put("socket.request.max.bytes", "400000");
+            node.put("queued.max.request.bytes", String.valueOf(shards * (500_000 + random.nextInt(500_000))));
+            for (String deadline : List.of("login", "request.receive", "response.send")) {
+                node.put("seedlog." + deadline + ".timeout.ms", String.valueOf(3_000 + random.nextInt(10_000)));
+            }
+        }
     }
 
     /** Draws everything that the seed decides before its run begins. */
@@ -64,6 +76,7 @@ public final class SwarmDraw {
             // Nodes and other clients do not log in, and may do everything.
             config.node().put(SwarmConfig.AUTHORIZER, "org.apache.kafka.metadata.authorizer.StandardAuthorizer");
             config.node().put("super.users", "User:ANONYMOUS;User:node");
+            drawMemory(root.fork("memory"), shards, config.node());
             StateFlood.configure(config.node());
         }
         drawTurnBudget(root.fork("turn budget"), config.node());

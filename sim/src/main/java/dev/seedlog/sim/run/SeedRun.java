@@ -14,6 +14,7 @@ import dev.seedlog.sim.draw.SwarmConfig;
 import dev.seedlog.sim.draw.SwarmDraw;
 import dev.seedlog.sim.fault.FaultPlan;
 import dev.seedlog.sim.oracle.EventRate;
+import dev.seedlog.sim.oracle.MemoryWatch;
 import dev.seedlog.sim.oracle.QuorumWatch;
 import dev.seedlog.sim.oracle.ReplicaWatch;
 import dev.seedlog.sim.report.SeedResult;
@@ -127,6 +128,7 @@ public final class SeedRun {
     private SeedResult run() {
         try {
             startAll();
+            world.probes().observeMemory(new MemoryWatch(workload.recorder()));
             new EventRate(world, config.work());
             world.runFor(config.faultNanos());
             workload.end();

@@ -153,6 +153,12 @@ enum CheckBug {
     /** No budget of stored state rejects a request. */
     STATE_UNLIMITED("over-budget", VerdictOfSeed.NONE,
             Bug.in("machine.StateBudget", "admit/3", PlantedBugs.Nothing.class)),
+    /** No connection is closed when memory is short, so each has a limit and the node has none. */
+    NEVER_EVICTED("memory-exceeded", VerdictOfSeed.NONE,
+            Bug.in("request.memory.MemoryBudget", "evict/1", PlantedBugs.Nothing.class)),
+    /** The memory of a request stays charged after its response. */
+    REQUEST_NEVER_RELEASED("memory-leaked", VerdictOfSeed.NONE,
+            Bug.in("request.RequestContext", "release/0", PlantedBugs.Nothing.class)),
     /** Any client may continue any fetch session. */
     SESSION_OF_ANY_USER("acl-ignored", VerdictOfSeed.NONE,
             Bug.in("replica.fetch.FetchSession", "belongsTo/1", PlantedBugs.Always.class)),

@@ -36,6 +36,9 @@ public final class HostileProgram implements NodeProgram {
         actions.add(new RevokedFetch());
         actions.add(new StateFlood());
         actions.add(new CompressionBombs());
+        actions.add(new StalledFrames());
+        actions.add(new StalledLogins());
+        actions.add(new UnreadResponses());
         return actions;
     }
 
