@@ -32,7 +32,8 @@ final class DataApis {
 
     private final DataPlane data;
     private final ShardFetches fetches;
-    private final FetchHandler fetch;
+    private final Authorizer authorizer;
+    private final int fetchMaxBytes;
     private final PartitionLookup lookup;
     private final FetchSessions sessions;
     private final PartitionReader reader;
@@ -44,10 +45,9 @@ final class DataApis {
      * Creates the handlers of a shard.
      *
      * @param post the mailbox to other shards
-     * @param quotas the client quotas
      */
     DataApis(ShardEnv env, NodeConfig node, DataPlane data, MetadataView metadata, ShardMailbox post,
-             ClientQuotas quotas, Authorizer authorizer, RequestFailures failures, MemoryBudget memory) {
+             Authorizer authorizer, RequestFailures failures, MemoryBudget memory) {
         this.env = env;
         this.data = data;
         this.metadata = metadata;
@@ -60,8 +60,8 @@ final class DataApis {
                 node.config().getInt(BrokerConfigKeys.TELEMETRY_MAX_BYTES));
         this.fetches = new ShardFetches(post, new PartitionOwnership(owners, metadata), reader, sessions, env.clock(),
                 failures);
-        this.fetch = new FetchHandler(lookup, reader, sessions, fetches, env.timers(), quotas,
-                node.config().getInt(BrokerConfigKeys.FETCH_MAX_BYTES), authorizer);
+        this.authorizer = authorizer;
+        this.fetchMaxBytes = node.config().getInt(BrokerConfigKeys.FETCH_MAX_BYTES);
     }
 
     /** This shard's part of {@code max.incremental.fetch.session.cache.slots}. */
@@ -71,11 +71,12 @@ final class DataApis {
     }
 
     /** Adds the APIs of partitions, groups and transactions. */
-    void register(ApiTable apis) {
+    void register(ApiTable apis, ClientQuotas quotas) {
         Coordinators coordinators = data.coordinators();
         ShardTools tools = new ShardTools(env, metadata, data.replicas(), lookup, coordinators.groups(),
                 coordinators.transactions(), coordinators.producerIds(), data.verifier());
-        PartitionApis.register(apis, tools, fetch);
+        PartitionApis.register(apis, tools,
+                new FetchHandler(lookup, reader, sessions, fetches, env.timers(), quotas, fetchMaxBytes, authorizer));
         GroupApis.register(apis, tools);
         TransactionApis.register(apis, tools);
         TelemetryHandlers.register(apis, telemetry);

@@ -72,8 +72,8 @@ final class ShardServing {
         Authorizer authorizer = StandardAuthorizer.of(config, metadata, env.clock(), memory);
         this.authorization = new AuthorizationStage(authorizer, metadata);
         this.access = new AccessStage(authorizer, metadata);
-        this.dataApis = new DataApis(env, config, data, metadata, post, quotas, authorizer, failures, memory);
-        dataApis.register(localApis);
+        this.dataApis = new DataApis(env, config, data, metadata, post, authorizer, failures, memory);
+        dataApis.register(localApis, quotas);
         new ApiVersionsHandler(forClients, metadata, features).register(localApis);
         SaslHandlers.register(localApis);
     }

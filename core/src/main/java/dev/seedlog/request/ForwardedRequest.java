@@ -3,6 +3,7 @@ package dev.seedlog.request;
 import dev.seedlog.env.CloseReason;
 import dev.seedlog.request.memory.MemoryAccount;
 import dev.seedlog.request.memory.MemoryBudget;
+import dev.seedlog.request.memory.ResponseRegions;
 import dev.seedlog.wire.WireMessage;
 
 /** The origin of a request that another shard or node has forwarded. */

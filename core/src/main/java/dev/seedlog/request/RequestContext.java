@@ -6,6 +6,7 @@ import dev.seedlog.machine.Refusal;
 import dev.seedlog.machine.Reply;
 import dev.seedlog.metric.RequestTimes;
 import dev.seedlog.request.memory.ResponseMemory;
+import dev.seedlog.request.memory.ResponseRegions;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.WireMessage;
 import dev.seedlog.wire.message.RequestHeader;
@@ -158,9 +159,14 @@ public final class RequestContext {
         return part;
     }
 
-    /** Whether the request and the parts of its response take more than half of the budget. */
+    /** Whether the request may hold so many more bytes. It can have half of the budget. */
+    public boolean canHold(long moreBytes) {
+        return (heldBytes + moreBytes) / 2 <= connection.maxRequestBytes();
+    }
+
+    /** Whether the request may hold no more memory. */
     public boolean holdsTooMuch() {
-        return heldBytes / 2 > connection.maxRequestBytes();
+        return !canHold(0);
     }
 
     /** The memory that is charged for this request. */

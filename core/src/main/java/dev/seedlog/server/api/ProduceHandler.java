@@ -38,6 +38,7 @@ final class ProduceHandler {
 
     /** The client id of Kafka's tools, which may write to internal topics. */
     private static final String ADMIN_CLIENT = "__admin_client";
+    private static final String NO_MEMORY = "the broker has too little memory to keep a request of this size";
     private static final short FIRST_VERSION_WITH_LEADERS = 10;
     private static final short FIRST_VERSION_BY_ID = 13;
 
@@ -93,6 +94,9 @@ final class ProduceHandler {
             TransactionVerification verification = replica.leader().verificationOf(records,
                     answer.protocol() == TransactionProtocol.IMPLICIT);
             if (verification != null) {
+                if (!answer.context.canHold(records.lengthBytes())) {
+                    return answer.pending.addRefused(ErrorCode.MESSAGE_TOO_LARGE, NO_MEMORY);
+                }
                 answer.appendLater(grant, replica, records, verification);
                 return null;
             }
@@ -157,6 +161,9 @@ final class ProduceHandler {
                     return pending.add(leader, outcome);
                 }
             }
+            if (!context.canHold(records.lengthBytes())) {
+                return pending.addRefused(ErrorCode.MESSAGE_TOO_LARGE, NO_MEMORY);
+            }
             undecided++;
             whenAbandoned(deferred.add(leader, new DeferredAppends.Batch(context, grant, records, acks, verification),
                     mayAttempt, outcome -> {
@@ -187,6 +194,7 @@ final class ProduceHandler {
                                  TransactionVerification verification) {
             int place = parts.size();
             PartitionLeader leader = replica.leader();
+            context.hold(records.lengthBytes());
             BufferSlice copy = BufferSlice.of(records.toByteArray());
             undecided++;
             verification.await(error -> context.resume(() -> {

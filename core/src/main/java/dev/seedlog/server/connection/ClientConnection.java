@@ -123,7 +123,7 @@ public final class ClientConnection extends RequestOrigin implements ConnectionH
 
     /** Sends a message of SASL without a response header. */
     void sendBare(byte[] message) {
-        if (!host.sendBare(connection, metrics.connections().traffic(), message)) {
+        if (!host.sender().sendBare(connection, metrics.connections().traffic(), message)) {
             close(CloseReason.OVER_LIMIT);
         }
         host.sent(this);
@@ -282,7 +282,7 @@ public final class ClientConnection extends RequestOrigin implements ConnectionH
     public void onResponse(RequestContext context) {
         host.requests().responded(context);
         if (closed) {
-            host.discard(context);
+            host.sender().discard(context);
             return;
         }
         drain();
@@ -341,7 +341,7 @@ public final class ClientConnection extends RequestOrigin implements ConnectionH
             output.update(connection.queuedBytes(), host.nanoTime());
             // Removed first: if the response cannot be encoded, the connection is closed, which would find it again.
             RequestContext head = inFlight.poll();
-            if (head.response() != null && !host.send(connection, metrics.connections().traffic(), head)) {
+            if (head.response() != null && !host.sender().send(connection, metrics.connections().traffic(), head)) {
                 inFlight.addFirst(head);
                 sendRefused = true;
             } else {
@@ -413,7 +413,7 @@ public final class ClientConnection extends RequestOrigin implements ConnectionH
         host.forget(this);
         for (RequestContext waiting = inFlight.poll(); waiting != null; waiting = inFlight.poll()) {
             if (waiting.responded()) {
-                host.discard(waiting);
+                host.sender().discard(waiting);
             } else {
                 waiting.abandon();
             }

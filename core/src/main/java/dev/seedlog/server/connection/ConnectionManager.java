@@ -1,6 +1,5 @@
 package dev.seedlog.server.connection;
 
-import dev.seedlog.base.BufferSlice;
 import dev.seedlog.base.HostPort;
 import dev.seedlog.base.Nanos;
 import dev.seedlog.base.RepeatedEvents;
@@ -9,15 +8,11 @@ import dev.seedlog.env.CloseReason;
 import dev.seedlog.env.Connection;
 import dev.seedlog.env.ConnectionHandler;
 import dev.seedlog.env.Listener;
-import dev.seedlog.env.Outbound;
 import dev.seedlog.env.ShardEnv;
 import dev.seedlog.env.Shards;
 import dev.seedlog.env.Timer;
 import dev.seedlog.metric.MetricName;
 import dev.seedlog.metric.MetricReport;
-import dev.seedlog.metric.TrafficMeter;
-import dev.seedlog.request.RequestContext;
-import dev.seedlog.request.ResponseRegions;
 import dev.seedlog.request.memory.MemoryBudget;
 import dev.seedlog.server.admission.ConnectionAdmission;
 import dev.seedlog.server.admission.ConnectionCounts;
@@ -29,23 +24,16 @@ import dev.seedlog.server.pipeline.RequestPipeline;
 import dev.seedlog.server.sasl.SaslListeners;
 import dev.seedlog.server.security.CertificatePrincipals;
 import dev.seedlog.wire.Api;
-import dev.seedlog.wire.MessageTooLargeException;
-import dev.seedlog.wire.WireWriter;
 import dev.seedlog.wire.frame.FrameBuffers;
-import dev.seedlog.wire.message.ResponseHeader;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import org.agrona.ExpandableDirectByteBuffer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * The client connections of a shard. It accepts them within the limits, closes idle and stalled ones, and encodes
- * responses.
- */
+/** The client connections of a shard. It accepts them within the limits, and closes idle and stalled ones. */
 public final class ConnectionManager {
 
     private static final Logger LOG = LoggerFactory.getLogger(ConnectionManager.class);
@@ -53,7 +41,6 @@ public final class ConnectionManager {
     /** The number of idle checks in {@code connections.max.idle.ms}. */
     private static final int IDLE_CHECKS = 4;
     private static final long DEADLINE_CHECK_NANOS = Nanos.ofSeconds(1);
-    private static final int KEPT_ENCODING_BYTES = 64 * 1024;
 
     private final ShardEnv env;
     private final ConnectionLimits limits;
@@ -67,8 +54,7 @@ public final class ConnectionManager {
     private final ConnectionAdmission admission;
     private final SaslListeners sasl;
     private final CertificatePrincipals certificates;
-    private final WireWriter writer = new WireWriter();
-    private final Outbound outbound = new Outbound();
+    private final ResponseSender sender = new ResponseSender();
     private final FrameLoans loans;
     private final RequestMetrics requests;
     private final ConnectionMetrics counts;
@@ -81,7 +67,6 @@ public final class ConnectionManager {
     private int maxReadBytes = Integer.MAX_VALUE;
     private boolean holding;
     private boolean heldBack;
-    private ExpandableDirectByteBuffer encoded = new ExpandableDirectByteBuffer(KEPT_ENCODING_BYTES);
 
     /** Creates it without listeners, on a node with one shard. */
     public ConnectionManager(ShardEnv env, ConnectionLimits limits, RequestPipeline pipeline) {
@@ -286,6 +271,10 @@ public final class ConnectionManager {
         return limits;
     }
 
+    ResponseSender sender() {
+        return sender;
+    }
+
     RequestPipeline pipeline() {
         return pipeline;
     }
@@ -312,47 +301,6 @@ public final class ConnectionManager {
         Timer timer = env.timers().create(name, action);
         timer.startIn(Nanos.ofMillis(delayMs));
         return timer;
-    }
-
-    /**
-     * Encodes and queues a response.
-     *
-     * @return false if the send buffer is full
-     */
-    boolean send(Connection connection, TrafficMeter traffic, RequestContext context) {
-        if (!encode(context)) {
-            context.connection().close(CloseReason.PROTOCOL_ERROR);
-            return true;
-        }
-        return send(connection, traffic);
-    }
-
-    private boolean send(Connection connection, TrafficMeter traffic) {
-        long sizeBytes = outbound.sizeBytes();
-        boolean taken = connection.trySend(outbound);
-        outbound.clear();
-        if (taken) {
-            traffic.sent(sizeBytes);
-        }
-        return taken;
-    }
-
-    /**
-     * Queues bytes as a frame.
-     *
-     * @return false if the send buffer is full
-     */
-    boolean sendBare(Connection connection, TrafficMeter traffic, byte[] message) {
-        writer.wrap(encoded, 0);
-        // Bytes with their size are a frame.
-        writer.writeBytes(false, false, BufferSlice.of(message), "frame");
-        writer.addTo(outbound.clear());
-        return send(connection, traffic);
-    }
-
-    /** Releases a response that is not sent. */
-    void discard(RequestContext context) {
-        ResponseRegions.release(context.response());
     }
 
     void forget(ClientConnection connection) {
@@ -418,44 +366,6 @@ public final class ConnectionManager {
     private void refused(ClientConnection client) {
         limited.add(nanoTime(), "Rejected a connection of " + client.remote().host() + " because of a limit",
                 "; this shard has " + connections.size() + " connections");
-    }
-
-    /**
-     * Encodes a response. If that fails, which is a bug, encodes the response for a failed request instead.
-     *
-     * @return false if that fails as well
-     */
-    private boolean encode(RequestContext context) {
-        while (true) {
-            try {
-                write(context);
-                return true;
-            } catch (MessageTooLargeException e) {
-                discard(context);
-                context.connection().reject("its response is too large: " + e.getMessage());
-                return false;
-            } catch (RuntimeException | StackOverflowError e) {
-                writer.addTo(outbound.clear());
-                outbound.releaseRegions();
-                if (!context.replaceResponse(e)) {
-                    return false;
-                }
-            }
-        }
-    }
-
-    private void write(RequestContext context) {
-        if (encoded.capacity() > KEPT_ENCODING_BYTES) {
-            // Releases the buffer of an unusually large response.
-            encoded = new ExpandableDirectByteBuffer(KEPT_ENCODING_BYTES);
-        }
-        short headerVersion = context.api().responseHeaderVersion(context.version());
-        writer.wrap(encoded, 0).limitMemory(context.connection().maxRequestBytes());
-        int frame = writer.beginFrame();
-        ResponseHeader.builder().correlationId(context.correlationId()).build().write(writer, headerVersion);
-        context.response().write(writer, context.version());
-        writer.endFrame(frame);
-        writer.addTo(outbound.clear());
     }
 
     /** Checks the deadlines of the connections soon. The checks end when no connection has one. */

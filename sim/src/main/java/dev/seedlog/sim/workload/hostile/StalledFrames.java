@@ -5,8 +5,8 @@ import java.nio.ByteBuffer;
 /** Begins large frames on several connections, with or without a login, and never completes them. */
 final class StalledFrames implements HostileAction {
 
-    private static final int MAX_CONNECTIONS = 6;
-    private static final int MAX_FRAME_BYTES = 250_000;
+    private static final int MAX_CONNECTIONS = 16;
+    private static final int MAX_FRAME_BYTES = 400_000;
     /** A frame gets all its memory when a 16th of it has arrived. */
     private static final int SENT_PART = 15;
 
@@ -15,7 +15,7 @@ final class StalledFrames implements HostileAction {
         for (int left = client.random().nextInt(MAX_CONNECTIONS); left >= 0; left--) {
             int frameBytes = 1 + client.random().nextInt(MAX_FRAME_BYTES);
             byte[] start = ByteBuffer.allocate(Integer.BYTES + frameBytes / SENT_PART).putInt(frameBytes).array();
-            int sentBytes = client.random().nextInt(2) == 0 ? start.length : 1 + client.random().nextInt(start.length);
+            int sentBytes = client.random().nextInt(4) > 0 ? start.length : 1 + client.random().nextInt(start.length);
             (client.random().nextInt(2) == 0 ? client.connect() : client.connectWithoutLogin())
                     .sendBytes(start, 0, sentBytes);
         }

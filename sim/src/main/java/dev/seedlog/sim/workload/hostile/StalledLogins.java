@@ -10,8 +10,8 @@ import java.nio.charset.StandardCharsets;
 /** Begins SCRAM logins with a long nonce, which the broker must keep, and never completes them. */
 final class StalledLogins implements HostileAction {
 
-    private static final int MAX_CONNECTIONS = 4;
-    private static final int MAX_NONCE_BYTES = 25_000;
+    private static final int MAX_CONNECTIONS = 12;
+    private static final int MAX_NONCE_BYTES = 20_000;
 
     @Override
     public void start(HostileClient client) {

@@ -1,4 +1,4 @@
-package dev.seedlog.request;
+package dev.seedlog.request.memory;
 
 import dev.seedlog.wire.Payload;
 import dev.seedlog.wire.WireMessage;

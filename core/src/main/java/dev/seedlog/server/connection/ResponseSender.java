@@ -1,0 +1,102 @@
+package dev.seedlog.server.connection;
+
+import dev.seedlog.base.BufferSlice;
+import dev.seedlog.env.CloseReason;
+import dev.seedlog.env.Connection;
+import dev.seedlog.env.Outbound;
+import dev.seedlog.metric.TrafficMeter;
+import dev.seedlog.request.RequestContext;
+import dev.seedlog.request.memory.ResponseRegions;
+import dev.seedlog.wire.MessageTooLargeException;
+import dev.seedlog.wire.WireWriter;
+import dev.seedlog.wire.message.ResponseHeader;
+import org.agrona.ExpandableDirectByteBuffer;
+
+/** Encodes responses in a buffer that the connections of a shard share, and queues them. */
+final class ResponseSender {
+
+    private static final int KEPT_ENCODING_BYTES = 64 * 1024;
+
+    private final WireWriter writer = new WireWriter();
+    private final Outbound outbound = new Outbound();
+    private ExpandableDirectByteBuffer encoded = new ExpandableDirectByteBuffer(KEPT_ENCODING_BYTES);
+
+    /**
+     * Encodes and queues a response.
+     *
+     * @return false if the send buffer is full
+     */
+    boolean send(Connection connection, TrafficMeter traffic, RequestContext context) {
+        if (!encode(context)) {
+            context.connection().close(CloseReason.PROTOCOL_ERROR);
+            return true;
+        }
+        return send(connection, traffic);
+    }
+
+    private boolean send(Connection connection, TrafficMeter traffic) {
+        long sizeBytes = outbound.sizeBytes();
+        boolean taken = connection.trySend(outbound);
+        outbound.clear();
+        if (taken) {
+            traffic.sent(sizeBytes);
+        }
+        return taken;
+    }
+
+    /**
+     * Queues bytes as a frame.
+     *
+     * @return false if the send buffer is full
+     */
+    boolean sendBare(Connection connection, TrafficMeter traffic, byte[] message) {
+        writer.wrap(encoded, 0);
+        // Bytes with their size are a frame.
+        writer.writeBytes(false, false, BufferSlice.of(message), "frame");
+        writer.addTo(outbound.clear());
+        return send(connection, traffic);
+    }
+
+    /** Releases a response that is not sent. */
+    void discard(RequestContext context) {
+        ResponseRegions.release(context.response());
+    }
+
+    /**
+     * Encodes a response. If that fails, which is a bug, encodes the response for a failed request instead.
+     *
+     * @return false if that fails as well
+     */
+    private boolean encode(RequestContext context) {
+        while (true) {
+            try {
+                write(context);
+                return true;
+            } catch (MessageTooLargeException e) {
+                discard(context);
+                context.connection().reject("its response is too large: " + e.getMessage());
+                return false;
+            } catch (RuntimeException | StackOverflowError e) {
+                writer.addTo(outbound.clear());
+                outbound.releaseRegions();
+                if (!context.replaceResponse(e)) {
+                    return false;
+                }
+            }
+        }
+    }
+
+    private void write(RequestContext context) {
+        if (encoded.capacity() > KEPT_ENCODING_BYTES) {
+            // Releases the buffer of an unusually large response.
+            encoded = new ExpandableDirectByteBuffer(KEPT_ENCODING_BYTES);
+        }
+        short headerVersion = context.api().responseHeaderVersion(context.version());
+        writer.wrap(encoded, 0).limitMemory(context.connection().maxRequestBytes());
+        int frame = writer.beginFrame();
+        ResponseHeader.builder().correlationId(context.correlationId()).build().write(writer, headerVersion);
+        context.response().write(writer, context.version());
+        writer.endFrame(frame);
+        writer.addTo(outbound.clear());
+    }
+}
