@@ -16,9 +16,10 @@ import dev.seedlog.wire.message.CreateAclsResponse.AclCreationResult;
 import dev.seedlog.wire.metadata.AccessControlEntryRecord;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.LinkedHashSet;
+import java.util.Comparator;
 import java.util.List;
-import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
 
 /** Handles CreateAcls, versions 1 to 3. An ACL that exists is not created again. */
 public final class CreateAclsHandler {
@@ -31,7 +32,10 @@ public final class CreateAclsHandler {
     private final AclsImage acls;
     private final RandomSource random;
     private final RecordList records = new RecordList();
-    private final Set<AclCreation> created = new LinkedHashSet<>();
+    private final SortedSet<AclCreation> created = new TreeSet<>(Comparator.comparing(AclCreation::resourceName)
+            .thenComparing(AclCreation::principal).thenComparing(AclCreation::host)
+            .thenComparing(AclCreation::resourceType).thenComparing(AclCreation::resourcePatternType)
+            .thenComparing(AclCreation::operation).thenComparing(AclCreation::permissionType));
 
     CreateAclsHandler(AclsImage acls, RandomSource random) {
         this.acls = acls;

@@ -22,7 +22,7 @@ public final class MachineTimers<T> {
     private record Timer<T>(Object key, long deadlineNanos, long sequence, Consumer<DecisionBuilder<T>> onExpired) {
     }
 
-    /** Starts a timer, replacing the one with the same key. */
+    /** Starts a timer, replacing the one with the same key. A key that a client chooses must be comparable. */
     public void start(Object key, long deadlineNanos, Consumer<DecisionBuilder<T>> onExpired) {
         Timer<T> timer = new Timer<>(key, deadlineNanos, sequence++, onExpired);
         cancel(key);

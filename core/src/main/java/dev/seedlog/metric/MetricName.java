@@ -3,6 +3,8 @@ package dev.seedlog.metric;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 
 /**
@@ -14,7 +16,11 @@ import java.util.List;
  * @param isAttribute whether the bean has several metrics, so that its object name has no {@code name}
  * @param tags further keys and values of the object name, in turn
  */
-public record MetricName(String domain, String type, String name, boolean isAttribute, List<String> tags) {
+public record MetricName(String domain, String type, String name, boolean isAttribute, List<String> tags)
+        implements Comparable<MetricName> {
+    private static final Comparator<MetricName> ORDER = Comparator.comparing(MetricName::domain)
+            .thenComparing(MetricName::type).thenComparing(MetricName::name).thenComparing(MetricName::isAttribute)
+            .thenComparing(MetricName::tags, MetricName::compareTags);
 
     /** Copies the tags. */
     public MetricName {
@@ -58,5 +64,15 @@ public record MetricName(String domain, String type, String name, boolean isAttr
     /** The space is {@code %20}, and a star, which would make a bean's name a pattern, is encoded, too. */
     private static String encoded(String user) {
         return URLEncoder.encode(user, StandardCharsets.UTF_8).replace("+", "%20").replace("*", "%2A");
+    }
+
+    @Override
+    public int compareTo(MetricName other) {
+        return ORDER.compare(this, other);
+    }
+
+    /** Compares two lists of tags or labels, element by element. */
+    public static int compareTags(List<String> one, List<String> other) {
+        return Arrays.compare(one.toArray(String[]::new), other.toArray(String[]::new));
     }
 }

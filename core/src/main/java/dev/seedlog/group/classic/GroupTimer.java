@@ -1,11 +1,16 @@
 package dev.seedlog.group.classic;
 
+import java.util.Comparator;
+
 /**
  * The key of a timer.
  *
  * @param memberId null for a timer of the whole group
  */
-record GroupTimer(Kind kind, String groupId, String memberId) {
+record GroupTimer(Kind kind, String groupId, String memberId) implements Comparable<GroupTimer> {
+    private static final Comparator<GroupTimer> ORDER = Comparator.comparing(GroupTimer::kind)
+            .thenComparing(GroupTimer::groupId)
+            .thenComparing(GroupTimer::memberId, Comparator.nullsFirst(Comparator.naturalOrder()));
 
     /** The kinds of timers. */
     enum Kind {
@@ -33,5 +38,10 @@ record GroupTimer(Kind kind, String groupId, String memberId) {
 
     static GroupTimer sync(ClassicGroup group) {
         return new GroupTimer(Kind.SYNC, group.id(), null);
+    }
+
+    @Override
+    public int compareTo(GroupTimer other) {
+        return ORDER.compare(this, other);
     }
 }

@@ -4,10 +4,11 @@ import dev.seedlog.machine.StateBudget;
 import dev.seedlog.wire.coordinator.OffsetCommitKey;
 import dev.seedlog.wire.coordinator.OffsetCommitValue;
 import java.util.Collection;
-import java.util.LinkedHashMap;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * The offsets that were committed in open transactions (KIP-98), by producer. They take effect with the commit marker.
@@ -17,7 +18,12 @@ import java.util.TreeMap;
  */
 public final class PendingOffsets {
 
-    private final TreeMap<Long, Map<OffsetCommitKey, Pending>> byProducer = new TreeMap<>();
+    private static final Comparator<OffsetCommitKey> ORDER = Comparator.comparing(OffsetCommitKey::group)
+            .thenComparing(OffsetCommitKey::topic).thenComparingInt(OffsetCommitKey::partition);
+
+    /** The offsets of each partition by producer id. */
+    private final TreeMap<OffsetCommitKey, TreeMap<Long, Pending>> byKey = new TreeMap<>(ORDER);
+    private final TreeMap<Long, TreeSet<OffsetCommitKey>> byProducer = new TreeMap<>();
     private long sizeBytes;
 
     /**
@@ -44,50 +50,62 @@ public final class PendingOffsets {
 
     /** Adds an offset of an open transaction. */
     public void add(long producerId, Pending offset) {
-        Pending replaced = byProducer.computeIfAbsent(producerId, id -> new LinkedHashMap<>()).put(offset.key, offset);
+        byProducer.computeIfAbsent(producerId, id -> new TreeSet<>(ORDER)).add(offset.key);
+        Pending replaced = byKey.computeIfAbsent(offset.key, key -> new TreeMap<>()).put(producerId, offset);
         sizeBytes += sizeBytes(offset) - sizeBytes(replaced);
     }
 
     /** Removes and returns the offsets of a transaction that has ended. */
     public Collection<Pending> end(long producerId) {
-        Map<OffsetCommitKey, Pending> ended = byProducer.remove(producerId);
-        Collection<Pending> offsets = ended == null ? List.of() : ended.values();
-        offsets.forEach(offset -> sizeBytes -= sizeBytes(offset));
-        return offsets;
+        TreeSet<OffsetCommitKey> keys = byProducer.get(producerId);
+        return keys == null ? List.of() : List.copyOf(keys).stream().map(key -> remove(key, producerId)).toList();
     }
 
     /** Removes the pending offsets for the same partition that precede a committed record. */
     public void supersede(OffsetCommitKey key, long recordOffset) {
-        for (Map<OffsetCommitKey, Pending> ofProducer : byProducer.values()) {
-            Pending pending = ofProducer.get(key);
-            if (pending != null && pending.recordOffset < recordOffset) {
-                sizeBytes -= sizeBytes(ofProducer.remove(key));
-            }
+        TreeMap<Long, Pending> ofKey = byKey.get(key);
+        if (ofKey != null) {
+            ofKey.entrySet().stream().filter(each -> each.getValue().recordOffset < recordOffset)
+                    .map(Map.Entry::getKey).toList().forEach(producerId -> remove(key, producerId));
         }
+    }
+
+    private Pending remove(OffsetCommitKey key, long producerId) {
+        Pending removed = byKey.get(key).remove(producerId);
+        if (byKey.get(key).isEmpty()) {
+            byKey.remove(key);
+        }
+        byProducer.get(producerId).remove(key);
+        if (byProducer.get(producerId).isEmpty()) {
+            byProducer.remove(producerId);
+        }
+        sizeBytes -= sizeBytes(removed);
+        return removed;
     }
 
     /** Whether an open transaction may change the committed offset of a partition. */
     boolean contains(String groupId, String topic, int partition) {
-        if (byProducer.isEmpty()) {
-            return false;
-        }
-        OffsetCommitKey key = OffsetCommitKey.builder().group(groupId).topic(topic).partition(partition).build();
-        return byProducer.values().stream().anyMatch(ofProducer -> ofProducer.containsKey(key));
+        return !byKey.isEmpty() && byKey.containsKey(key(groupId, topic, partition));
     }
 
     /** The partitions with pending offsets of a group. */
     List<OffsetCommitKey> ofGroup(String groupId) {
-        return byProducer.values().stream().flatMap(ofProducer -> ofProducer.keySet().stream())
-                .filter(key -> key.group().equals(groupId)).distinct().toList();
+        return List.copyOf(byKey.subMap(key(groupId, "", Integer.MIN_VALUE),
+                key(groupId + Character.MIN_VALUE, "", Integer.MIN_VALUE)).keySet());
+    }
+
+    private static OffsetCommitKey key(String groupId, String topic, int partition) {
+        return OffsetCommitKey.builder().group(groupId).topic(topic).partition(partition).build();
     }
 
     /** All pending offsets. */
     List<Pending> all() {
-        return byProducer.values().stream().flatMap(ofProducer -> ofProducer.values().stream()).toList();
+        return byKey.values().stream().flatMap(ofKey -> ofKey.values().stream()).toList();
     }
 
     /** Removes all. */
     public void clear() {
+        byKey.clear();
         byProducer.clear();
         sizeBytes = 0;
     }

@@ -4,11 +4,13 @@ import dev.seedlog.log.producer.EndTransactionMarkerReader;
 import dev.seedlog.log.segment.AbortedTransaction;
 import dev.seedlog.record.RecordBatch;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.PriorityQueue;
+import java.util.Set;
 import java.util.function.Consumer;
-import org.agrona.collections.Long2ObjectHashMap;
-import org.agrona.collections.LongHashSet;
 
 /**
  * Tracks the transactions of a log's batches, which must come in the order of the log. Records of aborted transactions
@@ -27,8 +29,8 @@ final class CleanedTransactions {
 
     private final PriorityQueue<AbortedTransaction> coming =
             new PriorityQueue<>(Comparator.comparingLong(AbortedTransaction::firstOffset));
-    private final Long2ObjectHashMap<Aborted> aborted = new Long2ObjectHashMap<>();
-    private final LongHashSet committed = new LongHashSet();
+    private final Map<Long, Aborted> aborted = new LinkedHashMap<>();
+    private final Set<Long> committed = new LinkedHashSet<>();
     private final EndTransactionMarkerReader marker = new EndTransactionMarkerReader();
     private final Consumer<AbortedTransaction> kept;
 

@@ -8,11 +8,11 @@ import dev.seedlog.record.RecordBatch;
 import dev.seedlog.record.Sequences;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
-import org.agrona.collections.Long2ObjectHashMap;
 
 /**
  * The producer state of a log (Kafka's ProducerStateManager): its idempotent producers (KIP-98, KIP-679) and its open
@@ -28,8 +28,8 @@ public final class ProducerStates {
     private record Transaction(long producerId, long firstOffset, long lastOffset, boolean aborted) {
     }
 
-    private final Long2ObjectHashMap<ProducerEntry> producers = new Long2ObjectHashMap<>();
-    private final Long2ObjectHashMap<ProducerEntry> prepared = new Long2ObjectHashMap<>();
+    private final Map<Long, ProducerEntry> producers = new LinkedHashMap<>();
+    private final Map<Long, ProducerEntry> prepared = new LinkedHashMap<>();
     private final List<ProducerEntry> preparedInOrder = new ArrayList<>(0);
     private final List<Transaction> preparedTransactions = new ArrayList<>(0);
     private final TreeMap<Long, Transaction> ongoing = new TreeMap<>();
@@ -290,7 +290,7 @@ public final class ProducerStates {
      */
     public void expire(long nowNanos, long expirationNanos) {
         List<ProducerEntry> expired = new ArrayList<>(0);
-        producers.forEachLong((id, entry) -> {
+        producers.values().forEach(entry -> {
             if (entry.idleSinceNanos == ProducerEntry.ACTIVE) {
                 entry.idleSinceNanos = nowNanos;
             } else if (entry.transactionFirstOffset == ProducerEntry.NO_TRANSACTION
@@ -326,8 +326,7 @@ public final class ProducerStates {
 
     /** The producers, by id. */
     public List<ProducerEntry> entries() {
-        List<ProducerEntry> entries = new ArrayList<>(producers.size());
-        producers.forEachLong((id, entry) -> entries.add(entry));
+        List<ProducerEntry> entries = new ArrayList<>(producers.values());
         entries.sort(Comparator.comparingLong(entry -> entry.producerId));
         return entries;
     }

@@ -1,6 +1,7 @@
 package dev.seedlog.replica.fetch;
 
 import dev.seedlog.base.Uuid;
+import java.util.Comparator;
 
 /**
  * A partition in a Fetch request: by topic id since version 13, by name before.
@@ -9,10 +10,18 @@ import dev.seedlog.base.Uuid;
  * @param topic null in a request with ids
  * @param partition the partition number
  */
-public record FetchTarget(Uuid topicId, String topic, int partition) {
+public record FetchTarget(Uuid topicId, String topic, int partition) implements Comparable<FetchTarget> {
+    private static final Comparator<FetchTarget> ORDER = Comparator.comparing(FetchTarget::topicId)
+            .thenComparing(FetchTarget::topic, Comparator.nullsFirst(Comparator.naturalOrder()))
+            .thenComparingInt(FetchTarget::partition);
 
     /** Whether both are partitions of the same topic. */
     public boolean isOfSameTopic(FetchTarget other) {
         return topicId.equals(other.topicId) && (topic == null ? other.topic == null : topic.equals(other.topic));
+    }
+
+    @Override
+    public int compareTo(FetchTarget other) {
+        return ORDER.compare(this, other);
     }
 }

@@ -1,6 +1,7 @@
 package dev.seedlog.server.telemetry;
 
 import dev.seedlog.base.BufferSlice;
+import dev.seedlog.metric.MetricName;
 import dev.seedlog.metric.PrometheusText;
 import dev.seedlog.metric.PushedMetric;
 import java.util.ArrayList;
@@ -36,7 +37,11 @@ final class OtlpReader {
     private int leftOut;
 
     /** Identifies a metric of a client. */
-    record Series(String name, List<String> labels) {
+    record Series(String name, List<String> labels) implements Comparable<Series> {
+        @Override
+        public int compareTo(Series other) {
+            return name.equals(other.name) ? MetricName.compareTags(labels, other.labels) : name.compareTo(other.name);
+        }
     }
 
     /** The properties that all values of a metric have. */

@@ -125,6 +125,17 @@ class BrokenRulesTest {
         assertRefused(HouseRules.replicasNeedAGrant(), "CarelessHandler");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {
+        "record Key(String topic) { } java.util.Map<Key, String> values;",
+        "record Key(String topic) { } java.util.List<java.util.Set<Key>> keys;",
+        "org.agrona.collections.LongHashSet producerIds;",
+    })
+    void aTableThatIsSlowWithCollidingKeysIsRefused(String body) {
+        snippets.writeClass("dev.seedlog.log.Bad", body);
+        assertRefused(HouseRules.comparableHashKeys(), "Bad");
+    }
+
     @Test
     void aClassCalledFutureIsRefused() {
         snippets.writeClass("dev.seedlog.base.AppendFuture", "");

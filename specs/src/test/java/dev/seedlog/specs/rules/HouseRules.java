@@ -73,6 +73,14 @@ final class HouseRules {
                 .allowEmptyShould(true).because("a forgotten check must not expose a partition");
     }
 
+    /** Tables with keys of clients do not become lists if hash codes collide. */
+    static ArchRule comparableHashKeys() {
+        return fields().that().areDeclaredInClassesThat()
+                .resideOutsideOfPackages("dev.seedlog.client..", "dev.seedlog.replica.follower..")
+                .should(new HashKeysRule()).allowEmptyShould(true)
+                .because("a request with 40,000 colliding keys would stall a shard for many seconds");
+    }
+
     /** No class is a future: work that waits is an object with a name and an end. */
     static ArchRule nothingCalledFuture() {
         return noClasses().should().haveSimpleNameContaining("Future").allowEmptyShould(true)

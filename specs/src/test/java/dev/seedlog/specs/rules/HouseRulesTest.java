@@ -59,6 +59,11 @@ class HouseRulesTest {
     }
 
     @Test
+    void collidingKeysOfClientsDoNotSlowDownATable() {
+        HouseRules.comparableHashKeys().check(CORE);
+    }
+
+    @Test
     void nothingInCoreIsCalledFuture() {
         HouseRules.nothingCalledFuture().check(CORE);
     }
