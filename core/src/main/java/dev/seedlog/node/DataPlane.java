@@ -89,7 +89,7 @@ final class DataPlane {
         });
         maintenance = new LogMaintenance(replicas,
                 config.config().getLong(BrokerConfigKeys.LOG_RETENTION_CHECK_INTERVAL_MS), env.timers());
-        cleaner = new LogCleaner(env, codecs, replicas::compactableLogs,
+        cleaner = new LogCleaner(env, codecs, turns.sliceWork(), replicas::compactableLogs,
                 CleanerConfig.of(config.config(), owners.count()));
         LogScrubber scrubber = new LogScrubber(env, replicas::compactableLogs,
                 (double) config.config().getLong(BrokerConfigKeys.SEEDLOG_SCRUB_BYTES_PER_SECOND) / owners.count(),

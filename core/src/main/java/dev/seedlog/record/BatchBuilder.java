@@ -125,7 +125,7 @@ public final class BatchBuilder {
     }
 
     /** Limits the size of the batch. A copy or a build that exceeds it throws a {@link BadBatchException}. */
-    BatchBuilder maxSize(int sizeBytes) {
+    public BatchBuilder maxSize(int sizeBytes) {
         maxSizeBytes = sizeBytes;
         return this;
     }
@@ -172,33 +172,27 @@ public final class BatchBuilder {
     }
 
     /**
-     * Appends a copy of the record that {@link RecordReader#nextToCopy()} has advanced to. Copies are compressed while
-     * they are appended, so no other builder may use the codecs before this batch is built.
-     */
-    public void appendCopy(RecordReader record) {
-        appendCopyAt(lastOffsetDelta + 1, record);
-    }
-
-    /**
-     * Like {@link #appendCopy}, at an offset. Compaction leaves gaps where it removed records.
+     * Begins a copy of the record that {@link RecordReader#nextToCopy()} has advanced to; {@link #copyPiece} continues
+     * it. Copies are compressed while they are appended, so no other builder may use the codecs before this batch is
+     * built.
      *
-     * @param offsetDelta larger than that of the previous record
+     * @param offsetDelta larger than that of the previous record; compaction leaves gaps where it removed records
      */
-    public void appendCopyAt(int offsetDelta, RecordReader record) {
+    public void beginCopy(int offsetDelta, RecordReader record) {
         if (offsetDelta <= lastOffsetDelta) {
             throw new IllegalArgumentException("offset delta " + offsetDelta + " does not follow " + lastOffsetDelta);
         }
         beginRecord(offsetDelta, record.timestamp(), record.unreadBytes());
-        record.copyUnread(copied, Integer.MAX_VALUE);
     }
 
-    /** Like {@link #appendCopy}, but {@link #copyPiece} has to follow while the record has unread bytes. */
-    void beginCopy(RecordReader record) {
-        beginRecord(lastOffsetDelta + 1, record.timestamp(), record.unreadBytes());
+    /** Copies the next piece of the record, and returns whether it was the last one. */
+    public boolean copyPiece(RecordReader record) {
+        return record.copyPiece(copied);
     }
 
-    void copyPiece(RecordReader record) {
-        record.copyUnread(copied, RecordWork.PIECE_BYTES);
+    /** The {@link RecordWork} for the records of this batch so far. */
+    public long work() {
+        return (long) RecordWork.ofWriting(compression, levels) * uncompressedSizeBytes();
     }
 
     private void putCopied(DirectBuffer source, int offset, int lengthBytes) {
@@ -220,7 +214,7 @@ public final class BatchBuilder {
         int sizeBytes = compression == Compression.NONE ? position : packedPosition;
         if (sizeBytes > maxSizeBytes) {
             throw new BadBatchException(BatchError.TOO_LARGE, "the batch has more than the " + maxSizeBytes
-                    + " bytes of max.message.bytes as the topic stores it");
+                    + " bytes that it may have as the topic stores it (max.message.bytes)");
         }
         return sizeBytes;
     }

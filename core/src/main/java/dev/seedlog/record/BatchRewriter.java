@@ -10,15 +10,12 @@ public final class BatchRewriter {
 
     private final RecordReader reader;
     private final BatchBuilder builder;
-    private final CompressionLevels levels;
-    private int workPerByte;
     private boolean isInRecord;
 
     /** A rewriter that uses a shard's codecs. */
     public BatchRewriter(Codecs codecs, CompressionLevels levels, int maxDecompressedBytes) {
         this.reader = new RecordReader(codecs, maxDecompressedBytes);
         this.builder = new BatchBuilder(codecs, levels);
-        this.levels = levels;
     }
 
     /**
@@ -41,7 +38,6 @@ public final class BatchRewriter {
                 .producer(batch.producerId(), batch.producerEpoch(), batch.baseSequence())
                 .transactional(batch.isTransactional());
         reader.wrap(batch);
-        workPerByte = RecordWork.ofWriting(target, levels);
         isInRecord = false;
     }
 
@@ -54,10 +50,9 @@ public final class BatchRewriter {
     public BufferSlice advance(long untilWork) {
         while (isInRecord || reader.nextToCopy()) {
             if (!isInRecord) {
-                builder.beginCopy(reader);
+                builder.beginCopy(reader.index(), reader);
             }
-            builder.copyPiece(reader);
-            isInRecord = reader.unreadBytes() > 0;
+            isInRecord = !builder.copyPiece(reader);
             if (work() >= untilWork && (isInRecord || reader.hasNext())) {
                 return null;
             }
@@ -67,7 +62,7 @@ public final class BatchRewriter {
 
     /** The {@link RecordWork} for this batch so far. */
     public long work() {
-        return reader.work() + (long) workPerByte * builder.uncompressedSizeBytes();
+        return reader.work() + builder.work();
     }
 
     /** The size of the last batch without compression. */

@@ -1,6 +1,8 @@
 package dev.seedlog.record;
 
+import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -13,6 +15,7 @@ public final class Codecs implements AutoCloseable {
     private final CodecInstances instances;
     private final Map<Compression, Decompressor> decompressors = new EnumMap<>(Compression.class);
     private final Map<Compression, Map<Integer, Compressor>> compressors = new EnumMap<>(Compression.class);
+    private final List<Codecs> others = new ArrayList<>(0);
     private Codecs second;
 
     /** Codecs with these implementations. */
@@ -20,11 +23,17 @@ public final class Codecs implements AutoCloseable {
         this.instances = instances;
     }
 
+    /** A new set for work that takes several turns, while these work on other batches. It is closed with these. */
+    public Codecs another() {
+        Codecs another = new Codecs(instances);
+        others.add(another);
+        return another;
+    }
 
-    /** A second set for a batch that takes several turns, while these work on others. It is closed with these. */
+    /** The set for the one request at a time that takes several turns. */
     public Codecs second() {
         if (second == null) {
-            second = new Codecs(instances);
+            second = another();
         }
         return second;
     }
@@ -85,8 +94,6 @@ public final class Codecs implements AutoCloseable {
         }
         decompressors.clear();
         compressors.clear();
-        if (second != null) {
-            second.close();
-        }
+        others.forEach(Codecs::close);
     }
 }

@@ -109,16 +109,11 @@ public final class RecordReader {
 
     /** Advances to the next record without its key, value and headers. Faster than {@link #next()}. */
     public boolean skim() {
-        return skim(null);
-    }
-
-    /** Like {@link #skim()}, but passes the key to a sink. A record of any size needs no additional memory. */
-    public boolean skim(ByteSink key) {
         if (shown == recordCount) {
             return false;
         }
         beginBody();
-        readFields(key);
+        readFields(null);
         skipHeaders();
         endBody();
         return true;
@@ -135,9 +130,14 @@ public final class RecordReader {
      * @return whether the record is complete
      */
     public boolean skimPiece() {
+        return skimPiece(null);
+    }
+
+    /** Like {@link #skimPiece()}, but passes the key to a sink. A record of any size needs no additional memory. */
+    public boolean skimPiece(ByteSink key) {
         if (stoppedIn == Field.NONE) {
             if (beginBody() <= RecordWork.PIECE_BYTES) {
-                readFields(null);
+                readFields(key);
                 skipHeaders();
                 endBody();
                 return true;
@@ -148,13 +148,18 @@ public final class RecordReader {
         long pieceEnd = input.consumed() + RecordWork.PIECE_BYTES;
         while (stoppedIn != Field.NONE && input.consumed() < pieceEnd) {
             int partBytes = Math.min(fieldBytesLeft, RecordWork.PIECE_BYTES);
-            input.skip(partBytes, null);
+            input.skip(partBytes, stoppedIn == Field.KEY ? key : null);
             fieldBytesLeft -= partBytes;
             if (fieldBytesLeft == 0) {
                 beginNextField();
             }
         }
         return stoppedIn == Field.NONE;
+    }
+
+    /** Whether {@link #skimPiece()} has stopped within a record. */
+    public boolean isInRecord() {
+        return stoppedIn != Field.NONE;
     }
 
     private void beginNextField() {
@@ -190,7 +195,7 @@ public final class RecordReader {
     }
 
     /**
-     * Advances to the next record, and reads only its offset and timestamp. {@link BatchBuilder#appendCopy} can then
+     * Advances to the next record, and reads only its offset and timestamp. {@link BatchBuilder#beginCopy} can then
      * copy the record in pieces. The other fields are not checked, so the batch must have been read before.
      */
     public boolean nextToCopy() {
@@ -198,7 +203,7 @@ public final class RecordReader {
             return false;
         }
         if (shown > 0) {
-            copyUnread(null, Integer.MAX_VALUE);
+            input.skip(unreadBytes(), null);
         }
         beginBody();
         readTimestampAndOffset();
@@ -211,9 +216,14 @@ public final class RecordReader {
         return (int) (bodyEnd - input.consumed());
     }
 
-    /** Consumes up to {@code maxBytes} of the {@link #unreadBytes()}, and passes them to a sink unless it is null. */
-    void copyUnread(ByteSink sink, int maxBytes) {
-        input.skip(Math.min(maxBytes, unreadBytes()), sink);
+    /**
+     * Consumes a piece of the {@link #unreadBytes()}, and passes it to a sink unless that is null.
+     *
+     * @return whether it was the last piece of the record
+     */
+    public boolean copyPiece(ByteSink sink) {
+        input.skip(Math.min(RecordWork.PIECE_BYTES, unreadBytes()), sink);
+        return unreadBytes() == 0;
     }
 
     private int beginBody() {

@@ -49,7 +49,8 @@ class BatchBuilderTest {
         BatchBuilder builder = TestBatches.builder().begin(40, Compression.LZ4).deleteHorizon(123_456);
         while (reader.nextToCopy()) {
             if (reader.index() % 3 == 1) {
-                builder.appendCopyAt(reader.offsetDelta(), reader);
+                builder.beginCopy(reader.offsetDelta(), reader);
+                assertTrue(builder.copyPiece(reader));
             }
         }
         RecordBatch batch = TestBatches.wrap(builder.build(9).toByteArray());

@@ -27,12 +27,33 @@ import org.agrona.concurrent.UnsafeBuffer;
  */
 final class BatchFilter {
 
+    /** The batch needs another slice of work. */
+    static final BufferSlice UNFINISHED = BufferSlice.of(new byte[1]);
+
+    /**
+     * A rewritten batch may have twice its size, or this size. A producer can choose a compression that makes the batch
+     * a hundred times smaller than ours does.
+     */
+    private static final int ALWAYS_ALLOWED_BYTES = 16 * 1024 * 1024;
+
+    /** The work on the current batch. */
+    private enum Step {
+        /** There is no current batch. */
+        NONE,
+        /** Finds the records that stay. */
+        LOOKING,
+        /** Copies them. */
+        REWRITING
+    }
+
     private final RecordReader reader;
-    private final BatchBuilder builder;
+    private final Codecs codecs;
+    private final long sliceWork;
     private final KeyHash hash;
     private final OffsetMap keys;
     private final UnsafeBuffer header = new UnsafeBuffer(new byte[RecordBatch.HEADER_SIZE_BYTES]);
     private final MutableRecordBatch mutable = new MutableRecordBatch();
+    private BatchBuilder builder;
     private ProducerStates producers;
     private long mappedEndOffset;
     private long rangeEndOffset;
@@ -43,10 +64,15 @@ final class BatchFilter {
     /** The indexes of the records that stay. */
     private final BitSet kept = new BitSet();
     private boolean tombstoneKept;
+    private Step step = Step.NONE;
+    private boolean beginsEpoch;
+    private boolean isInRecord;
+    private long work;
 
-    BatchFilter(Codecs codecs, KeyHash hash, OffsetMap keys) {
+    BatchFilter(Codecs codecs, KeyHash hash, OffsetMap keys, long sliceWork) {
         this.reader = new RecordReader(codecs, RecordReader.DEFAULT_MAX_DECOMPRESSED_BYTES);
-        this.builder = new BatchBuilder(codecs, CompressionLevels.DEFAULT);
+        this.codecs = codecs;
+        this.sliceWork = sliceWork;
         this.hash = hash;
         this.keys = keys;
     }
@@ -58,6 +84,8 @@ final class BatchFilter {
      * @param rangeEnd the end of the whole compaction
      */
     void begin(LogState log, long mappedEnd, long rangeEnd) {
+        builder = new BatchBuilder(codecs, CompressionLevels.DEFAULT);
+        step = Step.NONE;
         producers = log.producers;
         previousLeaderEpoch = RecordBatch.NO_LEADER_EPOCH;
         mappedEndOffset = mappedEnd;
@@ -66,43 +94,76 @@ final class BatchFilter {
         deleteRetentionMs = log.config.compaction().deleteRetentionMs();
     }
 
+    /** Releases the memory of rewritten batches, until the next {@link #begin}. */
+    void release() {
+        builder = null;
+    }
+
     /**
-     * Filters the next batch of the log. Returns null if nothing is left; the result is valid until the next call.
+     * Does a slice of the work for the next batch of the log. The result is valid until the next call.
      *
      * @param discarded whether the batch belongs to an aborted transaction, or is a marker without remaining records
-     * @throws dev.seedlog.record.BadBatchException if the records cannot be read
+     * @return null if nothing is left; {@link #UNFINISHED} if the next call must have the same arguments
+     * @throws dev.seedlog.record.BadBatchException if the records cannot be read, or grow too much
      */
     BufferSlice filter(RecordBatch batch, boolean discarded) {
-        boolean beginsEpoch = batch.partitionLeaderEpoch() != previousLeaderEpoch;
+        long untilWork = work + sliceWork;
+        if (step == Step.NONE) {
+            beginBatch(batch, discarded);
+        }
+        if (step == Step.LOOKING && !look(batch, untilWork)) {
+            return UNFINISHED;
+        }
+        if (step != Step.REWRITING) {
+            step = Step.NONE;
+            if (kept.isEmpty()) {
+                return withoutRecords(batch);
+            }
+            boolean newHorizon = (tombstoneKept || discarded && batch.isControl()) && !batch.hasDeleteHorizon();
+            if (kept.cardinality() == batch.recordCount() && !newHorizon) {
+                return new BufferSlice(batch.buffer(), batch.bufferOffset(), batch.sizeBytes());
+            }
+            beginRewrite(batch, newHorizon);
+        }
+        return rewrite(batch, untilWork);
+    }
+
+    /** The work for all batches so far. */
+    long work() {
+        return work;
+    }
+
+    private void beginBatch(RecordBatch batch, boolean discarded) {
+        beginsEpoch = batch.partitionLeaderEpoch() != previousLeaderEpoch;
         previousLeaderEpoch = batch.partitionLeaderEpoch();
-        boolean emptyMarker = discarded && batch.isControl();
         boolean drops = discarded
                 && (!batch.isControl() || batch.hasDeleteHorizon() && batch.baseTimestamp() <= nowMs);
         kept.clear();
         tombstoneKept = false;
         if (!drops) {
-            look(batch);
+            reader.wrap(batch);
+            step = Step.LOOKING;
         }
-        if (kept.isEmpty()) {
-            if (tellsOfProducer(batch) || batch.nextOffset() == rangeEndOffset) {
-                return headerOf(batch);
-            }
-            return beginsEpoch ? headerWithoutProducerOf(batch) : null;
-        }
-        boolean newHorizon = (tombstoneKept || emptyMarker) && !batch.hasDeleteHorizon();
-        if (kept.cardinality() == batch.recordCount() && !newHorizon) {
-            return new BufferSlice(batch.buffer(), batch.bufferOffset(), batch.sizeBytes());
-        }
-        return rewrite(batch, newHorizon);
     }
 
-    private void look(RecordBatch batch) {
-        for (reader.wrap(batch); hash.hashNext(reader);) {
-            if (stays(batch)) {
+    private BufferSlice withoutRecords(RecordBatch batch) {
+        if (tellsOfProducer(batch) || batch.nextOffset() == rangeEndOffset) {
+            return headerOf(batch);
+        }
+        return beginsEpoch ? headerWithoutProducerOf(batch) : null;
+    }
+
+    /** Returns whether all records are read. */
+    private boolean look(RecordBatch batch, long untilWork) {
+        long workBefore = work - KeyHash.work(reader);
+        while (reader.hasNext() && work < untilWork) {
+            if (hash.hashPiece(reader) && stays(batch)) {
                 kept.set(reader.index());
                 tombstoneKept |= !reader.hasValue();
             }
+            work = workBefore + KeyHash.work(reader);
         }
+        return !reader.hasNext();
     }
 
     private boolean stays(RecordBatch batch) {
@@ -143,8 +204,9 @@ final class BatchFilter {
         return empty;
     }
 
-    private BufferSlice rewrite(RecordBatch batch, boolean newHorizon) {
+    private void beginRewrite(RecordBatch batch, boolean newHorizon) {
         builder.begin(batch.baseOffset(), Compression.forId(batch.compressionId()))
+                .maxSize((int) Math.min(Integer.MAX_VALUE, Math.max(ALWAYS_ALLOWED_BYTES, 2L * batch.sizeBytes())))
                 .leaderEpoch(batch.partitionLeaderEpoch())
                 .producer(batch.producerId(), batch.producerEpoch(), batch.baseSequence())
                 .transactional(batch.isTransactional())
@@ -158,11 +220,25 @@ final class BatchFilter {
         if (batch.timestampType() == TimestampType.LOG_APPEND_TIME) {
             builder.appendTime(batch.maxTimestamp());
         }
-        for (reader.wrap(batch); reader.nextToCopy();) {
-            if (kept.get(reader.index())) {
-                builder.appendCopyAt(reader.offsetDelta(), reader);
+        reader.wrap(batch);
+        step = Step.REWRITING;
+        isInRecord = false;
+    }
+
+    private BufferSlice rewrite(RecordBatch batch, long untilWork) {
+        long workBefore = work - reader.work() - builder.work();
+        while (isInRecord || reader.nextToCopy()) {
+            boolean stays = kept.get(reader.index());
+            if (stays && !isInRecord) {
+                builder.beginCopy(reader.offsetDelta(), reader);
+            }
+            isInRecord = !(stays ? builder.copyPiece(reader) : reader.copyPiece(null));
+            work = workBefore + reader.work() + builder.work();
+            if (work >= untilWork && (isInRecord || reader.hasNext())) {
+                return UNFINISHED;
             }
         }
+        step = Step.NONE;
         return builder.build(batch.lastOffsetDelta());
     }
 }

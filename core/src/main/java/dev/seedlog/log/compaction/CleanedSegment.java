@@ -2,6 +2,8 @@ package dev.seedlog.log.compaction;
 
 import dev.seedlog.base.BufferSlice;
 import dev.seedlog.log.segment.Segment;
+import dev.seedlog.record.BadBatchException;
+import dev.seedlog.record.BatchError;
 import dev.seedlog.record.RecordBatch;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -21,8 +23,15 @@ final class CleanedSegment {
         this.indexIntervalBytes = indexIntervalBytes;
     }
 
-    /** Appends a batch. */
+    /**
+     * Appends a batch.
+     *
+     * @throws BadBatchException if rewritten batches have grown beyond the largest size of a segment
+     */
     void add(BufferSlice bytes) {
+        if ((long) segment.sizeBytes() + buffered + bytes.lengthBytes() > Integer.MAX_VALUE) {
+            throw new BadBatchException(BatchError.TOO_LARGE, "the compacted batches do not fit into a segment");
+        }
         if (buffered + bytes.lengthBytes() > BUFFER_BYTES) {
             flush();
         }

@@ -10,6 +10,7 @@ import java.nio.ByteBuffer;
 /** The buffers and settings that the compactions of a shard use one after the other. */
 final class CleanerTools {
 
+    private final long sliceWork;
     private final KeyHash hash;
     private final OffsetMap keys;
     private final RecordReader reader;
@@ -19,14 +20,21 @@ final class CleanerTools {
     private final CleanerMetrics metrics;
     private CleanerConfig settings;
 
-    CleanerTools(Codecs codecs, RandomSource secrets, CleanerConfig settings, CleanerMetrics metrics, Runnable wake) {
+    CleanerTools(Codecs codecs, long sliceWork, RandomSource secrets, CleanerConfig settings, CleanerMetrics metrics,
+                 Runnable wake) {
+        this.sliceWork = sliceWork;
         this.hash = new KeyHash(secrets.nextLong(), secrets.nextLong());
         this.keys = new OffsetMap(ByteBuffer::allocateDirect);
         this.reader = new RecordReader(codecs, RecordReader.DEFAULT_MAX_DECOMPRESSED_BYTES);
-        this.filter = new BatchFilter(codecs, hash, keys);
+        this.filter = new BatchFilter(codecs, hash, keys, sliceWork);
         this.settings = settings;
         this.metrics = metrics;
         this.wake = wake;
+    }
+
+    /** The work on records after which a compaction continues in a later turn. */
+    long sliceWork() {
+        return sliceWork;
     }
 
     KeyHash hash() {
@@ -69,6 +77,7 @@ final class CleanerTools {
     /** Releases the memory that only a running compaction needs. */
     void release() {
         keys.release();
+        filter.release();
         chunks.release();
     }
 }

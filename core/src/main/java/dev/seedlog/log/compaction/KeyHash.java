@@ -17,6 +17,7 @@ final class KeyHash implements ByteSink {
     private static final long FOURTH = 0x7465646279746573L;
     private static final int LONG_OUTPUT = 0xee;
     private static final int SECOND_HALF = 0xdd;
+    private static final int WORK_FACTOR = 4;
 
     private final long secretLow;
     private final long secretHigh;
@@ -36,15 +37,24 @@ final class KeyHash implements ByteSink {
     }
 
     /**
-     * Advances a reader to its next record, and hashes the key. The result is {@link #low()} and {@link #high()}.
+     * Reads the next piece of a batch that has one, and hashes what belongs to a key.
      *
-     * @return false after the last record
+     * @return whether a record is complete; then the result is {@link #low()} and {@link #high()}
      */
-    boolean hashNext(RecordReader reader) {
-        begin();
-        boolean found = reader.skim(this);
-        finish();
-        return found;
+    boolean hashPiece(RecordReader reader) {
+        if (!reader.isInRecord()) {
+            begin();
+        }
+        boolean isComplete = reader.skimPiece(this);
+        if (isComplete) {
+            finish();
+        }
+        return isComplete;
+    }
+
+    /** The work for the records of a batch so far. To hash and look up keys costs more than to read them. */
+    static long work(RecordReader reader) {
+        return WORK_FACTOR * reader.work();
     }
 
     /** Starts a key, whose bytes follow in pieces. */

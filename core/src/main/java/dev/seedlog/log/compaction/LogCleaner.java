@@ -41,14 +41,17 @@ public final class LogCleaner {
     /**
      * Creates a cleaner that is not started yet.
      *
+     * @param sliceWork {@code seedlog.turn.max.work}
      * @param logs returns all logs of the shard
      */
-    public LogCleaner(ShardEnv env, Codecs codecs, Supplier<List<PartitionLog>> logs, CleanerConfig settings) {
+    public LogCleaner(ShardEnv env, Codecs codecs, long sliceWork, Supplier<List<PartitionLog>> logs,
+                      CleanerConfig settings) {
         this.clock = env.clock();
         this.logs = logs;
         this.timer = env.timers().create("log cleaner", this::advance);
         this.metrics = new CleanerMetrics(clock);
-        this.tools = new CleanerTools(codecs, env.random().fork("log cleaner"), settings, metrics, this::wake);
+        this.tools = new CleanerTools(codecs.another(), sliceWork, env.random().fork("log cleaner"), settings, metrics,
+                this::wake);
     }
 
     /** Starts the cleaner. */

@@ -58,6 +58,11 @@ final class LogCompaction implements OngoingCompaction {
     private int segmentNumber;
     private int position;
     private boolean segmentBegun;
+    /** The batches at {@link #position} while they take several turns; otherwise null. */
+    private BatchCursor chunk;
+    /** Whether the current batch of the chunk is not finished. */
+    private boolean isInBatch;
+    private boolean isDiscarded;
     private Segment warmSegment;
     private int warmEnd;
     private boolean prefetching;
@@ -143,27 +148,48 @@ final class LogCompaction implements OngoingCompaction {
             segmentBegun = false;
             return true;
         }
-        if (!isWarm(segment)) {
+        if (!loadChunk(segment)) {
             return false;
         }
-        BatchCursor cursor = tools.chunks().load(segment, position);
-        while (cursor.next() == BatchCursor.Step.BATCH) {
-            if (!map(checked(segment, cursor.batch()))) {
-                segmentNumber = segments.size();
-                return true;
+        for (long work = 0; work < tools.sliceWork();) {
+            if (!isInBatch && !nextBatch(segment)) {
+                break;
             }
-            mappedEndOffset = Math.max(mappedEndOffset, cursor.batch().nextOffset());
+            work += mapSlice(chunk.batch());
         }
-        advancePosition(segment, cursor);
         return true;
     }
 
-    /** Returns a batch if its checksum is valid. A damaged key would supersede the records of another key. */
-    private static RecordBatch checked(Segment segment, RecordBatch batch) {
-        if (!batch.isCrcValid()) {
-            throw new CorruptFileException(segment.file().path(), "the checksum of " + batch + " is wrong");
+    /** Returns false if the next batches have to be prefetched first. */
+    private boolean loadChunk(Segment segment) {
+        if (chunk == null && isWarm(segment)) {
+            chunk = tools.chunks().load(segment, position);
         }
-        return batch;
+        return chunk != null;
+    }
+
+    /** Advances to the next batch of the chunk. Returns false after the last one, and releases the chunk. */
+    private boolean nextBatch(Segment segment) {
+        if (chunk == null) {
+            return false;
+        }
+        if (chunk.next() == BatchCursor.Step.BATCH) {
+            // A damaged key would supersede the records of another key.
+            if (!chunk.batch().isCrcValid()) {
+                throw new CorruptFileException(segment.file().path(), "the checksum of " + chunk.batch() + " is wrong");
+            }
+            return true;
+        }
+        if (chunk.position() == 0) {
+            throw new CorruptFileException(segment.file().path(), "at position " + position + ": " + chunk.problem());
+        }
+        if (stage == Stage.COPYING) {
+            tools.metrics().read(chunk.position());
+        }
+        position += chunk.position();
+        workedBytes += chunk.position();
+        chunk = null;
+        return false;
     }
 
     /** Whether the next bytes of a segment are in memory. If not, they are prefetched. */
@@ -189,28 +215,29 @@ final class LogCompaction implements OngoingCompaction {
         return number + 1 < segments.size() ? segments.get(number + 1).baseOffset() : range.endOffset();
     }
 
-    private void advancePosition(Segment segment, BatchCursor cursor) {
-        if (cursor.position() == 0) {
-            throw new CorruptFileException(segment.file().path(), "at position " + position + ": "
-                    + cursor.problem());
+    /** Adds the next keys of a batch to the map, and returns the work for that. A full map ends the mapping. */
+    private long mapSlice(RecordBatch batch) {
+        RecordReader reader = tools.reader();
+        if (!isInBatch && (transactions.isDiscarded(batch) || batch.isControl())) {
+            mappedEndOffset = Math.max(mappedEndOffset, batch.nextOffset());
+            return 0;
         }
-        position += cursor.position();
-        workedBytes += cursor.position();
-    }
-
-    /** Adds the keys of a batch to the map; false if it is full. */
-    private boolean map(RecordBatch batch) {
-        if (transactions.isDiscarded(batch) || batch.isControl()) {
-            return true;
-        }
-        for (RecordReader reader = tools.reader().wrap(batch); tools.hash().hashNext(reader);) {
-            long offset = reader.offset();
-            if (reader.hasKey() && offset >= range.firstDirtyOffset() && !tools.keys().put(tools.hash(), offset)) {
+        long before = KeyHash.work(isInBatch ? reader : reader.wrap(batch));
+        while (reader.hasNext() && KeyHash.work(reader) - before < tools.sliceWork()) {
+            if (tools.hash().hashPiece(reader) && reader.hasKey() && reader.offset() >= range.firstDirtyOffset()
+                    && !tools.keys().put(tools.hash(), reader.offset())) {
                 log.context.probes().hit("log.cleaner.map-full");
-                return false;
+                segmentNumber = segments.size();
+                chunk = null;
+                isInBatch = false;
+                return 0;
             }
         }
-        return true;
+        isInBatch = reader.hasNext();
+        if (!isInBatch) {
+            mappedEndOffset = Math.max(mappedEndOffset, batch.nextOffset());
+        }
+        return KeyHash.work(reader) - before;
     }
 
     private void mapped() {
@@ -282,22 +309,27 @@ final class LogCompaction implements OngoingCompaction {
             segmentBegun = false;
             return true;
         }
-        if (!isWarm(segment)) {
+        if (!loadChunk(segment)) {
             return false;
         }
-        BatchCursor cursor = tools.chunks().load(segment, position);
-        while (cursor.next() == BatchCursor.Step.BATCH) {
-            RecordBatch batch = checked(segment, cursor.batch());
-            BufferSlice left = tools.filter().filter(batch, transactions.isDiscarded(batch));
-            if (left != null) {
-                output.add(left);
-                workedBytes += left.lengthBytes();
-                tools.metrics().written(left.lengthBytes());
-            }
+        long untilWork = tools.filter().work() + tools.sliceWork();
+        while (tools.filter().work() < untilWork && (isInBatch || nextBatch(segment))) {
+            copySlice(chunk.batch());
         }
-        tools.metrics().read(cursor.position());
-        advancePosition(segment, cursor);
         return true;
+    }
+
+    private void copySlice(RecordBatch batch) {
+        if (!isInBatch) {
+            isDiscarded = transactions.isDiscarded(batch);
+        }
+        BufferSlice left = tools.filter().filter(batch, isDiscarded);
+        isInBatch = left == BatchFilter.UNFINISHED;
+        if (left != null && !isInBatch) {
+            output.add(left);
+            workedBytes += left.lengthBytes();
+            tools.metrics().written(left.lengthBytes());
+        }
     }
 
     private boolean swap() {

@@ -59,6 +59,7 @@ public final class CompactedLog {
     public CleanerConfig settings = new CleanerConfig(true, BACKOFF_MS, 1 << 20, 0.9, Double.MAX_VALUE);
     public Compression compression = Compression.NONE;
     public int leaderEpoch;
+    long sliceWork = 8_000_000;
     /** The number of turns in which a cleaner must finish. */
     public int patienceTurns = 400;
 
@@ -88,7 +89,7 @@ public final class CompactedLog {
         if (cleaner != null) {
             cleaner.stop();
         }
-        cleaner = new LogCleaner(world.env, codecs, () -> List.of(log), settings);
+        cleaner = new LogCleaner(world.env, codecs, sliceWork, () -> List.of(log), settings);
         cleaner.start();
         return this;
     }
@@ -155,7 +156,16 @@ public final class CompactedLog {
             builder.append(world.nowMs, slice(equals < 0 ? record : record.substring(0, equals)),
                     equals < 0 ? null : slice(record.substring(equals + 1)));
         }
-        byte[] bytes = builder.build().toByteArray();
+        return offer(builder.build().toByteArray());
+    }
+
+    /** Appends a batch that the test has built. */
+    void put(byte[] batch) {
+        assertEquals(AppendStatus.APPENDED, offer(batch).status());
+        settle();
+    }
+
+    private AppendResult offer(byte[] bytes) {
         return log.appendAsLeader(new UnsafeBuffer(bytes), 0, bytes.length, leaderEpoch, AppendOrigin.CLIENT);
     }
 
