@@ -16,6 +16,8 @@ import java.util.TreeMap;
 final class MutationQuotas {
 
     private static final long DEFAULT_SAVING_NANOS = Nanos.ofSeconds(11);
+    /** Above this, new client ids of a user share one quota. Each request looks at all usages. */
+    private static final int MAX_USAGES = 1_000;
 
     /** The usage of a quota by the clients that share it. */
     private record Usage(String user, String clientId, TokenBucket bucket, RecentRate rate) {
@@ -35,17 +37,22 @@ final class MutationQuotas {
      * @param strict whether the client's version of the API knows THROTTLING_QUOTA_EXCEEDED
      */
     MutationQuota of(String user, String clientId, boolean strict, MetadataImage image, long nowNanos) {
-        ClientQuota quota = image.security().quotas().isEmpty() ? null
+        ClientQuota own = image.security().quotas().isEmpty() ? null
                 : ClientQuota.find(image.security().quotas(), QuotaKey.CONTROLLER_MUTATION_RATE, user, clientId);
-        if (quota == null) {
+        if (own == null) {
             return MutationQuota.NONE;
         }
         removeIdle(nowNanos);
-        Usage usage = usages.computeIfAbsent(quota.user() + "\n" + quota.clientId(),
+        ClientQuota quota = usages.size() < MAX_USAGES || usages.containsKey(idOf(own)) ? own : own.ofOtherClientIds();
+        Usage usage = usages.computeIfAbsent(idOf(quota),
                 first -> new Usage(quota.user(), quota.clientId(), new TokenBucket(savingNanos, nowNanos),
                         new RecentRate(savingNanos, nowNanos)));
         usage.bucket.limit(nowNanos, quota.limit());
         return new MutationQuota(usage.bucket, usage.rate, nowNanos, strict);
+    }
+
+    private static String idOf(ClientQuota quota) {
+        return quota.user() + "\n" + quota.clientId();
     }
 
     private void removeIdle(long nowNanos) {

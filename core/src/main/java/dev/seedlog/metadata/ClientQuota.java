@@ -13,6 +13,18 @@ import org.pcollections.TreePMap;
 public record ClientQuota(QuotaKey key, String user, String clientId, double limit) {
 
     private static final String ALL = "";
+    private static final String OTHERS = "(others)";
+    private static final int MAX_CLIENT_ID_LENGTH = 256;
+
+    /** Usage is kept under the client id, so long ones that begin alike share it. */
+    public ClientQuota {
+        clientId = clientId.substring(0, Math.min(clientId.length(), MAX_CLIENT_ID_LENGTH));
+    }
+
+    /** The same quota, shared by those client ids of the user whose usage a node has no room for. */
+    public ClientQuota ofOtherClientIds() {
+        return clientId.isEmpty() ? this : new ClientQuota(key, user, OTHERS, limit);
+    }
 
     /**
      * Finds the quota of a client. The first that exists applies: of the user with the client id, of the user, of the

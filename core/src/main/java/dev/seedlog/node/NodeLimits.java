@@ -5,6 +5,8 @@ import dev.seedlog.base.config.ConfigKey;
 import dev.seedlog.base.config.NodeConfig;
 import dev.seedlog.base.config.ProcessRole;
 import dev.seedlog.env.ShardEnv;
+import dev.seedlog.record.CodecInstances;
+import dev.seedlog.record.Codecs;
 
 /**
  * The limits for what a node keeps. Each has a setting, whose default follows the memory and the file descriptors of
@@ -20,6 +22,9 @@ record NodeLimits(NodeConfig node, long memoryBytes, long descriptors) {
     private static final int GROUPS_PART = 8;
     private static final int TRANSACTIONS_PART = 16;
     private static final int PRODUCERS_PART = 16;
+    private static final int QUOTAS_PART = 32;
+    /** Requests, deferred requests and the cleaner each have a block. */
+    private static final int CODEC_BLOCK_PART = 16;
     private static final int REPLICAS_PART = 4;
     /** The heap that a replica with one segment takes on its broker. */
     private static final int REPLICA_BYTES = 8 * 1024;
@@ -51,6 +56,17 @@ record NodeLimits(NodeConfig node, long memoryBytes, long descriptors) {
 
     long producerBytes() {
         return get(BrokerConfigKeys.SEEDLOG_PRODUCER_STATE_MAX_BYTES, memoryBytes / PRODUCERS_PART);
+    }
+
+    /** The memory for the usage of client quotas on a shard. */
+    long quotaBytes(int shards) {
+        return memoryBytes / QUOTAS_PART / shards;
+    }
+
+    /** The codecs of a shard. */
+    static Codecs codecs(ShardEnv env, CodecInstances instances) {
+        return new Codecs(instances, (int) Math.min(Integer.MAX_VALUE,
+                env.shards().memoryBytes() / CODEC_BLOCK_PART / env.shards().count()));
     }
 
     /** The number of replicas on a broker. A controller assumes that no broker is smaller than itself. */

@@ -20,7 +20,6 @@ import dev.seedlog.quorum.MetadataBootstrap;
 import dev.seedlog.quorum.QuorumObserver;
 import dev.seedlog.quorum.QuorumSettings;
 import dev.seedlog.record.CodecInstances;
-import dev.seedlog.record.Codecs;
 import dev.seedlog.server.admission.ConnectionCounts;
 import dev.seedlog.server.admission.ConnectionRates;
 import dev.seedlog.server.quota.QuotaWindows;
@@ -76,8 +75,8 @@ final class NodeShard implements ShardProgram, NodeDirectories.Listener {
                         NodeListeners.limits(config, config.config()),
                         NodeLimits.of(env, config).connections(ProcessRole.BROKER)));
         this.others = new WorkerShards(post, directories, admission);
-        this.parts = new NodeParts(config, env, new Codecs(instances), directories, listeners, admission, others,
-                control.logLevels());
+        this.parts = new NodeParts(config, env, NodeLimits.codecs(env, instances), directories, listeners, admission,
+                others, control.logLevels());
         this.metadata = new NodeQuorum(parts, observer, this::onMetadata, this::fail);
         this.startup = new StartupReporter(env.clock(), env.timers(), this::waitingFor,
                 what -> observer.startWaits(config.nodeId(), what));

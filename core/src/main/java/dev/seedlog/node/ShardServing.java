@@ -67,7 +67,7 @@ final class ShardServing {
         this.failures = new RequestFailures(env.clock(), env.probes());
         this.memory = MemoryBudgets.ofBrokerShard(env, config);
         this.quotas = new ShardQuotas(env, metadata, QuotaWindows.ofClients(config.config()),
-                post::sendToOthers);
+                NodeLimits.of(env, config).quotaBytes(env.shards().count()), post::sendToOthers);
         this.quotaStage = new QuotaStage(quotas, env.clock());
         Authorizer authorizer = StandardAuthorizer.of(config, metadata, env.clock(), memory);
         this.authorization = new AuthorizationStage(authorizer, metadata);

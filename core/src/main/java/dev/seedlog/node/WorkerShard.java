@@ -44,7 +44,7 @@ final class WorkerShard implements ShardProgram {
         this.config = config;
         this.env = env;
         this.control = control;
-        this.codecs = new Codecs(instances);
+        this.codecs = NodeLimits.codecs(env, instances);
         this.post = new ShardMailbox(env.shards(), this::onMessage);
         this.admission = new RemoteAdmission(post);
         this.controller = new RemoteReplicaRequests(post);

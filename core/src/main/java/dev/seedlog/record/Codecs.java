@@ -13,19 +13,30 @@ import java.util.TreeMap;
 public final class Codecs implements AutoCloseable {
 
     private final CodecInstances instances;
+    private final int maxBlockBytes;
     private final Map<Compression, Decompressor> decompressors = new EnumMap<>(Compression.class);
     private final Map<Compression, Map<Integer, Compressor>> compressors = new EnumMap<>(Compression.class);
     private final List<Codecs> others = new ArrayList<>(0);
     private Codecs second;
 
-    /** Codecs with these implementations. */
+    /** Codecs with these implementations, for blocks of any size. */
     public Codecs(CodecInstances instances) {
+        this(instances, Integer.MAX_VALUE);
+    }
+
+    /**
+     * Codecs with these implementations.
+     *
+     * @param maxBlockBytes the limit for a decompressed block of snappy, whose format has none
+     */
+    public Codecs(CodecInstances instances, int maxBlockBytes) {
+        this.maxBlockBytes = maxBlockBytes;
         this.instances = instances;
     }
 
     /** A new set for work that takes several turns, while these work on other batches. It is closed with these. */
     public Codecs another() {
-        Codecs another = new Codecs(instances);
+        Codecs another = new Codecs(instances, maxBlockBytes);
         others.add(another);
         return another;
     }
@@ -64,7 +75,7 @@ public final class Codecs implements AutoCloseable {
     private Decompressor newDecompressor(Compression compression) {
         return switch (compression) {
             case GZIP -> new GzipDecompressor();
-            case SNAPPY -> new SnappyDecompressor();
+            case SNAPPY -> new SnappyDecompressor(maxBlockBytes);
             case LZ4 -> new Lz4Decompressor(instances);
             case ZSTD -> new ZstdDecompressor();
             case NONE -> throw new IllegalArgumentException("an uncompressed batch has no codec");

@@ -18,12 +18,17 @@ final class SnappyDecompressor extends Decompressor {
     static final int MAGIC_TAIL = 0x50505900;
 
     /** The largest compression ratio: a copy of up to 64 bytes takes at least 3 bytes. */
-    private static final int HIGHEST_RATIO = 64;
+    private static final int HIGHEST_RATIO = 22;
 
     private final ScratchArray block = new ScratchArray();
+    private final int maxBlockBytes;
 
     private boolean framed;
     private boolean started;
+
+    SnappyDecompressor(int maxBlockBytes) {
+        this.maxBlockBytes = maxBlockBytes;
+    }
 
     @Override
     protected void beginStream() {
@@ -79,9 +84,10 @@ final class SnappyDecompressor extends Decompressor {
             if (size < 0 || size > (long) HIGHEST_RATIO * lengthBytes) {
                 throw malformed("snappy", lengthBytes + " bytes claim to become " + Integer.toUnsignedLong(size));
             }
-            if (size > limitBytes) {
+            int maxBytes = Math.min(limitBytes, maxBlockBytes);
+            if (size > maxBytes) {
                 throw new BadBatchException(BatchError.TOO_LARGE, "a snappy block becomes " + size
-                        + " bytes, more than the " + limitBytes + " allowed");
+                        + " bytes, more than the " + maxBytes + " allowed");
             }
             return Snappy.uncompress(source.array(), source.arrayOffset(), lengthBytes, block.atLeast(size), 0);
         } catch (IOException e) {

@@ -110,6 +110,17 @@ class DecompressionTest {
     }
 
     @Test
+    void aSnappyBlockAboveTheNodesLimitAllocatesNothing() throws IOException {
+        byte[] batch = withRecords(Compression.SNAPPY, Snappy.compress(new byte[4 * MEBIBYTE]), 1);
+        try (Codecs codecs = new Codecs(CodecInstances.pureJava(), MEBIBYTE)) {
+            RecordReader reader = new RecordReader(codecs.second(), Integer.MAX_VALUE).wrap(TestBatches.wrap(batch));
+            long before = Allocations.ofThisThread();
+            assertEquals(BatchError.TOO_LARGE, assertThrows(BadBatchException.class, reader::skim).error());
+            assertTrue(Allocations.ofThisThread() - before < MEBIBYTE);
+        }
+    }
+
+    @Test
     void aSnappyBlockThatClaimsTheImpossibleAllocatesNothing() {
         // A varint of 100,000,000, which is within the limit, as the length of what follows.
         byte[] bomb = {(byte) 0x80, (byte) 0xC2, (byte) 0xD7, 0x2F, 0, 0};

@@ -31,6 +31,10 @@ public final class ShardQuotas implements ClientQuotas {
 
     private static final double PERCENT_PER_NANO = 100 / 1e9;
 
+    /** The heap that the usage of a quota takes, with the longest client id. */
+    private static final int USAGE_BYTES = 1_024;
+
+    private final long maxUsages;
     private final Clock clock;
     private final MetadataView metadata;
     private final QuotaWindows windows;
@@ -46,10 +50,12 @@ public final class ShardQuotas implements ClientQuotas {
     /**
      * Starts without usage.
      *
+     * @param maxBytes the memory for usage; above it, new client ids of a user share one quota
      * @param otherShards sends reports to the other shards
      */
-    public ShardQuotas(ShardEnv env, MetadataView metadata, QuotaWindows windows,
+    public ShardQuotas(ShardEnv env, MetadataView metadata, QuotaWindows windows, long maxBytes,
                        Consumer<UsageReport> otherShards) {
+        this.maxUsages = maxBytes / USAGE_BYTES;
         this.clock = env.clock();
         this.metadata = metadata;
         this.windows = windows;
@@ -97,6 +103,12 @@ public final class ShardQuotas implements ClientQuotas {
     public void close() {
         report.stop();
         expiry.stop();
+    }
+
+    private UsageId idOf(ClientQuota quota) {
+        UsageId own = new UsageId(quota.key(), quota.user(), quota.clientId());
+        return usages.size() < maxUsages || usages.containsKey(own) ? own
+                : new UsageId(quota.key(), quota.user(), quota.ofOtherClientIds().clientId());
     }
 
     private QuotaUsage usage(UsageId id) {
@@ -156,8 +168,7 @@ public final class ShardQuotas implements ClientQuotas {
 
         private Limit find(QuotaKey key) {
             ClientQuota quota = ClientQuota.find(quotas, key, client.principal().name(), clientId);
-            return quota == null ? null : new Limit(usage(new UsageId(key, quota.user(), quota.clientId())),
-                    quota.limit());
+            return quota == null ? null : new Limit(usage(idOf(quota)), quota.limit());
         }
 
         private boolean isCurrent(ClientInfo ofRequest, String clientIdOfRequest) {

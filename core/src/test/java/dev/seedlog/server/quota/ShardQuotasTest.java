@@ -36,14 +36,15 @@ import org.junit.jupiter.api.Test;
 class ShardQuotasTest {
 
     private static final QuotaWindows WINDOWS = new QuotaWindows(11, Nanos.ofSeconds(1));
+    private static final int MAX_BYTES = 10 * 1_024;
 
     private final FakeClock clock = new FakeClock();
     private final TimerQueue timers = new TimerQueue(clock);
     private final List<UsageReport> reports = new ArrayList<>();
     private final ShardEnv env = new ShardEnv(clock, timers, null, null, null, null, null, null);
     private MetadataImage image = MetadataImage.EMPTY;
-    private final ShardQuotas quotas = new ShardQuotas(env, () -> image, WINDOWS, reports::add);
-    private final ShardQuotas otherShard = new ShardQuotas(env, () -> image, WINDOWS, report -> { });
+    private final ShardQuotas quotas = new ShardQuotas(env, () -> image, WINDOWS, MAX_BYTES, reports::add);
+    private final ShardQuotas otherShard = new ShardQuotas(env, () -> image, WINDOWS, MAX_BYTES, report -> { });
 
     private void set(QuotaEntity entity, QuotaKey key, double value) {
         image = new RecordApplier(SupportedFeatures.CURRENT).apply(image, MetadataRecord.of(ClientQuotaRecord.builder()
@@ -95,6 +96,21 @@ class ShardQuotasTest {
         assertEquals(0, produce(quotas, connection("alice"), 1_000));
         assertEquals(1_000, produce(quotas, connection("alice"), 100));
         assertEquals(0, produce(quotas, connection("bob"), 1_000));
+    }
+
+    @Test
+    void newClientIdsShareAQuotaWhenTheMemoryForUsageIsFull() {
+        set(QuotaEntity.of(QuotaEntity.CLIENT_ID, null), QuotaKey.PRODUCER_BYTE_RATE, 100);
+        int throttleMs = 0;
+        for (int i = 0; i < 100; i++) {
+            RequestContext context = request(connection("alice"), i + "x".repeat(30_000), 100);
+            throttleMs = quotas.find(context).charge(context, QuotaClass.PRODUCE, 0);
+        }
+        clock.advanceMillis(50);
+        timers.expire();
+        assertEquals(11, reports.get(0).items().size());
+        assertEquals(256, reports.get(0).items().get(0).id().clientId().length());
+        assertEquals(80_000, throttleMs);
     }
 
     @Test
