@@ -1,6 +1,7 @@
 package dev.seedlog.group.offsets;
 
 import dev.seedlog.base.Nanos;
+import dev.seedlog.base.TopicPartition;
 import dev.seedlog.base.Uuid;
 import dev.seedlog.group.Group;
 import dev.seedlog.group.GroupConfig;
@@ -22,8 +23,10 @@ import dev.seedlog.wire.message.OffsetDeleteResponse;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 
@@ -83,16 +86,16 @@ public final class GroupExpiration {
             throw new RefusedException(ErrorCode.NON_EMPTY_GROUP, null);
         }
         DecisionBuilder<GroupRecord> decision = new DecisionBuilder<>(at);
-        int deleted = 0;
+        Set<TopicPartition> deleted = new TreeSet<>();
         Predicate<String> subscription = group.subscription();
         List<OffsetDeleteResponse.OffsetDeleteResponseTopic> topics = new ArrayList<>(request.topics().size());
         for (OffsetDeleteRequest.OffsetDeleteRequestTopic topic : request.topics()) {
             boolean read = subscription.test(topic.name());
             List<OffsetDeleteResponse.OffsetDeleteResponsePartition> partitions = new ArrayList<>();
             for (OffsetDeleteRequest.OffsetDeleteRequestPartition partition : topic.partitions()) {
-                if (!read && hasOffset(group.id(), topic.name(), partition.partitionIndex())) {
+                if (!read && hasOffset(group.id(), topic.name(), partition.partitionIndex())
+                        && deleted.add(new TopicPartition(topic.name(), partition.partitionIndex()))) {
                     decision.append(OffsetStore.record(group.id(), topic.name(), partition.partitionIndex(), null));
-                    deleted++;
                 }
                 ErrorCode error = read ? ErrorCode.GROUP_SUBSCRIBED_TO_TOPIC : ErrorCode.NONE;
                 partitions.add(OffsetDeleteResponse.OffsetDeleteResponsePartition.builder()
@@ -101,8 +104,7 @@ public final class GroupExpiration {
             topics.add(OffsetDeleteResponse.OffsetDeleteResponseTopic.builder().name(topic.name())
                     .partitions(partitions).build());
         }
-        int count = deleted;
-        decision.change(() -> metrics.offsetsDeleted(count));
+        decision.change(() -> metrics.offsetsDeleted(deleted.size()));
         return decision.splittable(OffsetDeleteResponse.builder().topics(topics).build());
     }
 

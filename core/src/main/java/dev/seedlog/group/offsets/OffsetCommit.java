@@ -1,5 +1,6 @@
 package dev.seedlog.group.offsets;
 
+import dev.seedlog.base.TopicPartition;
 import dev.seedlog.base.Uuid;
 import dev.seedlog.group.GroupConfig;
 import dev.seedlog.group.GroupCoordinatorMetrics;
@@ -12,7 +13,9 @@ import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.message.OffsetCommitRequest;
 import dev.seedlog.wire.message.OffsetCommitResponse;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 
 /** Decides on OffsetCommit requests of clients that may commit. */
 public final class OffsetCommit {
@@ -37,15 +40,16 @@ public final class OffsetCommit {
                                                               Producer producer,
                                                               DecisionBuilder<GroupRecord> decision) {
         List<OffsetCommitResponse.OffsetCommitResponseTopic> topics = new ArrayList<>(request.topics().size());
-        int committed = 0;
+        // Each record repeats the group id, so a repeated partition would cost far more than it does in the request.
+        Map<TopicPartition, GroupRecord> records = new LinkedHashMap<>();
         for (OffsetCommitRequest.OffsetCommitRequestTopic topic : request.topics()) {
             List<OffsetCommitResponse.OffsetCommitResponsePartition> partitions = new ArrayList<>();
             for (OffsetCommitRequest.OffsetCommitRequestPartition partition : topic.partitions()) {
                 boolean tooLarge = length(partition.committedMetadata()) > config.offsetMetadataMaxBytes();
                 if (!tooLarge) {
-                    decision.append(OffsetStore.record(request.groupId(), topic.name(), partition.partitionIndex(),
-                            offset(request, topic.topicId(), partition, decision.at())).in(producer));
-                    committed++;
+                    records.put(new TopicPartition(topic.name(), partition.partitionIndex()),
+                            OffsetStore.record(request.groupId(), topic.name(), partition.partitionIndex(),
+                                    offset(request, topic.topicId(), partition, decision.at())).in(producer));
                 }
                 ErrorCode error = tooLarge ? ErrorCode.OFFSET_METADATA_TOO_LARGE : ErrorCode.NONE;
                 partitions.add(OffsetCommitResponse.OffsetCommitResponsePartition.builder()
@@ -54,8 +58,8 @@ public final class OffsetCommit {
             topics.add(OffsetCommitResponse.OffsetCommitResponseTopic.builder().name(topic.name())
                     .topicId(topic.topicId()).partitions(partitions).build());
         }
-        int count = committed;
-        decision.change(() -> metrics.offsetsCommitted(count));
+        records.values().forEach(decision::append);
+        decision.change(() -> metrics.offsetsCommitted(records.size()));
         return decision.splittable(OffsetCommitResponse.builder().topics(topics).build());
     }
 

@@ -44,9 +44,12 @@ public final class OffsetStore {
         return committed == null ? 0 : sizeBytes(key, committed.metadata());
     }
 
-    /** An estimate of the heap that an offset with this metadata takes. */
+    /**
+     * An estimate of the heap that an offset with this metadata takes. The group id counts, because the records that
+     * commit, delete or expire offsets each repeat it.
+     */
     public static long sizeBytes(OffsetCommitKey key, String metadata) {
-        return OVERHEAD_BYTES + key.topic().length()
+        return OVERHEAD_BYTES + key.group().length() + key.topic().length()
                 + (long) Character.BYTES * Math.max(MIN_METADATA_LENGTH, metadata.length());
     }
 

@@ -26,6 +26,8 @@ import dev.seedlog.wire.message.JoinGroupRequest;
 import dev.seedlog.wire.message.JoinGroupResponse;
 import dev.seedlog.wire.message.OffsetCommitRequest;
 import dev.seedlog.wire.message.OffsetCommitResponse;
+import dev.seedlog.wire.message.OffsetDeleteRequest;
+import dev.seedlog.wire.message.OffsetDeleteResponse;
 import dev.seedlog.wire.message.ProduceRequest;
 import dev.seedlog.wire.message.ProduceResponse;
 import java.util.ArrayList;
@@ -260,5 +262,31 @@ class StoredStateBudgetsTest extends BrokerTest {
         assertFull("broker-connections");
         assertEquals(metric("Max", "broker-connections"), metric("Used", "broker-connections"));
         assertEquals(NONE, produce("t", 1, 0));
+    }
+
+    @Test
+    void aLongGroupIdCountsForEachOffset() {
+        assertEquals(NONE, create("t", 10));
+        awaitGroupCoordinators();
+        String group = "g".repeat(1_000);
+        assertTrue(fill(ErrorCode.POLICY_VIOLATION, partition -> commit(group, partition, "")) < 3);
+    }
+
+    @Test
+    void aRepeatedPartitionIsCommittedAndDeletedOnce() {
+        assertEquals(NONE, create("t", 1));
+        awaitGroupCoordinators();
+        assertEquals(NONE, commit("g", 0, ""));
+        client().call(Api.OFFSET_COMMIT, 8, OffsetCommitRequest.builder().groupId("g").generationIdOrMemberEpoch(-1)
+                .memberId("").topics(List.of(OffsetCommitRequest.OffsetCommitRequestTopic.builder().name("t")
+                        .partitions(Collections.nCopies(100,
+                                OffsetCommitRequest.OffsetCommitRequestPartition.builder().build())).build())).build(),
+                OffsetCommitResponse::read);
+        client().call(Api.OFFSET_DELETE, 0, OffsetDeleteRequest.builder().groupId("g").topics(List.of(
+                OffsetDeleteRequest.OffsetDeleteRequestTopic.builder().name("t").partitions(Collections.nCopies(100,
+                        OffsetDeleteRequest.OffsetDeleteRequestPartition.builder().build())).build())).build(),
+                OffsetDeleteResponse::read);
+        assertEquals(2, metrics().get("kafka.server:type=group-coordinator-metrics.offset-commit-count"));
+        assertEquals(1, metrics().get("kafka.server:type=group-coordinator-metrics.offset-deletion-count"));
     }
 }
