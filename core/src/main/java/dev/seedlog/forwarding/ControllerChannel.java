@@ -100,8 +100,21 @@ public final class ControllerChannel implements ControllerGateway {
                     + Math.min(Math.max(0, timeoutMs), LONGEST_TIMEOUT_MS) * NANOS_PER_MS;
             long number = ++lastNumber;
             waiting.put(number, new Pending<>(number, call, version, request, deadline, reply));
+            if (call.client() != null) {
+                call.client().whenAbandoned(() -> drop(number));
+            }
             earliestDeadlineNanos = Math.min(earliestDeadlineNanos, deadline);
             pump();
+        }
+    }
+
+    /** Fails the request of a client that has disconnected, because no account is charged for it any more. */
+    private void drop(long number) {
+        Pending<?, ?> request = waiting.containsKey(number) ? waiting.remove(number) : asked.get(number);
+        if (request != null) {
+            request.refuse(Refusal.of(ErrorCode.REQUEST_TIMED_OUT));
+            // The caller may be in the middle of a response.
+            timer.startIn(0);
         }
     }
 

@@ -8,6 +8,22 @@ public abstract class RequestOrigin {
 
     private QuotaLookup quotas;
     private Software software = Software.UNKNOWN;
+    private Presence presence;
+
+    /** Stands for a connection in state that outlives it. Nothing is charged for the memory of a closed connection. */
+    public static final class Presence {
+        private boolean isGone;
+
+        /** Whether the connection is closed. */
+        public boolean isGone() {
+            return isGone;
+        }
+
+        /** Notes that the connection was closed. */
+        public void end() {
+            isGone = true;
+        }
+    }
 
     /**
      * The client library, as it names itself in ApiVersions (KIP-511).
@@ -19,6 +35,14 @@ public abstract class RequestOrigin {
 
         /** The client has not named itself. */
         public static final Software UNKNOWN = new Software("unknown", "unknown");
+    }
+
+    /** The same object for all requests of a connection. */
+    public final Presence presence() {
+        if (presence == null) {
+            presence = new Presence();
+        }
+        return presence;
     }
 
     /** The client's quotas as last looked up, or null. */

@@ -89,7 +89,7 @@ public final class GroupMembershipHandlers {
 
     /** A deferred response has the subscriptions or the assignment of members, so it needs a grant when it is sent. */
     private <A> Reply<A> ifStillGranted(RequestContext context, String groupId, Reply<A> reply) {
-        return new Reply<>() {
+        return new DeferredReply<>(context, new Reply<>() {
             @Override
             public void answer(A answer) {
                 if (grants.on(context.client(), AclOperation.READ, ResourceType.GROUP, groupId) == null) {
@@ -103,7 +103,7 @@ public final class GroupMembershipHandlers {
             public void refuse(Refusal refusal) {
                 reply.refuse(refusal);
             }
-        };
+        });
     }
 
     void heartbeat(RequestContext context, HeartbeatRequest request) {

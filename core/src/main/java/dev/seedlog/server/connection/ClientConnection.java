@@ -402,6 +402,7 @@ public final class ClientConnection extends RequestOrigin implements ConnectionH
 
     private void ended() {
         closed = true;
+        presence().end();
         if (muted != null) {
             muted.stop();
         }

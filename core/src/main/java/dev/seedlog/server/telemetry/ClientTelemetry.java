@@ -16,6 +16,7 @@ import dev.seedlog.record.Codecs;
 import dev.seedlog.record.Compression;
 import dev.seedlog.record.PayloadDecompressor;
 import dev.seedlog.request.RequestContext;
+import dev.seedlog.request.RequestOrigin;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.WireFormatException;
 import dev.seedlog.wire.message.GetTelemetrySubscriptionsRequest;
@@ -116,9 +117,10 @@ public final class ClientTelemetry {
 
     private TelemetryClient client(Uuid id, RequestContext context) {
         int version = subscriptions.version();
+        RequestOrigin.Presence connection = context.connection().presence();
         TelemetryClient client = clients.remove(id);
-        if (client == null || !client.isCurrent(context.connection(), version)) {
-            client = new TelemetryClient(context.connection(), subscriptions.of(ClientAttributes.of(id, context)),
+        if (client == null || !client.isCurrent(connection, version)) {
+            client = new TelemetryClient(connection, subscriptions.of(ClientAttributes.of(id, context)),
                     version, nowMs());
         }
         if (clients.size() == MOST_CLIENTS) {

@@ -17,7 +17,7 @@ final class TelemetryClient {
     private static final int SHORTEST_EXPIRY_MS = 60_000;
     private static final int INTERVALS_TO_EXPIRY = 3;
 
-    private final RequestOrigin connection;
+    private final RequestOrigin.Presence connection;
     private final ClientSubscription subscription;
     private final int subscriptionVersion;
     private long lastRequestMs;
@@ -33,7 +33,8 @@ final class TelemetryClient {
      *
      * @param subscriptionVersion the version of the subscriptions that this one was computed from
      */
-    TelemetryClient(RequestOrigin connection, ClientSubscription subscription, int subscriptionVersion, long nowMs) {
+    TelemetryClient(RequestOrigin.Presence connection, ClientSubscription subscription, int subscriptionVersion,
+                    long nowMs) {
         this.connection = connection;
         this.subscription = subscription;
         this.subscriptionVersion = subscriptionVersion;
@@ -47,7 +48,7 @@ final class TelemetryClient {
     }
 
     /** Whether the subscription and the attributes of the client are still the same. */
-    boolean isCurrent(RequestOrigin ofRequest, int version) {
+    boolean isCurrent(RequestOrigin.Presence ofRequest, int version) {
         return connection == ofRequest && subscriptionVersion == version;
     }
 
@@ -97,7 +98,7 @@ final class TelemetryClient {
      * call, so that its last metrics are scraped.
      */
     boolean isExpired(long nowMs) {
-        boolean isGone = terminated || connection.closed();
+        boolean isGone = terminated || connection.isGone();
         boolean isExpired = isGone && wasGone || nowMs - lastRequestMs
                 > Math.max(SHORTEST_EXPIRY_MS, INTERVALS_TO_EXPIRY * (long) subscription.intervalMs());
         wasGone = isGone;

@@ -4,10 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.seedlog.env.CloseReason;
-import dev.seedlog.request.ForwardedRequest;
+import dev.seedlog.request.RequestOrigin;
 import dev.seedlog.wire.ErrorCode;
-import dev.seedlog.wire.WireMessage;
 import dev.seedlog.wire.message.PushTelemetryRequest;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -18,17 +16,7 @@ class TelemetryClientTest {
     private static final int INTERVAL_MS = 1_000;
     private static final long START_MS = -50;
 
-    private final ForwardedRequest connection = new ForwardedRequest(null, new ForwardedRequest.Sender() {
-        @Override
-        public void onResponse(WireMessage response) {
-            // There is none.
-        }
-
-        @Override
-        public void onDisconnect(CloseReason why) {
-            // The test does it.
-        }
-    });
+    private final RequestOrigin.Presence connection = new RequestOrigin.Presence();
     private final TelemetryClient client =
             new TelemetryClient(connection, new ClientSubscription(ID, List.of("*"), INTERVAL_MS), 1, START_MS);
 
@@ -77,7 +65,7 @@ class TelemetryClientTest {
         assertTrue(client.isExpired(START_MS + 60_001));
         push(60_000);
         assertFalse(client.isExpired(START_MS + 60_002));
-        connection.close(CloseReason.DONE);
+        connection.end();
         assertFalse(client.isExpired(START_MS + 60_003));
         assertTrue(client.isExpired(START_MS + 60_004));
     }

@@ -215,6 +215,20 @@ class ForwardingTest {
     }
 
     @Test
+    void theRequestOfAClientThatHasLeftDoesNotWaitForAController() {
+        start();
+        remote = null;
+        RequestContext client = new RequestContext(null, Api.CREATE_TOPICS, RequestHeader.builder().build());
+        broker.submit(env -> {
+            ask("left", channels.requests(), new ClientCall<>(CreateTopicsHandler.CALL, client),
+                    CreateTopicsRequest.builder().build());
+            client.abandon();
+        });
+        world.runFor(SECOND / 10);
+        assertEquals(List.of("left " + ErrorCode.REQUEST_TIMED_OUT), outcomes);
+    }
+
+    @Test
     void requestsDoNotWaitForOnesThatTakeLong() {
         List<RequestContext> waiting = new ArrayList<>();
         RequestHandler<DescribeQuorumRequest> slow = (context, request) -> waiting.add(context);

@@ -1,0 +1,75 @@
+package dev.seedlog.specs.broker;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.seedlog.base.BufferSlice;
+import dev.seedlog.base.Nanos;
+import dev.seedlog.wire.Api;
+import dev.seedlog.wire.UnknownTaggedField;
+import dev.seedlog.wire.message.ApiVersionsRequest;
+import dev.seedlog.wire.message.ApiVersionsResponse;
+import dev.seedlog.wire.message.FindCoordinatorRequest;
+import dev.seedlog.wire.message.FindCoordinatorResponse;
+import dev.seedlog.wire.message.GetTelemetrySubscriptionsRequest;
+import dev.seedlog.wire.message.GetTelemetrySubscriptionsResponse;
+import dev.seedlog.wire.message.JoinGroupRequest;
+import dev.seedlog.wire.message.JoinGroupResponse;
+import java.util.List;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Test;
+
+/** No account is charged for a closed connection, so the node must not keep its memory. */
+class DepartedClientsTest extends BrokerTest {
+
+    private static final int MAX_KEPT_BYTES = 16_000_000;
+    private static final int LONG_MS = 600_000;
+
+    @Test
+    void telemetryDoesNotKeepClosedConnections() {
+        String name = "a".repeat(32_000);
+        assertKeepsLittle(500, client -> {
+            client.call(Api.API_VERSIONS, 3, ApiVersionsRequest.builder().clientSoftwareName(name)
+                    .clientSoftwareVersion(name).build(), ApiVersionsResponse::read);
+            client.call(Api.GET_TELEMETRY_SUBSCRIPTIONS, 0, GetTelemetrySubscriptionsRequest.builder().build(),
+                    GetTelemetrySubscriptionsResponse::read);
+        });
+    }
+
+    @Test
+    void aRebalanceDoesNotKeepTheRequestsOfClosedConnections() {
+        client().call(Api.FIND_COORDINATOR, 2, FindCoordinatorRequest.builder().key("g").build(),
+                FindCoordinatorResponse::read);
+        world().runFor(Nanos.ofSeconds(2));
+        client().call(Api.JOIN_GROUP, 6, join("slow").build(), JoinGroupResponse::read);
+        List<UnknownTaggedField> large = List.of(new UnknownTaggedField(99, BufferSlice.of(new byte[1_000_000])));
+        int[] members = {0};
+        assertKeepsLittle(32, client -> {
+            client.send(Api.JOIN_GROUP, 6, join("member" + members[0]++).unknownTaggedFields(large).build());
+            world().runFor(Nanos.ofMillis(500));
+        });
+    }
+
+    private static JoinGroupRequest.Builder join(String instanceId) {
+        return JoinGroupRequest.builder().groupId("g").sessionTimeoutMs(LONG_MS).rebalanceTimeoutMs(LONG_MS)
+                .memberId("").groupInstanceId(instanceId).protocolType("any").protocols(List.of(
+                        JoinGroupRequest.JoinGroupRequestProtocol.builder().name("range").metadata(BufferSlice.EMPTY)
+                                .build()));
+    }
+
+    private void assertKeepsLittle(int clients, Consumer<TestClient> visit) {
+        long before = usedBytes();
+        for (int i = 0; i < clients; i++) {
+            TestClient client = connect();
+            visit.accept(client);
+            client.close();
+        }
+        world().runFor(Nanos.ofSeconds(1));
+        long keptBytes = usedBytes() - before;
+        assertTrue(keptBytes < MAX_KEPT_BYTES, keptBytes + " bytes are kept");
+    }
+
+    private static long usedBytes() {
+        System.gc();
+        return Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory();
+    }
+}
