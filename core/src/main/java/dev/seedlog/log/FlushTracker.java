@@ -38,6 +38,8 @@ public final class FlushTracker {
         STOPPED
     }
 
+    private static final int LARGE_SNAPSHOT_BYTES = 16 * 1024;
+
     private final LogState log;
     private final Runnable onFlushed;
     private final SegmentManifest manifest;
@@ -173,6 +175,11 @@ public final class FlushTracker {
                 || snapshots.get(snapshots.size() - 1).offset() != offset)) {
             snapshots.add(ProducerSnapshot.of(offset, log.producers.entries()));
         }
+    }
+
+    /** Whether the last snapshot is large and still in memory. A roll would add another one. */
+    boolean holdsLargeSnapshot() {
+        return !snapshots.isEmpty() && snapshots.get(snapshots.size() - 1).bytes().length > LARGE_SNAPSHOT_BYTES;
     }
 
     /** Writes a producer snapshot that recovery has rebuilt. */

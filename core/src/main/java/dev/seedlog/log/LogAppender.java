@@ -129,11 +129,16 @@ final class LogAppender {
         queuedEpoch = epoch;
     }
 
-    /** Rolls the active segment if the batches do not fit in it. Queued batches are written to the old one first. */
+    /**
+     * Rolls the active segment if the batches do not fit in it. Queued batches are written to the old one first. While
+     * the node cannot afford another segment, the active one grows beyond the limits of its topic.
+     */
     private void rollIfNeeded(int lengthBytes, long timestampMs, long baseOffset, long lastOffset) {
         try {
-            if (log.segments.active().shouldRoll(log.config, lengthBytes, queue.sizeBytes(), timestampMs,
-                    lastOffset)) {
+            Segment active = log.segments.active();
+            if (active.shouldRoll(log.config, lengthBytes, queue.sizeBytes(), timestampMs)
+                    && !flushes.holdsLargeSnapshot() && active.mayRoll(log.segments.size())
+                    || active.mustRoll(lengthBytes, queue.sizeBytes(), lastOffset)) {
                 write();
                 roll(lastOffset - log.logEndOffset > Integer.MAX_VALUE ? baseOffset : log.logEndOffset);
             }

@@ -7,6 +7,7 @@ import dev.seedlog.env.Faults;
 import dev.seedlog.env.Probes;
 import dev.seedlog.env.RandomSource;
 import dev.seedlog.env.ShardEnv;
+import dev.seedlog.env.Shards;
 import dev.seedlog.env.Timers;
 import dev.seedlog.log.file.DirectoryCheckpoints;
 import dev.seedlog.log.file.DirectoryHealth;
@@ -24,6 +25,7 @@ public final class LogContext {
     private final BatchScan scan;
     private final OpenLogFiles openFiles;
     private final PendingRolls rolls;
+    private final SegmentBudget segments;
     private final MetricTimer flushes;
 
     /**
@@ -42,6 +44,8 @@ public final class LogContext {
         this.scan = new BatchScan(env.faults());
         this.openFiles = new OpenLogFiles(mostOpenFiles);
         this.rolls = new PendingRolls(mostOpenFiles);
+        this.segments = new SegmentBudget(env.shards() == null ? Shards.DEFAULT_MEMORY_BYTES
+                : env.shards().memoryBytes() / env.shards().count(), env.clock());
         this.flushes = new MetricTimer(env.clock()::nanoTime);
     }
 
@@ -99,6 +103,10 @@ public final class LogContext {
     /** The rolls of the logs that are not flushed yet. */
     public PendingRolls rolls() {
         return rolls;
+    }
+
+    SegmentBudget segments() {
+        return segments;
     }
 
     OpenLogFiles openFiles() {

@@ -45,6 +45,7 @@ public final class Segment {
     private long firstBatchTimestampMs = RecordBatch.NO_TIMESTAMP;
     private boolean firstBatchTimestampKnown;
     private boolean transactionsLost;
+    private boolean closed;
 
     private Segment(LogContext context, String directory, long baseOffset, LogConfig config, OpenMode mode,
                     String ending) {
@@ -59,6 +60,7 @@ public final class Segment {
         this.timeIndex = new TimeIndex(context, path(LogFileNames.TIME_INDEX), baseOffset,
                 config.segmentIndexBytes());
         this.transactionIndex = new TransactionIndex(context, path(LogFileNames.TXN_INDEX), baseOffset);
+        context.segments().addSegments(1);
         this.createdMs = context.clock().epochMillis();
         this.maxTimestampOffset = baseOffset;
         this.rollJitterMs = config.segmentJitterMs() <= 0 ? 0
@@ -105,7 +107,7 @@ public final class Segment {
         Segment segment = new Segment(context, directory, baseOffset, config, OpenMode.READ_WRITE, "");
         long size = segment.file.size();
         if (size > Integer.MAX_VALUE) {
-            segment.file.close();
+            segment.close();
             throw new CorruptFileException(segment.path(LogFileNames.LOG), size + " bytes are too many");
         }
         segment.sizeBytes = (int) size;
@@ -218,16 +220,24 @@ public final class Segment {
         transactionsLost = false;
     }
 
-    /** Whether the segment must roll before batches of this size, timestamp and last offset are appended. */
-    public boolean shouldRoll(LogConfig config, int batchesBytes, int queuedBytes, long timestampMs, long lastOffset) {
-        boolean overflows = lastOffset - baseOffset > Integer.MAX_VALUE
+    /** Whether the format of the files makes the segment roll before batches of this size and last offset. */
+    public boolean mustRoll(int batchesBytes, int queuedBytes, long lastOffset) {
+        return lastOffset - baseOffset > Integer.MAX_VALUE
                 || (long) sizeBytes + queuedBytes + batchesBytes > Integer.MAX_VALUE;
-        boolean isDue = (long) sizeBytes + queuedBytes > (long) config.segmentBytes() - batchesBytes
+    }
+
+    /** Whether the topic's settings make the segment roll before batches of this size and timestamp. */
+    public boolean shouldRoll(LogConfig config, int batchesBytes, int queuedBytes, long timestampMs) {
+        return (long) sizeBytes + queuedBytes > (long) config.segmentBytes() - batchesBytes
                 && sizeBytes + queuedBytes > 0
                 || context.faults().at("log.roll")
                 || sizeBytes > 0 && waitedMs(timestampMs) > config.segmentMs() - rollJitterMs
                 || offsetIndex.isFull() || timeIndex.isFull();
-        return overflows || isDue && context.rolls().hasRoom();
+    }
+
+    /** Whether the shard has descriptors and heap for another segment of a log with so many. */
+    public boolean mayRoll(int segmentsOfLog) {
+        return context.rolls().hasRoom() && context.segments().admitsRoll(sizeBytes, segmentsOfLog);
     }
 
     private long waitedMs(long timestampMs) {
@@ -438,6 +448,8 @@ public final class Segment {
 
     /** Closes the files. */
     public void close() {
+        context.segments().addSegments(closed ? 0 : -1);
+        closed = true;
         file.close();
         offsetIndex.close();
         timeIndex.close();
