@@ -12,6 +12,8 @@ import dev.seedlog.wire.message.ApiVersionsRequest;
 import dev.seedlog.wire.message.ApiVersionsResponse;
 import dev.seedlog.wire.message.ListGroupsRequest;
 import dev.seedlog.wire.message.ListGroupsResponse;
+import dev.seedlog.wire.message.MetadataRequest;
+import dev.seedlog.wire.message.MetadataResponse;
 import dev.seedlog.wire.message.SaslAuthenticateRequest;
 import dev.seedlog.wire.message.SaslAuthenticateResponse;
 import dev.seedlog.wire.message.SaslHandshakeRequest;
@@ -191,6 +193,22 @@ class SaslLoginTest extends BrokerTest {
         assertTrue(unfinished.stream().filter(each -> !each.closed()).count() <= 4L * shards());
         assertTrue(isServed(client()));
         assertEquals(0, login(connect(), "bob", "other").errorCode());
+    }
+
+    @Test
+    void theDecisionsAboutDeniedNamesStayWithinAPartOfTheBudget() {
+        restartWith("socket.request.max.bytes", "1000000", "queued.max.request.bytes", "1000000", "super.users",
+                "User:ANONYMOUS", "authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer");
+        login(client(), "alice", "secret");
+        String used = "kafka.network:type=SocketServer,name=MemoryPoolUsed";
+        double before = metrics().get(used);
+        for (int i = 0; i < 30; i++) {
+            client().call(Api.METADATA, 4, MetadataRequest.builder().topics(List.of(MetadataRequest
+                    .MetadataRequestTopic.builder().name(i + "x".repeat(5_000)).build())).build(),
+                    MetadataResponse::read);
+            assertTrue(i > 0 || metrics().get(used) > before + 5_000, "a decision is charged");
+        }
+        assertTrue(metrics().get(used) < before + 100_000);
     }
 
     @Test
