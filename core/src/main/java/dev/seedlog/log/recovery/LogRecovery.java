@@ -32,7 +32,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Recovery deletes no valid batch, except below the log start. Valid batches after the log's end are set aside
  * ({@link DamagedTail}). If records are missing that a crash cannot take, the broker registers as one that lost data
- * ({@link MissingRecords}).
+ * ({@link MissingRecords}, {@link MissingSegments}).
  */
 public final class LogRecovery {
 

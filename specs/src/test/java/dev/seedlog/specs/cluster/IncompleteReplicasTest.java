@@ -185,6 +185,19 @@ class IncompleteReplicasTest {
     }
 
     @Test
+    void aLogWithAHoleAndAShorterOneCompleteEachOther() {
+        SimTopic topic = filledTopic(Map.of(), 1, 2);
+        stop(2);
+        topic.produceAll(1, 6);
+        stop(1);
+        make(Mistake.MIDDLE_SEGMENT);
+        start(1);
+        start(2);
+        topic.awaitLeader(3, 2);
+        assertBothHaveAllRecords(topic);
+    }
+
+    @Test
     void anOperatorCanElectTheIncompleteReplica() {
         SimTopic topic = filledTopic(Map.of(), 1, 2);
         stop(2);
