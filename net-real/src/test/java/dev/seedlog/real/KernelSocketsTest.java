@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.seedlog.base.BufferSlice;
 import dev.seedlog.base.HostPort;
 import dev.seedlog.env.CloseReason;
+import dev.seedlog.env.Connection;
 import dev.seedlog.env.DiskFile;
 import dev.seedlog.env.FileRegion;
 import dev.seedlog.env.NetworkException;
@@ -153,6 +154,29 @@ class KernelSocketsTest extends WorldTest {
         }
         assertEquals(1, serverEnd.arrivals());
         assertEquals(List.of(), serverEnd.closings());
+    }
+
+    @Test
+    void onlyTheNewestClosedConnectionsWaitForPeersThatDoNotRead() throws IOException {
+        int answerBytes = 8_000_000;
+        byte[] answer = new byte[answerBytes];
+        try (Socket first = client(4096)) {
+            run(server, env -> {
+                serverEnd.connection().trySend(message(answer));
+                serverEnd.connection().closeAfterSends(CloseReason.AUTHENTICATION_FAILED);
+            });
+            List<Socket> later = new ArrayList<>();
+            for (int i = 0; i < 16; i++) {
+                Connection before = serverEnd.connection();
+                later.add(new Socket(first.getInetAddress(), first.getPort()));
+                world().runUntil("it was accepted", () -> serverEnd.connection() != before);
+                run(server, env -> serverEnd.connection().closeAfterSends(CloseReason.AUTHENTICATION_FAILED));
+            }
+            assertTrue(first.getInputStream().readNBytes(answerBytes).length < answerBytes);
+            for (Socket socket : later) {
+                socket.close();
+            }
+        }
     }
 
     @Test

@@ -17,6 +17,7 @@ import dev.seedlog.env.contract.WorldTest;
 import dev.seedlog.real.network.SocketSettings;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.util.ArrayList;
 import java.util.List;
@@ -203,6 +204,31 @@ class TlsHandshakeTest extends WorldTest {
             });
         }
         world().runUntil("it was refused", serverEnd::closed);
+        assertEquals(List.of(CloseReason.TLS_FAILED), serverEnd.closings());
+    }
+
+    @Test
+    void aPeerThatRequestsNewKeysWithoutReadingThemIsRejected() throws Exception {
+        RealTestNode small = (RealTestNode) world().node();
+        small.start(RealNodeOptions.named("small").withSockets(new SocketSettings(4096, -1, 50)), (env, control) -> {
+            env.network().useTls(TLS, certificates.config(certificates.node()));
+            control.ready(env.network().listen(new HostPort("127.0.0.1", 0), TLS, serverEnd::accepted).boundTo());
+            return new QuietProgram(env, control);
+        });
+        world().runUntil("it is ready", () -> small.bootstrap() != null);
+        SSLContext trusting = SSLContext.getInstance("TLS");
+        trusting.init(null, new TrustManager[] {new TrustsAll()}, null);
+        try (Socket plain = new Socket()) {
+            plain.setReceiveBufferSize(4096);
+            plain.connect(new InetSocketAddress("127.0.0.1", small.bootstrap().port()));
+            SSLSocket socket = (SSLSocket) trusting.getSocketFactory()
+                    .createSocket(plain, "127.0.0.1", plain.getPort(), false);
+            // With TLS 1.3, each call after the first sends a KeyUpdate that asks for one of the peer.
+            for (int i = 0; i < 10_000 && !serverEnd.closed(); i++) {
+                socket.startHandshake();
+            }
+            world().runUntil("it was refused", serverEnd::closed);
+        }
         assertEquals(List.of(CloseReason.TLS_FAILED), serverEnd.closings());
     }
 

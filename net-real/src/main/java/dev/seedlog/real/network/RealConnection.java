@@ -171,7 +171,7 @@ class RealConnection implements Connection, SelectableConnection {
             return;
         }
         silent = true;
-        sockets.closingBegins();
+        sockets.closingBegins(this, why);
         armCloseTimer(DRAIN_NANOS);
         if (state == ConnectionState.OPEN) {
             become(ConnectionState.DRAINING);
@@ -188,7 +188,7 @@ class RealConnection implements Connection, SelectableConnection {
             become(ConnectionState.CLOSED);
             letGo();
             if (wasClosing) {
-                sockets.closingEnds();
+                sockets.closingEnds(this);
             }
         }
     }

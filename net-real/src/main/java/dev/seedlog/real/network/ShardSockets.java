@@ -1,6 +1,7 @@
 package dev.seedlog.real.network;
 
 import dev.seedlog.base.RepeatedEvents;
+import dev.seedlog.env.CloseReason;
 import dev.seedlog.env.Timers;
 import dev.seedlog.real.base.Inbox;
 import java.io.IOException;
@@ -12,7 +13,9 @@ import java.nio.channels.Selector;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -21,6 +24,11 @@ import org.slf4j.LoggerFactory;
 public final class ShardSockets {
 
     private static final Logger LOG = LoggerFactory.getLogger(ShardSockets.class);
+    /**
+     * The limit of closed connections that still send. Each has a descriptor and a send queue that no budget counts,
+     * and a client without a password gets one for each failed login.
+     */
+    private static final int MAX_CLOSING = 16;
 
     private final Selector selector;
     private final Inbox inbox;
@@ -45,6 +53,8 @@ public final class ShardSockets {
     private boolean inInput;
     private long turn;
     private int closing;
+    /** The closing connections that may be given up, the oldest first. */
+    private final Set<SelectableConnection> expendable = new LinkedHashSet<>();
 
     /**
      * Creates the sockets of a shard.
@@ -166,11 +176,15 @@ public final class ShardSockets {
         starved.add(connection);
     }
 
-    void closingBegins() {
+    void closingBegins(SelectableConnection connection, CloseReason why) {
         closing++;
+        if (why != CloseReason.SHUTDOWN && expendable.add(connection) && expendable.size() > MAX_CLOSING) {
+            expendable.iterator().next().abandon();
+        }
     }
 
-    void closingEnds() {
+    void closingEnds(SelectableConnection connection) {
+        expendable.remove(connection);
         closing--;
     }
 

@@ -28,6 +28,8 @@ final class TlsSession implements SocketOutput {
     private static final String LATEST = "TLSv1.3";
     /** The limit for a file region in one turn, so that other connections get their share. */
     private static final int TRANSFER_BYTES = 1024 * 1024;
+    /** The limit for unsent bytes. Messages of the handler never reach it, because they wait in its own queue. */
+    private static final int MAX_UNSENT_BYTES = 256 * 1024;
 
     private final ShardSockets sockets;
     private final ReceiveSlab slab;
@@ -164,6 +166,9 @@ final class TlsSession implements SocketOutput {
             }
             refuseRenegotiation(result);
             advance();
+            if (unsent.queuedBytes() > MAX_UNSENT_BYTES) {
+                throw new SSLException("the peer requests new keys again and again, and does not read them");
+            }
         }
         slab.filled();
         return first.position() - from;
