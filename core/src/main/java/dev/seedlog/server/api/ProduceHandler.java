@@ -77,7 +77,7 @@ final class ProduceHandler {
         if (answer.acks == null) {
             return answer.pending.addRefused(ErrorCode.INVALID_REQUIRED_ACKS, null);
         }
-        if (name != null && InternalTopics.contains(name) && !ADMIN_CLIENT.equals(answer.context.clientId())) {
+        if (name != null && InternalTopics.contains(name) && !mayWriteInternalTopics(answer.context)) {
             return answer.pending.addRefused(ErrorCode.INVALID_TOPIC_EXCEPTION,
                     "Cannot append to internal topic " + name);
         }
@@ -106,6 +106,15 @@ final class ProduceHandler {
                     "the request has records of a transaction, but no transactional id");
         }
         return answer.appendOrDefer(answer.parts.size(), grant, replica.leader(), records, null);
+    }
+
+    /**
+     * Any client can choose its id, and WRITE on all topics is a common ACL. Unlike Kafka, this also takes ALTER on the
+     * cluster, because coordinators load forged records without a budget.
+     */
+    private boolean mayWriteInternalTopics(RequestContext context) {
+        return ADMIN_CLIENT.equals(context.clientId())
+                && lookup.grants().onCluster(context.client(), AclOperation.ALTER) != null;
     }
 
     private static ProduceResponse.PartitionProduceResponse withLeader(

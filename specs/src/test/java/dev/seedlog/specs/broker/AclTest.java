@@ -142,6 +142,23 @@ class AclTest extends BrokerTest {
         assertEquals(0, produce(alice, "a").get(0));
     }
 
+    /** A forged record can be far larger than a coordinator's budget, and is loaded at each start. */
+    @Test
+    void writingToAnInternalTopicNeedsAlterOnTheCluster() {
+        restartWith("authorizer.class.name", AUTHORIZER, "super.users", "User:admin;User:ANONYMOUS");
+        TestClient admin = login("admin");
+        assertEquals(0, create(admin, "__transaction_state"));
+        allow(admin, "*", WRITE);
+        assertEquals(ErrorCode.INVALID_TOPIC_EXCEPTION.code(), produceAsTool(login("alice")));
+        assertEquals(0, produceAsTool(admin));
+    }
+
+    private static int produceAsTool(TestClient client) {
+        client.sendAs("__admin_client", Api.PRODUCE, 9,
+                DataPath.produceRequest("__transaction_state", Uuid.ZERO, 0, DataPath.ALL, DataPath.batch(1)));
+        return DataPath.only(client.answer(Api.PRODUCE, 9, ProduceResponse::read)).errorCode();
+    }
+
     private List<Integer> produce(TestClient client, String... topics) {
         return client.call(Api.PRODUCE, 9, ProduceRequest.builder().acks((short) -1).timeoutMs(1_000)
                 .topicData(Arrays.stream(topics).map(topic -> ProduceRequest.TopicProduceData.builder()
