@@ -59,7 +59,7 @@ final class DataApis {
         this.telemetry = new ClientTelemetry(env, metadata, data.codecs(),
                 node.config().getInt(BrokerConfigKeys.TELEMETRY_MAX_BYTES));
         this.fetches = new ShardFetches(post, new PartitionOwnership(owners, metadata), reader, sessions, env.clock(),
-                failures);
+                env.timers(), failures);
         this.authorizer = authorizer;
         this.fetchMaxBytes = node.config().getInt(BrokerConfigKeys.FETCH_MAX_BYTES);
     }

@@ -49,6 +49,7 @@ public final class PendingFetch implements Waiter {
     private int missingResults;
     private long otherShardsNanos;
     private Timer wait;
+    private Rereads rereads;
     private boolean reading;
     private boolean done;
 
@@ -140,6 +141,7 @@ public final class PendingFetch implements Waiter {
             resume(true);
         });
         wait.startIn(Nanos.ofMillis(waitMs));
+        rereads = new Rereads(timers, () -> resume(false));
         session.await(this);
         return true;
     }
@@ -163,7 +165,7 @@ public final class PendingFetch implements Waiter {
     public void moved(ServedPartition partition) {
         // A read can take a directory offline, which ends leader epochs. The read itself reports the error.
         if (!reading) {
-            resume(false);
+            rereads.request();
         }
     }
 
@@ -235,6 +237,7 @@ public final class PendingFetch implements Waiter {
         done = true;
         if (wait != null) {
             wait.stop();
+            rereads.stop();
         }
         others.forEach(OtherShard::cancel);
     }

@@ -2,6 +2,7 @@ package dev.seedlog.replica.fetch;
 
 import dev.seedlog.env.Clock;
 import dev.seedlog.env.RequestFailures;
+import dev.seedlog.env.Timers;
 import dev.seedlog.env.WorkTime;
 import dev.seedlog.replica.served.ServedPartition;
 import dev.seedlog.replica.served.Waiter;
@@ -19,15 +20,17 @@ public final class ShardFetch implements Waiter {
     private final Clock clock;
     private final RequestFailures failures;
     private final Consumer<ShardFetchResult> onResult;
+    private final Rereads rereads;
     private boolean reading;
     private boolean done;
 
     /** Creates a fetch that has just arrived. */
-    public ShardFetch(PartitionReader reader, ShardFetchRequest request, Clock clock, RequestFailures failures,
-                      Consumer<ShardFetchResult> onResult) {
+    public ShardFetch(PartitionReader reader, ShardFetchRequest request, Clock clock, Timers timers,
+                      RequestFailures failures, Consumer<ShardFetchResult> onResult) {
         this.reader = reader;
         this.request = request;
         this.clock = clock;
+        this.rereads = new Rereads(timers, this::readAgain);
         this.failures = failures;
         this.onResult = onResult;
     }
@@ -77,7 +80,13 @@ public final class ShardFetch implements Waiter {
     @Override
     public void moved(ServedPartition partition) {
         // A read can take a directory offline, which ends leader epochs. Its result contains the error.
-        if (reading) {
+        if (!reading) {
+            rereads.request();
+        }
+    }
+
+    private void readAgain() {
+        if (done) {
             return;
         }
         WorkTime time = new WorkTime(clock);

@@ -2,6 +2,7 @@ package dev.seedlog.server.shard;
 
 import dev.seedlog.env.Clock;
 import dev.seedlog.env.RequestFailures;
+import dev.seedlog.env.Timers;
 import dev.seedlog.replica.fetch.FetchSessions;
 import dev.seedlog.replica.fetch.FetchTarget;
 import dev.seedlog.replica.fetch.OtherShards;
@@ -23,6 +24,7 @@ public final class ShardFetches implements OtherShards {
     private final PartitionReader partitions;
     private final FetchSessions sessions;
     private final Clock clock;
+    private final Timers timers;
     private final RequestFailures failures;
     /** The receivers of results by request id. */
     private final Long2ObjectHashMap<Consumer<ShardFetchResult>> requested = new Long2ObjectHashMap<>();
@@ -33,12 +35,13 @@ public final class ShardFetches implements OtherShards {
 
     /** Creates it for the partitions and sessions of a shard. */
     public ShardFetches(ShardMailbox mailbox, PartitionOwnership ownership, PartitionReader partitions,
-                        FetchSessions sessions, Clock clock, RequestFailures failures) {
+                        FetchSessions sessions, Clock clock, Timers timers, RequestFailures failures) {
         this.mailbox = mailbox;
         this.ownership = ownership;
         this.partitions = partitions;
         this.sessions = sessions;
         this.clock = clock;
+        this.timers = timers;
         this.failures = failures;
         for (int i = 0; i < mailbox.count(); i++) {
             served.add(new Long2ObjectHashMap<>());
@@ -48,6 +51,7 @@ public final class ShardFetches implements OtherShards {
     /** Stops reading for other shards, because the logs are closed. */
     public void close() {
         closed = true;
+        served.forEach(ofShard -> ofShard.forEachLong((id, fetch) -> fetch.cancel()));
     }
 
     @Override
@@ -104,7 +108,7 @@ public final class ShardFetches implements OtherShards {
 
     private void serve(int from, FetchMessage.Request message) {
         long id = message.id();
-        ShardFetch fetch = new ShardFetch(partitions, message.request(), clock, failures, result -> {
+        ShardFetch fetch = new ShardFetch(partitions, message.request(), clock, timers, failures, result -> {
             if (!result.hasMore()) {
                 served.get(from).remove(id);
             }

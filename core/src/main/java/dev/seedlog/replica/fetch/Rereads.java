@@ -1,0 +1,47 @@
+package dev.seedlog.replica.fetch;
+
+import dev.seedlog.env.Timer;
+import dev.seedlog.env.Timers;
+
+/**
+ * Lets a waiting fetch read again when one of its partitions has changed. After the first few changes, all changes of a
+ * turn share one read. Each read covers all partitions, so the work would otherwise grow with the square of their
+ * number.
+ */
+final class Rereads {
+    /** Most fetches are complete after an append and the advance of the high watermark. */
+    private static final int IMMEDIATE_READS = 3;
+
+    private final Timers timers;
+    private final Runnable read;
+    private int immediateReads;
+    /** Null until a read is deferred. */
+    private Timer next;
+
+    Rereads(Timers timers, Runnable read) {
+        this.timers = timers;
+        this.read = read;
+    }
+
+    /** Reads at once, or in the next turn. */
+    void request() {
+        if (immediateReads < IMMEDIATE_READS) {
+            immediateReads++;
+            read.run();
+            return;
+        }
+        if (next == null) {
+            next = timers.create("fetch again", read);
+        }
+        if (!next.armed()) {
+            next.startIn(0);
+        }
+    }
+
+    /** Cancels a deferred read. */
+    void stop() {
+        if (next != null) {
+            next.stop();
+        }
+    }
+}
