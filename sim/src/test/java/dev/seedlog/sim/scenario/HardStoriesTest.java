@@ -202,7 +202,8 @@ class HardStoriesTest {
             // The first one leads again, and replicates only the record of its first epoch to the third.
             first.slowLinkTo(third, 600);
             first.heal();
-            t.expectController(first).runFor(1_500);
+            // The announcement, the response to the history check, and the record take 600 ms each.
+            t.expectController(first).runFor(2_100);
             first.kill();
             // The record of the second one has a later epoch, so it is elected.
             second.slowLinkTo(third, 1);
