@@ -105,7 +105,7 @@ enum Mutant {
             Trait.ofQuorum(FaultKind.CONTROLLER_CHAIN, 600)),
     /** A quorum leader commits records of an earlier epoch by counting replicas (Raft 5.4.2). */
     EARLIER_EPOCH_COUNTED(ClusterBug.EARLIER_EPOCH_COUNTED.bug(),
-            new Trait(FaultKind.CONTROLLER_CHAIN, 1_000, "node-failed", "stale-position"));
+            new Trait(FaultKind.CONTROLLER_CHAIN, 1_000, "node-failed", "node-exit", "stale-position"));
 
     /**
      * The expected effect of a bug.
@@ -142,7 +142,7 @@ enum Mutant {
 
         /** The metadata logs of controllers differ, and the one that detects it stops. */
         private static Trait ofQuorum(FaultKind shownBy, int mostSeeds) {
-            return new Trait(shownBy, mostSeeds, "node-failed");
+            return new Trait(shownBy, mostSeeds, "node-failed", "node-exit");
         }
     }
 
