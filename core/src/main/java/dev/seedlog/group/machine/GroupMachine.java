@@ -17,7 +17,6 @@ import dev.seedlog.machine.CoordinatorMachine;
 import dev.seedlog.machine.Decision;
 import dev.seedlog.machine.DecisionBuilder;
 import dev.seedlog.machine.DecisionPoint;
-import dev.seedlog.machine.Growth;
 import dev.seedlog.machine.MachineTimers;
 import dev.seedlog.machine.Producer;
 import dev.seedlog.machine.StateBudget;
@@ -55,7 +54,7 @@ public final class GroupMachine implements CoordinatorMachine<GroupRecord> {
     private final PendingOffsets pending = new PendingOffsets();
     private final OffsetFetch offsetFetch = new OffsetFetch(offsets, pending);
     private final GroupExpiration expiration;
-    private final StateBudget budget;
+    private final GroupBudget budget;
 
     /**
      * Creates it without groups.
@@ -65,10 +64,10 @@ public final class GroupMachine implements CoordinatorMachine<GroupRecord> {
      * @param budget limits the size of each partition's groups and offsets
      */
     public GroupMachine(GroupConfig config, RandomSource random, GroupCoordinatorMetrics metrics, StateBudget budget) {
-        this.budget = budget;
         groups = new ClassicGroups(config, random, timers, metrics);
         offsetCommit = new OffsetCommit(config, metrics);
         expiration = new GroupExpiration(config, groups, offsets, pending, timers, metrics);
+        this.budget = new GroupBudget(groups, offsets, pending, budget);
     }
 
     /** JoinGroup. The response waits for the next generation. */
@@ -163,27 +162,12 @@ public final class GroupMachine implements CoordinatorMachine<GroupRecord> {
 
     @Override
     public long sizeBytes() {
-        return groups.sizeBytes() + offsets.sizeBytes() + pending.sizeBytes();
+        return budget.sizeBytes();
     }
 
     @Override
     public void admit(Decision<GroupRecord, ?> decision) {
-        Growth growth = Growth.of(decision, this::growth);
-        if (growth.isNewEntry() && !decision.records().isEmpty()
-                && decision.records().get(0).key() instanceof OffsetCommitKey first) {
-            growth = growth.plus(groups.growthByOffset(first.group()));
-        }
-        budget.admit(sizeBytes(), growth);
-    }
-
-    /** The record of a group adds nothing to the volatile change that it comes with. */
-    private Growth growth(GroupRecord record) {
-        if (!(record.key() instanceof OffsetCommitKey key && record.value() instanceof OffsetCommitValue value)) {
-            return Growth.NONE;
-        }
-        long committedBytes = offsets.sizeBytes(key);
-        return Growth.between(committedBytes, record.producer() == null ? OffsetStore.sizeBytes(key, value.metadata())
-                : committedBytes + PendingOffsets.sizeBytes(key, value));
+        budget.admit(decision);
     }
 
     @Override

@@ -1,0 +1,38 @@
+package dev.seedlog.group.machine;
+
+import dev.seedlog.group.GroupRecord;
+import dev.seedlog.group.classic.ClassicGroups;
+import dev.seedlog.group.offsets.OffsetStore;
+import dev.seedlog.group.offsets.PendingOffsets;
+import dev.seedlog.machine.Decision;
+import dev.seedlog.machine.Growth;
+import dev.seedlog.machine.StateBudget;
+import dev.seedlog.wire.coordinator.OffsetCommitKey;
+import dev.seedlog.wire.coordinator.OffsetCommitValue;
+
+/** Checks the decisions of a {@link GroupMachine} against the limit for its groups and offsets. */
+record GroupBudget(ClassicGroups groups, OffsetStore offsets, PendingOffsets pending, StateBudget budget) {
+
+    long sizeBytes() {
+        return groups.sizeBytes() + offsets.sizeBytes() + pending.sizeBytes();
+    }
+
+    void admit(Decision<GroupRecord, ?> decision) {
+        Growth growth = Growth.of(decision, this::growth);
+        if (growth.isNewEntry() && !decision.records().isEmpty()
+                && decision.records().get(0).key() instanceof OffsetCommitKey first) {
+            growth = growth.plus(groups.growthByOffset(first.group()));
+        }
+        budget.admit(sizeBytes(), growth);
+    }
+
+    /** The record of a group adds nothing to the volatile change that it comes with. */
+    private Growth growth(GroupRecord record) {
+        if (!(record.key() instanceof OffsetCommitKey key && record.value() instanceof OffsetCommitValue value)) {
+            return Growth.NONE;
+        }
+        long committedBytes = offsets.sizeBytes(key);
+        return Growth.between(committedBytes, record.producer() == null ? OffsetStore.sizeBytes(key, value.metadata())
+                : committedBytes + PendingOffsets.sizeBytes(key, value));
+    }
+}
