@@ -214,7 +214,7 @@ public final class BatchBuilder {
         int sizeBytes = compression == Compression.NONE ? position : packedPosition;
         if (sizeBytes > maxSizeBytes) {
             throw new BadBatchException(BatchError.TOO_LARGE, "the batch has more than the " + maxSizeBytes
-                    + " bytes that it may have as the topic stores it (max.message.bytes)");
+                    + " bytes that it may have as the topic stores it (max.message.bytes, or the heap)");
         }
         return sizeBytes;
     }

@@ -12,6 +12,9 @@ import java.util.TreeMap;
  */
 public final class Codecs implements AutoCloseable {
 
+    /** A compressor has native memory, and the owner of a topic can choose from 131,000 levels of zstd. */
+    static final int MAX_LEVELS = 4;
+
     private final CodecInstances instances;
     private final int maxBlockBytes;
     private final Map<Compression, Decompressor> decompressors = new EnumMap<>(Compression.class);
@@ -27,7 +30,8 @@ public final class Codecs implements AutoCloseable {
     /**
      * Codecs with these implementations.
      *
-     * @param maxBlockBytes the limit for a decompressed block of snappy, whose format has none
+     * @param maxBlockBytes the limit for a decompressed block of snappy, whose format has none; a rewritten
+     *     batch may have twice that size
      */
     public Codecs(CodecInstances instances, int maxBlockBytes) {
         this.maxBlockBytes = maxBlockBytes;
@@ -49,6 +53,11 @@ public final class Codecs implements AutoCloseable {
         return second;
     }
 
+    /** The limit for the result of a rewrite, which is in memory. It is independent of what a topic allows. */
+    public int maxRewrittenBytes() {
+        return (int) Math.min(Integer.MAX_VALUE, 2L * maxBlockBytes);
+    }
+
     Decompressor decompressor(Compression compression) {
         Decompressor decompressor = decompressors.get(compression);
         if (decompressor == null) {
@@ -66,6 +75,10 @@ public final class Codecs implements AutoCloseable {
         }
         Compressor compressor = byLevel.get(level);
         if (compressor == null) {
+            if (byLevel.size() == MAX_LEVELS) {
+                byLevel.values().forEach(Compressor::close);
+                byLevel.clear();
+            }
             compressor = newCompressor(compression, level);
             byLevel.put(level, compressor);
         }

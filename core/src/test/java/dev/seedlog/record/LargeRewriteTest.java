@@ -2,6 +2,7 @@ package dev.seedlog.record;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -50,6 +51,28 @@ class LargeRewriteTest {
                 () -> rewriter.rewrite(small, Compression.NONE, MAX_BATCH_BYTES));
         assertLittleAllocatedSince(before);
         assertEquals(BatchError.TOO_LARGE, refusal.error());
+    }
+
+    @Test
+    void theMemoryLimitsARewriteWhateverTheTopicAllows() {
+        try (Codecs codecs = new Codecs(CodecInstances.pureJava(), MAX_BATCH_BYTES)) {
+            BatchRewriter limited = new BatchRewriter(codecs, CompressionLevels.DEFAULT,
+                    RecordReader.DEFAULT_MAX_DECOMPRESSED_BYTES);
+            BadBatchException rejection = assertThrows(BadBatchException.class,
+                    () -> limited.rewrite(small, Compression.NONE, Integer.MAX_VALUE));
+            assertEquals(BatchError.TOO_LARGE, rejection.error());
+        }
+    }
+
+    @Test
+    void compressorsOfEarlierLevelsAreReleased() {
+        try (Codecs codecs = new Codecs(CodecInstances.pureJava())) {
+            Compressor first = codecs.compressor(Compression.ZSTD, 1);
+            for (int level = 1; level <= Codecs.MAX_LEVELS; level++) {
+                codecs.compressor(Compression.ZSTD, -level);
+            }
+            assertNotSame(first, codecs.compressor(Compression.ZSTD, 1));
+        }
     }
 
     private static void assertLittleAllocatedSince(long before) {

@@ -34,7 +34,7 @@ final class BatchFilter {
      * A rewritten batch may have twice its size, or this size. A producer can choose a compression that makes the batch
      * a hundred times smaller than ours does.
      */
-    private static final int ALWAYS_ALLOWED_BYTES = 16 * 1024 * 1024;
+    private static final int MIN_ALLOWED_BYTES = 16 * 1024 * 1024;
 
     /** The work on the current batch. */
     private enum Step {
@@ -205,8 +205,9 @@ final class BatchFilter {
     }
 
     private void beginRewrite(RecordBatch batch, boolean newHorizon) {
+        long allowedBytes = Math.max(MIN_ALLOWED_BYTES, 2L * batch.sizeBytes());
         builder.begin(batch.baseOffset(), Compression.forId(batch.compressionId()))
-                .maxSize((int) Math.min(Integer.MAX_VALUE, Math.max(ALWAYS_ALLOWED_BYTES, 2L * batch.sizeBytes())))
+                .maxSize((int) Math.min(allowedBytes, codecs.maxRewrittenBytes()))
                 .leaderEpoch(batch.partitionLeaderEpoch())
                 .producer(batch.producerId(), batch.producerEpoch(), batch.baseSequence())
                 .transactional(batch.isTransactional())

@@ -51,7 +51,7 @@ public final class CompactedLog {
     }
 
     public final LogWorld world;
-    final Codecs codecs = new Codecs(CodecInstances.pureJava());
+    Codecs codecs = new Codecs(CodecInstances.pureJava());
     private final BatchBuilder builder = new BatchBuilder(codecs, CompressionLevels.DEFAULT);
     private final RecordReader reader = new RecordReader(codecs, RecordReader.DEFAULT_MAX_DECOMPRESSED_BYTES);
     public PartitionLog log;

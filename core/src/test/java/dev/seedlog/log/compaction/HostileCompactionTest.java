@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.github.luben.zstd.ZstdCompressCtx;
 import dev.seedlog.base.BufferSlice;
 import dev.seedlog.record.BatchBuilder;
+import dev.seedlog.record.CodecInstances;
+import dev.seedlog.record.Codecs;
 import dev.seedlog.record.Compression;
 import dev.seedlog.record.CompressionLevels;
 import dev.seedlog.record.MutableRecordBatch;
@@ -59,6 +61,21 @@ class HostileCompactionTest {
     void aBatchThatOurCompressionWouldBlowUpIsNotRewritten() {
         allowSegmentsOf(4 << 20);
         compacted.put(batchWithDistantRepetitions());
+        allowSegmentsOf(600);
+        compacted.roll();
+        long sizeBytes = compacted.log.sizeBytes();
+
+        compacted.clean();
+
+        assertEquals(sizeBytes, compacted.log.sizeBytes());
+    }
+
+    @Test
+    void aBatchAboveTheMemoryLimitIsNotRewritten() {
+        compacted.codecs = new Codecs(CodecInstances.pureJava(), 1 << 16);
+        compacted.startCleaner();
+        allowSegmentsOf(4 << 20);
+        compacted.put("a=old", "b=" + "x".repeat(1 << 18), "a=new");
         allowSegmentsOf(600);
         compacted.roll();
         long sizeBytes = compacted.log.sizeBytes();
