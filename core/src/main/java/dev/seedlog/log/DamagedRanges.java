@@ -29,6 +29,7 @@ public final class DamagedRanges {
 
     private static final Logger LOGGER = LoggerFactory.getLogger(DamagedRanges.class);
     private static final int MAX_SUSPICIONS = 16;
+    private static final long SUSPECT_AGAIN_NANOS = 60_000_000_000L;
 
     private final LogContext context;
     private final TopicPartition partition;
@@ -40,6 +41,8 @@ public final class DamagedRanges {
     private List<DamageMarker> markers = List.of();
     private List<Suspicion> suspicions = List.of();
     private long firstUndecidedOffset = Long.MAX_VALUE;
+    private Segment lastSuspected;
+    private long lastSuspectedNanos;
     private boolean overwriting;
     private Runnable onSuspected = () -> { };
     private Runnable onChanged = () -> { };
@@ -89,10 +92,16 @@ public final class DamagedRanges {
         }
     }
 
-    /** Has the segment verified that an error names, if it names one. */
+    /**
+     * Has the segment verified that an error names, if it names one. Errors that go on without damage, as with a wrong
+     * index, cause one verification a minute.
+     */
     public void suspect(CorruptFileException error) {
         Segment segment = segmentNamedBy(error);
-        if (segment != null) {
+        long nowNanos = context.clock().nanoTime();
+        if (segment != null && (segment != lastSuspected || nowNanos - lastSuspectedNanos > SUSPECT_AGAIN_NANOS)) {
+            lastSuspected = segment;
+            lastSuspectedNanos = nowNanos;
             suspect(segment.baseOffset(), segment.sizeBytes());
         }
     }
@@ -128,6 +137,7 @@ public final class DamagedRanges {
                 partition, range, range.isHole() ? "after" : "in", segment.file().path());
         context.probes().hit("log.damage.found");
         segment.damage().add(range);
+        lastSuspected = null;
         refresh();
     }
 

@@ -23,6 +23,7 @@ public final class SegmentVerification {
     private final long endOffset;
     private final long maxEndOffset;
     private final long tornFromOffset;
+    private int maxEpoch = Integer.MAX_VALUE;
     /** The end of the valid batches so far, and their end before the last one. */
     private Boundary valid;
     private Boundary validBeforeLast;
@@ -47,7 +48,13 @@ public final class SegmentVerification {
     /** Verifies a segment of a loaded log, from the batch before {@code offset} on. */
     static SegmentVerification from(LogState log, Segment segment, long offset) {
         int position = offset <= segment.baseOffset() ? 0 : segment.positionBefore(offset - 1);
-        return new SegmentVerification(log, segment, position, log.logEndOffset, Long.MAX_VALUE);
+        SegmentVerification verification =
+                new SegmentVerification(log, segment, position, log.logEndOffset, Long.MAX_VALUE);
+        // The files may still have truncated batches, whose epochs are forgotten.
+        if (log.epochs.latestEpoch() >= 0 && !log.truncationDeferred) {
+            verification.maxEpoch = log.epochs.latestEpoch();
+        }
+        return verification;
     }
 
     /**
@@ -92,8 +99,12 @@ public final class SegmentVerification {
 
     private boolean isValid(BatchScan scan) {
         RecordBatch batch = scan.batch();
-        return batch.baseOffset() >= valid.offset && batch.nextOffset() <= maxEndOffset
-                && batch.partitionLeaderEpoch() >= valid.epoch && scan.isCrcValid();
+        return batch.baseOffset() >= valid.offset && batch.partitionLeaderEpoch() >= valid.epoch && isInBounds(batch)
+                && scan.isCrcValid();
+    }
+
+    private boolean isInBounds(RecordBatch batch) {
+        return batch.nextOffset() <= maxEndOffset && batch.partitionLeaderEpoch() <= maxEpoch;
     }
 
     /** Starts a damaged range at the scan's position; true if the verification ends instead. */
@@ -121,7 +132,7 @@ public final class SegmentVerification {
         if (scan.isCrcValid()) {
             problem = "offset " + scan.batch().baseOffset() + " or leader epoch " + scan.batch().partitionLeaderEpoch()
                     + " is out of order";
-            boolean contradictsLast = scan.batch().nextOffset() <= maxEndOffset && validBeforeLast != null;
+            boolean contradictsLast = isInBounds(scan.batch()) && validBeforeLast != null;
             valid = contradictsLast ? validBeforeLast : valid;
         }
         // The declared end is tried first, because a search could find a batch that is the value of a record.

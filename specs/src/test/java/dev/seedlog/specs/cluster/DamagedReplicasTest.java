@@ -25,6 +25,8 @@ class DamagedReplicasTest {
     private static final String VERIFIED = "kafka.log:type=LogScrubber,name=VerifiedBytesPerSec";
     private static final int BATCHES = 20;
     private static final int SEGMENT_BATCHES = 5;
+    private static final int IN_LEADER_EPOCH = 15;
+    private static final int IN_MAGIC = 16;
     private static final int IN_RECORD = 75;
 
     private final SimCluster cluster = new SimCluster(1, SimOptions.calm(), "broker", "broker", "broker", "controller")
@@ -79,6 +81,10 @@ class DamagedReplicasTest {
         return disk(broker).names(LOG, false).stream().filter(name -> name.endsWith(suffix)).toList();
     }
 
+    private long setAsideBytes(int broker) {
+        return files(broker, LogFileNames.STRAY).stream().mapToLong(name -> disk(broker).size(LOG + "/" + name)).sum();
+    }
+
     /** The bytes of all segments. */
     private byte[] records(int broker) {
         byte[] all = new byte[0];
@@ -105,17 +111,24 @@ class DamagedReplicasTest {
 
     /** The positions are in the base offset, the length, the leader epoch, the magic, the checksum and the record. */
     @ParameterizedTest
-    @ValueSource(ints = {7, 11, 15, 16, 18, IN_RECORD})
+    @ValueSource(ints = {7, 11, IN_LEADER_EPOCH, IN_MAGIC, 18, IN_RECORD})
     void aLeaderResignsAndFetchesOnlyTheDamagedBatches(int positionInBatch) {
         startScrubbing(1, 2, 3);
         flip(1, 7, positionInBatch);
 
         topic.awaitLeader(2, 2);
         awaitRepaired(1, 2, 3);
-        List<String> setAside = files(1, LogFileNames.STRAY);
-        assertEquals(1, setAside.size());
-        assertTrue(disk(1).size(LOG + "/" + setAside.get(0)) <= 2 * batchBytes);
+        assertTrue(List.of(1L, 2L).contains(setAsideBytes(1) / batchBytes));
         assertEquals(List.of(), files(1, "seedlog_damaged"));
+    }
+
+    /** No later batch of the segment contradicts it, and a follower would wait for that epoch for ever. */
+    @Test
+    void aLeaderEpochFromTheFutureIsDamage() {
+        startScrubbing(1, 2, 3);
+        flip(1, 9, IN_LEADER_EPOCH);
+
+        awaitRepaired(1, 2, 3);
     }
 
     @Test
@@ -128,6 +141,51 @@ class DamagedReplicasTest {
         startAgain(3);
 
         awaitRepaired(1, 2, 3);
+    }
+
+    @Test
+    void damageThatAReadMeetsIsRepaired() {
+        start("delete", 1, 2, 3);
+        flip(1, 7, IN_MAGIC);
+
+        assertEquals(ErrorCode.KAFKA_STORAGE_ERROR.code(), fetch(1, 8).errorCode());
+        awaitRepaired(1, 2, 3);
+    }
+
+    @Test
+    void damageThatAMoveMeetsIsRepaired() {
+        cluster.withOfBrokers("log.dirs", "/data,/more");
+        cluster.members.forEach(node -> node.machine().disk().provide("/more"));
+        start("delete", 1, 2, 3);
+        flip(3, 7, IN_RECORD);
+        topic.moveTo(3, "/more");
+
+        cluster.await("the log has moved", () -> disk(3).names("/more", true).contains("orders-0"));
+    }
+
+    /** All records have the same key, so compaction removes the damaged batch from the other replicas. */
+    @Test
+    void damageThatACompactionMeetsIsRepaired() {
+        cluster.with("log.cleaner.enable", "true");
+        start("compact", 1, 2, 3);
+        flip(3, 7, IN_RECORD);
+
+        cluster.awaitMetric("the damage is set aside", () -> setAsideBytes(3) > 0);
+        topic.awaitIsr(1, 1, 2, 3).produceAll(1, 2 * SEGMENT_BATCHES);
+        cluster.awaitMetric("compaction goes on", () -> records(3).length < 2 * SEGMENT_BATCHES * batchBytes);
+    }
+
+    /** The leader may still have records whose tombstones the follower has removed, so the logs are not mixed. */
+    @Test
+    void damageInTheCompactedPartFetchesTheWholeLog() {
+        cluster.with("log.cleaner.enable", "true").with("seedlog.scrub.pause.ms", "1000");
+        start("compact", 1, 2, 3);
+        cluster.world.runFor(15 * SimCluster.SECOND);
+        byte[] compacted = records(3);
+        flip(3, 0, IN_MAGIC);
+
+        cluster.awaitMetric("the log is fetched again", () -> Arrays.equals(compacted, records(3)));
+        assertEquals(compacted.length, setAsideBytes(3));
     }
 
     @Test
@@ -149,8 +207,7 @@ class DamagedReplicasTest {
         startAgain(1);
 
         awaitRepaired(1, 2, 3);
-        assertEquals(original.length - SEGMENT_BATCHES * batchBytes,
-                files(1, LogFileNames.STRAY).stream().mapToLong(name -> disk(1).size(LOG + "/" + name)).sum());
+        assertEquals(original.length - SEGMENT_BATCHES * batchBytes, setAsideBytes(1));
     }
 
     /** The hole is known from its marker at the second start, because the manifest of the segments has changed. */
