@@ -173,6 +173,11 @@ public final class DamagedRanges {
         return isFirst;
     }
 
+    /** Whether an overwrite runs. */
+    boolean isOverwriting() {
+        return overwriting;
+    }
+
     /** Notes the end of an overwrite. The listener is notified even if the range is still there. */
     void endOverwrite() {
         overwriting = false;

@@ -5,6 +5,7 @@ import dev.seedlog.env.DiskException;
 import dev.seedlog.env.DiskFile;
 import dev.seedlog.env.OpenMode;
 import dev.seedlog.log.file.LogFileNames;
+import dev.seedlog.log.segment.BatchScan;
 import dev.seedlog.log.segment.DamagedRange;
 import dev.seedlog.log.segment.Segment;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -12,7 +13,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The two ways to repair a damaged range of a log: a truncation before it, or an overwrite with the original batches.
+ * The ways to end a damaged range of a log: a truncation before it, or an overwrite with the original batches, which
+ * an operator may also do.
  *
  * <p>An overwrite begins when a copy of the damaged bytes is durable. No valid byte of the segment changes, so a crash
  * at any step leaves the range damaged or repaired, and the indexes stay right.
@@ -69,6 +71,38 @@ public final class RangeRepair {
             batches = original;
             proceed(null, this::setAside);
         }
+    }
+
+    /**
+     * Ends the range if its bytes are valid again, because an operator has restored the file in place. A larger range,
+     * or one that the producer state lacks, is only examined at the next start.
+     */
+    public void endIfRestored() {
+        if (range.isHole() || range.sizeBytes() > SegmentVerification.SLICE_BYTES || log.damage.isOverwriting()
+                || segment.damage().isSkippedByReplay()) {
+            return;
+        }
+        try {
+            if (hasValidBatches()) {
+                segment.damage().remove(range);
+                log.damage.refresh();
+            }
+        } catch (DiskException e) {
+            log.context.health().fail("reading " + log.directory, e);
+        }
+    }
+
+    private boolean hasValidBatches() {
+        BatchScan scan = log.context.scan().start(segment.file(), range.startPosition(), range.endPosition(),
+                BatchScan.SCAN_BYTES);
+        long offset = range.startOffset();
+        BatchScan.Step step = scan.next();
+        while (step == BatchScan.Step.BATCH && scan.isCrcValid() && scan.batch().baseOffset() >= offset
+                && scan.batch().partitionLeaderEpoch() == log.epochs.epochOf(scan.batch().lastOffset())) {
+            offset = scan.batch().nextOffset();
+            step = scan.next();
+        }
+        return step == BatchScan.Step.END && offset <= range.endOffset();
     }
 
     private void setAside() {

@@ -6,7 +6,7 @@
  * <li>{@code config}, {@code append}, {@code file}: settings, results of appends, small files and their names
  * <li>{@code segment}: segments and their indexes
  * <li>{@code producer}: idempotent producers and transactions
- * <li>this package: appends, reads, flushes, truncation and retention of one log
+ * <li>this package: appends, reads, flushes, truncation and retention of one log; finding and repairing its damage
  * <li>{@code recovery} loads a log, {@code compaction} compacts it
  * <li>{@code directory}: log directories with their checkpoints and locks
  * </ul>

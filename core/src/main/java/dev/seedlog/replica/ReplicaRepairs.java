@@ -35,6 +35,8 @@ public final class ReplicaRepairs implements DamageListener {
 
     private static final Logger LOG = LoggerFactory.getLogger(ReplicaRepairs.class);
     private static final long CHECK_INTERVAL_NANOS = Nanos.ofMillis(200);
+    /** A damaged range is read again at every 25th check, in case an operator has restored it. */
+    private static final int CHECKS_PER_READ = 25;
 
     private final ShardEnv env;
     private final int brokerId;
@@ -54,6 +56,7 @@ public final class ReplicaRepairs implements DamageListener {
         private boolean outdated;
         /** Counts such changes: a resignation from before one allows no truncation. */
         private int changes;
+        private int checks;
         private boolean resigning;
     }
 
@@ -113,8 +116,11 @@ public final class ReplicaRepairs implements DamageListener {
         if (replica.metadata().replicas().size() == 1) {
             log.damage().acceptHoles();
         }
-        log.damage().refresh();
         Repair repair = repairs.get(replica);
+        RangeRepair first = RangeRepair.ofFirstRange(log);
+        if (first != null && ++repair.checks % CHECKS_PER_READ == 0) {
+            first.endIfRestored();
+        }
         if (log.damage().isEmpty()) {
             LOG.info("Partition {}: the log has no damage any more", replica);
             repairs.remove(replica);

@@ -8,6 +8,6 @@
  *
  * <p>With {@code seedlog.fsync.acks=true} a follower fetches from its flushed end offset, so that the leader only
  * counts durable records. If that offset is out of the leader's range, {@code OffsetLocator} finds the offset to
- * truncate to.
+ * truncate to. A log with damage is fetched at the damage ({@code FollowerRepair}).
  */
 package dev.seedlog.replica.follower;

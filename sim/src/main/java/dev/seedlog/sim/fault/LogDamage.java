@@ -294,8 +294,8 @@ public final class LogDamage {
     }
 
     /**
-     * Ends the damage. After the bytes are restored, a node that may have noticed the damage is restarted: it only
-     * examines a damaged range again at its start.
+     * Ends the damage. After the bytes are restored, a node that may have noticed the damage is restarted: it may have
+     * rebuilt the producer state without them.
      */
     private void end(boolean restores) {
         Damage over = damage;

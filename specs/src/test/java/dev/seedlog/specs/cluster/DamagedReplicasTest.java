@@ -292,6 +292,9 @@ class DamagedReplicasTest {
         topic.awaitLeader(1, 1);
         assertServesAroundOffset7();
         assertArrayEquals(damaged, records(1));
+
+        flip(1, 7, IN_RECORD);
+        awaitRepaired(1);
     }
 
     private void assertServesAroundOffset7() {
