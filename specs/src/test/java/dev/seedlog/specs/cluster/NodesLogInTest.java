@@ -98,7 +98,7 @@ class NodesLogInTest {
             cluster.await("node " + id + " has stopped", () -> !member.machine().running());
             cluster.start(member);
             cluster.awaitReady();
-            topic.awaitLeader(2, topic.seenBy(2).leaderId());
+            topic.awaitIsr(2, 2, 3);
         }
         topic.produceAll(topic.seenBy(2).leaderId(), 3);
     }
