@@ -36,9 +36,10 @@ enum CheckBug {
             Bug.in("log.config.LogConfig", "retentionMs/0", PlantedBugs.Half.class)),
     /** After a clean shutdown, the log end offset is one too low. */
     LAST_RECORD_FORGOTTEN("node-failed", "clean-restart", SingleFaultBug.LAST_RECORD_FORGOTTEN.bug()),
-    /** A member id is too long to be encoded if the client id is. The node fails only that request. */
-    MEMBER_ID_TOO_LONG("node-failed", VerdictOfSeed.NONE,
-            Bug.in("group.classic.MemberIds", "of/2", PlantedRequestBugs.WholeClientId.class)),
+    /** The response with a new token cannot be encoded in old versions. The node fails only that request. */
+    OLD_TOKEN_VERSION_FORGOTTEN("node-failed", VerdictOfSeed.NONE,
+            Bug.in("controller.CreateDelegationTokenHandler", "decide/4",
+                    PlantedRequestBugs.NewestVersionAssumed.class)),
     /** A client stops connecting to a broker after some attempts. */
     TIRED_OF_CONNECTING("no-progress", "refuse", SingleFaultBug.TIRED_OF_CONNECTING.bug()),
     /** Records with a timestamp an hour ahead are rejected, whatever is configured. */

@@ -2,21 +2,20 @@ package dev.seedlog.sim.mutant;
 
 import net.bytebuddy.asm.Advice;
 
-/** Bugs that only extreme requests show. */
+/** Bugs that only requests of unusual versions show. */
 final class PlantedRequestBugs {
 
     private PlantedRequestBugs() {
     }
 
-    /** Puts the whole client id into a member id, which may then be too long for a response. */
-    static final class WholeClientId {
-        private WholeClientId() {
+    /** Builds the response of version 3, whatever the version of the request. */
+    static final class NewestVersionAssumed {
+        private NewestVersionAssumed() {
         }
 
-        @Advice.OnMethodExit
-        static void exit(@Advice.Argument(0) String name, @Advice.Argument(1) String uuid,
-                         @Advice.Return(readOnly = false) String memberId) {
-            memberId = name.concat("-").concat(uuid);
+        @Advice.OnMethodEnter
+        static void enter(@Advice.Argument(value = 1, readOnly = false) short version) {
+            version = 3;
         }
     }
 }

@@ -134,12 +134,12 @@ class ClassicStoriesTest {
             String ledElsewhere = t.leaderOf("orders-0").id() == controller.id() ? "orders-1" : "orders-0";
             var producer = t.producer().to(ledElsewhere).acksAll().sendEvery(100).expectProgress(5);
             controller.pause();
-            t.runFor(500);
+            t.expectControllerOtherThan(controller);
             int acked = producer.acked();
-            t.runFor(6_000);
+            t.runFor(6_500);
             assertEquals(acked, producer.acked(), "the paused broker is still in the ISR");
-            t.runFor(3_000);
-            assertTrue(producer.acked() > acked, "the session of 9 s includes the election");
+            t.runFor(1_000);
+            assertTrue(producer.acked() > acked, "the session of 9 s includes the quorum's fetch timeout of 2 s");
             controller.resume().expectServing();
         }
     }

@@ -26,7 +26,7 @@ final class ExtremeRequests implements HostileAction {
         connection.send(Api.API_VERSIONS, (short) 0, ApiVersionsRequest.builder().build(), response -> {
             connection.close();
             for (int i = 0; i < CONVERSATIONS; i++) {
-                new Conversation(client, client.oneOf(((ApiVersionsResponse) response).apiKeys())).sendNext();
+                new Conversation(client, client.oneOf(((ApiVersionsResponse) response).apiKeys())).start();
             }
         });
     }
@@ -53,6 +53,11 @@ final class ExtremeRequests implements HostileAction {
             if (client.random().nextInt(5) == 0) {
                 connection.clientId(client.random().nextInt(3) == 0 ? null : LONGEST_CLIENT_ID);
             }
+        }
+
+        /** Waits for the login, before which only small requests can be queued. */
+        private void start() {
+            connection.whenReady(this::sendNext);
         }
 
         private void sendNext() {
