@@ -5,6 +5,7 @@ import dev.seedlog.base.Uuid;
 import dev.seedlog.machine.Decision;
 import dev.seedlog.machine.DecisionPoint;
 import dev.seedlog.metadata.BrokerImage;
+import dev.seedlog.metadata.DirectoryEpochs;
 import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.MetadataRecord;
 import dev.seedlog.metadata.PartitionImage;
@@ -76,6 +77,7 @@ public final class BrokerHeartbeatHandler {
             loseDirectories(broker, lost, next == current);
         }
         cordonDirectories(request, broker);
+        storeDirectoryEpochs(request, broker);
         if (!records.isEmpty()) {
             session.changedBefore(at.nextOffset() + records.size());
         }
@@ -187,6 +189,14 @@ public final class BrokerHeartbeatHandler {
         if (image.metadataVersion().hasCordonedDirectories() && request.cordonedLogDirs() != null
                 && !request.cordonedLogDirs().equals(broker.cordonedLogDirs())) {
             records.add(MetadataRecord.of(change(broker).cordonedLogDirs(request.cordonedLogDirs()).build(), 3));
+        }
+    }
+
+    private void storeDirectoryEpochs(BrokerHeartbeatRequest request, BrokerImage broker) {
+        DirectoryEpochs stored = broker.directoryEpochs();
+        DirectoryEpochs raised = stored.raisedTo(DirectoryEpochs.in(request.unknownTaggedFields()), broker.logDirs());
+        if (!raised.equals(stored)) {
+            records.add(MetadataRecord.of(change(broker).unknownTaggedFields(raised.toFields()).build(), 0));
         }
     }
 

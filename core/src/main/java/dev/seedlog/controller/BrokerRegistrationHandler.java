@@ -5,6 +5,7 @@ import dev.seedlog.machine.Decision;
 import dev.seedlog.machine.DecisionPoint;
 import dev.seedlog.machine.RefusedException;
 import dev.seedlog.metadata.BrokerImage;
+import dev.seedlog.metadata.DirectoryEpochs;
 import dev.seedlog.metadata.DirectoryHistory;
 import dev.seedlog.metadata.DirectoryIds;
 import dev.seedlog.metadata.MetadataImage;
@@ -77,8 +78,10 @@ public final class BrokerRegistrationHandler {
         if (!sameProcess) {
             LeadershipChanges changes = new LeadershipChanges(image, schema);
             sessions.registering(at.nowNanos());
-            records.addAll(hasLostNothing(request, existing) ? changes.brokerRestarted(existing, request.logDirs())
-                    : changes.directoriesRestored(request.brokerId(), restoredDirectories(request, existing)));
+            List<Uuid> restored = existing == null ? List.of() : restoredDirectories(request, existing);
+            records.addAll(hasLostNothing(request, existing) && restored.isEmpty()
+                    ? changes.brokerRestarted(existing, request.logDirs())
+                    : changes.directoriesRestored(request.brokerId(), restored));
         }
         long epoch = sameProcess ? existing.epoch() : at.nextOffset();
         RegisterBrokerRecord.Builder record = RegisterBrokerRecord.builder()
@@ -122,9 +125,11 @@ public final class BrokerRegistrationHandler {
     }
 
     private static List<Uuid> restoredDirectories(BrokerRegistrationRequest request, BrokerImage existing) {
-        return DirectoryHistory.in(request.unknownTaggedFields()).stream()
-                .filter(history -> existing != null && history.isOlderThan(existing))
-                .map(DirectoryHistory::directory).toList();
+        List<Uuid> restored =
+                new ArrayList<>(DirectoryEpochs.in(request.unknownTaggedFields()).behind(existing.directoryEpochs()));
+        DirectoryHistory.in(request.unknownTaggedFields()).stream().filter(history -> history.isOlderThan(existing))
+                .forEach(history -> restored.add(history.directory()));
+        return restored;
     }
 
     /**

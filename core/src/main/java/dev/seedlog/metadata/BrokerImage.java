@@ -84,6 +84,11 @@ public record BrokerImage(RegisterBrokerRecord registration) {
         return registration.cordonedLogDirs() == null ? List.of() : registration.cordonedLogDirs();
     }
 
+    /** The epochs of the log directories, from the broker's heartbeats. */
+    public DirectoryEpochs directoryEpochs() {
+        return DirectoryEpochs.in(registration.unknownTaggedFields());
+    }
+
     /** Whether a replica in this directory is available. */
     public boolean hasOnlineDirectory(Uuid directory) {
         return DirectoryIds.isOnline(directory, logDirs());
@@ -113,6 +118,10 @@ public record BrokerImage(RegisterBrokerRecord registration) {
         }
         if (change.cordonedLogDirs() != null) {
             changed.cordonedLogDirs(change.cordonedLogDirs());
+        }
+        DirectoryEpochs epochs = DirectoryEpochs.in(change.unknownTaggedFields());
+        if (!epochs.equals(DirectoryEpochs.NONE)) {
+            changed.unknownTaggedFields(epochs.toFields());
         }
         return new BrokerImage(changed.build());
     }

@@ -12,6 +12,7 @@ import dev.seedlog.forwarding.ControllerGateway;
 import dev.seedlog.machine.Refusal;
 import dev.seedlog.machine.Reply;
 import dev.seedlog.metadata.BrokerImage;
+import dev.seedlog.metadata.DirectoryEpochs;
 import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.message.BrokerHeartbeatRequest;
@@ -89,6 +90,7 @@ public final class BrokerLifecycle {
     private long otherLiveEpoch = -1;
     private long retryMs = FIRST_RETRY_MS;
     private List<Uuid> offlineDirectories = List.of();
+    private DirectoryEpochs directoryEpochs = DirectoryEpochs.NONE;
     private String lastProblem;
 
     /**
@@ -139,6 +141,11 @@ public final class BrokerLifecycle {
     public void directoriesOffline(List<Uuid> offline) {
         offlineDirectories = List.copyOf(offline);
         speakNow();
+    }
+
+    /** Reports the flushed epochs of the log directories with the following heartbeats. */
+    public void directoryEpochsFlushed(DirectoryEpochs epochs) {
+        directoryEpochs = epochs;
     }
 
     /**
@@ -248,7 +255,8 @@ public final class BrokerLifecycle {
         } else {
             BrokerHeartbeatRequest request = BrokerHeartbeatRequest.builder().brokerId(brokerId)
                     .brokerEpoch(brokerEpoch).currentMetadataOffset(appliedOffset.getAsLong()).wantFence(!ready)
-                    .wantShutDown(stage == Stage.SHUTTING_DOWN).offlineLogDirs(offlineDirectories).build();
+                    .wantShutDown(stage == Stage.SHUTTING_DOWN).offlineLogDirs(offlineDirectories)
+                    .unknownTaggedFields(directoryEpochs.toFields()).build();
             controller.submit(BrokerHeartbeatHandler.CALL, request, timing.sessionTimeoutMs() / 2,
                     new Answer<BrokerHeartbeatResponse>() {
                         @Override

@@ -5,11 +5,13 @@ import dev.seedlog.base.config.BrokerConfigKeys;
 import dev.seedlog.base.config.NodeConfig;
 import dev.seedlog.log.directory.LogDirectory;
 import dev.seedlog.metadata.BrokerImage;
+import dev.seedlog.metadata.DirectoryEpochs;
 import dev.seedlog.metadata.DirectoryHistory;
 import dev.seedlog.metadata.DirectoryIds;
 import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.SupportedFeatures;
 import dev.seedlog.replica.Replicas;
+import dev.seedlog.wire.UnknownTaggedField;
 import dev.seedlog.wire.message.BrokerRegistrationRequest;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,10 +27,11 @@ import java.util.function.Predicate;
  * @param logDirs the ids of the online log directories
  * @param previousBrokerEpoch the last broker epoch if no data was lost since, or -1 ({@link #previousEpoch})
  * @param histories the processes that used the online log directories before this one
+ * @param epochs the epochs of the online log directories
  */
 public record BrokerRegistration(int brokerId, String clusterId, List<BrokerRegistrationRequest.Listener> listeners,
                                  String rack, List<Uuid> logDirs, long previousBrokerEpoch,
-                                 List<DirectoryHistory> histories) {
+                                 List<DirectoryHistory> histories, DirectoryEpochs epochs) {
 
     private static final short PLAINTEXT = 0;
     private static final long NO_EPOCH = -1;
@@ -40,10 +43,10 @@ public record BrokerRegistration(int brokerId, String clusterId, List<BrokerRegi
         histories = List.copyOf(histories);
     }
 
-    /** A registration of directories whose histories are not known. */
+    /** A registration of directories whose histories and epochs are not known. */
     public BrokerRegistration(int brokerId, String clusterId, List<BrokerRegistrationRequest.Listener> listeners,
                               String rack, List<Uuid> logDirs, long previousBrokerEpoch) {
-        this(brokerId, clusterId, listeners, rack, logDirs, previousBrokerEpoch, List.of());
+        this(brokerId, clusterId, listeners, rack, logDirs, previousBrokerEpoch, List.of(), DirectoryEpochs.NONE);
     }
 
     /**
@@ -64,7 +67,8 @@ public record BrokerRegistration(int brokerId, String clusterId, List<BrokerRegi
                 .map(each -> new DirectoryHistory(each.directoryId(), each.durability().earlierProcesses())).toList();
         return new BrokerRegistration(config.nodeId(), node.directories().clusterId(), endpoints,
                 config.config().getString(BrokerConfigKeys.BROKER_RACK), replicas.directories().onlineIds(),
-                previousEpoch(node.directories().data(), metadata, config.nodeId()), histories);
+                previousEpoch(node.directories().data(), metadata, config.nodeId()), histories,
+                DirectoryEpochTimer.epochsOf(node.directories().data()));
     }
 
     /**
@@ -100,7 +104,7 @@ public record BrokerRegistration(int brokerId, String clusterId, List<BrokerRegi
      */
     public BrokerRegistration again(BrokerRegistration now) {
         return hasLostNothing() ? now : new BrokerRegistration(now.brokerId, now.clusterId, now.listeners, now.rack,
-                now.logDirs, NO_EPOCH, now.histories);
+                now.logDirs, NO_EPOCH, now.histories, now.epochs);
     }
 
     private static boolean hasAllData(LogDirectory directory, MetadataImage metadata, BrokerImage registered) {
@@ -158,10 +162,13 @@ public record BrokerRegistration(int brokerId, String clusterId, List<BrokerRegi
         SupportedFeatures.CURRENT.ranges().forEach((name, range) -> features.add(
                 BrokerRegistrationRequest.Feature.builder().name(name).minSupportedVersion(range.min())
                         .maxSupportedVersion(range.max()).build()));
+        List<UnknownTaggedField> evidence = new ArrayList<>();
+        if (!hasLostNothing()) {
+            evidence.add(DirectoryHistory.toField(histories));
+        }
+        evidence.addAll(epochs.toFields());
         return BrokerRegistrationRequest.builder().brokerId(brokerId).clusterId(clusterId)
                 .incarnationId(incarnationId).listeners(listeners).features(features).rack(rack).logDirs(logDirs)
-                .previousBrokerEpoch(previousBrokerEpoch)
-                .unknownTaggedFields(hasLostNothing() ? List.of() : List.of(DirectoryHistory.toField(histories)))
-                .build();
+                .previousBrokerEpoch(previousBrokerEpoch).unknownTaggedFields(evidence).build();
     }
 }

@@ -111,6 +111,9 @@ final class BrokerRole {
         data.start(quorum.image());
         limitConnections(quorum.image());
         following = true;
+        new DirectoryEpochTimer(env.timers(), node.directories().data(),
+                config.config().getLong(BrokerConfigKeys.SEEDLOG_DIRECTORY_EPOCH_INTERVAL_MS),
+                lifecycle::directoryEpochsFlushed).start();
         node.workers().follow(quorum, node.listeners().ofClients(), serving.localApis().definitions(),
                 lifecycle::readyToUnfence);
     }

@@ -79,6 +79,7 @@ public final class LogDirectory implements DirectoryCheckpoints, LogStore {
     private final TurnWrites turnWrites = new TurnWrites();
     private final LogDeleter deleter;
     private final DurabilityMarker run;
+    private final DirectoryEpoch directoryEpoch;
     private final CheckpointIntervals intervals;
     private final Timer pointsTimer;
     private final Timer startsTimer;
@@ -114,6 +115,7 @@ public final class LogDirectory implements DirectoryCheckpoints, LogStore {
         this.listener = listener;
         this.run = new DurabilityMarker(env.disk(), path);
         this.health = new DirectoryHealth(path, this::onOffline, reason -> run.withdraw());
+        this.directoryEpoch = new DirectoryEpoch(env.disk(), health);
         this.context = new LogContext(env, health, this, mostOpenFiles);
         this.offsets = new DirectoryOffsets(env.disk(), path);
         this.deleter = new LogDeleter(context, () -> stage == Stage.OPEN, this::forget);
@@ -140,6 +142,7 @@ public final class LogDirectory implements DirectoryCheckpoints, LogStore {
             identity = owner.resolve(path, before);
             boolean marked = readMarker();
             run.load(marked, stoppedAtBrokerEpoch);
+            directoryEpoch.load();
             offsets.load(run.isOurs());
             found = PartitionDirectories.list(env.disk(), path);
             partitions.addAll(found.names().keySet());
@@ -443,6 +446,7 @@ public final class LogDirectory implements DirectoryCheckpoints, LogStore {
         Invariant.check(stage == Stage.OPEN, "log-directory-stage", "only an open directory is closed");
         stage = Stage.CLOSING;
         run.abandon();
+        directoryEpoch.abandon();
         pointsTimer.stop();
         startsTimer.stop();
         highWatermarksTimer.stop();
@@ -537,6 +541,11 @@ public final class LogDirectory implements DirectoryCheckpoints, LogStore {
     /** The evidence whether the directory has lost data since a registration. */
     public DurabilityMarker durability() {
         return run;
+    }
+
+    /** The evidence whether the directory was restored from a backup of the last process. */
+    public DirectoryEpoch epoch() {
+        return directoryEpoch;
     }
 
     /**

@@ -41,6 +41,8 @@ public final class LogFileNames {
     public static final String CLEAN_SHUTDOWN = ".kafka_cleanshutdown";
     /** Shows since which registrations the directory has lost nothing. Only Seedlog has this file. */
     public static final String RUN = ".seedlog_run";
+    /** The epoch of a log directory. Only Seedlog has this file. */
+    public static final String EPOCH = ".seedlog_epoch";
     public static final String CUT = ".seedlog_cut";
     /** The segments that a partition's log must have. Only Seedlog has this file. */
     public static final String SEGMENTS = ".seedlog_segments";

@@ -125,6 +125,7 @@ public final class SwarmDraw {
         }
         // Nothing else may ever read a damaged batch. Frequent passes cost events, so most runs have few.
         node.put("seedlog.scrub.pause.ms", random.nextInt(4) == 0 ? "2000" : "20000");
+        node.put("seedlog.directory.epoch.interval.ms", random.nextInt(2) == 0 ? "3000" : "60000");
     }
 
     /** Draws the limit of open log files. In half of the runs it is so low that files are closed and opened again. */

@@ -1,7 +1,10 @@
 package dev.seedlog.sim.fault;
 
 import dev.seedlog.base.TopicPartition;
+import dev.seedlog.base.Uuid;
 import dev.seedlog.env.RandomSource;
+import dev.seedlog.log.directory.DirectoryEpoch;
+import dev.seedlog.log.directory.MetaProperties;
 import dev.seedlog.log.file.LogFileNames;
 import dev.seedlog.metadata.BrokerImage;
 import dev.seedlog.sim.cluster.CommittedMetadata;
@@ -18,19 +21,23 @@ import java.util.TreeMap;
  * a segment is deleted, or a log directory is restored from a backup.
  *
  * <p>A mistake needs a trace. After a kill, the last seconds have left none, so segments are deleted and partitions are
- * restored only after a clean shutdown. A restored log directory is older than the broker's registration, and has no
- * votes. Beyond the fault budget, only whole logs are lost, because the checkers accept no gap in a log.
+ * restored only after a clean shutdown. A restored log directory is older than the broker's registration or than its
+ * stored epoch, and has no votes. Beyond the fault budget, only whole logs are lost, because the checkers accept no gap
+ * in a log.
  */
 final class OperatorMistakes {
 
     private final ServerNode server;
     private final CommittedMetadata metadata;
     private final FaultBudget budget;
-    private final Map<String, Backup> logBackups = new TreeMap<>();
-    private final Map<String, Backup> diskBackups = new TreeMap<>();
+    private final Map<String, LogBackup> logBackups = new TreeMap<>();
+    private final Map<String, DiskBackup> diskBackups = new TreeMap<>();
 
-    /** The backup of a directory; its age is the log's end offset, or the number of the broker's processes. */
-    private record Backup(Runnable restore, long age) {
+    private record LogBackup(Runnable restore, long endOffset) {
+    }
+
+    /** The backup of a log directory, with the number of the broker's processes until then. */
+    private record DiskBackup(Runnable restore, int processes, Uuid directoryId, long epoch) {
     }
 
     OperatorMistakes(ServerNode server, CommittedMetadata metadata, FaultBudget budget) {
@@ -45,13 +52,24 @@ final class OperatorMistakes {
         String log = logs.isEmpty() ? null : FaultSite.one(logs, random);
         if (log != null && !disk().names(log, false).contains(LogFileNames.CUT)
                 && !ReplicaLog.isBeingReplaced(disk(), log)) {
-            logBackups.put(log, new Backup(disk().backUp(log), endOffset(log)));
+            logBackups.put(log, new LogBackup(disk().backUp(log), endOffset(log)));
         }
         String directory = FaultSite.one(server.directories(), random);
         if (!server.isController() || !directory.equals(server.directories().get(0))) {
-            diskBackups.computeIfAbsent(directory,
-                    path -> new Backup(disk().backUp(path), metadata.processesOf(server.id()).size()));
+            diskBackups.computeIfAbsent(directory, this::backUpDisk);
         }
+    }
+
+    /** Returns null if the directory is not formatted. */
+    private DiskBackup backUpDisk(String directory) {
+        byte[] identity = content(directory, LogFileNames.META_PROPERTIES);
+        return identity == null ? null : new DiskBackup(disk().backUp(directory),
+                metadata.processesOf(server.id()).size(), MetaProperties.decode(directory, identity).directoryId(),
+                DirectoryEpoch.decode(directory, content(directory, LogFileNames.EPOCH)));
+    }
+
+    private byte[] content(String directory, String name) {
+        return disk().names(directory, false).contains(name) ? disk().content(directory + "/" + name) : null;
     }
 
     /** Returns one of the mistakes that are possible now, or null. */
@@ -73,12 +91,14 @@ final class OperatorMistakes {
             String segment = FaultSite.one(segments(log), random);
             mistakes.add(inLog(log, () -> delete(log, segment.substring(0, segment.indexOf('.')))));
         }
-        closed.stream().filter(log -> logBackups.containsKey(log) && logBackups.get(log).age < endOffset(log))
+        closed.stream().filter(log -> logBackups.containsKey(log) && logBackups.get(log).endOffset < endOffset(log))
                 .findFirst().ifPresent(log -> mistakes.add(inLog(log, () -> logBackups.remove(log).restore.run())));
         BrokerImage registered = metadata.newest().cluster().broker(server.id());
         int process = metadata.processesOf(server.id()).indexOf(registered.incarnationId());
         diskBackups.forEach((directory, backup) -> {
-            if (backup.age <= process && registered.logDirs().size() == server.directories().size()) {
+            boolean isOlder = backup.processes <= process
+                    || backup.epoch < registered.directoryEpochs().of(backup.directoryId);
+            if (isOlder && registered.logDirs().size() == server.directories().size()) {
                 mistakes.add(() -> diskBackups.remove(directory).restore.run());
             }
         });

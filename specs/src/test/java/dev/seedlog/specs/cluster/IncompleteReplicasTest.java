@@ -140,6 +140,42 @@ class IncompleteReplicasTest {
         assertBothHaveAllRecords(topic);
     }
 
+    /** The backup was taken while the broker ran. The controller has restarted since it stored the epoch. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aBackupOfTheLastProcessIsNotTakenForAKill(boolean killed) {
+        cluster.with("seedlog.directory.epoch.interval.ms", "1000");
+        SimTopic topic = filledTopic(Map.of(), 1, 2);
+        restoreDisk = disk(1).backUp("/data");
+        topic.produceAll(1, 5);
+        cluster.world.runFor(4 * SimCluster.SECOND);
+        stop(2);
+        if (killed) {
+            cluster.member(1).machine().kill();
+        } else {
+            stop(1);
+        }
+        stop(4);
+        make(Mistake.RESTORED_DISK);
+        start(4);
+        start(1);
+        cluster.world.runFor(2 * SimCluster.SECOND);
+        assertEquals(NO_LEADER, topic.seenBy(3).leaderId());
+        start(2);
+        assertBothHaveAllRecords(topic);
+    }
+
+    @Test
+    void aKilledBrokerWithItsOwnDirectoryLeadsAgain() {
+        cluster.with("seedlog.directory.epoch.interval.ms", "100");
+        SimTopic topic = filledTopic(Map.of(), 1, 2);
+        cluster.world.runFor(4 * SimCluster.SECOND);
+        stop(2);
+        cluster.member(1).machine().kill();
+        start(1);
+        assertEquals(topic.acknowledged, topic.awaitLeader(3, 1).awaitAllRead(3));
+    }
+
     /** The checkpoints know nothing of the records yet, and both brokers are still in the ISR. */
     @ParameterizedTest
     @CsvSource({"EMPTIED_LOG,delete", "REMOVED_LOG,delete", "LAST_SEGMENT,delete", "MIDDLE_SEGMENT,compact"})

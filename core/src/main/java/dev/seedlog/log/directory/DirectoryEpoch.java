@@ -1,0 +1,81 @@
+package dev.seedlog.log.directory;
+
+import dev.seedlog.env.Disk;
+import dev.seedlog.env.DiskException;
+import dev.seedlog.log.file.CheckpointText;
+import dev.seedlog.log.file.CorruptFileException;
+import dev.seedlog.log.file.DirectoryHealth;
+import dev.seedlog.log.file.FileReplacement;
+import dev.seedlog.log.file.LogFileNames;
+import dev.seedlog.log.file.SmallFiles;
+import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The file {@code .seedlog_epoch}, with a number that rises while a broker uses the log directory. A backup of a
+ * running broker looks like the directory of a killed one, except for this number.
+ */
+public final class DirectoryEpoch {
+
+    private static final Logger LOGGER = LoggerFactory.getLogger(DirectoryEpoch.class);
+    private static final String WRITING = "writing the directory's epoch";
+
+    private final Disk disk;
+    private final DirectoryHealth health;
+    private long value;
+    private FileReplacement writing;
+
+    DirectoryEpoch(Disk disk, DirectoryHealth health) {
+        this.disk = disk;
+        this.health = health;
+    }
+
+    /** The epoch in the content of the file; 0 if the file is missing or corrupt. */
+    public static long decode(String path, byte[] bytes) {
+        try {
+            List<String[]> entries = bytes == null ? List.of() : CheckpointText.decode(path, bytes, 1);
+            return entries.isEmpty() ? 0 : CheckpointText.number(path, entries.get(0)[0]);
+        } catch (CorruptFileException e) {
+            LOGGER.warn("{}; the directory counts as one that was restored from a backup", e.getMessage());
+            return 0;
+        }
+    }
+
+    void load() {
+        String path = health.directory() + "/" + LogFileNames.EPOCH;
+        value = decode(path, SmallFiles.read(disk, path));
+    }
+
+    /** The last epoch that was read or flushed. */
+    public long value() {
+        return value;
+    }
+
+    /** Writes the next epoch, unless a write is running. {@code onFlushed} is not called if the disk fails. */
+    public void advance(Runnable onFlushed) {
+        if (writing != null && !writing.isComplete()) {
+            return;
+        }
+        byte[] content = CheckpointText.encode(List.of(String.valueOf(value + 1)));
+        try {
+            writing = FileReplacement.start(disk, health.directory(), LogFileNames.EPOCH, content, failure -> {
+                if (failure != null) {
+                    health.fail(WRITING, failure);
+                } else {
+                    value++;
+                    onFlushed.run();
+                }
+            });
+        } catch (DiskException e) {
+            health.fail(WRITING, e);
+        }
+    }
+
+    /** Abandons a running write, because the directory is being closed. */
+    void abandon() {
+        if (writing != null) {
+            writing.abandon();
+        }
+    }
+}
