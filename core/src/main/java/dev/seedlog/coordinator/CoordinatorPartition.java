@@ -134,6 +134,11 @@ final class CoordinatorPartition<T, M extends CoordinatorMachine<T>> {
                 reply.refuse(refusal.error() == ErrorCode.COORDINATOR_NOT_AVAILABLE
                         ? MachineRefusals.COORDINATOR.notLeader() : refusal);
             }
+
+            @Override
+            public void whenAbandoned(Runnable action) {
+                reply.whenAbandoned(action);
+            }
         });
     }
 
@@ -283,6 +288,11 @@ final class CoordinatorPartition<T, M extends CoordinatorMachine<T>> {
                         afterLeadershipCheck(reply, () -> reply.refuse(refusal));
                 default -> reply.refuse(refusal);
             }
+        }
+
+        @Override
+        public void whenAbandoned(Runnable action) {
+            reply.whenAbandoned(action);
         }
     }
 

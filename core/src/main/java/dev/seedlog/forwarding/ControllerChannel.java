@@ -296,17 +296,17 @@ public final class ControllerChannel implements ControllerGateway {
     /** A request until its response or its deadline. */
     private final class Pending<Q extends WireMessage, A extends WireMessage> implements ResponseHandler, Reply<A> {
         private final long number;
-        private final ControllerCall<Q, A> call;
         private final short version;
-        private final Q request;
         private final long deadlineNanos;
-        private final Reply<A> reply;
         private final long submittedNanos = env.clock().nanoTime();
         /** The ACLs and the names of topics by which this node has authorized the client. */
         private final AclsImage acls = location.image().security().acls();
         private final Map<String, Uuid> topicIds = location.image().topics().idByName();
         private long sentNanos;
-        private boolean done;
+        /** These three are null when the request is done. */
+        private ControllerCall<Q, A> call;
+        private Q request;
+        private Reply<A> reply;
 
         private Pending(long number, ControllerCall<Q, A> call, short version, Q request, long deadlineNanos,
                         Reply<A> reply) {
@@ -372,26 +372,40 @@ public final class ControllerChannel implements ControllerGateway {
         public void refuse(Refusal refusal) {
             if (!closed && refusal.error() == ErrorCode.NOT_CONTROLLER && asked.containsKey(number)) {
                 askAgain();
-            } else if (!done) {
-                done = true;
-                asked.remove(number);
-                reply.refuse(refusal);
+            } else if (!isDone()) {
+                end().refuse(refusal);
             }
         }
 
         @Override
         public void answer(A response) {
-            if (!done) {
-                done = true;
+            if (!isDone()) {
                 metrics.answered(sentNanos - submittedNanos, env.clock().nanoTime() - sentNanos);
                 retryNanos = FIRST_RETRY_NANOS;
-                asked.remove(number);
-                reply.answer(response);
+                end().answer(response);
             }
+        }
+
+        private boolean isDone() {
+            return reply == null;
+        }
+
+        /** Lets go of the request, because a connection keeps this object until the controller responds. */
+        private Reply<A> end() {
+            Reply<A> waitingReply = reply;
+            asked.remove(number);
+            call = null;
+            request = null;
+            reply = null;
+            return waitingReply;
         }
 
         @Override
         public void onResponse(WireReader body, short answered) {
+            if (isDone()) {
+                pump();
+                return;
+            }
             A response;
             if (call.client() == null) {
                 response = read(body);

@@ -66,6 +66,10 @@ public final class CommitQueue {
         } else {
             inOrder.add(pending);
             byDeadline.add(pending);
+            pending.whenAbandoned(() -> {
+                byDeadline.remove(pending);
+                pending.drop();
+            });
         }
     }
 

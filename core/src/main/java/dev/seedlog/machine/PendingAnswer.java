@@ -9,9 +9,10 @@ final class PendingAnswer<A> {
     private final long commitOffset;
     private final long deadlineNanos;
     private final long sequence;
-    private final A answer;
     private final Refusal refusal;
-    private final Reply<A> reply;
+    /** Both are null after a timeout or a disconnection, because the queue keeps this object until the commit. */
+    private A answer;
+    private Reply<A> reply;
     private boolean done;
 
     /** Contains either a response, or an error that was decided on uncommitted state. */
@@ -51,7 +52,20 @@ final class PendingAnswer<A> {
     }
 
     void refuse(Refusal why) {
+        Reply<A> refused = reply;
+        drop();
+        refused.refuse(why);
+    }
+
+    /** Adds an action to run if the client disconnects. */
+    void whenAbandoned(Runnable action) {
+        reply.whenAbandoned(action);
+    }
+
+    /** Ends the wait without a response. */
+    void drop() {
         done = true;
-        reply.refuse(why);
+        answer = null;
+        reply = null;
     }
 }

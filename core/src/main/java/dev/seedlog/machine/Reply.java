@@ -8,4 +8,9 @@ public interface Reply<A> {
 
     /** The command failed, or its result is unknown; see the error code. */
     void refuse(Refusal refusal);
+
+    /** Adds an action to run if the client disconnects, after which the response is not needed. */
+    default void whenAbandoned(Runnable action) {
+        // The node's own commands have no client.
+    }
 }

@@ -20,7 +20,8 @@ public final class ForwardedRequest extends RequestOrigin {
     }
 
     private final ClientInfo client;
-    private final Sender sender;
+    /** Null after the request was abandoned. */
+    private Sender sender;
     /** The request whose client pays for the memory, or else the budget for an account of its own; or neither. */
     private RequestContext whole;
     private MemoryBudget budget;
@@ -118,6 +119,8 @@ public final class ForwardedRequest extends RequestOrigin {
     public void abandon() {
         if (!closed) {
             end();
+            sender = null;
+            whole = null;
             if (context != null && !context.responded()) {
                 context.abandon();
             }
@@ -148,8 +151,9 @@ public final class ForwardedRequest extends RequestOrigin {
 
         @Override
         public void evict() {
+            Sender notified = sender;
             abandon();
-            sender.onDisconnect(CloseReason.OVER_LIMIT);
+            notified.onDisconnect(CloseReason.OVER_LIMIT);
         }
     }
 }

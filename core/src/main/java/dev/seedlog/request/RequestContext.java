@@ -10,6 +10,9 @@ import dev.seedlog.request.memory.ResponseRegions;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.WireMessage;
 import dev.seedlog.wire.message.RequestHeader;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 
@@ -22,6 +25,9 @@ import java.util.function.Supplier;
  *
  * <p>Work that continues after the handler has returned goes through {@link #resume} or {@link #guard}, so that an
  * exception in it fails this request alone ({@link RequestFailures}).
+ *
+ * <p>No account is charged for a closed connection, so an object that waits must not keep its requests. It keeps a
+ * guarded callback, or cleans up {@link #whenAbandoned}.
  */
 public final class RequestContext {
 
@@ -32,7 +38,8 @@ public final class RequestContext {
 
     private boolean responded;
     private WireMessage response;
-    private Runnable onAbandoned;
+    /** Null while there is no action. */
+    private List<Runnable> onAbandoned;
     private RequestFailures failures;
     private Supplier<WireMessage> failure;
     private boolean failed;
@@ -56,7 +63,9 @@ public final class RequestContext {
     public RequestContext(RequestOrigin connection, Api api, RequestHeader header, int requestBytes) {
         this.connection = connection;
         this.api = api;
-        this.header = header;
+        // Waiting work may keep the context, and a client can make unknown fields as large as a request.
+        this.header = header.unknownTaggedFields().isEmpty() ? header
+                : header.toBuilder().unknownTaggedFields(List.of()).build();
         this.requestBytes = requestBytes;
     }
 
@@ -179,17 +188,25 @@ public final class RequestContext {
         return connection.closed();
     }
 
-    /** Sets an action to run if the client disconnects before the response. It cleans up a waiting request. */
+    /** Adds an action to run if the client disconnects before the response. It cleans up a waiting request. */
     public void whenAbandoned(Runnable action) {
-        onAbandoned = action;
+        if (onAbandoned == null) {
+            onAbandoned = new ArrayList<>(1);
+        }
+        onAbandoned.add(action);
     }
 
     /** Drops the request, because its connection was closed. */
     public void abandon() {
-        Runnable action = onAbandoned;
+        dropWaitingWork();
+        failure = null;
+    }
+
+    private void dropWaitingWork() {
+        List<Runnable> actions = onAbandoned;
         onAbandoned = null;
-        if (action != null) {
-            resume(action);
+        if (actions != null) {
+            actions.forEach(this::resume);
         }
     }
 
@@ -234,17 +251,39 @@ public final class RequestContext {
         }
     }
 
-    /** The same reply, whose calls {@link #resume} this request. */
+    /** The same task, which {@linkplain #resume resumes} this request. It does nothing after a disconnection. */
+    public Runnable guardTask(Runnable task) {
+        Continuation<Runnable> continuation = new Continuation<>(this, task);
+        return () -> continuation.resume(Runnable::run);
+    }
+
+    /** Like {@link #guardTask}, for a callback with a result. */
+    public <T> Consumer<T> guardCallback(Consumer<T> callback) {
+        Continuation<Consumer<T>> continuation = new Continuation<>(this, callback);
+        return result -> continuation.resume(each -> each.accept(result));
+    }
+
+    /** Like {@link #guardTask}, for the reply to a command. */
     public <A> Reply<A> guard(Reply<A> reply) {
+        return guarded(new Continuation<>(this, reply));
+    }
+
+    /** Static, so that the reply has no reference to a context. */
+    private static <A> Reply<A> guarded(Continuation<Reply<A>> continuation) {
         return new Reply<>() {
             @Override
             public void answer(A answer) {
-                resume(() -> reply.answer(answer));
+                continuation.resume(reply -> reply.answer(answer));
             }
 
             @Override
             public void refuse(Refusal refusal) {
-                resume(() -> reply.refuse(refusal));
+                continuation.resume(reply -> reply.refuse(refusal));
+            }
+
+            @Override
+            public void whenAbandoned(Runnable action) {
+                continuation.whenAbandoned(action);
             }
         };
     }
@@ -261,7 +300,7 @@ public final class RequestContext {
             disconnectFailed();
         } else {
             failed = true;
-            abandon();
+            dropWaitingWork();
             resume(this::respondWithFailure);
         }
     }
@@ -340,5 +379,48 @@ public final class RequestContext {
             response = message.withThrottleTimeMs(throttleTimeMs);
         }
         connection.onResponse(this);
+    }
+
+    /**
+     * Work of a request that another object keeps until a later turn. It lets go of the request when the client
+     * disconnects.
+     *
+     * @param <T> the callback that does the work
+     */
+    private static final class Continuation<T> {
+
+        /** Both are null after the request was dropped. */
+        private RequestContext context;
+        private T callback;
+
+        Continuation(RequestContext context, T callback) {
+            if (!context.abandoned()) {
+                this.context = context;
+                this.callback = callback;
+                context.whenAbandoned(this::drop);
+            }
+        }
+
+        private void drop() {
+            context = null;
+            callback = null;
+        }
+
+        /** Calls the callback, unless the request was dropped. An exception fails the request. */
+        void resume(Consumer<T> call) {
+            T present = callback;
+            if (present != null) {
+                context.resume(() -> call.accept(present));
+            }
+        }
+
+        /** Adds an action to run if the request is dropped; runs it at once if it was. */
+        void whenAbandoned(Runnable action) {
+            if (context == null) {
+                action.run();
+            } else {
+                context.whenAbandoned(action);
+            }
+        }
     }
 }

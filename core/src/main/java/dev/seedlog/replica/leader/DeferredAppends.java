@@ -20,7 +20,8 @@ import java.util.function.Function;
 public final class DeferredAppends {
     /** Above this, the batches of closed connections are dropped, because no client's budget limits them any more. */
     private static final long MAX_ABANDONED_BYTES = 8L * 1024 * 1024;
-    private static final AppendOutcome DROPPED = AppendOutcome.refused(ErrorCode.REQUEST_TIMED_OUT, null);
+    /** The estimated memory of a batch of a closed connection, apart from its records. */
+    private static final int WAITING_BYTES = 1024;
     private static final AppendOutcome DENIED = AppendOutcome.refused(ErrorCode.TOPIC_AUTHORIZATION_FAILED, null);
     private static final AppendOutcome FAILED = AppendOutcome.refused(ErrorCode.UNKNOWN_SERVER_ERROR, null);
 
@@ -56,10 +57,9 @@ public final class DeferredAppends {
      * Appends a batch in a later turn.
      *
      * @param wasAttempted whether its append has returned {@link AppendOutcome#UNFINISHED}
-     * @param then receives the outcome
-     * @return the action to run if the client disconnects before
+     * @param then receives the outcome, unless the client has disconnected
      */
-    public Runnable add(PartitionLeader leader, Batch batch, boolean wasAttempted, Consumer<AppendOutcome> then) {
+    public void add(PartitionLeader leader, Batch batch, boolean wasAttempted, Consumer<AppendOutcome> then) {
         batch.request.hold(batch.records.lengthBytes());
         Queue queue = queues.get(leader);
         if (queue == null) {
@@ -67,10 +67,10 @@ public final class DeferredAppends {
             queues.put(leader, queue);
             budget.defer(queue, wasAttempted ? Progress.NEXT_SLICE : Progress.NEXT_STEP);
         }
-        Waiting waiting = new Waiting(batch, then);
+        Waiting waiting = new Waiting(batch, batch.request.guardCallback(then));
         queue.batches.add(waiting);
         Queue own = queue;
-        return () -> own.abandon(waiting);
+        batch.request.whenAbandoned(() -> own.abandon(waiting));
     }
 
     /** A batch with its own copy of the records. */
@@ -110,12 +110,12 @@ public final class DeferredAppends {
                 return;
             }
             if (abandonedBytes < MAX_ABANDONED_BYTES) {
-                waiting.abandonedBytes = Math.max(waiting.records.lengthBytes(), waiting.request.requestBytes());
+                waiting.abandonedBytes = WAITING_BYTES
+                        + Math.max(waiting.records.lengthBytes(), waiting.request.requestBytes());
                 abandonedBytes += waiting.abandonedBytes;
             } else {
                 batches.remove(waiting);
                 waiting.records = null;
-                waiting.then.accept(DROPPED);
             }
         }
 
@@ -149,7 +149,7 @@ public final class DeferredAppends {
                 batches.remove(first);
                 first.records = null;
                 abandonedBytes -= first.abandonedBytes;
-                first.request.resume(() -> first.then.accept(outcome[0]));
+                first.then.accept(outcome[0]);
             }
             if (batches.isEmpty()) {
                 queues.remove(leader);

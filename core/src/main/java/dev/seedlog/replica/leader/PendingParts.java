@@ -17,11 +17,11 @@ import java.util.List;
  */
 abstract class PendingParts<P extends PendingParts.Part> {
 
-    private final Runnable onComplete;
-    private final List<P> parts = new ArrayList<>();
+    /** Null when the request has ended. */
+    private Runnable onComplete;
+    private List<P> parts = new ArrayList<>();
     private Timer timeout;
     private int waitingParts;
-    private boolean done;
 
     PendingParts(Runnable onComplete) {
         this.onComplete = onComplete;
@@ -144,16 +144,31 @@ abstract class PendingParts<P extends PendingParts.Part> {
     }
 
     private void completeIfDecided() {
-        if (waitingParts == 0 && !done) {
+        if (waitingParts == 0 && onComplete != null) {
             complete();
         }
     }
 
+    /** Stops waiting without a result, because the client has disconnected. */
+    public void abandon() {
+        for (Part part : parts) {
+            part.waiting = false;
+        }
+        end();
+    }
+
     private void complete() {
-        done = true;
+        Runnable then = onComplete;
+        end();
+        then.run();
+    }
+
+    /** Lets go of the request, because a partition may keep its finished waiters until it changes. */
+    private void end() {
+        onComplete = null;
+        parts = List.of();
         if (timeout != null) {
             timeout.stop();
         }
-        onComplete.run();
     }
 }

@@ -6,6 +6,7 @@ import dev.seedlog.env.Timer;
 import dev.seedlog.env.Timers;
 import dev.seedlog.metric.BudgetMetrics;
 import dev.seedlog.metric.MetricReport;
+import dev.seedlog.request.RequestContext;
 import java.util.ArrayDeque;
 
 /**
@@ -78,6 +79,34 @@ public final class TurnBudget {
             (progress == Progress.NEXT_STEP ? attempts : sliced).add(task);
             deferrals++;
             runInNextTurn();
+        }
+    }
+
+    /** Like {@link #defer}, for a task that ends if the client of its request disconnects. */
+    public void deferRequest(RequestContext request, Task task, Progress progress) {
+        if (progress != Progress.COMPLETE) {
+            RequestTask cancellable = new RequestTask(task);
+            request.whenAbandoned(() -> cancellable.task = null);
+            defer(cancellable, progress);
+        }
+    }
+
+    /** Keeps the place of a task in the queue, but not its request after a disconnection. */
+    private static final class RequestTask implements Task {
+        private Task task;
+
+        private RequestTask(Task task) {
+            this.task = task;
+        }
+
+        @Override
+        public Progress attempt() {
+            return task == null ? Progress.COMPLETE : task.attempt();
+        }
+
+        @Override
+        public Progress slice() {
+            return task == null ? Progress.COMPLETE : task.slice();
         }
     }
 

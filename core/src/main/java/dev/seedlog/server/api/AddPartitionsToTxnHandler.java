@@ -54,30 +54,30 @@ public final class AddPartitionsToTxnHandler {
             ResultCollector<AddPartitionsToTxnResult> result = new ResultCollector<>(context,
                     results -> context.respond(AddPartitionsToTxnResponse.builder()
                             .resultsByTopicV3AndBelow(results.get(0).topicResults()).build()));
-            handle(only, context.version(), result);
+            handle(context, only, result);
             result.allAsked();
         } else {
             ResultCollector<AddPartitionsToTxnResult> all = new ResultCollector<>(context, results -> context.respond(
                     AddPartitionsToTxnResponse.builder().resultsByTransaction(results).build()));
-            request.transactions().forEach(transaction -> handle(transaction, context.version(), all));
+            request.transactions().forEach(transaction -> handle(context, transaction, all));
             all.allAsked();
         }
     }
 
-    private void handle(AddPartitionsToTxnTransaction transaction, short version,
+    private void handle(RequestContext context, AddPartitionsToTxnTransaction transaction,
                         ResultCollector<AddPartitionsToTxnResult> results) {
         Reply<AddPartitionsToTxnResult> reply = results.next(refusal -> result(transaction, partition ->
-                TransactionErrors.known(refusal.error(), version >= FIRST_VERSION_WITH_FENCED)));
+                TransactionErrors.known(refusal.error(), context.version() >= FIRST_VERSION_WITH_FENCED)));
         List<TopicPartition> partitions = partitions(transaction);
         if (transaction.transactionalId().isEmpty()) {
             reply.refuse(Refusal.of(ErrorCode.INVALID_REQUEST));
         } else if (transaction.verifyOnly()) {
-            verify(transaction, partitions, version, reply);
+            verify(context, transaction, partitions, reply);
         } else if (partitions.stream().allMatch(this::exists)) {
             Producer producer = new Producer(transaction.producerId(), transaction.producerEpoch());
             coordinators.submit(transaction.transactionalId(),
                     machine -> machine.add(transaction.transactionalId(), producer, partitions),
-                    answering(reply, error -> result(transaction, partition -> error)));
+                    context.guard(answering(reply, error -> result(transaction, partition -> error))));
         } else {
             // Adds either all partitions or none, because the client would have to abort a partial transaction.
             reply.answer(result(transaction, partition -> exists(partition) ? ErrorCode.OPERATION_NOT_ATTEMPTED
@@ -85,15 +85,15 @@ public final class AddPartitionsToTxnHandler {
         }
     }
 
-    private void verify(AddPartitionsToTxnTransaction transaction, List<TopicPartition> partitions, short version,
-                        Reply<AddPartitionsToTxnResult> reply) {
-        ErrorCode notAdded = version >= FIRST_VERSION_WITH_ABORTABLE
+    private void verify(RequestContext context, AddPartitionsToTxnTransaction transaction,
+                        List<TopicPartition> partitions, Reply<AddPartitionsToTxnResult> reply) {
+        ErrorCode notAdded = context.version() >= FIRST_VERSION_WITH_ABORTABLE
                 ? ErrorCode.TRANSACTION_ABORTABLE : ErrorCode.INVALID_TXN_STATE;
         Producer producer = new Producer(transaction.producerId(), transaction.producerEpoch());
         coordinators.submit(transaction.transactionalId(),
                 machine -> machine.verify(transaction.transactionalId(), producer, partitions),
-                answering(reply, (SortedSet<TopicPartition> added) -> result(transaction, partition ->
-                        added.contains(partition) ? ErrorCode.NONE : notAdded)));
+                context.guard(answering(reply, (SortedSet<TopicPartition> added) -> result(transaction, partition ->
+                        added.contains(partition) ? ErrorCode.NONE : notAdded))));
     }
 
     private static <A> Reply<A> answering(Reply<AddPartitionsToTxnResult> reply,

@@ -46,6 +46,7 @@ public final class DeleteRecordsHandler {
                 parts.add(delete(pending, grant, topic.name(), partition));
             }
         }
+        context.whenAbandoned(pending::abandon);
         pending.begin(timers, Nanos.ofMillis(Math.max(0, request.timeoutMs())));
     }
 

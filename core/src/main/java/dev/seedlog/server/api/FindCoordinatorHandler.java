@@ -53,7 +53,7 @@ final class FindCoordinatorHandler {
         if (missing.isEmpty()) {
             context.respond(answer(context, request));
         } else {
-            autoCreation.create(null, missing, () -> context.resume(() -> context.respond(answer(context, request))));
+            autoCreation.create(null, missing, context.guardTask(() -> context.respond(answer(context, request))));
         }
     }
 

@@ -69,7 +69,7 @@ public final class GroupAdminHandlers {
         NameFilter states = new NameFilter(request.statesFilter());
         NameFilter types = new NameFilter(request.typesFilter());
         coordinators.submitToAll(groups -> groups.list(states, types),
-                () -> part(answers.next(GroupAdminHandlers::notListed)));
+                () -> context.guard(part(answers.next(GroupAdminHandlers::notListed))));
         answers.allAsked();
     }
 

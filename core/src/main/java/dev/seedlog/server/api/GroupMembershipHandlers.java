@@ -75,7 +75,7 @@ public final class GroupMembershipHandlers {
 
     void sync(RequestContext context, SyncGroupRequest request) {
         // Java consumers fail if a coordinator is loading, but they can join again.
-        Reply<SyncGroupResponse> reply = new MachineReplies<>(context, refusal -> SyncGroupResponse.builder().errorCode(
+        Reply<SyncGroupResponse> reply = MachineReplies.of(context, refusal -> SyncGroupResponse.builder().errorCode(
                 (refusal.error() == ErrorCode.COORDINATOR_LOAD_IN_PROGRESS ? ErrorCode.REBALANCE_IN_PROGRESS
                         : refusal.error()).code()).build());
         boolean incomplete = context.version() >= FIRST_SYNC_VERSION_WITH_PROTOCOL
@@ -89,7 +89,7 @@ public final class GroupMembershipHandlers {
 
     /** A deferred response has the subscriptions or the assignment of members, so it needs a grant when it is sent. */
     private <A> Reply<A> ifStillGranted(RequestContext context, String groupId, Reply<A> reply) {
-        return new DeferredReply<>(context, new Reply<>() {
+        return context.guard(new Reply<>() {
             @Override
             public void answer(A answer) {
                 if (grants.on(context.client(), AclOperation.READ, ResourceType.GROUP, groupId) == null) {

@@ -42,7 +42,7 @@ public final class InitProducerIdHandler {
             return;
         }
         if (request.transactionalId() == null) {
-            Reply<InitProducerIdResponse> reply = new MachineReplies<>(context, refusal -> refused(refusal.error()));
+            Reply<InitProducerIdResponse> reply = MachineReplies.of(context, refusal -> refused(refusal.error()));
             ids.await(() -> reply.answer(InitProducerIdResponse.builder().producerId(ids.next())
                             .producerEpoch(FIRST_EPOCH).build()),
                     () -> reply.refuse(Refusal.of(ErrorCode.COORDINATOR_LOAD_IN_PROGRESS)));
@@ -55,11 +55,11 @@ public final class InitProducerIdHandler {
         boolean knowsFenced = context.version() >= FIRST_VERSION_WITH_FENCED;
         Producer present = request.producerId() < 0 ? null
                 : new Producer(request.producerId(), request.producerEpoch());
-        Reply<InitProducerIdResponse> reply = new MachineReplies<>(context,
+        Reply<InitProducerIdResponse> reply = MachineReplies.of(context,
                 refusal -> refused(TransactionErrors.known(refusal.error(), knowsFenced)));
         String id = request.transactionalId();
         int timeoutMs = request.transactionTimeoutMs();
-        coordinators.submit(id, machine -> machine.init(id, timeoutMs, present), new Reply<InitProducerIdResponse>() {
+        coordinators.submit(id, machine -> machine.init(id, timeoutMs, present), context.guard(new Reply<>() {
             @Override
             public void answer(InitProducerIdResponse response) {
                 reply.answer(response);
@@ -69,13 +69,14 @@ public final class InitProducerIdHandler {
             public void refuse(Refusal refusal) {
                 if (refusal.error() == ErrorCode.COORDINATOR_LOAD_IN_PROGRESS) {
                     // A new transactional id needs a producer id, and there may be none at the moment.
-                    ids.await(() -> coordinators.submit(id, machine -> machine.initIfUnknown(id, timeoutMs, present),
-                            reply), () -> reply.refuse(refusal));
+                    ids.await(context.guardTask(() -> coordinators.submit(id,
+                            machine -> machine.initIfUnknown(id, timeoutMs, present), reply)),
+                            () -> reply.refuse(refusal));
                 } else {
                     reply.refuse(refusal);
                 }
             }
-        });
+        }));
     }
 
     private static InitProducerIdResponse refused(ErrorCode error) {

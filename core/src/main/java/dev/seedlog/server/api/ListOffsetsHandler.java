@@ -61,7 +61,7 @@ final class ListOffsetsHandler {
 
     void handle(RequestContext context, ListOffsetsRequest request) {
         PendingListOffsets pending = new PendingListOffsets(context, request);
-        budget.defer(pending, pending.attempt());
+        budget.deferRequest(context, pending, pending.attempt());
     }
 
     /** A request whose partitions are searched one after the other, in as many turns as that takes. */
@@ -100,9 +100,7 @@ final class ListOffsetsHandler {
 
         private Progress run(OffsetSearch with) {
             progress = Progress.COMPLETE;
-            if (!context.abandoned()) {
-                context.resume(() -> progress = listTopics(with));
-            }
+            context.resume(() -> progress = listTopics(with));
             return progress;
         }
 

@@ -6,23 +6,28 @@ import dev.seedlog.request.RequestContext;
 import dev.seedlog.wire.WireMessage;
 import java.util.function.Function;
 
-/**
- * Sends the result of a machine's command as the response.
- *
- * @param context the request
- * @param onRefusal creates the response for an error
- * @param <A> the response's type
- */
-record MachineReplies<A extends WireMessage>(RequestContext context, Function<Refusal, A> onRefusal)
-        implements Reply<A> {
+/** Sends the result of a machine's command as the response. */
+final class MachineReplies {
 
-    @Override
-    public void answer(A answer) {
-        context.resume(() -> context.respond(answer));
+    private MachineReplies() {
     }
 
-    @Override
-    public void refuse(Refusal refusal) {
-        context.resume(() -> context.respond(onRefusal.apply(refusal)));
+    /**
+     * A guarded reply that responds to a request.
+     *
+     * @param onRefusal creates the response for an error
+     */
+    static <A extends WireMessage> Reply<A> of(RequestContext context, Function<Refusal, A> onRefusal) {
+        return context.guard(new Reply<>() {
+            @Override
+            public void answer(A answer) {
+                context.respond(answer);
+            }
+
+            @Override
+            public void refuse(Refusal refusal) {
+                context.respond(onRefusal.apply(refusal));
+            }
+        });
     }
 }

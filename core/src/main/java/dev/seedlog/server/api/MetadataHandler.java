@@ -63,7 +63,7 @@ final class MetadataHandler {
             context.respond(answer(context, request));
         } else {
             autoCreation.create(context, List.copyOf(missing),
-                    () -> context.resume(() -> context.respond(answer(context, request))));
+                    context.guardTask(() -> context.respond(answer(context, request))));
         }
     }
 

@@ -33,7 +33,7 @@ public final class OffsetDeleteHandler {
     }
 
     void handle(RequestContext context, OffsetDeleteRequest request) {
-        Reply<OffsetDeleteResponse> refusing = new MachineReplies<>(context,
+        Reply<OffsetDeleteResponse> refusing = MachineReplies.of(context,
                 refusal -> OffsetDeleteResponse.builder().errorCode(refusal.error().code()).build());
         if (request.groupId().isEmpty()) {
             refusing.refuse(Refusal.of(ErrorCode.INVALID_GROUP_ID));

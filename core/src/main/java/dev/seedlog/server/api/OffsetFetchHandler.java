@@ -114,7 +114,7 @@ public final class OffsetFetchHandler {
             }
             named = group.toBuilder().topics(known).build();
         }
-        fetch(context, named, requireStable, new Reply<>() {
+        fetch(context, named, requireStable, context.guard(new Reply<>() {
             @Override
             public void answer(OffsetFetchResponse.OffsetFetchResponseGroup answer) {
                 List<OffsetFetchResponse.OffsetFetchResponseTopics> all = new ArrayList<>(unknown);
@@ -132,7 +132,7 @@ public final class OffsetFetchHandler {
             public void refuse(Refusal refusal) {
                 reply.refuse(refusal);
             }
-        });
+        }));
     }
 
     private static OffsetFetchRequest.OffsetFetchRequestGroup onlyGroup(OffsetFetchRequest request) {

@@ -39,14 +39,11 @@ final class PendingIdFilter implements TurnBudget.Task {
 
     /** Matches the first ids, and defers the others. */
     void begin() {
-        budget.defer(this, attempt());
+        budget.deferRequest(context, this, attempt());
     }
 
     @Override
     public Progress attempt() {
-        if (context.abandoned()) {
-            return Progress.COMPLETE;
-        }
         context.resume(this::matchNext);
         return context.responded() ? Progress.COMPLETE : Progress.NEXT_STEP;
     }

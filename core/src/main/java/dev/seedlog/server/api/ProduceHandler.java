@@ -145,8 +145,6 @@ final class ProduceHandler {
         private List<TransactionVerifier.Question> questions = List.of();
         /** The number of partitions whose records wait, plus one until all partitions were handled. */
         private int undecided = 1;
-        /** The actions for the deferred batches if the client disconnects; null without any. */
-        private List<Runnable> onAbandoned;
 
         private Answer(RequestContext context, ProduceRequest request, Acks acks) {
             this.context = context;
@@ -174,28 +172,12 @@ final class ProduceHandler {
                 return pending.addRefused(ErrorCode.MESSAGE_TOO_LARGE, NO_MEMORY);
             }
             undecided++;
-            whenAbandoned(deferred.add(leader, new DeferredAppends.Batch(context, grant, records, acks, verification),
-                    mayAttempt, outcome -> {
+            deferred.add(leader, new DeferredAppends.Batch(context, grant, records, acks, verification), mayAttempt,
+                    outcome -> {
                         parts.set(place, pending.add(leader, outcome));
                         oneDecided();
-                    }));
+                    });
             return null;
-        }
-
-        private void whenAbandoned(Runnable action) {
-            if (onAbandoned == null) {
-                onAbandoned = new ArrayList<>();
-                context.whenAbandoned(this::abandon);
-            }
-            onAbandoned.add(action);
-        }
-
-        private void abandon() {
-            List<Runnable> actions = onAbandoned;
-            onAbandoned = null;
-            if (actions != null) {
-                actions.forEach(Runnable::run);
-            }
         }
 
         /** Appends records after their transaction was verified, unless the grant was revoked meanwhile. */
@@ -206,7 +188,7 @@ final class ProduceHandler {
             context.hold(records.lengthBytes());
             BufferSlice copy = BufferSlice.of(records.toByteArray());
             undecided++;
-            verification.await(error -> context.resume(() -> {
+            verification.await(context.guardCallback(error -> {
                 if (lookup.grants().renew(grant) == null) {
                     parts.set(place, pending.addRefused(ErrorCode.TOPIC_AUTHORIZATION_FAILED, null));
                 } else if (error == ErrorCode.NONE) {
@@ -224,12 +206,11 @@ final class ProduceHandler {
         }
 
         private void oneDecided() {
-            if (onAbandoned != null && context.abandoned()) {
-                // The client had disconnected before a batch was deferred.
-                abandon();
-            }
-            if (--undecided == 0) {
+            if (--undecided == 0 && !context.abandoned()) {
                 pending.begin(timers, Nanos.ofMillis(Math.max(0, request.timeoutMs())));
+                if (!context.responded()) {
+                    context.whenAbandoned(pending::abandon);
+                }
             }
         }
 

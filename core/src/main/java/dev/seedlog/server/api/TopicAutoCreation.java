@@ -32,7 +32,7 @@ public final class TopicAutoCreation {
      * The time to wait until the controller has created the topic and this broker's metadata contains it. After that
      * the client has to retry. Until then, it gets no other responses on the connection.
      */
-    private static final long LONGEST_WAIT_NANOS = Nanos.ofSeconds(1);
+    private static final int MAX_WAIT_MS = 1_000;
 
     private final ControllerGateway controller;
     private final MetadataView metadata;
@@ -87,7 +87,9 @@ public final class TopicAutoCreation {
         CreateTopicsRequest request = CreateTopicsRequest.builder().topics(wanted).timeoutMs(TIMEOUT_MS).build();
         var call = client == null ? CreateTopicsHandler.CALL : new ClientCall<>(CreateTopicsHandler.CALL, client);
         Creation creation = new Creation(then);
-        controller.submit(call, request, TIMEOUT_MS, new Reply<CreateTopicsResponse>() {
+        // The client is only charged for its topics until its response.
+        int timeoutMs = client == null ? TIMEOUT_MS : MAX_WAIT_MS;
+        controller.submit(call, request, timeoutMs, new Reply<CreateTopicsResponse>() {
             @Override
             public void answer(CreateTopicsResponse answer) {
                 List<String> created = new ArrayList<>();
@@ -118,19 +120,19 @@ public final class TopicAutoCreation {
 
     /** A request that waits for new topics. */
     private final class Creation {
-        private final Runnable then;
         private final Timer limit = timers.create("created topics", this::goOn);
         private List<String> topics = List.of();
-        private boolean done;
+        /** Null after it has run. */
+        private Runnable then;
 
         private Creation(Runnable then) {
             this.then = then;
-            limit.startIn(LONGEST_WAIT_NANOS);
+            limit.startIn(Nanos.ofMillis(MAX_WAIT_MS));
         }
 
         private void created(List<String> names) {
             topics = names;
-            if (!done) {
+            if (then != null) {
                 unseen.add(this);
                 goOnIfSeen();
             }
@@ -143,11 +145,12 @@ public final class TopicAutoCreation {
         }
 
         private void goOn() {
-            if (!done) {
-                done = true;
+            Runnable waiting = then;
+            if (waiting != null) {
+                then = null;
                 unseen.remove(this);
                 limit.stop();
-                then.run();
+                waiting.run();
             }
         }
     }

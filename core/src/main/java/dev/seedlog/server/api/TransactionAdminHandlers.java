@@ -81,8 +81,8 @@ public final class TransactionAdminHandlers {
             }
         });
         TransactionFilter filter = new TransactionFilter(request);
-        coordinators.submitToAll(machine -> machine.list(filter), () -> part(answers.next(refusal ->
-                ListTransactionsResponse.builder().errorCode(refusal.error().code()).build())));
+        coordinators.submitToAll(machine -> machine.list(filter), () -> context.guard(part(answers.next(refusal ->
+                ListTransactionsResponse.builder().errorCode(refusal.error().code()).build()))));
         answers.allAsked();
     }
 

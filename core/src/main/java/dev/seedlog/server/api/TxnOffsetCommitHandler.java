@@ -68,7 +68,7 @@ final class TxnOffsetCommitHandler {
             commit(request, existing, reply);
             return;
         }
-        verification.await(error -> context.resume(() -> {
+        verification.await(context.guardCallback(error -> {
             if (grants.on(context.client(), AclOperation.READ, ResourceType.GROUP, request.groupId()) == null) {
                 reply.refuse(Refusal.of(ErrorCode.GROUP_AUTHORIZATION_FAILED));
             } else if (leader.isEpochEnded()) {

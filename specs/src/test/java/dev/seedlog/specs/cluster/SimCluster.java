@@ -351,6 +351,13 @@ final class SimCluster {
         };
     }
 
+    /** Sends a request, and closes its connection after a time without waiting for the response. */
+    void sendAndLeave(HostPort to, Api api, int version, WireMessage request, long stayNanos) {
+        Call<WireMessage> call = begin(to, api, version, request, (in, answered) -> null);
+        world.runFor(stayNanos);
+        client.submit(env -> call.channel.close(CloseReason.DONE));
+    }
+
     /** Sends a request and returns the response. */
     <A extends WireMessage> A call(HostPort to, Api api, int version, WireMessage request, RequestReader<A> reader) {
         A answer = tryCall(to, api, version, request, reader);
