@@ -4,6 +4,7 @@ import dev.seedlog.replica.served.ServedPartition;
 import dev.seedlog.replica.served.Waiter;
 import dev.seedlog.request.grant.Grant;
 import dev.seedlog.wire.message.FetchRequest;
+import java.util.List;
 import java.util.function.Consumer;
 
 /** A partition in a fetch session, with the client's position and the offsets that it has received. */
@@ -56,7 +57,9 @@ public final class SessionPartition {
 
     /** Sets the client's position. A follower also sends its offsets, because it may have missed a response. */
     final void want(FetchRequest.FetchPartition newWanted) {
-        wanted = newWanted;
+        // A session is charged a fixed size for each partition, and a client can make unknown fields large.
+        wanted = newWanted.unknownTaggedFields().isEmpty() ? newWanted
+                : newWanted.toBuilder().unknownTaggedFields(List.of()).build();
         if (sendsOffsets()) {
             recordResponse(newWanted.highWatermark(), newWanted.logStartOffset());
         }
@@ -96,14 +99,18 @@ public final class SessionPartition {
      */
     void watch(ServedPartition served, Waiter waiter) {
         if (watch == null) {
-            watch = new Watch(waiter);
+            watch = new Watch(this, waiter);
             served.await(watch);
         }
     }
 
     /** Stops watching. */
     void unwatch() {
-        watch = null;
+        if (watch != null) {
+            watch.watched = null;
+            watch.waiter = null;
+            watch = null;
+        }
     }
 
     boolean isWatched() {
@@ -127,29 +134,32 @@ public final class SessionPartition {
     }
 
     private void wake() {
-        watch = null;
+        unwatch();
         if (onMoved != null) {
             onMoved.accept(this);
         }
     }
 
-    /** Watches for one change. */
-    private final class Watch implements Waiter {
-        private final Waiter waiter;
+    /** Watches for one change. A partition may keep a watch that has ended, so that has no reference to the fetch. */
+    private static final class Watch implements Waiter {
+        private SessionPartition watched;
+        private Waiter waiter;
 
-        private Watch(Waiter waiter) {
+        private Watch(SessionPartition watched, Waiter waiter) {
+            this.watched = watched;
             this.waiter = waiter;
         }
 
         @Override
         public void moved(ServedPartition partition) {
-            wake();
-            waiter.moved(partition);
+            Waiter notified = waiter;
+            watched.wake();
+            notified.moved(partition);
         }
 
         @Override
         public boolean done() {
-            return watch != this || waiter.done();
+            return watched == null || waiter.done();
         }
     }
 }

@@ -45,6 +45,7 @@ public final class ShardFetch implements Waiter {
     /** Sends no further results. */
     public void cancel() {
         done = true;
+        request.partitions().forEach(SessionPartition::unwatch);
     }
 
     /** An unexpected exception fails all partitions, which completes the fetch. */
@@ -64,7 +65,9 @@ public final class ShardFetch implements Waiter {
     }
 
     private void send(ShardFetchResult result, boolean waits, WorkTime time) {
-        done = !waits || result.isEnough(request.minBytes());
+        if (!waits || result.isEnough(request.minBytes())) {
+            cancel();
+        }
         reader.countRead(request.reader(), result);
         watch(result);
         result.leaveShard(!done, time.nanos());

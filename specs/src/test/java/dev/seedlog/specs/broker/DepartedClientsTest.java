@@ -1,5 +1,6 @@
 package dev.seedlog.specs.broker;
 
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.base.BufferSlice;
@@ -8,6 +9,8 @@ import dev.seedlog.wire.Api;
 import dev.seedlog.wire.UnknownTaggedField;
 import dev.seedlog.wire.message.ApiVersionsRequest;
 import dev.seedlog.wire.message.ApiVersionsResponse;
+import dev.seedlog.wire.message.FetchRequest;
+import dev.seedlog.wire.message.FetchResponse;
 import dev.seedlog.wire.message.FindCoordinatorRequest;
 import dev.seedlog.wire.message.FindCoordinatorResponse;
 import dev.seedlog.wire.message.GetTelemetrySubscriptionsRequest;
@@ -16,6 +19,7 @@ import dev.seedlog.wire.message.JoinGroupRequest;
 import dev.seedlog.wire.message.JoinGroupResponse;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** No account is charged for a closed connection, so the node must not keep its memory. */
@@ -49,6 +53,35 @@ class DepartedClientsTest extends BrokerTest {
         });
     }
 
+    @Test
+    void aFetchSessionDoesNotKeepUnknownFields() {
+        FetchRequest.FetchPartition large = DataPath.from(0, 0).toBuilder()
+                .unknownTaggedFields(List.of(new UnknownTaggedField(99, BufferSlice.of(new byte[1_000_000])))).build();
+        assertKeepsLittle(32, client -> assertNotEquals(0, client.call(Api.FETCH, 12,
+                fetch(List.of(large)).sessionEpoch(0).build(), FetchResponse::read).sessionId()));
+    }
+
+    /** A partition only removes finished fetches when they outnumber those that wait. */
+    @Test
+    void aPartitionDoesNotKeepFinishedFetches() {
+        createTopic("t", 300);
+        List<FetchRequest.FetchPartition> all = IntStream.range(0, 300).mapToObj(i -> DataPath.from(i, 0)).toList();
+        for (int i = 0; i < 60; i++) {
+            TestClient waiting = connect();
+            for (int j = 0; j < 10; j++) {
+                waiting.send(Api.FETCH, 12, fetch(all.subList(0, 1)).maxWaitMs(LONG_MS).build());
+            }
+        }
+        world().runFor(Nanos.ofSeconds(1));
+        assertKeepsLittle(400, client -> client.call(Api.FETCH, 12, fetch(all).maxWaitMs(1).build(),
+                FetchResponse::read));
+    }
+
+    private static FetchRequest.Builder fetch(List<FetchRequest.FetchPartition> partitions) {
+        return FetchRequest.builder().minBytes(1).maxBytes(1_000).sessionEpoch(-1)
+                .topics(List.of(FetchRequest.FetchTopic.builder().topic("t").partitions(partitions).build()));
+    }
+
     private static JoinGroupRequest.Builder join(String instanceId) {
         return JoinGroupRequest.builder().groupId("g").sessionTimeoutMs(LONG_MS).rebalanceTimeoutMs(LONG_MS)
                 .memberId("").groupInstanceId(instanceId).protocolType("any").protocols(List.of(
@@ -57,19 +90,14 @@ class DepartedClientsTest extends BrokerTest {
     }
 
     private void assertKeepsLittle(int clients, Consumer<TestClient> visit) {
-        long before = usedBytes();
+        long before = UsedHeap.bytes();
         for (int i = 0; i < clients; i++) {
             TestClient client = connect();
             visit.accept(client);
             client.close();
         }
         world().runFor(Nanos.ofSeconds(1));
-        long keptBytes = usedBytes() - before;
+        long keptBytes = UsedHeap.bytes() - before;
         assertTrue(keptBytes < MAX_KEPT_BYTES, keptBytes + " bytes are kept");
-    }
-
-    private static long usedBytes() {
-        System.gc();
-        return Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory();
     }
 }
