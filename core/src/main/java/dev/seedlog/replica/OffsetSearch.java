@@ -27,9 +27,9 @@ public final class OffsetSearch {
     private static final Logger LOG = LoggerFactory.getLogger(OffsetSearch.class);
     private static final int UNKNOWN_EPOCH = -1;
 
-    private final RecordReader reader;
-    private final RecordBatch batch = new RecordBatch();
+    private final Codecs codecs;
     private final TurnBudget budget;
+    private final long maxBatchBytes;
 
     private PartitionLog log;
     private long timestampMs;
@@ -38,12 +38,20 @@ public final class OffsetSearch {
     private boolean isOfMaxTimestamp;
     /** The batch that is being searched; null if none is left. */
     private BatchPosition position;
+    /** Both are null without a copy of that batch. The copy is charged to no client, so it ends with its search. */
+    private RecordBatch batch;
+    private RecordReader reader;
     private boolean isBatchBegun;
 
-    /** A search that uses a shard's codecs. */
-    public OffsetSearch(Codecs codecs, TurnBudget budget) {
+    /**
+     * A search that uses a shard's codecs.
+     *
+     * @param maxBatchBytes a search makes no progress at a larger batch, which it leaves to another search
+     */
+    public OffsetSearch(Codecs codecs, TurnBudget budget, long maxBatchBytes) {
+        this.codecs = codecs;
         this.budget = budget;
-        this.reader = new RecordReader(codecs, RecordReader.DEFAULT_MAX_DECOMPRESSED_BYTES);
+        this.maxBatchBytes = maxBatchBytes;
     }
 
     /** The log start offset. */
@@ -78,21 +86,28 @@ public final class OffsetSearch {
 
     /** Copies the batch to search next, unless no visible record of it can match. */
     private void readOrEnd(BatchPosition next) {
-        position = null;
+        dropBatch();
         if (next == null) {
             return;
         }
         try {
-            if (next.baseOffset() < bound && timestampMs >= 0) {
+            position = next.baseOffset() < bound && timestampMs >= 0 ? next : null;
+            if (position != null && next.region().sizeBytes() <= maxBatchBytes) {
                 BufferSlice bytes = bytesOf(next.region());
-                batch.wrap(bytes.buffer(), bytes.offset());
+                batch = new RecordBatch().wrap(bytes.buffer(), bytes.offset());
+                reader = new RecordReader(codecs, RecordReader.DEFAULT_MAX_DECOMPRESSED_BYTES);
                 budget.spend(RecordWork.ofBatch(batch) + bytes.lengthBytes());
-                position = next;
                 isBatchBegun = false;
             }
         } finally {
             next.region().release();
         }
+    }
+
+    private void dropBatch() {
+        position = null;
+        batch = null;
+        reader = null;
     }
 
     /**
@@ -102,18 +117,21 @@ public final class OffsetSearch {
      */
     public OffsetFound advance() {
         long workLeft = budget.sliceWork();
-        while (position != null) {
+        while (batch != null) {
             long before = isBatchBegun ? reader.work() : 0;
             OffsetFound found = searchBatch(before + workLeft);
             budget.spend(reader.work() - before);
             workLeft -= reader.work() - before;
-            if (found != OffsetFound.NOTHING) {
-                return found == null || found.offset() < bound ? found : OffsetFound.NOTHING;
+            if (found == null) {
+                return null;
+            } else if (found != OffsetFound.NOTHING) {
+                dropBatch();
+                return found.offset() < bound ? found : OffsetFound.NOTHING;
             }
             readOrEnd(isOfMaxTimestamp ? null : log.batchByTimestamp(timestampMs,
                     Math.max(log.logStartOffset(), position.lastOffset() + 1)));
         }
-        return OffsetFound.NOTHING;
+        return position == null ? OffsetFound.NOTHING : null;
     }
 
     /** Returns null if the work has reached the limit before the end of the batch. */

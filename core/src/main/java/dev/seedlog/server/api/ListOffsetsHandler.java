@@ -55,8 +55,9 @@ final class ListOffsetsHandler {
         Codecs codecs = tools.replicas().tools().codecs();
         this.lookup = tools.partitions();
         this.budget = tools.replicas().tools().budget();
-        this.search = new OffsetSearch(codecs, budget);
-        this.slicedSearch = new OffsetSearch(codecs.second(), budget);
+        // Copying a byte is a unit of work. Only the one search that takes several turns copies larger batches.
+        this.search = new OffsetSearch(codecs, budget, budget.sliceWork());
+        this.slicedSearch = new OffsetSearch(codecs.second(), budget, Long.MAX_VALUE);
     }
 
     void handle(RequestContext context, ListOffsetsRequest request) {

@@ -1,10 +1,12 @@
 package dev.seedlog.specs.broker;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.base.BufferSlice;
 import dev.seedlog.base.Nanos;
+import dev.seedlog.log.Batches;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.UnknownTaggedField;
 import dev.seedlog.wire.message.ApiVersionsRequest;
@@ -75,6 +77,15 @@ class DepartedClientsTest extends BrokerTest {
         world().runFor(Nanos.ofSeconds(1));
         assertKeepsLittle(400, client -> client.call(Api.FETCH, 12, fetch(all).maxWaitMs(1).build(),
                 FetchResponse::read));
+    }
+
+    @Test
+    void aSearchByTimestampDoesNotKeepItsCopyOfALargeBatch() {
+        createTopic("t", 1, "max.message.bytes", "30000000");
+        assertEquals(0, DataPath.produce(client(), "t", 0,
+                DataPath.bytes(Batches.at(DataPath.NOW).records(1, 20_000_000))).errorCode());
+        world().runFor(Nanos.ofSeconds(1));
+        assertKeepsLittle(1, client -> assertEquals(0, DataPath.listOffset(client, 7, "t", DataPath.NOW).offset()));
     }
 
     private static FetchRequest.Builder fetch(List<FetchRequest.FetchPartition> partitions) {
