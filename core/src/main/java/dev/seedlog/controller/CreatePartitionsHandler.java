@@ -88,6 +88,7 @@ public final class CreatePartitionsHandler {
                     + " partition(s), so " + asked.count() + " would not be more.");
         }
         records.reserve(asked.count() - before);
+        quota.requireWithinRate();
         List<IntList> placed = asked.assignments() == null ? place(topic, asked.count()) : assigned(topic, asked);
         ErrorCode ifNoneLive = asked.assignments() == null ? ErrorCode.INVALID_REPLICATION_FACTOR
                 : ErrorCode.INVALID_REPLICA_ASSIGNMENT;

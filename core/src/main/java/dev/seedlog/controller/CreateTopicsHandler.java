@@ -144,6 +144,7 @@ public final class CreateTopicsHandler {
         short factor = topic.replicationFactor() == BY_DEFAULT ? settings.defaultReplicationFactor()
                 : topic.replicationFactor();
         records.reserve(count);
+        quota.requireWithinRate();
         Map<Integer, PartitionImage> partitions = new TreeMap<>();
         for (IntList replicas : ReplicaPlacer.place(image.cluster(), count, factor, random)) {
             int id = partitions.size();

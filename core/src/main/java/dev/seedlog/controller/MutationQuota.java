@@ -34,20 +34,28 @@ final class MutationQuota {
     }
 
     /**
-     * Counts created or deleted partitions. They are accepted as long as nothing is owed, whatever their number.
+     * Rejects a change before costly work for it. Changes are accepted as long as nothing is owed, whatever their size.
      *
      * @throws RefusedException if the client is above its rate
      */
-    void record(int count) {
-        if (bucket == null) {
-            return;
-        }
-        if (strict && owedNanos() > 0) {
+    void requireWithinRate() {
+        if (bucket != null && strict && owedNanos() > 0) {
             exceeded = true;
             throw new RefusedException(ErrorCode.THROTTLING_QUOTA_EXCEEDED,
                     "The client creates and deletes partitions faster than its quota allows.");
         }
-        partitions += count;
+    }
+
+    /**
+     * Counts created or deleted partitions.
+     *
+     * @throws RefusedException if the client is above its rate
+     */
+    void record(int count) {
+        if (bucket != null) {
+            requireWithinRate();
+            partitions += count;
+        }
     }
 
     /** The decision with the throttle time in its response. The partitions are charged when it takes effect. */

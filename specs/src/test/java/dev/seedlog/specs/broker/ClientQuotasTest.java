@@ -163,6 +163,17 @@ class ClientQuotasTest extends BrokerTest {
         assertEquals(0, create("d", 1, 7).topics().get(0).errorCode(), "the connection was muted");
     }
 
+    /** Only the placement finds that brokers are missing. It is costly, and rejected topics have no limit. */
+    @Test
+    void partitionsAboveTheRateAreNotPlaced() {
+        alter("client-id", CLIENT_ID, "controller_mutation_rate", 1);
+        assertEquals(0, create("a", 20, 7).topics().get(0).errorCode());
+        assertEquals(ErrorCode.THROTTLING_QUOTA_EXCEEDED.code(), connect().call(Api.CREATE_TOPICS, 7,
+                CreateTopicsRequest.builder().topics(List.of(CreateTopicsRequest.CreatableTopic.builder().name("b")
+                        .numPartitions(1).replicationFactor((short) 2).build())).timeoutMs(1_000).build(),
+                CreateTopicsResponse::read).topics().get(0).errorCode());
+    }
+
     @Test
     void clientsWithQuotasShowInTheMetrics() {
         createTopic("t", 1);
