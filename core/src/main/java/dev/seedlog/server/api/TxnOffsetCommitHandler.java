@@ -71,6 +71,9 @@ final class TxnOffsetCommitHandler {
         verification.await(context.guardCallback(error -> {
             if (grants.on(context.client(), AclOperation.READ, ResourceType.GROUP, request.groupId()) == null) {
                 reply.refuse(Refusal.of(ErrorCode.GROUP_AUTHORIZATION_FAILED));
+            } else if (existing.topics().stream().anyMatch(topic ->
+                    grants.on(context.client(), AclOperation.READ, ResourceType.TOPIC, topic.name()) == null)) {
+                reply.refuse(Refusal.of(ErrorCode.TOPIC_AUTHORIZATION_FAILED));
             } else if (leader.isEpochEnded()) {
                 // Another coordinator may have ended the transaction since.
                 reply.refuse(Refusal.of(ErrorCode.NOT_COORDINATOR));

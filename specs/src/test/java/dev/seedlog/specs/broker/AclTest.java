@@ -32,6 +32,10 @@ import dev.seedlog.wire.message.SaslAuthenticateRequest;
 import dev.seedlog.wire.message.SaslAuthenticateResponse;
 import dev.seedlog.wire.message.SaslHandshakeRequest;
 import dev.seedlog.wire.message.SaslHandshakeResponse;
+import dev.seedlog.wire.message.SyncGroupRequest;
+import dev.seedlog.wire.message.SyncGroupResponse;
+import dev.seedlog.wire.message.TxnOffsetCommitRequest;
+import dev.seedlog.wire.message.TxnOffsetCommitResponse;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -274,19 +278,85 @@ class AclTest extends BrokerTest {
                 "group.initial.rebalance.delay.ms", "3000", "offsets.topic.num.partitions", "1");
         TestClient admin = login("admin");
         allow(admin, GROUP, "g", READ);
-        admin.call(Api.FIND_COORDINATOR, 1, FindCoordinatorRequest.builder().key("g").build(),
-                FindCoordinatorResponse::read);
-        world().runFor(Nanos.ofSeconds(1));
+        loadGroupCoordinator(admin);
         TestClient alice = login("alice");
-        alice.send(Api.JOIN_GROUP, 3, JoinGroupRequest.builder().groupId("g").sessionTimeoutMs(10_000)
-                .rebalanceTimeoutMs(10_000).protocolType("consumer").protocols(List.of(
-                        JoinGroupRequest.JoinGroupRequestProtocol.builder().name("range").build())).build());
+        alice.send(Api.JOIN_GROUP, 3, join());
         world().runFor(Nanos.ofSeconds(1));
         assertFalse(alice.hasFrame());
         forbid(admin, "g");
         JoinGroupResponse response = alice.answer(Api.JOIN_GROUP, 3, JoinGroupResponse::read);
         assertEquals(ErrorCode.GROUP_AUTHORIZATION_FAILED.code(), response.errorCode());
         assertEquals(List.of(), response.members());
+    }
+
+    @Test
+    void aDeferredSyncIsDeniedAfterItsAclWasRemoved() {
+        restartWith("authorizer.class.name", AUTHORIZER, "super.users", "User:admin;User:ANONYMOUS",
+                "group.initial.rebalance.delay.ms", "3000", "offsets.topic.num.partitions", "1");
+        TestClient admin = login("admin");
+        allow(admin, GROUP, "g", READ);
+        loadGroupCoordinator(admin);
+        TestClient alice = login("alice");
+        admin.send(Api.JOIN_GROUP, 3, join());
+        world().runFor(Nanos.ofSeconds(1));
+        JoinGroupResponse follower = alice.call(Api.JOIN_GROUP, 3, join(), JoinGroupResponse::read);
+        JoinGroupResponse leader = admin.answer(Api.JOIN_GROUP, 3, JoinGroupResponse::read);
+        SyncGroupRequest.Builder sync = SyncGroupRequest.builder().groupId("g").generationId(leader.generationId());
+        alice.send(Api.SYNC_GROUP, 3, sync.memberId(follower.memberId()).build());
+        world().runFor(Nanos.ofSeconds(1));
+        assertFalse(alice.hasFrame());
+        forbid(admin, "g");
+        assertEquals(0, admin.call(Api.SYNC_GROUP, 3, sync.memberId(leader.memberId()).assignments(List.of(
+                SyncGroupRequest.SyncGroupRequestAssignment.builder().memberId(follower.memberId())
+                        .assignment(BufferSlice.of(new byte[8])).build())).build(), SyncGroupResponse::read)
+                .errorCode());
+        SyncGroupResponse response = alice.answer(Api.SYNC_GROUP, 3, SyncGroupResponse::read);
+        assertEquals(ErrorCode.GROUP_AUTHORIZATION_FAILED.code(), response.errorCode());
+        assertEquals(0, response.assignment().lengthBytes());
+    }
+
+    private void loadGroupCoordinator(TestClient admin) {
+        admin.call(Api.FIND_COORDINATOR, 1, FindCoordinatorRequest.builder().key("g").build(),
+                FindCoordinatorResponse::read);
+        world().runFor(Nanos.ofSeconds(1));
+    }
+
+    private static JoinGroupRequest join() {
+        return JoinGroupRequest.builder().groupId("g").sessionTimeoutMs(10_000).rebalanceTimeoutMs(10_000)
+                .protocolType("consumer").protocols(List.of(
+                        JoinGroupRequest.JoinGroupRequestProtocol.builder().name("range").build())).build();
+    }
+
+    @Test
+    void aWaitingCommitInATransactionIsDeniedAfterTheAclOfItsGroupWasRemoved() {
+        assertEquals(ErrorCode.GROUP_AUTHORIZATION_FAILED.code(), errorOfWaitingCommitWithout("g"));
+    }
+
+    @Test
+    void aWaitingCommitInATransactionIsDeniedAfterTheAclOfItsTopicWasRemoved() {
+        assertEquals(DENIED, errorOfWaitingCommitWithout("a"));
+    }
+
+    /** There is no transaction coordinator, so the verification is retried for two seconds. */
+    private int errorOfWaitingCommitWithout(String resource) {
+        restartWith("authorizer.class.name", AUTHORIZER, "super.users", "User:admin;User:ANONYMOUS",
+                "add.partitions.to.txn.retry.backoff.max.ms", "2000", "offsets.topic.num.partitions", "1");
+        TestClient admin = login("admin");
+        assertEquals(0, create(admin, "a"));
+        allow(admin, "a", READ);
+        allow(admin, GROUP, "g", READ);
+        allow(admin, TRANSACTIONAL_ID, "t", WRITE);
+        loadGroupCoordinator(admin);
+        TestClient alice = login("alice");
+        alice.send(Api.TXN_OFFSET_COMMIT, 5, TxnOffsetCommitRequest.builder().transactionalId("t").groupId("g")
+                .producerId(7).topics(List.of(TxnOffsetCommitRequest.TxnOffsetCommitRequestTopic.builder().name("a")
+                        .partitions(List.of(TxnOffsetCommitRequest.TxnOffsetCommitRequestPartition.builder().build()))
+                        .build())).build());
+        world().runFor(Nanos.ofSeconds(1));
+        assertFalse(alice.hasFrame());
+        forbid(admin, resource);
+        return alice.answer(Api.TXN_OFFSET_COMMIT, 5, TxnOffsetCommitResponse::read).topics().get(0).partitions()
+                .get(0).errorCode();
     }
 
     /** There is no transaction coordinator, so the verification is retried for two seconds. */

@@ -8,6 +8,8 @@ import dev.seedlog.wire.Api;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.message.CreateAclsRequest;
 import dev.seedlog.wire.message.CreateAclsResponse;
+import dev.seedlog.wire.message.DeleteAclsRequest;
+import dev.seedlog.wire.message.DeleteAclsResponse;
 import dev.seedlog.wire.message.EnvelopeRequest;
 import dev.seedlog.wire.message.EnvelopeResponse;
 import dev.seedlog.wire.message.MetadataRequest;
@@ -19,6 +21,7 @@ import org.junit.jupiter.api.Test;
 /** The controller authorizes the client of a forwarded request, not the broker that forwards it. */
 class ForwardedAclsTest {
 
+    private static final byte ANY = 1;
     private static final byte TOPIC = 2;
     private static final byte CLUSTER = 4;
     private static final byte CREATE = 5;
@@ -59,6 +62,32 @@ class ForwardedAclsTest {
         assertEquals(0, cluster.call(broker.clients(), Api.METADATA, 12, MetadataRequest.builder().topics(List.of(
                 MetadataRequest.MetadataRequestTopic.builder().name("auto").build())).allowAutoTopicCreation(true)
                 .build(), MetadataResponse::read).topics().get(0).errorCode());
+    }
+
+    /** The controller decides the earlier request first. The broker has both changes before it responds. */
+    @Test
+    void aMetadataRequestThatWaitsForANewTopicIsDeniedAfterItsAclWasRemoved() {
+        cluster.createTopic(broker, "t");
+        restrict(allow(TOPIC, "t", "client", DESCRIBE), allow(TOPIC, "t", "node2", DESCRIBE));
+        cluster.member(1).machine().pause();
+        cluster.callLater(broker.clients(), Api.DELETE_ACLS, 3, DeleteAclsRequest.builder().filters(List.of(
+                DeleteAclsRequest.DeleteAclsFilter.builder().resourceTypeFilter(TOPIC).resourceNameFilter("t")
+                        .patternTypeFilter(ANY).principalFilter(null).hostFilter("client").operation(ANY)
+                        .permissionType(ANY).build())).build(), DeleteAclsResponse::read, deleted -> { });
+        cluster.world.runFor(SimCluster.SECOND / 10);
+        List<MetadataResponse.MetadataResponseTopic> topics = new ArrayList<>();
+        cluster.callLater(broker.clients(), Api.METADATA, 12, MetadataRequest.builder().topics(List.of(
+                MetadataRequest.MetadataRequestTopic.builder().name("t").build(),
+                MetadataRequest.MetadataRequestTopic.builder().name("new").build())).allowAutoTopicCreation(true)
+                .build(), MetadataResponse::read, response -> topics.addAll(response.topics()));
+        cluster.world.runFor(SimCluster.SECOND / 10);
+        assertEquals(List.of(), topics);
+        cluster.member(1).machine().resume();
+        cluster.await("the response", () -> !topics.isEmpty());
+
+        assertEquals(ErrorCode.TOPIC_AUTHORIZATION_FAILED.code(), topics.get(0).errorCode());
+        assertEquals(List.of(), topics.get(0).partitions());
+        assertEquals(0, topics.get(1).errorCode());
     }
 
     @Test
