@@ -79,7 +79,8 @@ final class BrokerRole {
     void register(BrokerLifecycle.Listener listener, QuorumObserver observer) {
         serving = new ShardServing(env, config, data, quorum::image,
                 new FeatureFacts(quorum::appliedOffset, quorum::kraftVersion), node.mailbox());
-        ClientApis.register(serving.localApis(), node, quorum, channels.requests(), data.coordinators());
+        ClientApis.register(serving.localApis(), node, quorum, channels.requests(), data.coordinators(),
+                data.replicas().tools().budget());
         serving.begin(node.admission(), node.workers().gate());
         node.listeners().open(serving.clients(), false);
         BrokerRegistration first = registration();

@@ -8,6 +8,7 @@ import dev.seedlog.base.config.ProcessRole;
 import dev.seedlog.env.Timers;
 import dev.seedlog.forwarding.ControllerGateway;
 import dev.seedlog.quorum.MetadataQuorum;
+import dev.seedlog.replica.leader.TurnBudget;
 import dev.seedlog.server.api.AdminApis;
 import dev.seedlog.server.api.AdminTools;
 import dev.seedlog.server.api.ClusterIdentity;
@@ -29,7 +30,7 @@ final class ClientApis {
 
     /** Adds the APIs. */
     static void register(ApiTable apis, NodeParts node, MetadataQuorum quorum, ControllerGateway controller,
-                         Coordinators coordinators) {
+                         Coordinators coordinators, TurnBudget budget) {
         NodeConfig config = node.config();
         ClusterIdentity cluster = new ClusterIdentity(node.directories().clusterId(), config.nodeId());
         TopicAutoCreation autoCreation = autoCreation(config.config(), quorum, controller, node.env().timers());
@@ -38,7 +39,7 @@ final class ClientApis {
                 coordinators.groups(), coordinators.transactions()));
         AdminApis.register(apis, new AdminTools(ProcessRole.BROKER, config, cluster, quorum,
                 new ListenerChangeGate(controller, config, node.env().network(), quorum::image),
-                new BrokerLoggers(node.logLevels(), config.nodeId())));
+                new BrokerLoggers(node.logLevels(), config.nodeId()), budget));
     }
 
     private static TopicAutoCreation autoCreation(Config config, MetadataQuorum quorum, ControllerGateway controller,

@@ -21,6 +21,7 @@ import dev.seedlog.metric.MetricReport;
 import dev.seedlog.quorum.ControllerHost;
 import dev.seedlog.quorum.MetadataQuorum;
 import dev.seedlog.raft.Endpoints;
+import dev.seedlog.replica.leader.TurnBudget;
 import dev.seedlog.request.memory.MemoryBudget;
 import dev.seedlog.server.admission.ConnectionCounts;
 import dev.seedlog.server.admission.ConnectionLimits;
@@ -54,6 +55,7 @@ final class ControllerRole {
     private final ApiTable apis = new ApiTable();
     private final RequestFailures failures;
     private final MemoryBudget memory;
+    private final TurnBudget turns;
     private final ConnectionManager connections;
     private final ConnectionCounts counts;
     private final BrokerWatches watches;
@@ -79,6 +81,8 @@ final class ControllerRole {
         this.counts = new ConnectionCounts(env.network(), limits,
                 NodeLimits.of(env, config).connections(ProcessRole.CONTROLLER));
         this.memory = MemoryBudgets.ofController(env, config);
+        this.turns = new TurnBudget(config.config().getLong(BrokerConfigKeys.SEEDLOG_TURN_MAX_WORK), env.timers(),
+                env.faults(), env.probes());
         this.connections = new ConnectionManager(env, limits, memory, new RequestPipeline(apis, failures), counts,
                 SaslListeners.of(config, env, () -> MetadataImage.EMPTY), CertificatePrincipals.of(config));
         connections.hold();
@@ -111,7 +115,7 @@ final class ControllerRole {
         quorum.whenLeaderChanges(watches::leadershipChanged);
         ControllerApis.register(apis, new AdminTools(ProcessRole.CONTROLLER, config,
                 new ClusterIdentity(clusterId, config.nodeId()), quorum, controller,
-                new BrokerLoggers(logLevels, config.nodeId())), watches, env.probes(), failures, memory);
+                new BrokerLoggers(logLevels, config.nodeId()), turns), watches, env.probes(), failures, memory);
         connections.serve();
         registration = new ControllerRegistration(env, channels.lifecycle(), config.nodeId(), endpoints);
     }
@@ -137,6 +141,7 @@ final class ControllerRole {
 
     void endTurn() {
         connections.endTurn();
+        turns.endTurn();
     }
 
     /** Stops registering and watching brokers. Requests are still served. */

@@ -4,6 +4,7 @@ import dev.seedlog.base.config.NodeConfig;
 import dev.seedlog.base.config.ProcessRole;
 import dev.seedlog.forwarding.ControllerGateway;
 import dev.seedlog.quorum.MetadataQuorum;
+import dev.seedlog.replica.leader.TurnBudget;
 import dev.seedlog.server.config.BrokerLoggers;
 
 /**
@@ -15,9 +16,10 @@ import dev.seedlog.server.config.BrokerLoggers;
  * @param quorum the committed metadata and the state of the quorum
  * @param controller decides on changes of the metadata
  * @param loggers the log levels of this node
+ * @param budget limits the work of a turn
  */
 public record AdminTools(ProcessRole role, NodeConfig node, ClusterIdentity cluster, MetadataQuorum quorum,
-                         ControllerGateway controller, BrokerLoggers loggers) {
+                         ControllerGateway controller, BrokerLoggers loggers, TurnBudget budget) {
 
     /** Whether the APIs are on controller listeners. */
     boolean isOfController() {

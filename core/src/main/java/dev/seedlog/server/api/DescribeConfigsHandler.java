@@ -4,7 +4,10 @@ import dev.seedlog.controller.TopicNames;
 import dev.seedlog.machine.RefusedException;
 import dev.seedlog.metadata.ConfigResource;
 import dev.seedlog.metadata.ConfigsImage;
+import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.MetadataView;
+import dev.seedlog.replica.leader.TurnBudget;
+import dev.seedlog.replica.leader.TurnBudget.Progress;
 import dev.seedlog.request.RequestContext;
 import dev.seedlog.server.config.BrokerLoggers;
 import dev.seedlog.server.config.ConfigDescriber;
@@ -14,7 +17,9 @@ import dev.seedlog.wire.WireMessage;
 import dev.seedlog.wire.message.DescribeConfigsRequest;
 import dev.seedlog.wire.message.DescribeConfigsResponse;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 
 /**
  * Handles DescribeConfigs, versions 1 to 4, for topics, brokers, groups, client metrics and loggers.
@@ -23,7 +28,11 @@ import java.util.List;
  */
 final class DescribeConfigsHandler {
 
+    /** The work to find the sources of one configuration, in the units of the {@link TurnBudget}. */
+    private static final long WORK_PER_CONFIG = 2_000;
+
     private final ConfigDescriber describer;
+    private final TurnBudget budget;
     private final MetadataView metadata;
     private final int brokerId;
     private final BrokerLoggers loggers;
@@ -33,21 +42,56 @@ final class DescribeConfigsHandler {
         this.metadata = tools.quorum()::image;
         this.brokerId = tools.node().nodeId();
         this.loggers = tools.loggers();
+        this.budget = tools.budget();
     }
 
     void handle(RequestContext context, DescribeConfigsRequest request) {
-        List<DescribeConfigsResponse.DescribeConfigsResult> results = new ArrayList<>(request.resources().size());
-        for (DescribeConfigsRequest.DescribeConfigsResource resource : request.resources()) {
-            results.add(context.holdsTooMuch()
-                    ? refused(resource, ErrorCode.MESSAGE_TOO_LARGE, ResultCollector.RESPONSE_FULL)
-                    : context.holdPart(describe(resource, request)));
-        }
-        context.respond(DescribeConfigsResponse.builder().results(results).build());
+        PendingDescription pending = new PendingDescription(context, request);
+        budget.deferRequest(context, pending, pending.attempt());
     }
 
-    private DescribeConfigsResponse.DescribeConfigsResult describe(
+    /** A request whose resources are described one after the other, in as many turns as that takes. */
+    private final class PendingDescription implements TurnBudget.Task {
+        private final RequestContext context;
+        private final DescribeConfigsRequest request;
+        /** The metadata whose ACLs have allowed the request. Later changes are not shown. */
+        private final MetadataImage image = metadata.image();
+        private final List<DescribeConfigsResponse.DescribeConfigsResult> results = new ArrayList<>();
+
+        private PendingDescription(RequestContext context, DescribeConfigsRequest request) {
+            this.context = context;
+            this.request = request;
+        }
+
+        @Override
+        public Progress attempt() {
+            context.resume(this::describeNext);
+            return context.responded() ? Progress.COMPLETE : Progress.NEXT_STEP;
+        }
+
+        @Override
+        public Progress slice() {
+            return attempt();
+        }
+
+        private void describeNext() {
+            while (results.size() < request.resources().size()) {
+                if (budget.isSpent()) {
+                    return;
+                }
+                DescribeConfigsRequest.DescribeConfigsResource resource = request.resources().get(results.size());
+                budget.spend(WORK_PER_CONFIG);
+                results.add(context.holdsTooMuch()
+                        ? refused(resource, ErrorCode.MESSAGE_TOO_LARGE, ResultCollector.RESPONSE_FULL)
+                        : context.holdPart(describe(image, resource, request)));
+            }
+            context.respond(DescribeConfigsResponse.builder().results(results).build());
+        }
+    }
+
+    private DescribeConfigsResponse.DescribeConfigsResult describe(MetadataImage image,
             DescribeConfigsRequest.DescribeConfigsResource resource, DescribeConfigsRequest request) {
-        ConfigsImage configs = metadata.image().configs();
+        ConfigsImage configs = image.configs();
         String name = resource.resourceName();
         switch (resource.resourceType()) {
             case ConfigResource.TOPIC:
@@ -55,7 +99,7 @@ final class DescribeConfigsHandler {
                 if (problem != null) {
                     return refused(resource, ErrorCode.INVALID_TOPIC_EXCEPTION, problem);
                 }
-                return metadata.image().topics().topic(name) == null
+                return image.topics().topic(name) == null
                         ? refused(resource, ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, "")
                         : described(resource, describer.topic(configs, name), request);
             case ConfigResource.BROKER:
@@ -83,10 +127,11 @@ final class DescribeConfigsHandler {
     private DescribeConfigsResponse.DescribeConfigsResult levels(
             DescribeConfigsRequest.DescribeConfigsResource resource) {
         List<DescribeConfigsResponse.DescribeConfigsResourceResult> configs = new ArrayList<>();
-        List<String> wanted = resource.configurationKeys();
+        Set<String> wanted = wantedKeys(resource);
         try {
             loggers.describe(resource.resourceName()).forEach((logger, level) -> {
-                if (wanted == null || wanted.isEmpty() || wanted.contains(logger)) {
+                budget.spend(WORK_PER_CONFIG);
+                if (wanted.isEmpty() || wanted.contains(logger)) {
                     configs.add(DescribeConfigsResponse.DescribeConfigsResourceResult.builder().name(logger)
                             .value(level).configSource(ConfigSource.DYNAMIC_BROKER_LOGGER.id()).build());
                 }
@@ -98,13 +143,19 @@ final class DescribeConfigsHandler {
                 .resourceName(resource.resourceName()).configs(configs).build();
     }
 
-    private static DescribeConfigsResponse.DescribeConfigsResult described(
+    /** Empty if all keys are wanted. */
+    private static Set<String> wantedKeys(DescribeConfigsRequest.DescribeConfigsResource resource) {
+        return new LinkedHashSet<>(resource.configurationKeys() == null ? List.of() : resource.configurationKeys());
+    }
+
+    private DescribeConfigsResponse.DescribeConfigsResult described(
             DescribeConfigsRequest.DescribeConfigsResource resource, List<ConfigDescriber.Described> all,
             DescribeConfigsRequest request) {
         List<DescribeConfigsResponse.DescribeConfigsResourceResult> configs = new ArrayList<>();
-        List<String> wanted = resource.configurationKeys();
+        Set<String> wanted = wantedKeys(resource);
+        budget.spend(WORK_PER_CONFIG * all.size());
         for (ConfigDescriber.Described each : all) {
-            if (wanted == null || wanted.isEmpty() || wanted.contains(each.name())) {
+            if (wanted.isEmpty() || wanted.contains(each.name())) {
                 configs.add(describe(each, request));
             }
         }

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.seedlog.base.BufferSlice;
 import dev.seedlog.base.Uuid;
 import dev.seedlog.env.contract.TestWorld;
+import dev.seedlog.metadata.ConfigResource;
 import dev.seedlog.record.BatchBuilder;
 import dev.seedlog.record.CodecInstances;
 import dev.seedlog.record.Codecs;
@@ -15,6 +16,8 @@ import dev.seedlog.record.CompressionLevels;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.message.DeleteTopicsRequest;
 import dev.seedlog.wire.message.DeleteTopicsResponse;
+import dev.seedlog.wire.message.DescribeConfigsRequest;
+import dev.seedlog.wire.message.DescribeConfigsResponse;
 import dev.seedlog.wire.message.ListGroupsRequest;
 import dev.seedlog.wire.message.ProduceResponse;
 import java.util.Collections;
@@ -97,6 +100,21 @@ class TurnBudgetTest extends BrokerTest {
         client().send(Api.LIST_GROUPS, 4, ListGroupsRequest.builder().statesFilter(Collections.nCopies(250_001, ""))
                 .build());
         client().awaitClosed();
+    }
+
+    /** The response is small, so the memory budget does not limit the work. */
+    @Test
+    void configurationsAreDescribedInSeveralTurns() {
+        createTopic("t", 1, "retention.ms", "7");
+        double deferrals = metric("Deferrals");
+        DescribeConfigsResponse response = client().call(Api.DESCRIBE_CONFIGS, 4, DescribeConfigsRequest.builder()
+                .resources(Collections.nCopies(100, DescribeConfigsRequest.DescribeConfigsResource.builder()
+                        .resourceType(ConfigResource.TOPIC).resourceName("t")
+                        .configurationKeys(List.of("retention.ms")).build())).build(), DescribeConfigsResponse::read);
+
+        assertEquals(Collections.nCopies(100, "7"),
+                response.results().stream().map(result -> result.configs().get(0).value()).toList());
+        assertTrue(metric("Deferrals") >= deferrals + 99);
     }
 
     @Test
