@@ -80,7 +80,7 @@ public final class MetadataBootstrap {
                 + (isStaticVoter ? "format the directories of all controllers with the same cluster id before the first"
                         + " start (seedlog format --cluster-id ID)" : "run 'seedlog format --standalone --cluster-id"
                         + " ID'; to join one, add its controllers to controller.quorum.bootstrap.servers")
-                + ". If this node has lost its disk, see specs/OPERATION.md, \"A lost quorum\"");
+                + ". If this node has lost its disk, see specs/OPERATION.md, \"A lost disk\"");
     }
 
     /** Whether this node is a controller, and its configuration names no other one. */

@@ -16,9 +16,11 @@ import dev.seedlog.record.RecordReader;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -27,6 +29,7 @@ final class SurvivingCopy {
 
     private static final long MS_PER_SECOND = 1_000;
     private static final int SIXTY = 60;
+    private static final int MAX_SHOWN_TOPICS = 20;
 
     private final String source;
     private final String ending;
@@ -126,6 +129,11 @@ final class SurvivingCopy {
                 + ", end offset " + files.end().offset() + ", last record "
                 + age(nowMs - files.lastTimestampMs()) + " ago; topics: " + image.topics().byId().size()
                 + ", brokers: " + image.cluster().brokers().size());
+        Set<String> topics = image.topics().idByName().keySet();
+        if (!topics.isEmpty()) {
+            lines.add("      " + topics.stream().limit(MAX_SHOWN_TOPICS).collect(Collectors.joining(", "))
+                    + (topics.size() > MAX_SHOWN_TOPICS ? ", ..." : ""));
+        }
         try {
             files.requireWhole(committedOffset);
         } catch (CorruptFileException e) {
