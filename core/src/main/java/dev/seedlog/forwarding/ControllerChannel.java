@@ -35,6 +35,9 @@ import org.slf4j.LoggerFactory;
  * their deadline, as by Kafka's brokers. So a request may be executed although it gets no response, or be executed
  * twice; the second response then shows the state after the first execution. Responses arrive in order, so urgent
  * requests need a channel of their own.
+ *
+ * <p>A client's request fails early if it has lost many established connections. It may be the cause, for example by
+ * being too large for the controller, and would block the channel until a deadline that the client has chosen.
  */
 public final class ControllerChannel implements ControllerGateway {
 
@@ -42,6 +45,7 @@ public final class ControllerChannel implements ControllerGateway {
     private static final int LARGEST_RESPONSE_BYTES = 100 * 1024 * 1024;
     private static final int MOST_WAITING = 10_000;
     private static final int MOST_IN_FLIGHT = 64;
+    private static final int MAX_LOST_CONNECTIONS = 8;
     private static final long NANOS_PER_MS = 1_000_000L;
     private static final long LONGEST_TIMEOUT_MS = 1_000_000_000L;
     private static final long FIRST_RETRY_NANOS = 10 * NANOS_PER_MS;
@@ -62,6 +66,8 @@ public final class ControllerChannel implements ControllerGateway {
     private long earliestDeadlineNanos = Long.MAX_VALUE;
     private RequestChannel connection;
     private HostPort connectedTo;
+    /** Whether the latest connection was established. */
+    private boolean wasEstablished;
     private Runnable onLost = () -> { };
     private boolean pumping;
     private boolean closed;
@@ -189,6 +195,7 @@ public final class ControllerChannel implements ControllerGateway {
         }
         if (connection == null) {
             connectedTo = to;
+            wasEstablished = false;
             RequestChannel made = new RequestChannel(env, buffers, to, clientId, LARGEST_RESPONSE_BYTES, new Ends());
             if (made.closed()) {
                 backOff();
@@ -273,6 +280,7 @@ public final class ControllerChannel implements ControllerGateway {
         @Override
         public void onConnected() {
             connected = true;
+            wasEstablished = true;
             metrics.connections().created();
             LOG.debug("{}: connected to the controller at {}", clientId, connectedTo);
         }
@@ -303,6 +311,7 @@ public final class ControllerChannel implements ControllerGateway {
         private final AclsImage acls = location.image().security().acls();
         private final Map<String, Uuid> topicIds = location.image().topics().idByName();
         private long sentNanos;
+        private int lostConnections;
         /** These three are null when the request is done. */
         private ControllerCall<Q, A> call;
         private Q request;
@@ -451,6 +460,12 @@ public final class ControllerChannel implements ControllerGateway {
         public void onLost(CloseReason why) {
             if (closed) {
                 refuse(Refusal.of(ErrorCode.NOT_CONTROLLER));
+                return;
+            }
+            lostConnections += wasEstablished && why != CloseReason.DONE ? 1 : 0;
+            if (lostConnections >= MAX_LOST_CONNECTIONS && !isDone() && call.client() != null) {
+                refuse(new Refusal(ErrorCode.REQUEST_TIMED_OUT, "The connection to the controller was lost "
+                        + lostConnections + " times. The request or its response may be too large for it."));
             } else {
                 askAgain();
             }

@@ -20,6 +20,9 @@ import dev.seedlog.machine.Reply;
 import dev.seedlog.metadata.AclsImage;
 import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.SecurityImage;
+import dev.seedlog.request.ClientInfo;
+import dev.seedlog.request.ForwardedRequest;
+import dev.seedlog.request.Principal;
 import dev.seedlog.request.RequestContext;
 import dev.seedlog.request.RequestHandler;
 import dev.seedlog.server.admission.ConnectionLimits;
@@ -40,6 +43,7 @@ import dev.seedlog.wire.message.DescribeQuorumResponse;
 import dev.seedlog.wire.message.RequestHeader;
 import dev.seedlog.wire.message.UnregisterBrokerRequest;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -184,6 +188,25 @@ class ForwardingTest {
         start();
         askQuorumThenTopics();
         assertEquals(List.of("topics answered"), outcomes, "this controller does not know DescribeQuorum");
+    }
+
+    /** This controller does not know Envelope, so it closes the connection, as it does for one that is too large. */
+    @Test
+    void requestsOfClientsThatEndTheirConnectionsDoNotBlockAllChannels() {
+        start();
+        ClientInfo alice = new ClientInfo(Principal.ANONYMOUS, new HostPort("127.0.0.1", 1), "CLIENTS");
+        broker.submit(env -> {
+            for (int i = 0; i < 8; i++) {
+                RequestContext client = new RequestContext(new ForwardedRequest(alice, null), Api.CREATE_TOPICS,
+                        RequestHeader.builder().build());
+                ask("large", channels.requests(), new ClientCall<>(CreateTopicsHandler.CALL, client),
+                        CreateTopicsRequest.builder().build());
+            }
+            ask("topics", channels.requests(), CreateTopicsHandler.CALL, CreateTopicsRequest.builder().build());
+        });
+        world.runFor(5 * SECOND);
+        assertEquals(8, Collections.frequency(outcomes, "large " + ErrorCode.REQUEST_TIMED_OUT));
+        assertTrue(outcomes.contains("topics answered"));
     }
 
     @Test
