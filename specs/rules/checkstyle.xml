@@ -2,10 +2,11 @@
 <!DOCTYPE module PUBLIC "-//Checkstyle//DTD Checkstyle Configuration 1.3//EN"
     "https://checkstyle.org/dtds/configuration_1_3.dtd">
 <!--
-  The size and style rules of the project, for src/main and src/test of every module. There are no exemptions: what does
-  not fit is split by idea. Javadoc alone is not asked of tests, whose names are sentences. Generated sources are not in
-  src/: a message and all its structures are one class, as they are one definition, and its size is the definition's. What
-  they may call and depend on is checked on the compiled classes, like everybody else's.
+  The size and style rules of the project, for src/main and src/test of every module. Generated sources are not in src/:
+  a message and all its structures are one class, as they are one definition. The rules on compiled classes cover them.
+
+  A limit of size is an alarm. Divide a class by its ideas. If it has only one idea, list it under "Exceptions" below.
+  Never trim a file, or put parameters into a bag, to get under a limit.
 -->
 <module name="Checker">
   <property name="charset" value="UTF-8"/>
@@ -31,11 +32,23 @@
     <property name="message" value="Line ends with white space."/>
   </module>
 
-  <!-- Javadoc is not asked of tests. -->
+  <!-- Javadoc is not asked of tests, whose names are sentences. -->
   <module name="SuppressionSingleFilter">
     <property name="checks" value="MissingJavadoc"/>
     <property name="files" value="[\\/]src[\\/]test[\\/]"/>
   </module>
+  <!-- Methods need Javadoc only in the API that users call: the test kit and scenarios. -->
+  <module name="SuppressionSingleFilter">
+    <property name="checks" value="MissingJavadocMethod"/>
+    <property name="files" value="^(?!.*[\\/]seedlog[\\/](.*[\\/])?(testkit|scenario)[\\/])"/>
+  </module>
+
+  <!--
+    Exceptions from FileLength, ParameterNumber and RecordComponentNumber. Each is a SuppressionSingleFilter like those
+    above, for one check and one file ("files" is Name\.java$), after a comment with the reason. SourceRulesTest fails
+    for an exception without a reason, and for one that is not needed any more.
+  -->
+  <!-- End of the exceptions. -->
 
   <module name="TreeWalker">
     <!-- A method fits a screen. -->
@@ -53,7 +66,7 @@
     <module name="RedundantImport"/>
     <module name="UnusedImports"/>
     <module name="MissingJavadocType">
-      <property name="scope" value="public"/>
+      <property name="scope" value="package"/>
     </module>
     <module name="MissingJavadocMethod">
       <property name="scope" value="public"/>

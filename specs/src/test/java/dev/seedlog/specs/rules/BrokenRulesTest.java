@@ -1,6 +1,5 @@
 package dev.seedlog.specs.rules;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -143,24 +142,18 @@ class BrokenRulesTest {
     }
 
     @Test
-    void anImportRingInALargePackageIsRefused() {
+    void aRingInsideAPackageIsAccepted() {
         snippets.writeClass("dev.seedlog.log.First", "Second next;");
-        snippets.writeClass("dev.seedlog.log.Second", "static class Nested { Third next; }");
-        snippets.writeClass("dev.seedlog.log.Third", "First next;");
-        snippets.writeClass("dev.seedlog.log.User", "First first;");
-        writeClasses("dev.seedlog.log.Other", 6);
-        assertFalse(evaluate(HouseRules.noImportRings(), snippets.compile()).hasViolation());
-        snippets.writeClass("dev.seedlog.log.Eleventh", "");
-        EvaluationResult result = evaluate(HouseRules.noImportRings(), snippets.compile());
-        assertEquals(3, result.getFailureReport().getDetails().size(), result.getFailureReport()::toString);
-        assertRefused(HouseRules.noImportRings(), "log.First, dev.seedlog.log.Second, dev.seedlog.log.Third");
+        snippets.writeClass("dev.seedlog.log.Second", "First next;");
+        assertFalse(evaluate(HouseRules.noPackageRings(), snippets.compile()).hasViolation());
     }
 
-    @Test
-    void aRingOfPackagesInTheSimulatorIsRefused() {
-        snippets.writeClass("dev.seedlog.sim.draw.First", "dev.seedlog.sim.fault.Second next;");
-        snippets.writeClass("dev.seedlog.sim.fault.Second", "dev.seedlog.sim.draw.First next;");
-        assertRefused(HouseRules.noPackageRings(), "Cycle detected: Slice draw");
+    @ParameterizedTest
+    @CsvSource({"sim.draw, sim.fault", "log, log.recovery", "replica.leader, replica.fetch"})
+    void aRingOfPackagesIsRefused(String first, String second) {
+        snippets.writeClass("dev.seedlog." + first + ".First", "dev.seedlog." + second + ".Second next;");
+        snippets.writeClass("dev.seedlog." + second + ".Second", "dev.seedlog." + first + ".First next;");
+        assertRefused(HouseRules.noPackageRings(), "Cycle detected");
     }
 
     @Test

@@ -1,5 +1,6 @@
 package dev.seedlog.specs.rules;
 
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.fields;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
@@ -43,15 +44,15 @@ final class HouseRules {
         return fields().should(new ImmutableStaticsRule()).allowEmptyShould(true);
     }
 
-    /** The files of a larger package do not import each other in a ring. */
-    static ArchRule noImportRings() {
-        return classes().should(new ImportRingRule()).allowEmptyShould(true)
-                .because("a ring can only be read, tested and changed as a whole");
-    }
-
-    /** The packages of the simulator do not use each other in a ring. */
+    /**
+     * Packages do not use each other in a ring. The classes of one package may. The generated messages count as a part
+     * of {@code wire}, whose generated tables name them.
+     */
     static ArchRule noPackageRings() {
-        return slices().matching("dev.seedlog.sim.(*)..").should().beFreeOfCycles().allowEmptyShould(true);
+        return slices().matching("dev.seedlog.(**)").should().beFreeOfCycles()
+                .ignoreDependency(resideInAPackage("dev.seedlog.wire"), resideInAPackage("dev.seedlog.wire.message"))
+                .allowEmptyShould(true)
+                .because("a ring can only be read, tested and changed as a whole");
     }
 
     /** No class uses a large part of the project. */

@@ -44,11 +44,6 @@ class HouseRulesTest {
     }
 
     @Test
-    void noLargePackageHasAnImportRing() {
-        HouseRules.noImportRings().check(BOUNDED);
-    }
-
-    @Test
     void noClassUsesTooManyOthers() {
         HouseRules.boundedCoupling().check(BOUNDED);
     }
@@ -69,14 +64,7 @@ class HouseRulesTest {
     }
 
     @Test
-    void netRealAndTheGeneratorHaveNoImportRings() {
-        JavaClasses classes = Project.importModules("net-real", "core/generator");
-        assertTrue(classes.contain("dev.seedlog.generator.WireGenerator"), "the generator was not compiled");
-        HouseRules.noImportRings().check(classes);
-    }
-
-    @Test
-    void thePackagesOfTheSimulatorHaveNoRing() {
+    void packagesDoNotUseEachOtherInARing() {
         HouseRules.noPackageRings().check(ALL);
     }
 

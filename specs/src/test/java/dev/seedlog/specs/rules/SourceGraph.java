@@ -2,9 +2,7 @@ package dev.seedlog.specs.rules;
 
 import com.tngtech.archunit.core.domain.Dependency;
 import com.tngtech.archunit.core.domain.JavaClass;
-import java.util.ArrayDeque;
 import java.util.Collection;
-import java.util.Deque;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -49,30 +47,5 @@ final class SourceGraph {
     Set<String> usedElsewhere(String file) {
         return uses.getOrDefault(file, Set.of()).stream().filter(used -> !packageOf(used).equals(packageOf(file)))
                 .collect(Collectors.toCollection(TreeSet::new));
-    }
-
-    /** The number of files in a package. */
-    long sizeOf(String packageName) {
-        return uses.keySet().stream().filter(file -> packageOf(file).equals(packageName)).count();
-    }
-
-    /** The import ring within its package that contains a file, including the file; empty if there is none. */
-    Set<String> ringOf(String file) {
-        Set<String> ring = reachableFrom(file);
-        ring.removeIf(other -> !reachableFrom(other).contains(file));
-        return ring;
-    }
-
-    private Set<String> reachableFrom(String file) {
-        Set<String> reached = new TreeSet<>();
-        Deque<String> open = new ArrayDeque<>(Set.of(file));
-        while (!open.isEmpty()) {
-            for (String used : uses.getOrDefault(open.remove(), Set.of())) {
-                if (packageOf(used).equals(packageOf(file)) && reached.add(used)) {
-                    open.add(used);
-                }
-            }
-        }
-        return reached;
     }
 }

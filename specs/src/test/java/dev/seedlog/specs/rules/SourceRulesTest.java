@@ -1,6 +1,8 @@
 package dev.seedlog.specs.rules;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.puppycrawl.tools.checkstyle.Checker;
 import com.puppycrawl.tools.checkstyle.ConfigurationLoader;
@@ -16,8 +18,11 @@ import java.util.List;
 import java.util.Properties;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -26,9 +31,17 @@ class SourceRulesTest {
 
     private static final String HEADER = "package p;\n\n/** A class. */\npublic class X {\n";
     private static final String MAIN = "src/main/java/p/X.java";
+    private static final String API = "src/main/java/dev/seedlog/sim/testkit/X.java";
+    private static final String END_OF_EXCEPTIONS = "<!-- End of the exceptions. -->";
+    private static final Pattern EXCEPTION = Pattern.compile("<!--\\s*\\w[^>]*-->\\s*"
+            + "<module name=\"SuppressionSingleFilter\">\\s*"
+            + "<property name=\"checks\" value=\"(FileLength|ParameterNumber|RecordComponentNumber)\"/>\\s*"
+            + "<property name=\"files\" value=\"(\\w+)\\\\\\.java\\$\"/>\\s*</module>\\s*");
 
     @TempDir
     Path folder;
+
+    private Path rules = Project.RULES.resolve("checkstyle.xml");
 
     @Test
     void aSourceThatKeepsTheRulesIsAccepted() {
@@ -76,13 +89,55 @@ class SourceRulesTest {
     }
 
     @Test
-    void publicTypesAndMethodsHaveJavadocInMainAndNeedNoneInTests() {
-        String bare = "package p;\n\npublic class X {\n    public int one() {\n        return 1;\n    }\n}\n";
-        assertBroken(Set.of("MissingJavadocType", "MissingJavadocMethod"), MAIN, bare);
-        assertBroken(Set.of(), "src/test/java/p/X.java", bare);
-        assertBroken(Set.of("MissingJavadocMethod"), MAIN,
+    void typesHaveJavadocInMainAndNeedNoneInTests() {
+        assertBroken(Set.of("MissingJavadocType"), MAIN, "package p;\n\npublic class X {\n}\n");
+        assertBroken(Set.of("MissingJavadocType"), MAIN, "package p;\n\nclass X {\n}\n");
+        assertBroken(Set.of(), "src/test/java/p/X.java", "package p;\n\npublic class X {\n}\n");
+    }
+
+    @Test
+    void methodsNeedJavadocOnlyInTheApiThatUsersCall() {
+        String bare = HEADER + "    public int one() {\n        return 1;\n    }\n}\n";
+        assertBroken(Set.of(), MAIN, bare);
+        assertBroken(Set.of("MissingJavadocMethod"), API, bare);
+        assertBroken(Set.of("MissingJavadocMethod"), API,
                 "package p;\n\n/** A. */\npublic interface X {\n    int one();\n}\n");
-        assertBroken(Set.of("MissingJavadocMethod"), MAIN, HEADER + "    public X() {\n    }\n}\n");
+        assertBroken(Set.of("MissingJavadocMethod"), API, HEADER + "    public X() {\n    }\n}\n");
+    }
+
+    @Test
+    void aListedExceptionLiftsOneLimitForOneFile() throws IOException {
+        String exception = """
+                <!-- The reason. -->
+                <module name="SuppressionSingleFilter">
+                  <property name="checks" value="FileLength"/>
+                  <property name="files" value="X\\.java$"/>
+                </module>
+                """;
+        assertTrue(EXCEPTION.matcher(exception).matches());
+        assertFalse(EXCEPTION.matcher(exception.replace("<!-- The reason. -->", "")).find());
+        rules = Files.writeString(folder.resolve("checkstyle.xml"),
+                Files.readString(rules).replace(END_OF_EXCEPTIONS, exception));
+        String tooLarge = HEADER + "    X(" + parameters(9) + ") {\n    }\n" + "    // more\n".repeat(600) + "}\n";
+        assertBroken(Set.of("ParameterNumber"), MAIN, tooLarge);
+        assertBroken(Set.of("ParameterNumber", "FileLength"), "src/main/java/p/Y.java", tooLarge);
+    }
+
+    @Test
+    void eachListedExceptionHasAReasonAndIsNeeded() throws IOException {
+        String all = Files.readString(rules);
+        String list = all.substring(all.indexOf("-->", all.indexOf("Exceptions from")) + "-->".length(),
+                all.indexOf(END_OF_EXCEPTIONS));
+        assertEquals("", EXCEPTION.matcher(list).replaceAll("").strip(), "a reason, one limit and one file");
+        for (MatchResult exception : EXCEPTION.matcher(list).results().toList()) {
+            String name = exception.group(2) + ".java";
+            try (Stream<Path> files = Files.walk(Project.ROOT)) {
+                Path file = files.filter(path -> path.endsWith(name) && path.toString().contains("/src/")).findFirst()
+                        .orElseThrow(() -> new AssertionError(name + " does not exist"));
+                assertTrue(broken("src/test/java/p/Unlisted.java", Files.readString(file)).contains(exception.group(1)),
+                        name + " keeps the limit: remove its exception");
+            }
+        }
     }
 
     @Test
@@ -118,7 +173,7 @@ class SourceRulesTest {
             Broken broken = new Broken();
             checker.setModuleClassLoader(Checker.class.getClassLoader());
             checker.configure(ConfigurationLoader.loadConfiguration(
-                    Project.RULES.resolve("checkstyle.xml").toString(), new PropertiesExpander(new Properties())));
+                    rules.toString(), new PropertiesExpander(new Properties())));
             checker.addListener(broken);
             checker.process(List.of(file.toFile()));
             return Collections.unmodifiableSet(broken.checks);
