@@ -6,13 +6,10 @@ import dev.seedlog.quorum.MetadataQuorum;
 import dev.seedlog.quorum.QuorumHandlers;
 import dev.seedlog.request.grant.Authorizer;
 import dev.seedlog.request.memory.MemoryBudget;
-import dev.seedlog.server.api.AdminApis;
-import dev.seedlog.server.api.AdminTools;
-import dev.seedlog.server.api.ApiVersionsHandler;
-import dev.seedlog.server.api.EnvelopeHandler;
-import dev.seedlog.server.api.FeatureFacts;
-import dev.seedlog.server.api.QuorumApis;
-import dev.seedlog.server.api.SaslHandlers;
+import dev.seedlog.server.admin.AdminApis;
+import dev.seedlog.server.admin.AdminTools;
+import dev.seedlog.server.admin.EnvelopeHandler;
+import dev.seedlog.server.admin.QuorumApis;
 import dev.seedlog.server.pipeline.AccessStage;
 import dev.seedlog.server.pipeline.ApiTable;
 import dev.seedlog.server.pipeline.AuthorizationStage;
@@ -21,6 +18,9 @@ import dev.seedlog.server.pipeline.QuotaStage;
 import dev.seedlog.server.pipeline.RequestStage;
 import dev.seedlog.server.quota.ClientQuotas;
 import dev.seedlog.server.security.StandardAuthorizer;
+import dev.seedlog.server.service.ApiVersionsHandler;
+import dev.seedlog.server.service.FeatureFacts;
+import dev.seedlog.server.service.SaslHandlers;
 
 /** The APIs on controller listeners: those of the quorum, and those that the controller decides. */
 final class ControllerApis {

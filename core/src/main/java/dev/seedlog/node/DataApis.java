@@ -14,18 +14,18 @@ import dev.seedlog.replica.fetch.ReplicaSelector;
 import dev.seedlog.request.grant.Authorizer;
 import dev.seedlog.request.grant.Grants;
 import dev.seedlog.request.memory.MemoryBudget;
-import dev.seedlog.server.api.FetchHandler;
-import dev.seedlog.server.api.GroupApis;
-import dev.seedlog.server.api.PartitionApis;
-import dev.seedlog.server.api.ShardTools;
-import dev.seedlog.server.api.TelemetryHandlers;
-import dev.seedlog.server.api.TransactionApis;
+import dev.seedlog.server.group.GroupApis;
+import dev.seedlog.server.partition.FetchHandler;
+import dev.seedlog.server.partition.PartitionApis;
 import dev.seedlog.server.pipeline.ApiTable;
 import dev.seedlog.server.quota.ClientQuotas;
+import dev.seedlog.server.service.ShardTools;
 import dev.seedlog.server.shard.PartitionOwnership;
 import dev.seedlog.server.shard.ShardFetches;
 import dev.seedlog.server.shard.ShardMailbox;
 import dev.seedlog.server.telemetry.ClientTelemetry;
+import dev.seedlog.server.telemetry.TelemetryHandlers;
+import dev.seedlog.server.txn.TransactionApis;
 
 /** The APIs that each shard serves for its partitions, and for the telemetry of its clients. */
 final class DataApis {

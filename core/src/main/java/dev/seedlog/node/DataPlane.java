@@ -3,8 +3,6 @@ package dev.seedlog.node;
 import dev.seedlog.base.config.BrokerConfigKeys;
 import dev.seedlog.base.config.Config;
 import dev.seedlog.base.config.NodeConfig;
-import dev.seedlog.coordinator.metrics.EndOffsets;
-import dev.seedlog.coordinator.metrics.GroupMetrics;
 import dev.seedlog.env.ShardEnv;
 import dev.seedlog.forwarding.BrokerConnections;
 import dev.seedlog.forwarding.BrokerRequests;
@@ -36,9 +34,11 @@ import dev.seedlog.replica.ReplicationThrottles;
 import dev.seedlog.replica.leader.AppendTools;
 import dev.seedlog.replica.leader.ProducerBudget;
 import dev.seedlog.replica.leader.TurnBudget;
-import dev.seedlog.server.api.TransactionVerifier;
 import dev.seedlog.server.config.EffectiveBrokerConfigs;
 import dev.seedlog.server.config.ImageTopicConfigs;
+import dev.seedlog.server.group.EndOffsets;
+import dev.seedlog.server.group.GroupMetrics;
+import dev.seedlog.server.service.TransactionVerifier;
 import java.util.List;
 
 /** The partitions of a shard with their log directories, recovery, maintenance and replication. */

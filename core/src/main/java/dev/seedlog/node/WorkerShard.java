@@ -11,7 +11,7 @@ import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metric.MetricReport;
 import dev.seedlog.record.CodecInstances;
 import dev.seedlog.record.Codecs;
-import dev.seedlog.server.api.FeatureFacts;
+import dev.seedlog.server.service.FeatureFacts;
 import dev.seedlog.server.shard.ApiRouting;
 import dev.seedlog.server.shard.ShardMailbox;
 import org.slf4j.Logger;

@@ -1,5 +1,6 @@
 /**
  * The path of a request from its frame to its handler ({@link dev.seedlog.server.pipeline.RequestPipeline}), and the
- * table of APIs that it depends on ({@link dev.seedlog.server.pipeline.ApiTable}). The rows are in {@code server.api}.
+ * table of APIs that it depends on ({@link dev.seedlog.server.pipeline.ApiTable}).
+ * The rows stand with their handlers, in {@code server.partition} and its sibling packages.
  */
 package dev.seedlog.server.pipeline;

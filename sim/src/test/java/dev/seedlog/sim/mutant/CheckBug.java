@@ -1,8 +1,8 @@
 package dev.seedlog.sim.mutant;
 
 import dev.seedlog.replica.fetch.PlantedGrantBugs;
-import dev.seedlog.server.access.PlantedAccessBugs;
 import dev.seedlog.server.sasl.PlantedLoginBugs;
+import dev.seedlog.server.service.PlantedAccessBugs;
 import dev.seedlog.sim.draw.SwarmDraw;
 
 /** Bugs that only one check finds, at least in some runs. */
@@ -77,7 +77,7 @@ enum CheckBug {
             Bug.in("client.FetchState", "setPaused/1", PlantedClientBugs.OneOnAfterPause.class)),
     /** Records with acks=0 are appended to the first partition. */
     ALL_TO_THE_FIRST("unwritten", VerdictOfSeed.NONE,
-            Bug.in("server.api.ProduceHandler", "handle/2", PlantedBugs.AllToTheFirst.class)),
+            Bug.in("server.partition.ProduceHandler", "handle/2", PlantedBugs.AllToTheFirst.class)),
     /** Some records are returned twice in one response. */
     SHOWN_TWICE("int-nonmonotonic-poll", VerdictOfSeed.NONE,
             Bug.in("client.FetchDecoder", "decodeBatch/3", PlantedClientBugs.LastShownTwice.class)),
@@ -109,7 +109,7 @@ enum CheckBug {
             Bug.in("controller.UpdateFeaturesHandler", "checkNothingIsLost/1", PlantedBugs.Nothing.class)),
     /** An automatically created topic gets the controller's defaults instead of the broker's. */
     DEFAULTS_OF_CONTROLLER("topic-defaults", VerdictOfSeed.ALL,
-            Bug.in("server.api.TopicAutoCreation", "wanted/1", PlantedClusterBugs.DefaultsOfController.class)),
+            Bug.in("server.admin.TopicAutoCreation", "wanted/1", PlantedClusterBugs.DefaultsOfController.class)),
     /** The time index returns an offset that is too high. */
     LOOKED_UP_TOO_LATE("wrong-offset", VerdictOfSeed.NONE,
             Bug.in("log.segment.TimeIndex", "lookupBefore/1", PlantedBugs.FiveTooLate.class)),
@@ -123,7 +123,7 @@ enum CheckBug {
             Bug.in("log.segment.Segment", "maxTimestampOffset/0", PlantedBugs.OneMore.class)),
     /** OffsetForLeaderEpoch returns an end offset that is one too high. */
     EPOCH_END_TOO_LATE("wrong-offset", VerdictOfSeed.NONE,
-            Bug.in("server.api.OffsetForLeaderEpochHandler", "find/2", PlantedBugs.EpochEndTooLate.class)),
+            Bug.in("server.partition.OffsetForLeaderEpochHandler", "find/2", PlantedBugs.EpochEndTooLate.class)),
     /** A fetch is answered at once without records, and sent again at once. */
     NEVER_WAITS("hot-loop", VerdictOfSeed.NONE,
             Bug.in("replica.fetch.PendingFetch", "isEnough/1", PlantedBugs.Always.class)),
@@ -144,7 +144,7 @@ enum CheckBug {
             Bug.in("server.security.ClientPermissions", "decide/2", PlantedAccessBugs.DescribeImpliesRead.class)),
     /** Some denied requests are processed before the client gets the error. */
     DENIED_BUT_DONE("acl-ignored", VerdictOfSeed.NONE,
-            Bug.in("server.access.ItemFilter", "handle/5", PlantedAccessBugs.DeniedButDone.class)),
+            Bug.in("server.service.ItemFilter", "handle/5", PlantedAccessBugs.DeniedButDone.class)),
     /** A fetch that has waited reads the partitions that later requests have added to its session, unchecked. */
     CHECKED_BEFORE_THE_WAIT("denied-read", VerdictOfSeed.NONE,
             Bug.in("replica.fetch.PartitionReader", "readAgain/1", PlantedGrantBugs.CheckedBeforeTheWait.class)),

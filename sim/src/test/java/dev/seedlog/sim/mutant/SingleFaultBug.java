@@ -51,7 +51,7 @@ enum SingleFaultBug {
     /** Recovery does not notice a segment that has vanished from the middle of a log. */
     MISSING_SEGMENT_OVERLOOKED(Bug.in("log.recovery.MissingSegments", "check/0", PlantedBugs.Nothing.class)),
     /** Only eight producer ids exist, and are used again. */
-    PRODUCER_IDS_COME_ROUND(Bug.in("coordinator.txn.ProducerIdBlocks", "next/0", PlantedBugs.IdsComeRound.class)),
+    PRODUCER_IDS_COME_ROUND(Bug.in("server.txn.ProducerIdBlocks", "next/0", PlantedBugs.IdsComeRound.class)),
     /** A follower truncates its log to its own high watermark, not to where it diverges from the leader's (KIP-101). */
     CUT_TO_HIGH_WATERMARK(ClusterBug.CUT_TO_HIGH_WATERMARK.bug()),
     /** A leader acknowledges with fewer in-sync replicas than min.insync.replicas. */

@@ -119,7 +119,7 @@ class BrokenRulesTest {
     @Test
     void aHandlerThatFindsAReplicaWithoutAGrantIsRefused() {
         snippets.writeClass("dev.seedlog.replica.Replicas", "public Object find() { return null; }");
-        snippets.writeClass("dev.seedlog.server.api.CarelessHandler",
+        snippets.writeClass("dev.seedlog.server.partition.CarelessHandler",
                 "Object read(dev.seedlog.replica.Replicas replicas) { return replicas.find(); }");
         assertRefused(HouseRules.replicasNeedAGrant(), "CarelessHandler");
     }

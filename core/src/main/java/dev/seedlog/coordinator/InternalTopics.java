@@ -1,0 +1,24 @@
+package dev.seedlog.coordinator;
+
+import java.util.List;
+
+/** The internal topics. */
+public final class InternalTopics {
+
+    /** The committed offsets and group metadata. */
+    public static final String CONSUMER_OFFSETS = "__consumer_offsets";
+    /** The state of transactions. */
+    public static final String TRANSACTION_STATE = "__transaction_state";
+    /** The state of share groups. */
+    public static final String SHARE_GROUP_STATE = "__share_group_state";
+
+    private static final List<String> ALL = List.of(CONSUMER_OFFSETS, TRANSACTION_STATE, SHARE_GROUP_STATE);
+
+    private InternalTopics() {
+    }
+
+    /** Whether a topic is internal, so that only brokers may write to it. */
+    public static boolean contains(String topic) {
+        return ALL.contains(topic);
+    }
+}

@@ -1,2 +1,0 @@
-/** The metrics of coordinators, and the lag of consumer groups. */
-package dev.seedlog.coordinator.metrics;

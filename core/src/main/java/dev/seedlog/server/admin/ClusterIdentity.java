@@ -1,0 +1,30 @@
+package dev.seedlog.server.admin;
+
+import dev.seedlog.metadata.MetadataImage;
+
+/**
+ * The identity of the cluster in responses.
+ *
+ * @param clusterId the cluster id
+ * @param nodeId this node
+ */
+public record ClusterIdentity(String clusterId, int nodeId) {
+
+    private static final int NONE = -1;
+
+    /**
+     * The controller id in Metadata responses. Clients cannot connect to controllers, and each broker forwards their
+     * requests, so this is any active broker, preferably this one.
+     */
+    int controllerFor(MetadataImage image) {
+        if (image.cluster().isActive(nodeId)) {
+            return nodeId;
+        }
+        for (int broker : image.cluster().brokers().keySet()) {
+            if (image.cluster().isActive(broker)) {
+                return broker;
+            }
+        }
+        return NONE;
+    }
+}

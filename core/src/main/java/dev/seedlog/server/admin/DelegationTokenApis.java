@@ -1,0 +1,46 @@
+package dev.seedlog.server.admin;
+
+import dev.seedlog.controller.ControllerCall;
+import dev.seedlog.controller.CreateDelegationTokenHandler;
+import dev.seedlog.controller.ExpireDelegationTokenHandler;
+import dev.seedlog.controller.RenewDelegationTokenHandler;
+import dev.seedlog.forwarding.ControllerGateway;
+import dev.seedlog.request.RequestHandler;
+import dev.seedlog.server.pipeline.ApiRow;
+import dev.seedlog.server.pipeline.ApiTable;
+import dev.seedlog.wire.ErrorCode;
+import dev.seedlog.wire.WireMessage;
+
+/** The rows of the APIs that change delegation tokens (KIP-48), on brokers and controllers. */
+final class DelegationTokenApis {
+
+    private final ApiTable apis;
+    private final ControllerGateway controller;
+
+    DelegationTokenApis(ApiTable apis, ControllerGateway controller) {
+        this.apis = apis;
+        this.controller = controller;
+    }
+
+    void register() {
+        handle(CreateDelegationTokenHandler.CALL, ControllerCallHandler.row(apis, CreateDelegationTokenHandler.CALL)
+                .filteredBy(DelegationTokenFilters.CREATE));
+        // The token names the users that may renew or expire it.
+        handle(RenewDelegationTokenHandler.CALL, ControllerCallHandler.row(apis, RenewDelegationTokenHandler.CALL)
+                .needsNoPermission());
+        handle(ExpireDelegationTokenHandler.CALL, ControllerCallHandler.row(apis, ExpireDelegationTokenHandler.CALL)
+                .needsNoPermission());
+    }
+
+    private <Q extends WireMessage> void handle(ControllerCall<Q, ?> call, ApiRow<Q> row) {
+        RequestHandler<Q> decided = new ControllerCallHandler<>(call, controller);
+        row.handledBy((context, request) -> {
+            if (context.client().principal().mayHaveDelegationTokens()) {
+                decided.handle(context, request);
+            } else {
+                context.respond(call.failed(request, context.version(),
+                        ErrorCode.DELEGATION_TOKEN_REQUEST_NOT_ALLOWED));
+            }
+        });
+    }
+}

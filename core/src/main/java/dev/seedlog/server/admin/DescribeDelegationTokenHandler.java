@@ -1,0 +1,80 @@
+package dev.seedlog.server.admin;
+
+import dev.seedlog.base.BufferSlice;
+import dev.seedlog.metadata.MetadataView;
+import dev.seedlog.request.Principal;
+import dev.seedlog.request.RequestContext;
+import dev.seedlog.wire.ErrorCode;
+import dev.seedlog.wire.WireMessage;
+import dev.seedlog.wire.message.DescribeDelegationTokenRequest;
+import dev.seedlog.wire.message.DescribeDelegationTokenResponse;
+import dev.seedlog.wire.message.DescribeDelegationTokenResponse.DescribedDelegationToken;
+import dev.seedlog.wire.message.DescribeDelegationTokenResponse.DescribedDelegationTokenRenewer;
+import dev.seedlog.wire.metadata.DelegationTokenRecord;
+import dev.seedlog.wire.sasl.DelegationTokenKey;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * Handles DescribeDelegationToken, versions 1 to 3 (KIP-48): the tokens that some users own, requested or may renew. A
+ * null list of users means all tokens, an empty one none: so {@code kafka-delegation-tokens --describe} needs {@code
+ * --owner-principal}, as with Kafka. Version 3 adds the user that requested a token.
+ */
+final class DescribeDelegationTokenHandler {
+
+    private static final short FIRST_VERSION_WITH_REQUESTER = 3;
+
+    private final MetadataView metadata;
+    /** Computes the HMACs of tokens; null if delegation tokens are disabled. */
+    private final DelegationTokenKey key;
+
+    DescribeDelegationTokenHandler(MetadataTools tools) {
+        this.metadata = tools.metadata();
+        this.key = DelegationTokenKey.of(tools.node().config());
+    }
+
+    /** The response if the request fails. */
+    static WireMessage failed(DescribeDelegationTokenRequest request, short version, ErrorCode error) {
+        return failed(error);
+    }
+
+    private static DescribeDelegationTokenResponse failed(ErrorCode error) {
+        return DescribeDelegationTokenResponse.builder().errorCode(error.code()).build();
+    }
+
+    void handle(RequestContext context, DescribeDelegationTokenRequest request) {
+        if (!context.client().principal().mayHaveDelegationTokens()) {
+            context.respond(failed(ErrorCode.DELEGATION_TOKEN_REQUEST_NOT_ALLOWED));
+        } else if (key == null) {
+            context.respond(failed(ErrorCode.DELEGATION_TOKEN_AUTH_DISABLED));
+        } else {
+            Set<String> users = request.owners() == null ? null : new TreeSet<>(request.owners().stream()
+                    .map(user -> new Principal(user.principalType(), user.principalName()).inAcls()).toList());
+            context.respond(DescribeDelegationTokenResponse.builder().tokens(
+                    metadata.image().security().tokens().values().stream()
+                            .filter(token -> users == null || isOfAny(token, users))
+                            .map(token -> described(token, context.version())).toList()).build());
+        }
+    }
+
+    private static boolean isOfAny(DelegationTokenRecord token, Set<String> users) {
+        return users.contains(token.owner()) || users.contains(token.requester())
+                || token.renewers().stream().anyMatch(users::contains);
+    }
+
+    private DescribedDelegationToken described(DelegationTokenRecord token, short version) {
+        Principal owner = Principal.parse(token.owner());
+        DescribedDelegationToken.Builder described = DescribedDelegationToken.builder();
+        if (version >= FIRST_VERSION_WITH_REQUESTER) {
+            Principal requester = Principal.parse(token.requester());
+            described.tokenRequesterPrincipalType(requester.type()).tokenRequesterPrincipalName(requester.name());
+        }
+        return described.principalType(owner.type()).principalName(owner.name())
+                .issueTimestamp(token.issueTimestamp()).expiryTimestamp(token.expirationTimestamp())
+                .maxTimestamp(token.maxTimestamp()).tokenId(token.tokenId())
+                .hmac(BufferSlice.of(key.hmacOf(token.tokenId())))
+                .renewers(token.renewers().stream().map(Principal::parse).map(renewer ->
+                        DescribedDelegationTokenRenewer.builder().principalType(renewer.type())
+                                .principalName(renewer.name()).build()).toList()).build();
+    }
+}

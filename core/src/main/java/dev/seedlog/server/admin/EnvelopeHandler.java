@@ -1,0 +1,102 @@
+package dev.seedlog.server.admin;
+
+import dev.seedlog.base.BufferSlice;
+import dev.seedlog.env.CloseReason;
+import dev.seedlog.env.RequestFailures;
+import dev.seedlog.forwarding.Envelope;
+import dev.seedlog.request.ClientInfo;
+import dev.seedlog.request.ForwardedRequest;
+import dev.seedlog.request.RequestContext;
+import dev.seedlog.server.pipeline.ApiTable;
+import dev.seedlog.server.pipeline.RequestPipeline;
+import dev.seedlog.wire.Api;
+import dev.seedlog.wire.ErrorCode;
+import dev.seedlog.wire.WireFormatException;
+import dev.seedlog.wire.WireMessage;
+import dev.seedlog.wire.WireReader;
+import dev.seedlog.wire.message.EnvelopeRequest;
+import dev.seedlog.wire.message.EnvelopeResponse;
+import dev.seedlog.wire.message.RequestHeader;
+import java.util.function.BooleanSupplier;
+
+/**
+ * Handles Envelope, version 0 (KIP-590): a client's request that a broker forwards to the controller. It is handled as
+ * if the client had sent it here, so its permissions and quotas apply.
+ *
+ * <p>Only the active controller knows all committed ACLs. Others reject the request before they check permissions, and
+ * the broker retries it.
+ */
+public final class EnvelopeHandler {
+
+    private final ApiTable apis;
+    private final BooleanSupplier isActive;
+    private final RequestPipeline pipeline;
+
+    /**
+     * Creates the handler.
+     *
+     * @param apis the APIs that brokers may forward, with all stages
+     * @param isActive whether this node is the active controller
+     */
+    public EnvelopeHandler(ApiTable apis, BooleanSupplier isActive, RequestFailures failures) {
+        this.apis = apis;
+        this.isActive = isActive;
+        this.pipeline = new RequestPipeline(apis, failures);
+    }
+
+    /** Handles a forwarded request. */
+    public void handle(RequestContext context, EnvelopeRequest envelope) {
+        if (!isActive.getAsBoolean()) {
+            context.respond(refused(ErrorCode.NOT_CONTROLLER));
+            return;
+        }
+        BufferSlice request = envelope.requestData();
+        ClientInfo client;
+        RequestHeader header;
+        try {
+            header = header(request);
+        } catch (WireFormatException e) {
+            context.respond(refused(ErrorCode.INVALID_REQUEST));
+            return;
+        }
+        try {
+            client = Envelope.clientOf(envelope, context.connection().listenerName());
+        } catch (WireFormatException e) {
+            context.respond(refused(ErrorCode.PRINCIPAL_DESERIALIZATION_FAILURE));
+            return;
+        }
+        ForwardedRequest origin = ForwardedRequest.of(context, client, new ForwardedRequest.Sender() {
+            @Override
+            public void onResponse(WireMessage response) {
+                context.respond(EnvelopeResponse.builder().responseData(
+                        Envelope.encode(header, Api.forId(header.requestApiKey()), response)).build());
+            }
+
+            @Override
+            public void onDisconnect(CloseReason why) {
+                context.respond(refused(ErrorCode.INVALID_REQUEST));
+            }
+        });
+        context.whenAbandoned(origin::abandon);
+        pipeline.serve(origin, request.buffer(), request.offset(), request.lengthBytes());
+    }
+
+    private RequestHeader header(BufferSlice request) {
+        WireReader in = new WireReader().wrap(request);
+        Api api = Api.forId(in.readInt16("RequestHeader.requestApiKey"));
+        short version = in.readInt16("RequestHeader.requestApiVersion");
+        if (api == null || apis.find(api) == null || !apis.find(api).definition().serves(version)) {
+            throw in.malformed("EnvelopeRequest.requestData", "the request cannot be forwarded");
+        }
+        return RequestHeader.read(in.wrap(request), api.requestHeaderVersion(version));
+    }
+
+    private static EnvelopeResponse refused(ErrorCode error) {
+        return EnvelopeResponse.builder().errorCode(error.code()).build();
+    }
+
+    /** The response if the request fails. */
+    public static WireMessage failed(EnvelopeRequest request, short version, ErrorCode error) {
+        return refused(error);
+    }
+}

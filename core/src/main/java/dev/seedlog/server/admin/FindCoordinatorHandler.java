@@ -1,0 +1,127 @@
+package dev.seedlog.server.admin;
+
+import dev.seedlog.coordinator.CoordinatorRuntime;
+import dev.seedlog.metadata.MetadataImage;
+import dev.seedlog.metadata.MetadataView;
+import dev.seedlog.metadata.PartitionImage;
+import dev.seedlog.metadata.TopicImage;
+import dev.seedlog.request.RequestContext;
+import dev.seedlog.server.service.ClusterNodes;
+import dev.seedlog.wire.ErrorCode;
+import dev.seedlog.wire.WireMessage;
+import dev.seedlog.wire.message.FindCoordinatorRequest;
+import dev.seedlog.wire.message.FindCoordinatorResponse;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Handles FindCoordinator, versions 0 to 6. Version 1 has key types, 4 several keys (KIP-699), 6 share groups
+ * (KIP-932).
+ *
+ * <p>Gaps: share groups get UNSUPPORTED_VERSION.
+ *
+ * <p>The group with the empty name has a coordinator as well, because simple consumers may commit for it.
+ *
+ * <p>The first request creates the internal topics, and gets its response when that is done.
+ */
+final class FindCoordinatorHandler {
+
+    private static final short FIRST_VERSION_WITH_MANY_KEYS = 4;
+    private static final byte GROUP = 0;
+    private static final byte TRANSACTION = 1;
+    private static final byte SHARE = 2;
+    private static final int NO_NODE = -1;
+
+    private final MetadataView metadata;
+    private final TopicAutoCreation autoCreation;
+    private final CoordinatorRuntime<?, ?> groups;
+    private final CoordinatorRuntime<?, ?> transactions;
+
+    FindCoordinatorHandler(MetadataTools tools) {
+        this.metadata = tools.metadata();
+        this.autoCreation = tools.autoCreation();
+        this.groups = tools.groups();
+        this.transactions = tools.transactions();
+    }
+
+    void handle(RequestContext context, FindCoordinatorRequest request) {
+        List<String> missing = new ArrayList<>();
+        for (String topic : topicsFor(request.keyType())) {
+            if (metadata.image().topics().topic(topic) == null) {
+                missing.add(topic);
+            }
+        }
+        if (missing.isEmpty()) {
+            context.respond(answer(context, request));
+        } else {
+            autoCreation.create(null, missing, context.guardTask(() -> context.respond(answer(context, request))));
+        }
+    }
+
+    /** A transaction can have the offsets of a group, whose partition must exist before the group is looked for. */
+    private List<String> topicsFor(byte keyType) {
+        return switch (keyType) {
+            case GROUP -> List.of(groups.topic());
+            case TRANSACTION -> List.of(transactions.topic(), groups.topic());
+            default -> List.of();
+        };
+    }
+
+    /** The coordinators for a key type, or null. */
+    private CoordinatorRuntime<?, ?> ofType(byte keyType) {
+        return keyType == GROUP ? groups : keyType == TRANSACTION ? transactions : null;
+    }
+
+    private FindCoordinatorResponse answer(RequestContext context, FindCoordinatorRequest request) {
+        String listener = context.connection().listenerName();
+        if (context.version() < FIRST_VERSION_WITH_MANY_KEYS) {
+            FindCoordinatorResponse.Coordinator found = find(request.keyType(), request.key(), listener);
+            boolean none = found.errorCode() == ErrorCode.NONE.code();
+            return FindCoordinatorResponse.builder().errorCode(found.errorCode())
+                    .errorMessage(none ? ErrorCode.NONE.name() : found.errorMessage())
+                    .nodeId(found.nodeId()).host(found.host()).port(found.port()).build();
+        }
+        List<FindCoordinatorResponse.Coordinator> found = new ArrayList<>(request.coordinatorKeys().size());
+        for (String key : request.coordinatorKeys()) {
+            found.add(find(request.keyType(), key, listener));
+        }
+        return FindCoordinatorResponse.builder().coordinators(found).build();
+    }
+
+    private FindCoordinatorResponse.Coordinator find(byte keyType, String key, String listener) {
+        CoordinatorRuntime<?, ?> coordinators = ofType(keyType);
+        if (coordinators == null) {
+            return keyType == SHARE ? refused(key, ErrorCode.UNSUPPORTED_VERSION, "share groups are not served")
+                    : refused(key, ErrorCode.INVALID_REQUEST, "there is no coordinator of type " + keyType);
+        }
+        MetadataImage image = metadata.image();
+        TopicImage topic = image.topics().topic(coordinators.topic());
+        if (topic == null) {
+            return unavailable(key);
+        }
+        PartitionImage partition = topic.partition(coordinators.partitionFor(key));
+        ClusterNodes.Node node = partition == null || !partition.hasLeader()
+                ? null : ClusterNodes.find(image, listener, partition.leader());
+        return node == null ? unavailable(key)
+                : FindCoordinatorResponse.Coordinator.builder().key(key).nodeId(node.id()).host(node.host())
+                        .port(node.port()).build();
+    }
+
+    private static FindCoordinatorResponse.Coordinator unavailable(String key) {
+        return refused(key, ErrorCode.COORDINATOR_NOT_AVAILABLE, ErrorCode.COORDINATOR_NOT_AVAILABLE.message());
+    }
+
+    private static FindCoordinatorResponse.Coordinator refused(String key, ErrorCode error, String message) {
+        return FindCoordinatorResponse.Coordinator.builder().key(key).nodeId(NO_NODE).port(NO_NODE)
+                .errorCode(error.code()).errorMessage(message).build();
+    }
+
+    /** The response if the whole request fails. */
+    static WireMessage failed(FindCoordinatorRequest request, short version, ErrorCode error) {
+        return version < FIRST_VERSION_WITH_MANY_KEYS
+                ? FindCoordinatorResponse.builder().errorCode(error.code()).errorMessage(error.message())
+                        .nodeId(NO_NODE).port(NO_NODE).build()
+                : FindCoordinatorResponse.builder().coordinators(request.coordinatorKeys().stream()
+                        .map(key -> refused(key, error, error.message())).toList()).build();
+    }
+}

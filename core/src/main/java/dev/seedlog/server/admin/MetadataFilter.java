@@ -1,0 +1,113 @@
+package dev.seedlog.server.admin;
+
+import dev.seedlog.base.Uuid;
+import dev.seedlog.metadata.AclOperation;
+import dev.seedlog.metadata.ResourceType;
+import dev.seedlog.request.RequestContext;
+import dev.seedlog.request.RequestHandler;
+import dev.seedlog.server.pipeline.AccessFilter;
+import dev.seedlog.server.pipeline.FailureResponse;
+import dev.seedlog.server.pipeline.PartialRequest;
+import dev.seedlog.server.security.ClientAccess;
+import dev.seedlog.server.service.Checks;
+import dev.seedlog.wire.ErrorCode;
+import dev.seedlog.wire.message.MetadataRequest;
+import dev.seedlog.wire.message.MetadataRequest.MetadataRequestTopic;
+import dev.seedlog.wire.message.MetadataResponse;
+import dev.seedlog.wire.message.MetadataResponse.MetadataResponseTopic;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The check of Metadata: DESCRIBE on each topic; to create one, CREATE on it or the cluster. A client without DESCRIBE
+ * cannot find out whether a topic exists: by name the response is the authorization error in both cases, by id
+ * UNKNOWN_TOPIC_ID.
+ */
+public final class MetadataFilter implements AccessFilter<MetadataRequest> {
+
+    private static final short FIRST_VERSION_BY_ID = 12;
+
+    private final boolean autoCreateEnabled;
+
+    /**
+     * Creates the filter.
+     *
+     * @param autoCreateEnabled {@code auto.create.topics.enable}
+     */
+    public MetadataFilter(boolean autoCreateEnabled) {
+        this.autoCreateEnabled = autoCreateEnabled;
+    }
+
+    @Override
+    public void handle(RequestContext context, MetadataRequest request, ClientAccess access,
+                       RequestHandler<MetadataRequest> next, FailureResponse<MetadataRequest> failure) {
+        boolean all = request.topics() == null || context.version() == 0 && request.topics().isEmpty();
+        List<MetadataRequestTopic> allowed = new ArrayList<>();
+        List<MetadataResponseTopic> denied = new ArrayList<>();
+        if (!all) {
+            boolean creates = autoCreateEnabled && request.allowAutoTopicCreation();
+            for (MetadataRequestTopic topic : request.topics()) {
+                if (!isSupported(topic, context.version()) || isAllowed(access, topic, creates)) {
+                    allowed.add(topic);
+                } else {
+                    denied.add(denied(topic));
+                }
+            }
+        }
+        // Before version 1, an empty list requests all topics.
+        boolean none = !all && allowed.isEmpty();
+        PartialRequest.<MetadataRequest, MetadataResponse>handle(context,
+                all ? request : request.toBuilder().topics(allowed).build(), next, response -> {
+                    List<MetadataResponseTopic> topics = new ArrayList<>(denied);
+                    if (!none) {
+                        response.topics().forEach(topic -> addVisible(access, topic, allowed, topics));
+                    }
+                    return response.toBuilder().topics(topics).clusterAuthorizedOperations(
+                            Checks.clusterOperations(access, response.clusterAuthorizedOperations())).build();
+                });
+    }
+
+    /** Whether the version can request a topic in this way. Topic ids are supported since version 12. */
+    public static boolean isSupported(MetadataRequestTopic topic, short version) {
+        return version >= FIRST_VERSION_BY_ID || topic.topicId().isZero() && topic.name() != null;
+    }
+
+    private static boolean isAllowed(ClientAccess access, MetadataRequestTopic topic, boolean creates) {
+        String name = access.nameOf(topic.topicId(), topic.name());
+        if (name == null) {
+            return true;
+        }
+        return access.allows(AclOperation.DESCRIBE, ResourceType.TOPIC, name)
+                && (!creates || access.image().topics().topic(name) != null
+                || access.hasOnCluster(AclOperation.CREATE)
+                || access.allows(AclOperation.CREATE, ResourceType.TOPIC, name));
+    }
+
+    private static MetadataResponseTopic denied(MetadataRequestTopic topic) {
+        boolean byName = topic.topicId().isZero();
+        return MetadataResponseTopic.builder().name(byName ? topic.name() : null)
+                .topicId(byName ? Uuid.ZERO : topic.topicId())
+                .errorCode((byName ? ErrorCode.TOPIC_AUTHORIZATION_FAILED : ErrorCode.UNKNOWN_TOPIC_ID).code())
+                .topicAuthorizedOperations(Integer.MIN_VALUE).build();
+    }
+
+    /**
+     * Checks a topic of the response again. While the request waited for the creation of topics, its ACL may have been
+     * removed, or its id may have become known.
+     *
+     * @param requested the topics that the request names
+     */
+    private static void addVisible(ClientAccess access, MetadataResponseTopic topic,
+                                   List<MetadataRequestTopic> requested, List<MetadataResponseTopic> visible) {
+        if (topic.name() == null) {
+            visible.add(topic);
+        } else if (topic.errorCode() != ErrorCode.NONE.code()
+                || access.has(AclOperation.DESCRIBE, ResourceType.TOPIC, topic.name())) {
+            visible.add(topic.toBuilder().topicAuthorizedOperations(Checks.operations(access,
+                    topic.topicAuthorizedOperations(), ResourceType.TOPIC, topic.name())).build());
+        } else {
+            requested.stream().filter(each -> topic.name().equals(access.nameOf(each.topicId(), each.name())))
+                    .findFirst().ifPresent(each -> visible.add(denied(each)));
+        }
+    }
+}

@@ -1,0 +1,167 @@
+package dev.seedlog.server.admin;
+
+import dev.seedlog.base.Uuid;
+import dev.seedlog.base.config.BrokerConfigKeys;
+import dev.seedlog.controller.TopicNames;
+import dev.seedlog.coordinator.InternalTopics;
+import dev.seedlog.metadata.MetadataImage;
+import dev.seedlog.metadata.MetadataView;
+import dev.seedlog.metadata.PartitionImage;
+import dev.seedlog.metadata.TopicImage;
+import dev.seedlog.request.RequestContext;
+import dev.seedlog.server.service.AuthorizedOperations;
+import dev.seedlog.server.service.ClusterNodes;
+import dev.seedlog.wire.ErrorCode;
+import dev.seedlog.wire.WireMessage;
+import dev.seedlog.wire.message.MetadataRequest;
+import dev.seedlog.wire.message.MetadataResponse;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Handles Metadata, versions 0 to 13. In version 0 an empty list requests all topics, since version 1 null does.
+ * Version 4 can disable topic creation, 8 has authorized operations, 10 topic ids, 12 requests by id (KIP-516), 13 a
+ * top-level error (KIP-1102).
+ *
+ * <p>If the request creates a topic, the response waits for it, so that the client need not retry.
+ */
+final class MetadataHandler {
+
+    private static final short FIRST_VERSION_WITH_ERROR = 13;
+    private static final short FIRST_VERSION_WITH_NULL_FOR_ALL = 1;
+    private static final int NO_LEADER = -1;
+
+    private final MetadataView metadata;
+    private final TopicAutoCreation autoCreation;
+    private final ClusterIdentity cluster;
+    private final boolean autoCreateEnabled;
+
+    MetadataHandler(MetadataTools tools) {
+        this.metadata = tools.metadata();
+        this.autoCreation = tools.autoCreation();
+        this.cluster = tools.cluster();
+        this.autoCreateEnabled = tools.node().config().getBoolean(BrokerConfigKeys.AUTO_CREATE_TOPICS_ENABLE);
+    }
+
+    /** The check of the client's permissions. */
+    MetadataFilter filter() {
+        return new MetadataFilter(autoCreateEnabled);
+    }
+
+    void handle(RequestContext context, MetadataRequest request) {
+        Set<String> missing = new LinkedHashSet<>();
+        if (autoCreateEnabled && request.allowAutoTopicCreation() && !asksForAll(request, context.version())) {
+            for (MetadataRequest.MetadataRequestTopic topic : request.topics()) {
+                boolean byName = topic.topicId().isZero() && topic.name() != null;
+                if (byName && metadata.image().topics().topic(topic.name()) == null
+                        && TopicNames.problem(topic.name()) == null) {
+                    missing.add(topic.name());
+                }
+            }
+        }
+        if (missing.isEmpty()) {
+            context.respond(answer(context, request));
+        } else {
+            autoCreation.create(context, List.copyOf(missing),
+                    context.guardTask(() -> context.respond(answer(context, request))));
+        }
+    }
+
+    private MetadataResponse answer(RequestContext context, MetadataRequest request) {
+        MetadataImage image = metadata.image();
+        List<MetadataResponse.MetadataResponseBroker> brokers = new ArrayList<>();
+        String listener = context.connection().listenerName();
+        for (ClusterNodes.Node node : ClusterNodes.active(image, listener)) {
+            brokers.add(MetadataResponse.MetadataResponseBroker.builder().nodeId(node.id()).host(node.host())
+                    .port(node.port()).rack(node.broker().rack()).build());
+        }
+        List<MetadataResponse.MetadataResponseTopic> topics = new ArrayList<>();
+        boolean operations = request.includeTopicAuthorizedOperations();
+        if (asksForAll(request, context.version())) {
+            for (TopicImage topic : image.topics().byId().values()) {
+                topics.add(describe(image, listener, topic, operations));
+            }
+        } else {
+            // As in Kafka, a duplicate topic is described once.
+            Set<String> described = new LinkedHashSet<>();
+            for (MetadataRequest.MetadataRequestTopic topic : request.topics()) {
+                if (described.add(topic.topicId().isZero() ? "name " + topic.name() : "id " + topic.topicId())) {
+                    topics.add(find(image, listener, topic, context.version(), operations));
+                }
+            }
+        }
+        return MetadataResponse.builder().brokers(brokers).clusterId(cluster.clusterId())
+                .controllerId(cluster.controllerFor(image)).topics(topics)
+                .clusterAuthorizedOperations(
+                        AuthorizedOperations.onCluster(request.includeClusterAuthorizedOperations()))
+                .build();
+    }
+
+    private static boolean asksForAll(MetadataRequest request, short version) {
+        return request.topics() == null
+                || version < FIRST_VERSION_WITH_NULL_FOR_ALL && request.topics().isEmpty();
+    }
+
+    private static MetadataResponse.MetadataResponseTopic find(
+            MetadataImage image, String listener, MetadataRequest.MetadataRequestTopic asked, short version,
+            boolean operations) {
+        if (!MetadataFilter.isSupported(asked, version)) {
+            return missing(nameFor(asked, version), asked.topicId(), ErrorCode.INVALID_REQUEST);
+        }
+        if (!asked.topicId().isZero() || asked.name() == null) {
+            TopicImage topic = image.topics().topic(asked.topicId());
+            return topic == null ? missing(null, asked.topicId(), ErrorCode.UNKNOWN_TOPIC_ID)
+                    : describe(image, listener, topic, operations);
+        }
+        TopicImage topic = image.topics().topic(asked.name());
+        if (topic != null) {
+            return describe(image, listener, topic, operations);
+        }
+        boolean allowed = TopicNames.problem(asked.name()) == null;
+        return missing(asked.name(), Uuid.ZERO,
+                allowed ? ErrorCode.UNKNOWN_TOPIC_OR_PARTITION : ErrorCode.INVALID_TOPIC_EXCEPTION);
+    }
+
+    private static MetadataResponse.MetadataResponseTopic missing(String name, Uuid id, ErrorCode error) {
+        return MetadataResponse.MetadataResponseTopic.builder().errorCode(error.code()).name(name).topicId(id)
+                .topicAuthorizedOperations(AuthorizedOperations.NOT_ASKED).build();
+    }
+
+    private static MetadataResponse.MetadataResponseTopic describe(MetadataImage image, String listener,
+                                                                   TopicImage topic, boolean operations) {
+        List<MetadataResponse.MetadataResponsePartition> partitions = new ArrayList<>(topic.partitionCount());
+        topic.partitions().forEach((number, partition) -> partitions.add(
+                describe(image, listener, number, partition)));
+        return MetadataResponse.MetadataResponseTopic.builder().name(topic.name()).topicId(topic.id())
+                .isInternal(InternalTopics.contains(topic.name())).partitions(partitions)
+                .topicAuthorizedOperations(AuthorizedOperations.onTopic(operations)).build();
+    }
+
+    private static MetadataResponse.MetadataResponsePartition describe(MetadataImage image, String listener,
+                                                                       int number, PartitionImage partition) {
+        boolean led = partition.hasLeader() && image.cluster().isActive(partition.leader());
+        return MetadataResponse.MetadataResponsePartition.builder()
+                .errorCode((led ? ErrorCode.NONE : ErrorCode.LEADER_NOT_AVAILABLE).code()).partitionIndex(number)
+                .leaderId(led ? partition.leader() : NO_LEADER).leaderEpoch(partition.leaderEpoch())
+                .replicaNodes(partition.replicas()).isrNodes(partition.isr())
+                .offlineReplicas(ClusterNodes.offlineReplicas(image, listener, partition)).build();
+    }
+
+    /** The response if the whole request fails. Older versions only have an error for each topic. */
+    static WireMessage failed(MetadataRequest request, short version, ErrorCode error) {
+        if (request.topics() == null || request.topics().isEmpty()) {
+            return version < FIRST_VERSION_WITH_ERROR ? null
+                    : MetadataResponse.builder().errorCode(error.code()).build();
+        }
+        return MetadataResponse.builder().topics(request.topics().stream().map(topic ->
+                MetadataResponse.MetadataResponseTopic.builder().name(nameFor(topic, version)).topicId(topic.topicId())
+                        .errorCode(error.code()).build()).toList()).build();
+    }
+
+    /** The name in the response to an invalid or failed request. It can be null if the version supports ids. */
+    private static String nameFor(MetadataRequest.MetadataRequestTopic asked, short version) {
+        return asked.name() == null && !MetadataFilter.isSupported(asked, version) ? "" : asked.name();
+    }
+}

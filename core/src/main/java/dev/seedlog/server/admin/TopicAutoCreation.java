@@ -1,0 +1,170 @@
+package dev.seedlog.server.admin;
+
+import dev.seedlog.base.Nanos;
+import dev.seedlog.base.config.ConfigKey;
+import dev.seedlog.controller.ClientCall;
+import dev.seedlog.controller.CreateTopicsHandler;
+import dev.seedlog.env.Timer;
+import dev.seedlog.env.Timers;
+import dev.seedlog.forwarding.ControllerGateway;
+import dev.seedlog.machine.Refusal;
+import dev.seedlog.machine.Reply;
+import dev.seedlog.metadata.MetadataView;
+import dev.seedlog.request.RequestContext;
+import dev.seedlog.wire.ErrorCode;
+import dev.seedlog.wire.message.CreateTopicsRequest;
+import dev.seedlog.wire.message.CreateTopicsResponse;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Creates topics on first use, with this broker's defaults; internal topics with their own settings. */
+public final class TopicAutoCreation {
+
+    private static final Logger LOG = LoggerFactory.getLogger(TopicAutoCreation.class);
+    private static final int TIMEOUT_MS = 30_000;
+    /**
+     * The time to wait until the controller has created the topic and this broker's metadata contains it. After that
+     * the client has to retry. Until then, it gets no other responses on the connection.
+     */
+    private static final int MAX_WAIT_MS = 1_000;
+
+    private final ControllerGateway controller;
+    private final MetadataView metadata;
+    private final Timers timers;
+    private final Set<Creation> unseen = new LinkedHashSet<>();
+    private final Settings defaults;
+    private final Map<String, Settings> internal;
+
+    /**
+     * The settings of new topics.
+     *
+     * @param partitions the number of partitions
+     * @param replicas the replication factor
+     * @param replicasKey the key of the replication factor in this node's configuration
+     * @param configs the configurations
+     */
+    public record Settings(int partitions, short replicas, ConfigKey replicasKey, Map<String, String> configs) {
+    }
+
+    /**
+     * Creates topics through the controller.
+     *
+     * @param defaults the settings of all other topics
+     * @param internal the settings of internal topics by name
+     */
+    public TopicAutoCreation(ControllerGateway controller, MetadataView metadata, Timers timers, Settings defaults,
+                             Map<String, Settings> internal) {
+        this.controller = controller;
+        this.metadata = metadata;
+        this.timers = timers;
+        this.defaults = defaults;
+        this.internal = new LinkedHashMap<>(internal);
+    }
+
+    /** This broker has applied new metadata. */
+    public void metadataChanged() {
+        List.copyOf(unseen).forEach(Creation::goOnIfSeen);
+    }
+
+    /**
+     * Creates topics, then calls {@code then} when this broker's metadata contains them, the creation has failed, or it
+     * takes too long.
+     *
+     * @param client the request of the client that uses the topics first; null for internal topics, which this node
+     *     creates
+     */
+    public void create(RequestContext client, List<String> topics, Runnable then) {
+        List<CreateTopicsRequest.CreatableTopic> wanted = new ArrayList<>(topics.size());
+        for (String topic : topics) {
+            wanted.add(wanted(topic));
+        }
+        CreateTopicsRequest request = CreateTopicsRequest.builder().topics(wanted).timeoutMs(TIMEOUT_MS).build();
+        var call = client == null ? CreateTopicsHandler.CALL : new ClientCall<>(CreateTopicsHandler.CALL, client);
+        Creation creation = new Creation(then);
+        // The client is only charged for its topics until its response.
+        int timeoutMs = client == null ? TIMEOUT_MS : MAX_WAIT_MS;
+        controller.submit(call, request, timeoutMs, new Reply<CreateTopicsResponse>() {
+            @Override
+            public void answer(CreateTopicsResponse answer) {
+                List<String> created = new ArrayList<>();
+                for (CreateTopicsResponse.CreatableTopicResult topic : answer.topics()) {
+                    // Another request may have created it at the same time.
+                    if (topic.errorCode() == ErrorCode.NONE.code()
+                            || topic.errorCode() == ErrorCode.TOPIC_ALREADY_EXISTS.code()) {
+                        created.add(topic.name());
+                    } else if (topic.errorCode() == ErrorCode.INVALID_REPLICATION_FACTOR.code()) {
+                        warnOfReplicationFactor(settingsOf(topic.name()), topic.errorMessage());
+                    }
+                }
+                creation.created(created);
+            }
+
+            @Override
+            public void refuse(Refusal refusal) {
+                creation.goOn();
+            }
+        });
+    }
+
+    /** The line has no topic, because clients can ask for any number of them, and equal lines are printed once. */
+    private static void warnOfReplicationFactor(Settings settings, String problem) {
+        LOG.warn("Topic not created, because {}={} cannot be met: {}", settings.replicasKey().name(),
+                settings.replicas(), problem);
+    }
+
+    /** A request that waits for new topics. */
+    private final class Creation {
+        private final Timer limit = timers.create("created topics", this::goOn);
+        private List<String> topics = List.of();
+        /** Null after it has run. */
+        private Runnable then;
+
+        private Creation(Runnable then) {
+            this.then = then;
+            limit.startIn(Nanos.ofMillis(MAX_WAIT_MS));
+        }
+
+        private void created(List<String> names) {
+            topics = names;
+            if (then != null) {
+                unseen.add(this);
+                goOnIfSeen();
+            }
+        }
+
+        private void goOnIfSeen() {
+            if (topics.stream().allMatch(topic -> metadata.image().topics().topic(topic) != null)) {
+                goOn();
+            }
+        }
+
+        private void goOn() {
+            Runnable waiting = then;
+            if (waiting != null) {
+                then = null;
+                unseen.remove(this);
+                limit.stop();
+                waiting.run();
+            }
+        }
+    }
+
+    private Settings settingsOf(String topic) {
+        return internal.getOrDefault(topic, defaults);
+    }
+
+    private CreateTopicsRequest.CreatableTopic wanted(String topic) {
+        Settings settings = settingsOf(topic);
+        List<CreateTopicsRequest.CreatableTopicConfig> configs = new ArrayList<>();
+        settings.configs().forEach((key, value) -> configs.add(
+                CreateTopicsRequest.CreatableTopicConfig.builder().name(key).value(value).build()));
+        return CreateTopicsRequest.CreatableTopic.builder().name(topic).numPartitions(settings.partitions())
+                .replicationFactor(settings.replicas()).configs(configs).build();
+    }
+}

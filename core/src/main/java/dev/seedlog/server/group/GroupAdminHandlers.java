@@ -1,0 +1,143 @@
+package dev.seedlog.server.group;
+
+import dev.seedlog.coordinator.CoordinatorRuntime;
+import dev.seedlog.group.GroupRecord;
+import dev.seedlog.group.classic.NameFilter;
+import dev.seedlog.group.machine.GroupMachine;
+import dev.seedlog.machine.Refusal;
+import dev.seedlog.machine.Reply;
+import dev.seedlog.request.RequestContext;
+import dev.seedlog.server.service.AuthorizedOperations;
+import dev.seedlog.server.service.ResultCollector;
+import dev.seedlog.wire.ErrorCode;
+import dev.seedlog.wire.WireMessage;
+import dev.seedlog.wire.message.DeleteGroupsRequest;
+import dev.seedlog.wire.message.DeleteGroupsResponse;
+import dev.seedlog.wire.message.DescribeGroupsRequest;
+import dev.seedlog.wire.message.DescribeGroupsResponse;
+import dev.seedlog.wire.message.ListGroupsRequest;
+import dev.seedlog.wire.message.ListGroupsResponse;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+
+/**
+ * Serves the administration of groups:
+ * <ul>
+ * <li>DescribeGroups, versions 0 to 6. Version 3 returns the authorized operations (KIP-430), 6 distinguishes missing
+ * groups from dead ones (KIP-1043).
+ * <li>ListGroups, versions 0 to 5. Version 4 filters by state (KIP-518), 5 by type (KIP-848).
+ * <li>DeleteGroups, versions 0 to 2 (KIP-229).
+ * </ul>
+ */
+public final class GroupAdminHandlers {
+
+    private static final short FIRST_DESCRIBE_VERSION_WITH_NOT_FOUND = 6;
+
+    private final CoordinatorRuntime<GroupRecord, GroupMachine> coordinators;
+
+    /** Creates the handlers. */
+    public GroupAdminHandlers(CoordinatorRuntime<GroupRecord, GroupMachine> coordinators) {
+        this.coordinators = coordinators;
+    }
+
+    void describe(RequestContext context, DescribeGroupsRequest request) {
+        ResultCollector<DescribeGroupsResponse.DescribedGroup> answers = new ResultCollector<>(context,
+                groups -> context.respond(described(groups, request.includeAuthorizedOperations())));
+        for (String groupId : request.groups()) {
+            Reply<DescribeGroupsResponse.DescribedGroup> reply = answers.next(
+                    refusal -> DescribeGroupsResponse.DescribedGroup.builder().groupId(groupId)
+                            .errorCode(refusal.error().code()).build());
+            boolean knowsNotFound = context.version() >= FIRST_DESCRIBE_VERSION_WITH_NOT_FOUND;
+            coordinators.submit(groupId,
+                    groups -> ResultCollector.charged(context, groups.describe(groupId, knowsNotFound)), reply);
+        }
+        answers.allAsked();
+    }
+
+    private static DescribeGroupsResponse described(List<DescribeGroupsResponse.DescribedGroup> groups,
+                                                    boolean operationsAsked) {
+        List<DescribeGroupsResponse.DescribedGroup> complete = new ArrayList<>(groups.size());
+        for (DescribeGroupsResponse.DescribedGroup group : groups) {
+            boolean isIncluded = operationsAsked && group.errorCode() == ErrorCode.NONE.code();
+            complete.add(group.toBuilder().authorizedOperations(AuthorizedOperations.onGroup(isIncluded)).build());
+        }
+        return DescribeGroupsResponse.builder().groups(complete).build();
+    }
+
+    void list(RequestContext context, ListGroupsRequest request) {
+        ResultCollector<ListGroupsResponse> answers = new ResultCollector<>(context,
+                parts -> context.respond(listed(parts)));
+        NameFilter states = new NameFilter(request.statesFilter());
+        NameFilter types = new NameFilter(request.typesFilter());
+        coordinators.submitToAll(groups -> groups.list(states, types),
+                () -> context.guard(part(answers.next(GroupAdminHandlers::notListed))));
+        answers.allAsked();
+    }
+
+    private static Reply<List<ListGroupsResponse.ListedGroup>> part(Reply<ListGroupsResponse> reply) {
+        return new Reply<>() {
+            @Override
+            public void answer(List<ListGroupsResponse.ListedGroup> groups) {
+                reply.answer(ListGroupsResponse.builder().groups(groups).build());
+            }
+
+            @Override
+            public void refuse(Refusal refusal) {
+                reply.refuse(refusal);
+            }
+        };
+    }
+
+    /** The partition has moved to another broker, which lists its groups. */
+    private static ListGroupsResponse notListed(Refusal refusal) {
+        ErrorCode error = refusal.error() == ErrorCode.NOT_COORDINATOR ? ErrorCode.NONE : refusal.error();
+        return ListGroupsResponse.builder().errorCode(error.code()).build();
+    }
+
+    /** The groups of this broker, or the first error: a partial list would look complete. */
+    private static ListGroupsResponse listed(List<ListGroupsResponse> parts) {
+        List<ListGroupsResponse.ListedGroup> groups = new ArrayList<>();
+        for (ListGroupsResponse part : parts) {
+            if (part.errorCode() != ErrorCode.NONE.code()) {
+                return part;
+            }
+            groups.addAll(part.groups());
+        }
+        return ListGroupsResponse.builder().groups(groups).build();
+    }
+
+    void delete(RequestContext context, DeleteGroupsRequest request) {
+        var answers = new ResultCollector<List<DeleteGroupsResponse.DeletableGroupResult>>(context, parts -> {
+            List<DeleteGroupsResponse.DeletableGroupResult> results = new ArrayList<>();
+            parts.forEach(results::addAll);
+            context.respond(DeleteGroupsResponse.builder().results(results).build());
+        });
+        for (String groupId : new LinkedHashSet<>(request.groupsNames())) {
+            Reply<List<DeleteGroupsResponse.DeletableGroupResult>> reply = answers.next(
+                    refusal -> List.of(DeleteGroupsResponse.DeletableGroupResult.builder().groupId(groupId)
+                            .errorCode(refusal.error().code()).build()));
+            coordinators.submit(groupId, groups -> groups.delete(List.of(groupId)), reply);
+        }
+        answers.allAsked();
+    }
+
+    /** The response if a whole DescribeGroups request fails. */
+    static WireMessage describeFailed(DescribeGroupsRequest request, short version, ErrorCode error) {
+        return DescribeGroupsResponse.builder().groups(request.groups().stream().map(group ->
+                DescribeGroupsResponse.DescribedGroup.builder().groupId(group).errorCode(error.code()).build())
+                .toList()).build();
+    }
+
+    /** The response if a ListGroups request fails. */
+    static WireMessage listFailed(ListGroupsRequest request, short version, ErrorCode error) {
+        return ListGroupsResponse.builder().errorCode(error.code()).build();
+    }
+
+    /** The response if a whole DeleteGroups request fails. */
+    static WireMessage deleteFailed(DeleteGroupsRequest request, short version, ErrorCode error) {
+        return DeleteGroupsResponse.builder().results(request.groupsNames().stream().map(group ->
+                DeleteGroupsResponse.DeletableGroupResult.builder().groupId(group).errorCode(error.code()).build())
+                .toList()).build();
+    }
+}

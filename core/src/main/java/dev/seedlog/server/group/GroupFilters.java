@@ -1,0 +1,29 @@
+package dev.seedlog.server.group;
+
+import dev.seedlog.metadata.AclOperation;
+import dev.seedlog.metadata.ResourceType;
+import dev.seedlog.server.service.Checks;
+import dev.seedlog.server.service.ResponseFilter;
+import dev.seedlog.wire.message.DescribeGroupsRequest;
+import dev.seedlog.wire.message.DescribeGroupsResponse;
+import dev.seedlog.wire.message.ListGroupsRequest;
+import dev.seedlog.wire.message.ListGroupsResponse;
+
+/** The checks of responses about groups. */
+public final class GroupFilters {
+
+    /** DESCRIBE on the cluster, to list all groups, or on each group. */
+    public static final ResponseFilter<ListGroupsRequest, ListGroupsResponse> LIST = (access, response) ->
+            access.hasOnCluster(AclOperation.DESCRIBE) ? response
+                    : response.toBuilder().groups(response.groups().stream().filter(group ->
+                            access.has(AclOperation.DESCRIBE, ResourceType.GROUP, group.groupId())).toList()).build();
+
+    /** The authorized operations on each group. */
+    public static final ResponseFilter<DescribeGroupsRequest, DescribeGroupsResponse> OPERATIONS =
+            (access, response) -> response.toBuilder().groups(response.groups().stream().map(group ->
+                    group.toBuilder().authorizedOperations(Checks.operations(access, group.authorizedOperations(),
+                            ResourceType.GROUP, group.groupId())).build()).toList()).build();
+
+    private GroupFilters() {
+    }
+}

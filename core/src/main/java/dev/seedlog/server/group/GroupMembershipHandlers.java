@@ -1,0 +1,188 @@
+package dev.seedlog.server.group;
+
+import dev.seedlog.coordinator.CoordinatorRuntime;
+import dev.seedlog.group.GroupRecord;
+import dev.seedlog.group.classic.ClientIdentity;
+import dev.seedlog.group.classic.JoinCommand;
+import dev.seedlog.group.machine.GroupMachine;
+import dev.seedlog.machine.Command;
+import dev.seedlog.machine.Refusal;
+import dev.seedlog.machine.Reply;
+import dev.seedlog.metadata.AclOperation;
+import dev.seedlog.metadata.ResourceType;
+import dev.seedlog.request.RequestContext;
+import dev.seedlog.request.grant.Grants;
+import dev.seedlog.server.service.MachineReplies;
+import dev.seedlog.wire.ErrorCode;
+import dev.seedlog.wire.WireMessage;
+import dev.seedlog.wire.message.HeartbeatRequest;
+import dev.seedlog.wire.message.HeartbeatResponse;
+import dev.seedlog.wire.message.JoinGroupRequest;
+import dev.seedlog.wire.message.JoinGroupResponse;
+import dev.seedlog.wire.message.LeaveGroupRequest;
+import dev.seedlog.wire.message.LeaveGroupResponse;
+import dev.seedlog.wire.message.SyncGroupRequest;
+import dev.seedlog.wire.message.SyncGroupResponse;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+
+/**
+ * Handles JoinGroup, SyncGroup, Heartbeat and LeaveGroup of the classic protocol.
+ * <ul>
+ * <li>JoinGroup, versions 0 to 9: 1 has the rebalance timeout, 4 gives a new member its id first (KIP-394), 5 has
+ *     static members (KIP-345), 7 returns the protocol type, 8 has a reason (KIP-800), 9 can let the leader skip the
+ *     assignment (KIP-814);
+ * <li>SyncGroup, versions 0 to 5: 3 has static members, 5 names protocol type and protocol;
+ * <li>Heartbeat, versions 0 to 4: 3 has static members;
+ * <li>LeaveGroup, versions 0 to 5: until 2 one member leaves, from 3 on many can.
+ * </ul>
+ */
+public final class GroupMembershipHandlers {
+
+    private static final short FIRST_JOIN_VERSION_WITH_NULL_PROTOCOL = 7;
+    private static final short FIRST_SYNC_VERSION_WITH_PROTOCOL = 5;
+    private static final short FIRST_LEAVE_VERSION_OF_MANY = 3;
+
+    private final CoordinatorRuntime<GroupRecord, GroupMachine> coordinators;
+    private final Grants grants;
+
+    /** Creates the handlers. */
+    public GroupMembershipHandlers(CoordinatorRuntime<GroupRecord, GroupMachine> coordinators, Grants grants) {
+        this.coordinators = coordinators;
+        this.grants = grants;
+    }
+
+    void join(RequestContext context, JoinGroupRequest request) {
+        Reply<JoinGroupResponse> reply = context.guard(new Reply<>() {
+            @Override
+            public void answer(JoinGroupResponse answer) {
+                boolean nullKnown = context.version() >= FIRST_JOIN_VERSION_WITH_NULL_PROTOCOL;
+                context.respond(answer.protocolName() == null && !nullKnown
+                        ? answer.toBuilder().protocolName("").build() : answer);
+            }
+
+            @Override
+            public void refuse(Refusal refusal) {
+                answer(JoinGroupResponse.builder().errorCode(refusal.error().code()).memberId(request.memberId())
+                        .protocolName(null).build());
+            }
+        });
+        String clientId = context.clientId() == null ? "" : context.clientId();
+        ClientIdentity client = new ClientIdentity(clientId, "/" + context.connection().remote().host());
+        submit(request.groupId(), groups -> groups.join(new JoinCommand(request, context.version(), client)),
+                ifStillGranted(context, request.groupId(), reply));
+    }
+
+    void sync(RequestContext context, SyncGroupRequest request) {
+        // Java consumers fail if a coordinator is loading, but they can join again.
+        Reply<SyncGroupResponse> reply = MachineReplies.of(context, refusal -> SyncGroupResponse.builder().errorCode(
+                (refusal.error() == ErrorCode.COORDINATOR_LOAD_IN_PROGRESS ? ErrorCode.REBALANCE_IN_PROGRESS
+                        : refusal.error()).code()).build());
+        boolean incomplete = context.version() >= FIRST_SYNC_VERSION_WITH_PROTOCOL
+                && (request.protocolType() == null || request.protocolName() == null);
+        if (incomplete) {
+            reply.refuse(Refusal.of(ErrorCode.INCONSISTENT_GROUP_PROTOCOL));
+            return;
+        }
+        submit(request.groupId(), groups -> groups.sync(request), ifStillGranted(context, request.groupId(), reply));
+    }
+
+    /** A deferred response has the subscriptions or the assignment of members, so it needs a grant when it is sent. */
+    private <A> Reply<A> ifStillGranted(RequestContext context, String groupId, Reply<A> reply) {
+        return context.guard(new Reply<>() {
+            @Override
+            public void answer(A answer) {
+                if (grants.on(context.client(), AclOperation.READ, ResourceType.GROUP, groupId) == null) {
+                    reply.refuse(Refusal.of(ErrorCode.GROUP_AUTHORIZATION_FAILED));
+                } else {
+                    reply.answer(answer);
+                }
+            }
+
+            @Override
+            public void refuse(Refusal refusal) {
+                reply.refuse(refusal);
+            }
+        });
+    }
+
+    void heartbeat(RequestContext context, HeartbeatRequest request) {
+        Reply<ErrorCode> reply = context.guard(new Reply<>() {
+            @Override
+            public void answer(ErrorCode error) {
+                context.respond(HeartbeatResponse.builder().errorCode(error.code()).build());
+            }
+
+            @Override
+            public void refuse(Refusal refusal) {
+                // Sessions restart after loading, so a heartbeat during it can succeed.
+                ErrorCode error = refusal.error() == ErrorCode.COORDINATOR_LOAD_IN_PROGRESS
+                        ? ErrorCode.NONE : refusal.error();
+                answer(error);
+            }
+        });
+        submit(request.groupId(), groups -> groups.heartbeat(request), reply);
+    }
+
+    void leave(RequestContext context, LeaveGroupRequest request) {
+        boolean many = context.version() >= FIRST_LEAVE_VERSION_OF_MANY;
+        List<LeaveGroupRequest.MemberIdentity> leavers = many ? request.members()
+                : List.of(LeaveGroupRequest.MemberIdentity.builder().memberId(request.memberId()).build());
+        Reply<LeaveGroupResponse> reply = context.guard(new Reply<>() {
+            @Override
+            public void answer(LeaveGroupResponse answer) {
+                context.respond(many ? answer
+                        : LeaveGroupResponse.builder().errorCode(answer.members().get(0).errorCode()).build());
+            }
+
+            @Override
+            public void refuse(Refusal refusal) {
+                if (refusal.error() == ErrorCode.UNKNOWN_MEMBER_ID) {
+                    answer(unknown(leavers));
+                } else {
+                    context.respond(LeaveGroupResponse.builder().errorCode(refusal.error().code()).build());
+                }
+            }
+        });
+        submit(request.groupId(), groups -> groups.leave(request.groupId(), leavers), reply);
+    }
+
+    /** The group does not exist, so each member gets UNKNOWN_MEMBER_ID. */
+    private static LeaveGroupResponse unknown(List<LeaveGroupRequest.MemberIdentity> leavers) {
+        List<LeaveGroupResponse.MemberResponse> members = new ArrayList<>(leavers.size());
+        for (LeaveGroupRequest.MemberIdentity leaver : leavers) {
+            members.add(LeaveGroupResponse.MemberResponse.builder().memberId(leaver.memberId())
+                    .groupInstanceId(leaver.groupInstanceId()).errorCode(ErrorCode.UNKNOWN_MEMBER_ID.code()).build());
+        }
+        return LeaveGroupResponse.builder().members(members).build();
+    }
+
+    private <A> void submit(String groupId, Function<GroupMachine, Command<GroupRecord, A>> command, Reply<A> reply) {
+        if (groupId.isEmpty()) {
+            reply.refuse(Refusal.of(ErrorCode.INVALID_GROUP_ID));
+        } else {
+            coordinators.submit(groupId, command, reply);
+        }
+    }
+
+    /** The response if a JoinGroup request fails. */
+    static WireMessage joinFailed(JoinGroupRequest request, short version, ErrorCode error) {
+        return JoinGroupResponse.builder().errorCode(error.code()).memberId(request.memberId()).build();
+    }
+
+    /** The response if a SyncGroup request fails. */
+    static WireMessage syncFailed(SyncGroupRequest request, short version, ErrorCode error) {
+        return SyncGroupResponse.builder().errorCode(error.code()).build();
+    }
+
+    /** The response if a Heartbeat request fails. */
+    static WireMessage heartbeatFailed(HeartbeatRequest request, short version, ErrorCode error) {
+        return HeartbeatResponse.builder().errorCode(error.code()).build();
+    }
+
+    /** The response if a LeaveGroup request fails. */
+    static WireMessage leaveFailed(LeaveGroupRequest request, short version, ErrorCode error) {
+        return LeaveGroupResponse.builder().errorCode(error.code()).build();
+    }
+}

@@ -1,0 +1,98 @@
+package dev.seedlog.server.group;
+
+import dev.seedlog.coordinator.CoordinatorRuntime;
+import dev.seedlog.group.GroupRecord;
+import dev.seedlog.group.machine.GroupMachine;
+import dev.seedlog.metric.MetricColumns;
+import dev.seedlog.metric.MetricName;
+import dev.seedlog.metric.MetricReport;
+import dev.seedlog.metric.MetricTable;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The groups of a shard's coordinators ({@code kafka.coordinator.group:type=GroupMetadataManager}), and the lag of
+ * their consumers.
+ */
+public final class GroupMetrics {
+
+    private static final List<String> STATES = List.of("Empty", "PreparingRebalance", "CompletingRebalance", "Stable");
+    private static final String DOMAIN = "kafka";
+    private static final String TYPE = "consumergroup";
+    private static final MetricColumns GROUPS =
+            new MetricColumns(DOMAIN, TYPE, List.of("lag_sum"), List.of("consumergroup"));
+    private static final MetricColumns PARTITIONS = new MetricColumns(DOMAIN, TYPE, List.of("lag", "current_offset"),
+            List.of("consumergroup", "topic", "partition"));
+
+    private final CoordinatorRuntime<GroupRecord, GroupMachine> groups;
+    private final EndOffsets ends;
+    private final boolean eachPartition;
+
+    /**
+     * Reports the groups of these coordinators.
+     *
+     * @param ends finds the end of partitions, also of those that other brokers lead
+     * @param eachPartition {@code seedlog.metrics.partitions}
+     */
+    public GroupMetrics(CoordinatorRuntime<GroupRecord, GroupMachine> groups, EndOffsets ends, boolean eachPartition) {
+        this.groups = groups;
+        this.ends = ends;
+        this.eachPartition = eachPartition;
+    }
+
+    /** Reports the current state. */
+    public void report(MetricReport report) {
+        Map<String, Integer> byState = new LinkedHashMap<>();
+        STATES.forEach(state -> byState.put(state, 0));
+        Lags lags = new Lags(report);
+        groups.forEachMachine(machine -> {
+            machine.groupStates().forEach(state -> byState.merge(state, 1, Integer::sum));
+            machine.forEachOffset(lags::add);
+        });
+        int all = 0;
+        for (Map.Entry<String, Integer> entry : byState.entrySet()) {
+            report.gauge(name("NumGroups" + entry.getKey()), entry.getValue());
+            all += entry.getValue();
+        }
+        report.gauge(name("NumGroups"), all);
+        report.gauge(MetricName.attribute("kafka.server", "group-coordinator-metrics", "group-count", "protocol",
+                "classic"), all);
+        report.gauge(name("NumOffsets"), lags.offsets);
+        lags.reportSums(report);
+        ends.refresh();
+    }
+
+    private static MetricName name(String metric) {
+        return MetricName.of("kafka.coordinator.group", "GroupMetadataManager", metric);
+    }
+
+    /** Compares committed offsets with the ends of the partitions. */
+    private final class Lags {
+        private final MetricTable partitions;
+        private final Map<String, Long> byGroup = new LinkedHashMap<>();
+        private int offsets;
+
+        private Lags(MetricReport report) {
+            partitions = eachPartition ? report.table(PARTITIONS) : null;
+        }
+
+        private void add(String group, String topic, int partition, long offset) {
+            offsets++;
+            long end = ends.of(topic, partition);
+            if (end == EndOffsets.UNKNOWN) {
+                return;
+            }
+            long lag = Math.max(0, end - offset);
+            byGroup.merge(group, lag, Long::sum);
+            if (eachPartition) {
+                partitions.add(new String[] {group, topic, String.valueOf(partition)}, lag, offset);
+            }
+        }
+
+        private void reportSums(MetricReport report) {
+            MetricTable sums = report.table(GROUPS);
+            byGroup.forEach((group, lag) -> sums.add(new String[] {group}, lag));
+        }
+    }
+}

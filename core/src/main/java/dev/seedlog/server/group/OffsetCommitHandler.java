@@ -1,0 +1,156 @@
+package dev.seedlog.server.group;
+
+import dev.seedlog.coordinator.CoordinatorRuntime;
+import dev.seedlog.group.GroupRecord;
+import dev.seedlog.group.machine.GroupMachine;
+import dev.seedlog.machine.Refusal;
+import dev.seedlog.machine.Reply;
+import dev.seedlog.metadata.MetadataView;
+import dev.seedlog.metadata.TopicImage;
+import dev.seedlog.metadata.TopicsImage;
+import dev.seedlog.request.RequestContext;
+import dev.seedlog.wire.ErrorCode;
+import dev.seedlog.wire.WireMessage;
+import dev.seedlog.wire.message.OffsetCommitRequest;
+import dev.seedlog.wire.message.OffsetCommitResponse;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+
+/**
+ * Handles OffsetCommit, versions 2 to 10. Until version 4 a request may have its own retention. Version 6 has leader
+ * epochs (KIP-320), 7 static members (KIP-345), 10 topic ids (KIP-848).
+ */
+public final class OffsetCommitHandler {
+
+    private static final short FIRST_VERSION_BY_ID = 10;
+
+    private final CoordinatorRuntime<GroupRecord, GroupMachine> coordinators;
+    private final MetadataView metadata;
+
+    /** Creates the handler. */
+    public OffsetCommitHandler(CoordinatorRuntime<GroupRecord, GroupMachine> coordinators, MetadataView metadata) {
+        this.coordinators = coordinators;
+        this.metadata = metadata;
+    }
+
+    void handle(RequestContext context, OffsetCommitRequest request) {
+        commit(context, metadata, request, context.version() >= FIRST_VERSION_BY_ID, context::respond,
+                (existing, reply) -> coordinators.submit(request.groupId(),
+                        groups -> groups.commit(existing, context.version()), reply));
+    }
+
+    /**
+     * Commits the offsets of existing partitions and adds errors for the others.
+     *
+     * @param respond receives the complete response
+     * @param coordinator commits the offsets of existing partitions
+     */
+    static void commit(RequestContext context, MetadataView metadata, OffsetCommitRequest request, boolean byId,
+                       Consumer<OffsetCommitResponse> respond,
+                       BiConsumer<OffsetCommitRequest, Reply<OffsetCommitResponse>> coordinator) {
+        Sorted sorted = new Sorted(metadata.image().topics(), request, byId);
+        if (sorted.known.isEmpty()) {
+            respond.accept(sorted.answer(List.of()));
+            return;
+        }
+        coordinator.accept(request.toBuilder().topics(sorted.known).build(), context.guard(new Reply<>() {
+            @Override
+            public void answer(OffsetCommitResponse answer) {
+                respond.accept(sorted.answer(answer.topics()));
+            }
+
+            @Override
+            public void refuse(Refusal refusal) {
+                respond.accept(refused(request, refusal.error()));
+            }
+        }));
+    }
+
+    private static OffsetCommitResponse refused(OffsetCommitRequest request, ErrorCode error) {
+        List<OffsetCommitResponse.OffsetCommitResponseTopic> topics = new ArrayList<>(request.topics().size());
+        for (OffsetCommitRequest.OffsetCommitRequestTopic topic : request.topics()) {
+            List<OffsetCommitResponse.OffsetCommitResponsePartition> partitions = new ArrayList<>();
+            for (OffsetCommitRequest.OffsetCommitRequestPartition partition : topic.partitions()) {
+                partitions.add(result(partition.partitionIndex(), error));
+            }
+            topics.add(answered(topic, partitions));
+        }
+        return OffsetCommitResponse.builder().topics(topics).build();
+    }
+
+    private static OffsetCommitResponse.OffsetCommitResponsePartition result(int partition, ErrorCode error) {
+        return OffsetCommitResponse.OffsetCommitResponsePartition.builder().partitionIndex(partition)
+                .errorCode(error.code()).build();
+    }
+
+    private static OffsetCommitResponse.OffsetCommitResponseTopic answered(
+            OffsetCommitRequest.OffsetCommitRequestTopic asked,
+            List<OffsetCommitResponse.OffsetCommitResponsePartition> partitions) {
+        return OffsetCommitResponse.OffsetCommitResponseTopic.builder().name(asked.name()).topicId(asked.topicId())
+                .partitions(partitions).build();
+    }
+
+    /** The partitions of a request: the existing ones, and the others with their errors. */
+    private static final class Sorted {
+        private final OffsetCommitRequest request;
+        private final List<OffsetCommitRequest.OffsetCommitRequestTopic> known = new ArrayList<>();
+        /** For each topic of the request its index in {@code known}; -1 if no partition of it exists. */
+        private final List<Integer> places = new ArrayList<>();
+        private final List<List<OffsetCommitResponse.OffsetCommitResponsePartition>> errors = new ArrayList<>();
+
+        private Sorted(TopicsImage topics, OffsetCommitRequest request, boolean byId) {
+            this.request = request;
+            for (OffsetCommitRequest.OffsetCommitRequestTopic asked : request.topics()) {
+                TopicImage topic = byId ? topics.topic(asked.topicId()) : topics.topic(asked.name());
+                ErrorCode error = topic == null && byId
+                        ? ErrorCode.UNKNOWN_TOPIC_ID : ErrorCode.UNKNOWN_TOPIC_OR_PARTITION;
+                sort(topic, asked, error);
+            }
+        }
+
+        private void sort(TopicImage topic, OffsetCommitRequest.OffsetCommitRequestTopic asked, ErrorCode error) {
+            List<OffsetCommitRequest.OffsetCommitRequestPartition> existing = new ArrayList<>();
+            List<OffsetCommitResponse.OffsetCommitResponsePartition> missing = new ArrayList<>();
+            for (OffsetCommitRequest.OffsetCommitRequestPartition partition : asked.partitions()) {
+                if (topic != null && topic.partition(partition.partitionIndex()) != null) {
+                    existing.add(partition);
+                } else {
+                    missing.add(result(partition.partitionIndex(), error));
+                }
+            }
+            places.add(existing.isEmpty() ? -1 : known.size());
+            if (!existing.isEmpty()) {
+                known.add(asked.toBuilder().name(topic.name()).topicId(topic.id()).partitions(existing).build());
+            }
+            errors.add(missing);
+        }
+
+        /** The complete response in the order of the request. */
+        private OffsetCommitResponse answer(List<OffsetCommitResponse.OffsetCommitResponseTopic> committed) {
+            List<OffsetCommitResponse.OffsetCommitResponseTopic> topics = new ArrayList<>(request.topics().size());
+            for (int i = 0; i < request.topics().size(); i++) {
+                List<OffsetCommitResponse.OffsetCommitResponsePartition> partitions = new ArrayList<>(errors.get(i));
+                if (places.get(i) >= 0) {
+                    partitions.addAll(committed.get(places.get(i)).partitions());
+                }
+                topics.add(answered(request.topics().get(i), partitions));
+            }
+            return OffsetCommitResponse.builder().topics(topics).build();
+        }
+    }
+
+    /** The response if the whole request fails. */
+    static WireMessage failed(OffsetCommitRequest request, short version, ErrorCode error) {
+        List<OffsetCommitResponse.OffsetCommitResponseTopic> topics = new ArrayList<>();
+        for (OffsetCommitRequest.OffsetCommitRequestTopic topic : request.topics()) {
+            topics.add(OffsetCommitResponse.OffsetCommitResponseTopic.builder().name(topic.name())
+                    .topicId(topic.topicId()).partitions(topic.partitions().stream().map(partition ->
+                            OffsetCommitResponse.OffsetCommitResponsePartition.builder()
+                                    .partitionIndex(partition.partitionIndex()).errorCode(error.code()).build())
+                            .toList()).build());
+        }
+        return OffsetCommitResponse.builder().topics(topics).build();
+    }
+}

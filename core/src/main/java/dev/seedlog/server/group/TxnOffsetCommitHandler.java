@@ -1,0 +1,153 @@
+package dev.seedlog.server.group;
+
+import dev.seedlog.coordinator.CoordinatorRuntime;
+import dev.seedlog.coordinator.InternalTopics;
+import dev.seedlog.group.GroupRecord;
+import dev.seedlog.group.machine.GroupMachine;
+import dev.seedlog.machine.Producer;
+import dev.seedlog.machine.Refusal;
+import dev.seedlog.machine.Reply;
+import dev.seedlog.metadata.AclOperation;
+import dev.seedlog.metadata.MetadataView;
+import dev.seedlog.metadata.ResourceType;
+import dev.seedlog.replica.Replica;
+import dev.seedlog.replica.Replicas;
+import dev.seedlog.replica.leader.PartitionLeader;
+import dev.seedlog.replica.leader.TransactionVerification;
+import dev.seedlog.request.RequestContext;
+import dev.seedlog.request.grant.Grants;
+import dev.seedlog.server.service.ShardTools;
+import dev.seedlog.server.service.TransactionProtocol;
+import dev.seedlog.server.service.TransactionVerifier;
+import dev.seedlog.wire.ErrorCode;
+import dev.seedlog.wire.WireMessage;
+import dev.seedlog.wire.message.OffsetCommitRequest;
+import dev.seedlog.wire.message.OffsetCommitResponse;
+import dev.seedlog.wire.message.TxnOffsetCommitRequest;
+import dev.seedlog.wire.message.TxnOffsetCommitResponse;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Handles TxnOffsetCommit, versions 0 to 5: commits offsets in a producer's transaction. Version 2 has leader epochs, 3
+ * the group member (KIP-447), 4 TRANSACTION_ABORTABLE, 5 adds the group to the transaction (KIP-890).
+ */
+final class TxnOffsetCommitHandler {
+
+    private static final short FIRST_VERSION_WITH_LOADING = 2;
+
+    private final CoordinatorRuntime<GroupRecord, GroupMachine> coordinators;
+    private final MetadataView metadata;
+    private final Replicas replicas;
+    private final Grants grants;
+    private final TransactionVerifier verifier;
+
+    TxnOffsetCommitHandler(ShardTools tools) {
+        this.coordinators = tools.groups();
+        this.metadata = tools.metadata();
+        this.replicas = tools.replicas();
+        this.grants = tools.partitions().grants();
+        this.verifier = tools.verifier();
+    }
+
+    void handle(RequestContext context, TxnOffsetCommitRequest request) {
+        OffsetCommitHandler.commit(context, metadata, asOffsetCommit(request), false,
+                committed -> context.respond(response(committed, context.version())),
+                (existing, reply) -> verify(context, request, existing, reply));
+    }
+
+    /** The first offsets of a transaction wait until its coordinator has added the group's partition. */
+    private void verify(RequestContext context, TxnOffsetCommitRequest request, OffsetCommitRequest existing,
+                        Reply<OffsetCommitResponse> reply) {
+        Replica replica = replicas.find(InternalTopics.CONSUMER_OFFSETS, coordinators.partitionFor(request.groupId()));
+        if (replica == null || replica.unavailable() != ErrorCode.NONE) {
+            reply.refuse(Refusal.of(ErrorCode.NOT_COORDINATOR));
+            return;
+        }
+        TransactionProtocol protocol = TransactionProtocol.ofOffsetCommit(context.version());
+        PartitionLeader leader = replica.leader();
+        TransactionVerification verification = leader.verificationOf(request.producerId(),
+                request.producerEpoch(), protocol == TransactionProtocol.IMPLICIT);
+        if (verification == null) {
+            commit(request, existing, reply);
+            return;
+        }
+        verification.await(context.guardCallback(error -> {
+            if (grants.on(context.client(), AclOperation.READ, ResourceType.GROUP, request.groupId()) == null) {
+                reply.refuse(Refusal.of(ErrorCode.GROUP_AUTHORIZATION_FAILED));
+            } else if (existing.topics().stream().anyMatch(topic ->
+                    grants.on(context.client(), AclOperation.READ, ResourceType.TOPIC, topic.name()) == null)) {
+                reply.refuse(Refusal.of(ErrorCode.TOPIC_AUTHORIZATION_FAILED));
+            } else if (leader.isEpochEnded()) {
+                // Another coordinator may have ended the transaction since.
+                reply.refuse(Refusal.of(ErrorCode.NOT_COORDINATOR));
+            } else if (error == ErrorCode.NONE) {
+                commit(request, existing, reply);
+            } else {
+                // Old clients do not understand errors of the transaction coordinator. This one makes them look for the
+                // group coordinator again, because this broker may be isolated.
+                reply.refuse(Refusal.of(error == ErrorCode.NOT_ENOUGH_REPLICAS
+                        ? ErrorCode.COORDINATOR_NOT_AVAILABLE : error));
+            }
+        }));
+        if (verification.beginAsking()) {
+            verifier.verify(request.transactionalId(), protocol, List.of(
+                    new TransactionVerifier.Question(replica.topic(), replica.partition(), verification)));
+        }
+    }
+
+    private void commit(TxnOffsetCommitRequest request, OffsetCommitRequest existing,
+                        Reply<OffsetCommitResponse> reply) {
+        Producer producer = new Producer(request.producerId(), request.producerEpoch());
+        coordinators.submitInTransaction(request.groupId(), producer,
+                groups -> groups.commitInTransaction(existing, producer), reply);
+    }
+
+    private static OffsetCommitRequest asOffsetCommit(TxnOffsetCommitRequest request) {
+        List<OffsetCommitRequest.OffsetCommitRequestTopic> topics = new ArrayList<>(request.topics().size());
+        for (TxnOffsetCommitRequest.TxnOffsetCommitRequestTopic topic : request.topics()) {
+            topics.add(OffsetCommitRequest.OffsetCommitRequestTopic.builder().name(topic.name())
+                    .partitions(topic.partitions().stream().map(partition ->
+                            OffsetCommitRequest.OffsetCommitRequestPartition.builder()
+                                    .partitionIndex(partition.partitionIndex())
+                                    .committedOffset(partition.committedOffset())
+                                    .committedLeaderEpoch(partition.committedLeaderEpoch())
+                                    .committedMetadata(partition.committedMetadata()).build()).toList()).build());
+        }
+        return OffsetCommitRequest.builder().groupId(request.groupId())
+                .generationIdOrMemberEpoch(request.generationId()).memberId(request.memberId())
+                .groupInstanceId(request.groupInstanceId()).topics(topics).build();
+    }
+
+    private static TxnOffsetCommitResponse response(OffsetCommitResponse committed, short version) {
+        List<TxnOffsetCommitResponse.TxnOffsetCommitResponseTopic> topics = new ArrayList<>(committed.topics().size());
+        for (OffsetCommitResponse.OffsetCommitResponseTopic topic : committed.topics()) {
+            topics.add(TxnOffsetCommitResponse.TxnOffsetCommitResponseTopic.builder().name(topic.name())
+                    .partitions(topic.partitions().stream().map(partition ->
+                            result(partition.partitionIndex(), known(partition.errorCode(), version))).toList())
+                    .build());
+        }
+        return TxnOffsetCommitResponse.builder().topics(topics).build();
+    }
+
+    private static short known(short error, short version) {
+        return version < FIRST_VERSION_WITH_LOADING && error == ErrorCode.COORDINATOR_LOAD_IN_PROGRESS.code()
+                ? ErrorCode.COORDINATOR_NOT_AVAILABLE.code() : error;
+    }
+
+    private static TxnOffsetCommitResponse.TxnOffsetCommitResponsePartition result(int partition, short error) {
+        return TxnOffsetCommitResponse.TxnOffsetCommitResponsePartition.builder().partitionIndex(partition)
+                .errorCode(error).build();
+    }
+
+    /** The response if the whole request fails. */
+    static WireMessage failed(TxnOffsetCommitRequest request, short version, ErrorCode error) {
+        List<TxnOffsetCommitResponse.TxnOffsetCommitResponseTopic> topics = new ArrayList<>(request.topics().size());
+        for (TxnOffsetCommitRequest.TxnOffsetCommitRequestTopic topic : request.topics()) {
+            topics.add(TxnOffsetCommitResponse.TxnOffsetCommitResponseTopic.builder().name(topic.name())
+                    .partitions(topic.partitions().stream()
+                            .map(partition -> result(partition.partitionIndex(), error.code())).toList()).build());
+        }
+        return TxnOffsetCommitResponse.builder().topics(topics).build();
+    }
+}

@@ -1,0 +1,57 @@
+package dev.seedlog.server.partition;
+
+import dev.seedlog.base.TopicPartition;
+import dev.seedlog.replica.Replicas;
+import dev.seedlog.request.RequestContext;
+import dev.seedlog.wire.ErrorCode;
+import dev.seedlog.wire.WireMessage;
+import dev.seedlog.wire.message.AlterReplicaLogDirsRequest;
+import dev.seedlog.wire.message.AlterReplicaLogDirsRequest.AlterReplicaLogDir;
+import dev.seedlog.wire.message.AlterReplicaLogDirsRequest.AlterReplicaLogDirTopic;
+import dev.seedlog.wire.message.AlterReplicaLogDirsResponse;
+import dev.seedlog.wire.message.AlterReplicaLogDirsResponse.AlterReplicaLogDirPartitionResult;
+import dev.seedlog.wire.message.AlterReplicaLogDirsResponse.AlterReplicaLogDirTopicResult;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+
+/**
+ * AlterReplicaLogDirs, versions 1 and 2 (KIP-113): moves replicas of this broker to other log directories. The response
+ * confirms that the moves have started; DescribeLogDirs shows their progress. Version 2 is flexible.
+ */
+final class AlterReplicaLogDirsHandler {
+
+    private final Replicas replicas;
+
+    AlterReplicaLogDirsHandler(Replicas replicas) {
+        this.replicas = replicas;
+    }
+
+    void handle(RequestContext context, AlterReplicaLogDirsRequest request) {
+        context.respond(response(request, directory -> partition -> replicas.moves().move(partition,
+                replicas.find(partition.topic(), partition.partition()), directory.path())));
+    }
+
+    /** The response that fails all of a request. */
+    static WireMessage failed(AlterReplicaLogDirsRequest request, short version, ErrorCode error) {
+        return response(request, directory -> partition -> error);
+    }
+
+    private static AlterReplicaLogDirsResponse response(AlterReplicaLogDirsRequest request,
+            Function<AlterReplicaLogDir, Function<TopicPartition, ErrorCode>> errors) {
+        List<AlterReplicaLogDirTopicResult> results = new ArrayList<>();
+        for (AlterReplicaLogDir directory : request.dirs()) {
+            for (AlterReplicaLogDirTopic topic : directory.topics()) {
+                List<AlterReplicaLogDirPartitionResult> partitions = new ArrayList<>();
+                for (int partition : topic.partitions()) {
+                    ErrorCode error = errors.apply(directory).apply(new TopicPartition(topic.name(), partition));
+                    partitions.add(AlterReplicaLogDirPartitionResult.builder().partitionIndex(partition)
+                            .errorCode(error.code()).build());
+                }
+                results.add(AlterReplicaLogDirTopicResult.builder().topicName(topic.name()).partitions(partitions)
+                        .build());
+            }
+        }
+        return AlterReplicaLogDirsResponse.builder().results(results).build();
+    }
+}

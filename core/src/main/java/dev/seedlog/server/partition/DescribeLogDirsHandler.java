@@ -1,0 +1,102 @@
+package dev.seedlog.server.partition;
+
+import dev.seedlog.env.Disk;
+import dev.seedlog.env.DiskException;
+import dev.seedlog.log.PartitionLog;
+import dev.seedlog.log.directory.LogStore;
+import dev.seedlog.replica.Replica;
+import dev.seedlog.replica.Replicas;
+import dev.seedlog.request.RequestContext;
+import dev.seedlog.wire.ErrorCode;
+import dev.seedlog.wire.WireMessage;
+import dev.seedlog.wire.message.DescribeLogDirsRequest;
+import dev.seedlog.wire.message.DescribeLogDirsResponse;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Handles DescribeLogDirs, versions 1 to 5 (KIP-113). Version 4 has the size and the free space of the file system
+ * (KIP-827).
+ */
+public final class DescribeLogDirsHandler {
+
+    private static final short FIRST_VERSION_WITH_ERROR = 3;
+
+    private static final long UNKNOWN = -1;
+
+    private final Replicas replicas;
+    private final Disk disk;
+
+    /** Creates the handler. */
+    public DescribeLogDirsHandler(Replicas replicas, Disk disk) {
+        this.replicas = replicas;
+        this.disk = disk;
+    }
+
+    void handle(RequestContext context, DescribeLogDirsRequest request) {
+        List<DescribeLogDirsResponse.DescribeLogDirsResult> results = new ArrayList<>();
+        for (LogStore directory : replicas.directories().all()) {
+            results.add(describe(directory, request));
+        }
+        context.respond(DescribeLogDirsResponse.builder().results(results).build());
+    }
+
+    private DescribeLogDirsResponse.DescribeLogDirsResult describe(LogStore directory,
+                                                                   DescribeLogDirsRequest request) {
+        var result = DescribeLogDirsResponse.DescribeLogDirsResult.builder().logDir(directory.path())
+                .totalBytes(UNKNOWN).usableBytes(UNKNOWN);
+        if (!directory.health().isOnline()) {
+            return result.errorCode(ErrorCode.KAFKA_STORAGE_ERROR.code()).build();
+        }
+        Map<String, List<DescribeLogDirsResponse.DescribeLogDirsPartition>> byTopic = new LinkedHashMap<>();
+        for (Replica replica : replicas.all()) {
+            if (replica.log() != null && isAskedFor(request, replica)) {
+                PartitionLog copy = replicas.moves().copyOf(replica);
+                for (PartitionLog log : copy == null ? List.of(replica.log()) : List.of(replica.log(), copy)) {
+                    if (replicas.directories().of(log) == directory) {
+                        byTopic.computeIfAbsent(replica.topic(), topic -> new ArrayList<>())
+                                .add(describe(replica, log));
+                    }
+                }
+            }
+        }
+        List<DescribeLogDirsResponse.DescribeLogDirsTopic> topics = new ArrayList<>();
+        byTopic.forEach((topic, partitions) -> topics.add(
+                DescribeLogDirsResponse.DescribeLogDirsTopic.builder().name(topic).partitions(partitions).build()));
+        try {
+            result.usableBytes(disk.usableBytes(directory.path())).totalBytes(disk.totalBytes(directory.path()));
+        } catch (DiskException e) {
+            return result.topics(topics).build();
+        }
+        return result.topics(topics).build();
+    }
+
+    /** The log of a replica, or the copy that is to replace it, which may lack records. */
+    private static DescribeLogDirsResponse.DescribeLogDirsPartition describe(Replica replica, PartitionLog log) {
+        return DescribeLogDirsResponse.DescribeLogDirsPartition.builder().partitionIndex(replica.partition())
+                .partitionSize(log.sizeBytes()).isFutureKey(log != replica.log())
+                .offsetLag(Math.max(0, replica.log().logEndOffset() - log.logEndOffset())).build();
+    }
+
+    private static boolean isAskedFor(DescribeLogDirsRequest request, Replica replica) {
+        if (request.topics() == null) {
+            return true;
+        }
+        for (DescribeLogDirsRequest.DescribableLogDirTopic topic : request.topics()) {
+            if (topic.topic().equals(replica.topic()) && topic.partitions().contains(replica.partition())) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** The response if the whole request fails. Before version 3, a client without permission gets an empty list. */
+    static WireMessage failed(DescribeLogDirsRequest request, short version, ErrorCode error) {
+        if (version >= FIRST_VERSION_WITH_ERROR) {
+            return DescribeLogDirsResponse.builder().errorCode(error.code()).build();
+        }
+        return error == ErrorCode.CLUSTER_AUTHORIZATION_FAILED ? DescribeLogDirsResponse.builder().build() : null;
+    }
+}

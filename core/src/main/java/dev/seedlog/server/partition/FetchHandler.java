@@ -1,0 +1,154 @@
+package dev.seedlog.server.partition;
+
+import dev.seedlog.env.Timers;
+import dev.seedlog.metadata.AclOperation;
+import dev.seedlog.metadata.PartitionImage;
+import dev.seedlog.metadata.ResourceType;
+import dev.seedlog.replica.PartitionLookup;
+import dev.seedlog.replica.fetch.FetchReader;
+import dev.seedlog.replica.fetch.FetchSession;
+import dev.seedlog.replica.fetch.FetchSessions;
+import dev.seedlog.replica.fetch.FetchTarget;
+import dev.seedlog.replica.fetch.FetchedPartition;
+import dev.seedlog.replica.fetch.OtherShards;
+import dev.seedlog.replica.fetch.PartitionReader;
+import dev.seedlog.replica.fetch.PendingFetch;
+import dev.seedlog.request.Principal;
+import dev.seedlog.request.RequestContext;
+import dev.seedlog.request.grant.Authorizer;
+import dev.seedlog.server.quota.ClientQuotas;
+import dev.seedlog.server.quota.LimitedClient;
+import dev.seedlog.server.service.ClusterNodes;
+import dev.seedlog.wire.ErrorCode;
+import dev.seedlog.wire.WireMessage;
+import dev.seedlog.wire.message.FetchRequest;
+import dev.seedlog.wire.message.FetchResponse;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Handles Fetch, versions 4 to 18, for consumers and followers. {@link PendingFetch} has the details.
+ *
+ * <p>Version 5 has the log start offset, 7 sessions (KIP-227), 9 the leader epoch (KIP-320), 11 the consumer's rack
+ * (KIP-392), 12 the diverging epoch (KIP-595), 13 topic ids (KIP-516), 15 the follower's broker epoch (KIP-903), 16 the
+ * new leader in errors (KIP-951), 18 the follower's high watermark (KIP-1166).
+ */
+public final class FetchHandler {
+
+    private static final short FIRST_VERSION_WITH_ERROR = 7;
+    private static final short FIRST_VERSION_WITH_LEADERS = 16;
+
+    private final PartitionLookup lookup;
+    private final PartitionReader partitions;
+    private final FetchSessions sessions;
+    private final OtherShards shards;
+    private final Timers timers;
+    private final ClientQuotas quotas;
+    private final int maxBytes;
+    private final Authorizer authorizer;
+
+    /**
+     * Creates the handler.
+     *
+     * @param quotas limit the size of responses
+     * @param maxBytes {@code fetch.max.bytes}
+     */
+    public FetchHandler(PartitionLookup lookup, PartitionReader partitions, FetchSessions sessions, OtherShards shards,
+                        Timers timers, ClientQuotas quotas, int maxBytes, Authorizer authorizer) {
+        this.authorizer = authorizer;
+        this.lookup = lookup;
+        this.partitions = partitions;
+        this.sessions = sessions;
+        this.shards = shards;
+        this.timers = timers;
+        this.quotas = quotas;
+        this.maxBytes = maxBytes;
+    }
+
+    void handle(RequestContext context, FetchRequest request) {
+        Principal principal = context.client().principal();
+        ErrorCode refused = sessions.check(request, context.version(), principal);
+        if (refused != ErrorCode.NONE) {
+            context.respond(FetchResponse.builder().errorCode(refused.code()).build());
+            return;
+        }
+        FetchSession session = sessions.open(request, context.version(), context.client());
+        context.hold(session.requestMemoryBytes());
+        int sessionId = session.id();
+        shards.endSession(request.sessionId(), principal);
+        FetchReader reader = FetchReader.of(request, context.version(), context.client());
+        context.isOfFollower(reader.isFollower());
+        PendingFetch fetch = new PendingFetch(partitions, shards, timers, session, request, reader,
+                Math.min(request.maxBytes(), mostBytes(context, reader)), new PendingFetch.Receiver() {
+                    @Override
+                    public void onComplete(List<FetchedPartition> found, long otherShardsNanos) {
+                        context.addOtherShard(otherShardsNanos);
+                        context.respond(response(context, sessionId, found));
+                    }
+
+                    @Override
+                    public void onFailure(Throwable cause) {
+                        context.fail(cause);
+                    }
+                });
+        context.whenAbandoned(fetch::abandon);
+        fetch.begin();
+    }
+
+    /** A response within the client's quota, so that no later request waits for long. */
+    private int mostBytes(RequestContext context, FetchReader reader) {
+        LimitedClient client = reader.isFollower() ? null : quotas.find(context);
+        return client == null ? maxBytes : Math.min(maxBytes, client.mostFetchBytes());
+    }
+
+    private void logIfDenied(RequestContext context, FetchedPartition found) {
+        FetchTarget target = found.target();
+        String name = found.error() == ErrorCode.TOPIC_AUTHORIZATION_FAILED
+                ? lookup.nameOf(target.topicId(), target.topic()) : null;
+        if (name != null) {
+            authorizer.denied(context, AclOperation.READ, ResourceType.TOPIC, name);
+        }
+    }
+
+    private FetchResponse response(RequestContext context, int sessionId, List<FetchedPartition> found) {
+        LeaderHints hints = context.version() < FIRST_VERSION_WITH_LEADERS ? null
+                : new LeaderHints(lookup.image(), context.connection().listenerName());
+        List<FetchResponse.FetchableTopicResponse> topics = new ArrayList<>();
+        List<FetchResponse.PartitionData> ofTopic = new ArrayList<>();
+        for (int i = 0; i < found.size(); i++) {
+            ofTopic.add(hints == null ? found.get(i).toData() : withLeader(found.get(i), hints));
+            FetchTarget topic = found.get(i).target();
+            if (i + 1 == found.size() || !topic.isOfSameTopic(found.get(i + 1).target())) {
+                logIfDenied(context, found.get(i));
+                topics.add(FetchResponse.FetchableTopicResponse.builder().topicId(topic.topicId())
+                        .topic(topic.topic() == null ? "" : topic.topic()).partitions(ofTopic).build());
+                ofTopic = new ArrayList<>();
+            }
+        }
+        return FetchResponse.builder().sessionId(sessionId).responses(topics)
+                .nodeEndpoints(hints == null ? List.of() : endpoints(hints)).build();
+    }
+
+    private static FetchResponse.PartitionData withLeader(FetchedPartition found, LeaderHints hints) {
+        FetchTarget target = found.target();
+        PartitionImage known = !LeaderHints.wantedFor(found.error().code()) ? null
+                : hints.of(target.topicId(), target.topic(), target.partition());
+        return known == null ? found.toData() : found.toData().toBuilder()
+                .currentLeader(FetchResponse.LeaderIdAndEpoch.builder().leaderId(known.leader())
+                        .leaderEpoch(known.leaderEpoch()).build()).build();
+    }
+
+    private static List<FetchResponse.NodeEndpoint> endpoints(LeaderHints hints) {
+        List<FetchResponse.NodeEndpoint> endpoints = new ArrayList<>();
+        for (ClusterNodes.Node node : hints.nodes()) {
+            endpoints.add(FetchResponse.NodeEndpoint.builder().nodeId(node.id()).host(node.host()).port(node.port())
+                    .rack(node.broker().rack()).build());
+        }
+        return endpoints;
+    }
+
+    /** The response if the whole request fails. */
+    public static WireMessage failed(FetchRequest request, short version, ErrorCode error) {
+        return version < FIRST_VERSION_WITH_ERROR ? null : FetchResponse.builder().errorCode(error.code()).build();
+    }
+}

@@ -1,0 +1,237 @@
+package dev.seedlog.server.partition;
+
+import dev.seedlog.base.TopicPartition;
+import dev.seedlog.base.Uuid;
+import dev.seedlog.env.DiskException;
+import dev.seedlog.log.file.CorruptFileException;
+import dev.seedlog.log.file.LogDirectoryOffline;
+import dev.seedlog.metadata.AclOperation;
+import dev.seedlog.metadata.ResourceType;
+import dev.seedlog.record.Codecs;
+import dev.seedlog.replica.OffsetFound;
+import dev.seedlog.replica.OffsetSearch;
+import dev.seedlog.replica.PartitionLookup;
+import dev.seedlog.replica.Replica;
+import dev.seedlog.replica.leader.PartitionLeader;
+import dev.seedlog.replica.leader.TurnBudget;
+import dev.seedlog.replica.leader.TurnBudget.Progress;
+import dev.seedlog.request.RequestContext;
+import dev.seedlog.request.grant.Grant;
+import dev.seedlog.server.service.ShardTools;
+import dev.seedlog.wire.ErrorCode;
+import dev.seedlog.wire.WireMessage;
+import dev.seedlog.wire.message.ListOffsetsRequest;
+import dev.seedlog.wire.message.ListOffsetsResponse;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Handles ListOffsets, versions 1 to 11: returns the first or last offset, or that of a timestamp or of the largest
+ * timestamp (version 7, KIP-734). Version 4 has the leader epoch. Versions 8, 9 and 11 have offsets of tiered storage,
+ * which is not supported: the earliest local offset is the log start offset, and the others do not exist.
+ */
+final class ListOffsetsHandler {
+
+    private static final long LATEST = -1;
+    private static final long EARLIEST = -2;
+    private static final long MAX_TIMESTAMP = -3;
+    private static final long EARLIEST_LOCAL = -4;
+    /** The first versions with the special timestamps -3, -4, -5 and -6. The last two belong to tiered storage. */
+    private static final List<Integer> FIRST_VERSIONS = List.of(7, 8, 9, 11);
+    private static final byte READ_COMMITTED = 1;
+    private static final long NOTHING = -1;
+    private static final int NO_EPOCH = -1;
+    private static final short FIRST_VERSION_WITH_EPOCH = 4;
+
+    private static final short FIRST_VERSION_WITHOUT_OFFSET = 5;
+
+    private final PartitionLookup lookup;
+    private final TurnBudget budget;
+    private final OffsetSearch search;
+    private final OffsetSearch slicedSearch;
+
+    ListOffsetsHandler(ShardTools tools) {
+        Codecs codecs = tools.replicas().tools().codecs();
+        this.lookup = tools.partitions();
+        this.budget = tools.replicas().tools().budget();
+        // Copying a byte is a unit of work. Only the one search that takes several turns copies larger batches.
+        this.search = new OffsetSearch(codecs, budget, budget.sliceWork());
+        this.slicedSearch = new OffsetSearch(codecs.second(), budget, Long.MAX_VALUE);
+    }
+
+    void handle(RequestContext context, ListOffsetsRequest request) {
+        PendingListOffsets pending = new PendingListOffsets(context, request);
+        budget.deferRequest(context, pending, pending.attempt());
+    }
+
+    /** A request whose partitions are searched one after the other, in as many turns as that takes. */
+    private final class PendingListOffsets implements TurnBudget.Task {
+        private final RequestContext context;
+        private final ListOffsetsRequest request;
+        private final Map<TopicPartition, Integer> named = new LinkedHashMap<>();
+        private final List<ListOffsetsResponse.ListOffsetsTopicResponse> topics = new ArrayList<>();
+        /** The responses for the topic that is being searched. */
+        private List<ListOffsetsResponse.ListOffsetsPartitionResponse> partitions = new ArrayList<>();
+        /** The leader whose search takes several turns, or null. */
+        private PartitionLeader inSlices;
+        /** Whether the end offset was known when the search began. */
+        private boolean wasEndKnown;
+        private Progress progress;
+
+        private PendingListOffsets(RequestContext context, ListOffsetsRequest request) {
+            this.context = context;
+            this.request = request;
+            for (ListOffsetsRequest.ListOffsetsTopic topic : request.topics()) {
+                for (ListOffsetsRequest.ListOffsetsPartition partition : topic.partitions()) {
+                    named.merge(new TopicPartition(topic.name(), partition.partitionIndex()), 1, Integer::sum);
+                }
+            }
+        }
+
+        @Override
+        public Progress attempt() {
+            return run(search);
+        }
+
+        @Override
+        public Progress slice() {
+            return run(slicedSearch);
+        }
+
+        private Progress run(OffsetSearch with) {
+            progress = Progress.COMPLETE;
+            context.resume(() -> progress = listTopics(with));
+            return progress;
+        }
+
+        private Progress listTopics(OffsetSearch with) {
+            while (topics.size() < request.topics().size()) {
+                ListOffsetsRequest.ListOffsetsTopic topic = request.topics().get(topics.size());
+                Grant grant = lookup.grants().asNodeOr(context.client(), AclOperation.DESCRIBE, ResourceType.TOPIC,
+                        topic.name());
+                while (partitions.size() < topic.partitions().size()) {
+                    ListOffsetsRequest.ListOffsetsPartition asked = topic.partitions().get(partitions.size());
+                    if (isByTimestamp(asked.timestamp()) && budget.isSpent()) {
+                        return Progress.NEXT_STEP;
+                    }
+                    ListOffsetsResponse.ListOffsetsPartitionResponse response =
+                            list(grant, topic.name(), asked, with);
+                    if (response == null) {
+                        return Progress.NEXT_SLICE;
+                    }
+                    inSlices = null;
+                    partitions.add(response);
+                }
+                topics.add(ListOffsetsResponse.ListOffsetsTopicResponse.builder().name(topic.name())
+                        .partitions(partitions).build());
+                partitions = new ArrayList<>();
+            }
+            context.respond(ListOffsetsResponse.builder().topics(topics).build());
+            return Progress.COMPLETE;
+        }
+
+        /** Returns null if the search needs another slice. */
+        private ListOffsetsResponse.ListOffsetsPartitionResponse list(Grant grant, String topic,
+                ListOffsetsRequest.ListOffsetsPartition asked, OffsetSearch with) {
+            short version = context.version();
+            if (named.get(new TopicPartition(topic, asked.partitionIndex())) > 1) {
+                return answer(asked, ErrorCode.INVALID_REQUEST, OffsetFound.NOTHING, version);
+            } else if (!isKnown(asked.timestamp(), version)) {
+                return answer(asked, ErrorCode.UNSUPPORTED_VERSION, OffsetFound.NOTHING, version);
+            }
+            PartitionLookup.Result result = lookup.find(grant, Uuid.ZERO, topic, asked.partitionIndex());
+            Replica replica = result.replica();
+            ErrorCode error = result.error();
+            if (error == ErrorCode.NONE) {
+                error = PartitionLookup.checkEpoch(asked.currentLeaderEpoch(), replica.leader().leaderEpoch());
+            }
+            if (error != ErrorCode.NONE) {
+                return answer(asked, error, OffsetFound.NOTHING, version);
+            }
+            try {
+                return list(replica.leader(), asked, with);
+            } catch (LogDirectoryOffline | CorruptFileException | DiskException e) {
+                return answer(asked, lookup.errorOf(e), OffsetFound.NOTHING, version);
+            }
+        }
+
+        private ListOffsetsResponse.ListOffsetsPartitionResponse list(PartitionLeader leader,
+                ListOffsetsRequest.ListOffsetsPartition asked, OffsetSearch with) {
+            short version = context.version();
+            if (request.replicaId() >= 0 && asked.timestamp() == LATEST) {
+                // Followers get the log end offset, including uncommitted records.
+                return answer(asked, ErrorCode.NONE,
+                        new OffsetFound(leader.log().logEndOffset(), NOTHING, leader.leaderEpoch()), version);
+            }
+            if (inSlices != leader) {
+                wasEndKnown = leader.isEndOffsetKnown();
+            }
+            OffsetFound found = find(leader, asked.timestamp(), with);
+            if (found == null) {
+                return null;
+            }
+            boolean nearEnd = asked.timestamp() == LATEST || found == OffsetFound.NOTHING;
+            return nearEnd && !wasEndKnown ? answer(asked, endUnknown(version), OffsetFound.NOTHING, version)
+                    : answer(asked, ErrorCode.NONE, found, version);
+        }
+
+        private OffsetFound find(PartitionLeader leader, long timestamp, OffsetSearch with) {
+            boolean committedOnly = request.isolationLevel() == READ_COMMITTED;
+            if (timestamp == LATEST) {
+                long end = committedOnly ? leader.log().lastStableOffset() : leader.highWatermark();
+                return new OffsetFound(end, NOTHING, leader.leaderEpoch());
+            } else if (timestamp == EARLIEST || timestamp == EARLIEST_LOCAL) {
+                return with.atStart(leader);
+            } else if (!isByTimestamp(timestamp)) {
+                return OffsetFound.NOTHING;
+            }
+            if (inSlices != leader && timestamp == MAX_TIMESTAMP) {
+                with.beginByMaxTimestamp(leader, committedOnly);
+            } else if (inSlices != leader) {
+                with.beginByTimestamp(leader, timestamp, committedOnly);
+            }
+            inSlices = with == slicedSearch ? leader : null;
+            return with.advance();
+        }
+    }
+
+    private static boolean isByTimestamp(long timestamp) {
+        return timestamp >= 0 || timestamp == MAX_TIMESTAMP;
+    }
+
+    /** Whether the version supports a special timestamp. */
+    private static boolean isKnown(long timestamp, short version) {
+        if (timestamp >= EARLIEST) {
+            return true;
+        }
+        long number = MAX_TIMESTAMP - timestamp;
+        return number < FIRST_VERSIONS.size() && version >= FIRST_VERSIONS.get((int) number);
+    }
+
+    private static ErrorCode endUnknown(short version) {
+        return version >= FIRST_VERSION_WITHOUT_OFFSET ? ErrorCode.OFFSET_NOT_AVAILABLE
+                : ErrorCode.LEADER_NOT_AVAILABLE;
+    }
+
+    private static ListOffsetsResponse.ListOffsetsPartitionResponse answer(
+            ListOffsetsRequest.ListOffsetsPartition asked, ErrorCode error, OffsetFound found, short version) {
+        return ListOffsetsResponse.ListOffsetsPartitionResponse.builder().partitionIndex(asked.partitionIndex())
+                .errorCode(error.code()).timestamp(found.timestampMs()).offset(found.offset())
+                .leaderEpoch(version < FIRST_VERSION_WITH_EPOCH ? NO_EPOCH : found.leaderEpoch()).build();
+    }
+
+    /** The response if the whole request fails. */
+    static WireMessage failed(ListOffsetsRequest request, short version, ErrorCode error) {
+        List<ListOffsetsResponse.ListOffsetsTopicResponse> topics = new ArrayList<>();
+        for (ListOffsetsRequest.ListOffsetsTopic topic : request.topics()) {
+            topics.add(ListOffsetsResponse.ListOffsetsTopicResponse.builder().name(topic.name())
+                    .partitions(topic.partitions().stream().map(partition ->
+                            ListOffsetsResponse.ListOffsetsPartitionResponse.builder()
+                                    .partitionIndex(partition.partitionIndex()).errorCode(error.code()).build())
+                            .toList()).build());
+        }
+        return ListOffsetsResponse.builder().topics(topics).build();
+    }
+}

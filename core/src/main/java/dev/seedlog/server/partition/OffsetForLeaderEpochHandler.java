@@ -1,0 +1,71 @@
+package dev.seedlog.server.partition;
+
+import dev.seedlog.base.Uuid;
+import dev.seedlog.log.EpochEnd;
+import dev.seedlog.metadata.AclOperation;
+import dev.seedlog.metadata.ResourceType;
+import dev.seedlog.replica.PartitionLookup;
+import dev.seedlog.replica.Replica;
+import dev.seedlog.request.RequestContext;
+import dev.seedlog.request.grant.Grant;
+import dev.seedlog.wire.ErrorCode;
+import dev.seedlog.wire.WireMessage;
+import dev.seedlog.wire.message.OffsetForLeaderEpochRequest;
+import dev.seedlog.wire.message.OffsetForLeaderEpochResponse;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Handles OffsetForLeaderEpoch, versions 2 to 4 (KIP-101, KIP-320): returns the end offset of a leader epoch, so that
+ * clients and followers can detect where their log diverges.
+ */
+public final class OffsetForLeaderEpochHandler {
+
+    private final PartitionLookup lookup;
+
+    /** Creates the handler. */
+    public OffsetForLeaderEpochHandler(PartitionLookup lookup) {
+        this.lookup = lookup;
+    }
+
+    void handle(RequestContext context, OffsetForLeaderEpochRequest request) {
+        List<OffsetForLeaderEpochResponse.OffsetForLeaderTopicResult> topics = new ArrayList<>();
+        for (OffsetForLeaderEpochRequest.OffsetForLeaderTopic topic : request.topics()) {
+            Grant grant = lookup.grants().asNodeOr(context.client(), AclOperation.DESCRIBE, ResourceType.TOPIC,
+                    topic.topic());
+            List<OffsetForLeaderEpochResponse.EpochEndOffset> partitions = new ArrayList<>();
+            for (OffsetForLeaderEpochRequest.OffsetForLeaderPartition partition : topic.partitions()) {
+                partitions.add(find(grant, topic.topic(), partition));
+            }
+            topics.add(OffsetForLeaderEpochResponse.OffsetForLeaderTopicResult.builder().topic(topic.topic())
+                    .partitions(partitions).build());
+        }
+        context.respond(OffsetForLeaderEpochResponse.builder().topics(topics).build());
+    }
+
+    private OffsetForLeaderEpochResponse.EpochEndOffset find(
+            Grant grant, String topic, OffsetForLeaderEpochRequest.OffsetForLeaderPartition asked) {
+        PartitionLookup.Result result = lookup.find(grant, Uuid.ZERO, topic, asked.partition());
+        Replica replica = result.replica();
+        ErrorCode error = result.error();
+        if (error == ErrorCode.NONE) {
+            error = PartitionLookup.checkEpoch(asked.currentLeaderEpoch(), replica.leader().leaderEpoch());
+        }
+        EpochEnd end = error != ErrorCode.NONE ? EpochEnd.UNKNOWN
+                : replica.leader().log().endOffsetFor(asked.leaderEpoch());
+        return OffsetForLeaderEpochResponse.EpochEndOffset.builder().partition(asked.partition())
+                .errorCode(error.code()).leaderEpoch(end.epoch()).endOffset(end.endOffset()).build();
+    }
+
+    /** The response if the whole request fails. */
+    static WireMessage failed(OffsetForLeaderEpochRequest request, short version, ErrorCode error) {
+        List<OffsetForLeaderEpochResponse.OffsetForLeaderTopicResult> topics = new ArrayList<>();
+        for (OffsetForLeaderEpochRequest.OffsetForLeaderTopic topic : request.topics()) {
+            topics.add(OffsetForLeaderEpochResponse.OffsetForLeaderTopicResult.builder().topic(topic.topic())
+                    .partitions(topic.partitions().stream().map(partition ->
+                            OffsetForLeaderEpochResponse.EpochEndOffset.builder().partition(partition.partition())
+                                    .errorCode(error.code()).build()).toList()).build());
+        }
+        return OffsetForLeaderEpochResponse.builder().topics(topics).build();
+    }
+}

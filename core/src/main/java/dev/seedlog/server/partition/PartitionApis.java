@@ -1,0 +1,90 @@
+package dev.seedlog.server.partition;
+
+import dev.seedlog.metadata.AclOperation;
+import dev.seedlog.metadata.ResourceType;
+import dev.seedlog.replica.fetch.FetchReader;
+import dev.seedlog.server.pipeline.ApiTable;
+import dev.seedlog.server.pipeline.ShardOwnership;
+import dev.seedlog.server.quota.QuotaClass;
+import dev.seedlog.server.security.Permission;
+import dev.seedlog.server.service.ShardTools;
+import dev.seedlog.wire.Api;
+import dev.seedlog.wire.message.AlterReplicaLogDirsRequest;
+import dev.seedlog.wire.message.DeleteRecordsRequest;
+import dev.seedlog.wire.message.DescribeLogDirsRequest;
+import dev.seedlog.wire.message.DescribeProducersRequest;
+import dev.seedlog.wire.message.FetchRequest;
+import dev.seedlog.wire.message.ListOffsetsRequest;
+import dev.seedlog.wire.message.OffsetForLeaderEpochRequest;
+import dev.seedlog.wire.message.ProduceRequest;
+
+/** The rows of the APIs that each shard handles for its partitions. */
+public final class PartitionApis {
+
+    private PartitionApis() {
+    }
+
+    /** Adds the rows. */
+    public static void register(ApiTable apis, ShardTools tools, FetchHandler fetch) {
+        apis.serve(Api.PRODUCE, ProduceRequest::read)
+                .ownedByShards(new ProduceSplitter())
+                .needs(AclOperation.WRITE, ResourceType.TRANSACTIONAL_ID, ProduceRequest::transactionalId)
+                .needs(AclOperation.WRITE, ResourceType.TOPIC)
+                .countsAs(QuotaClass.PRODUCE).failsWith(ProduceHandler::failed)
+                .handledBy(new ProduceHandler(tools)::handle);
+        apis.serve(Api.FETCH, FetchRequest::read)
+                .ownedByShard(PartitionApis::shardOfSession)
+                .needs(AclOperation.CLUSTER_ACTION, ResourceType.CLUSTER, PartitionApis::clusterIfFollower)
+                .countsAs(QuotaClass.FETCH).exemptsFromQuotas(FetchReader::isFollower).failsWith(FetchHandler::failed)
+                .handledBy(fetch::handle);
+        apis.serve(Api.LIST_OFFSETS, ListOffsetsRequest::read)
+                .ownedByShards(new ListOffsetsSplitter())
+                .needs(AclOperation.CLUSTER_ACTION, ResourceType.CLUSTER, each -> clusterIfReplica(each.replicaId()))
+                .needs(AclOperation.DESCRIBE, ResourceType.TOPIC).exceptNodes()
+                .exemptsFromQuotas(request -> request.replicaId() >= 0)
+                .failsWith(ListOffsetsHandler::failed)
+                .handledBy(new ListOffsetsHandler(tools)::handle);
+        apis.serve(Api.DELETE_RECORDS, DeleteRecordsRequest::read)
+                .ownedByShards(new DeleteRecordsSplitter())
+                .needs(AclOperation.DELETE, ResourceType.TOPIC)
+                .failsWith(DeleteRecordsHandler::failed)
+                .handledBy(new DeleteRecordsHandler(tools.partitions(), tools.env().timers())::handle);
+        apis.serve(Api.OFFSET_FOR_LEADER_EPOCH, OffsetForLeaderEpochRequest::read)
+                .ownedByShards(new OffsetForLeaderEpochSplitter())
+                .needs(AclOperation.CLUSTER_ACTION, ResourceType.CLUSTER, each -> clusterIfReplica(each.replicaId()))
+                .needs(AclOperation.DESCRIBE, ResourceType.TOPIC).exceptNodes()
+                .exemptsFromQuotas(request -> request.replicaId() >= 0)
+                .failsWith(OffsetForLeaderEpochHandler::failed)
+                .handledBy(new OffsetForLeaderEpochHandler(tools.partitions())::handle);
+        apis.serve(Api.DESCRIBE_LOG_DIRS, DescribeLogDirsRequest::read)
+                .ownedByShards(new DescribeLogDirsSplitter())
+                .needs(AclOperation.DESCRIBE, ResourceType.CLUSTER)
+                .failsWith(DescribeLogDirsHandler::failed)
+                .handledBy(new DescribeLogDirsHandler(tools.replicas(), tools.env().disk())::handle);
+        apis.serve(Api.ALTER_REPLICA_LOG_DIRS, AlterReplicaLogDirsRequest::read)
+                .ownedByShards(new AlterReplicaLogDirsSplitter())
+                .needs(AclOperation.ALTER, ResourceType.CLUSTER)
+                .failsWith(AlterReplicaLogDirsHandler::failed)
+                .handledBy(new AlterReplicaLogDirsHandler(tools.replicas())::handle);
+        apis.serve(Api.DESCRIBE_PRODUCERS, DescribeProducersRequest::read)
+                .ownedByShards(new DescribeProducersSplitter())
+                .needs(AclOperation.READ, ResourceType.TOPIC)
+                .failsWith(DescribeProducersHandler::failed)
+                .handledBy(new DescribeProducersHandler(tools.partitions())::handle);
+    }
+
+    /** The session id contains the shard. A new session starts on the shard that the client is connected to. */
+    private static int shardOfSession(FetchRequest request, ShardOwnership shards) {
+        return request.sessionId() > 0 && request.sessionEpoch() != 0
+                ? request.sessionId() % shards.shards() : shards.self();
+    }
+
+    /** Followers see uncommitted records and have no quotas, so only nodes may name a replica. */
+    private static String clusterIfReplica(int replicaId) {
+        return replicaId >= 0 ? Permission.CLUSTER_NAME : null;
+    }
+
+    private static String clusterIfFollower(FetchRequest request) {
+        return FetchReader.isFollower(request) ? Permission.CLUSTER_NAME : null;
+    }
+}

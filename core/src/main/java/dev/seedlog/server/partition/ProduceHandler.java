@@ -1,0 +1,280 @@
+package dev.seedlog.server.partition;
+
+import dev.seedlog.base.BufferSlice;
+import dev.seedlog.base.Nanos;
+import dev.seedlog.coordinator.InternalTopics;
+import dev.seedlog.env.CloseReason;
+import dev.seedlog.env.Timers;
+import dev.seedlog.metadata.AclOperation;
+import dev.seedlog.metadata.MetadataView;
+import dev.seedlog.metadata.PartitionImage;
+import dev.seedlog.record.RecordDefect;
+import dev.seedlog.replica.PartitionLookup;
+import dev.seedlog.replica.Replica;
+import dev.seedlog.replica.leader.Acks;
+import dev.seedlog.replica.leader.AppendOutcome;
+import dev.seedlog.replica.leader.DeferredAppends;
+import dev.seedlog.replica.leader.PartitionLeader;
+import dev.seedlog.replica.leader.PendingProduce;
+import dev.seedlog.replica.leader.TransactionVerification;
+import dev.seedlog.request.RequestContext;
+import dev.seedlog.request.grant.Grant;
+import dev.seedlog.server.service.ClusterNodes;
+import dev.seedlog.server.service.ShardTools;
+import dev.seedlog.server.service.TransactionProtocol;
+import dev.seedlog.server.service.TransactionVerifier;
+import dev.seedlog.wire.ErrorCode;
+import dev.seedlog.wire.Payload;
+import dev.seedlog.wire.WireMessage;
+import dev.seedlog.wire.message.ProduceRequest;
+import dev.seedlog.wire.message.ProduceResponse;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Handles Produce, versions 3 to 13. Version 5 has the log start offset, 7 zstd, 8 the invalid records (KIP-467), 10
+ * the new leader in errors (KIP-951), 12 adds partitions to transactions (KIP-890), 13 has topic ids (KIP-516).
+ *
+ * <p>Records are validated and get their offsets in the receive buffer, and are written at the end of the turn. The
+ * first batches of a transaction are copied, because they wait for the transaction coordinator. So are batches that
+ * wait for a later turn ({@link DeferredAppends}).
+ */
+final class ProduceHandler {
+
+    /** The client id of Kafka's tools, which may write to internal topics. */
+    private static final String ADMIN_CLIENT = "__admin_client";
+    private static final String NO_MEMORY = "the broker has too little memory to keep a request of this size";
+    private static final short FIRST_VERSION_WITH_LEADERS = 10;
+    private static final short FIRST_VERSION_BY_ID = 13;
+
+    private final PartitionLookup lookup;
+    private final MetadataView metadata;
+    private final Timers timers;
+    private final TransactionVerifier verifier;
+    private final DeferredAppends deferred;
+
+    ProduceHandler(ShardTools tools) {
+        this.lookup = tools.partitions();
+        this.metadata = tools.metadata();
+        this.timers = tools.env().timers();
+        this.verifier = tools.verifier();
+        this.deferred = new DeferredAppends(tools.replicas().tools(), lookup.grants());
+    }
+
+    void handle(RequestContext context, ProduceRequest request) {
+        Acks acks = Acks.forValue(request.acks());
+        Answer answer = new Answer(context, request, acks);
+        for (ProduceRequest.TopicProduceData topic : request.topicData()) {
+            String name = lookup.nameOf(topic.topicId(), topic.name());
+            Grant grant = lookup.authorize(context.client(), AclOperation.WRITE, name);
+            for (ProduceRequest.PartitionProduceData partition : topic.partitionData()) {
+                answer.parts.add(append(answer, grant, name, topic, partition));
+            }
+        }
+        if (!answer.questions.isEmpty()) {
+            verifier.verify(request.transactionalId(), answer.protocol(), answer.questions);
+        }
+        answer.oneDecided();
+    }
+
+    private PendingProduce.Part append(Answer answer, Grant grant, String name, ProduceRequest.TopicProduceData topic,
+                                       ProduceRequest.PartitionProduceData partition) {
+        if (answer.acks == null) {
+            return answer.pending.addRefused(ErrorCode.INVALID_REQUIRED_ACKS, null);
+        }
+        if (name != null && InternalTopics.contains(name) && !mayWriteInternalTopics(answer.context)) {
+            return answer.pending.addRefused(ErrorCode.INVALID_TOPIC_EXCEPTION,
+                    "Cannot append to internal topic " + name);
+        }
+        if (answer.context.version() >= FIRST_VERSION_BY_ID && topic.topicId().isZero()) {
+            return answer.pending.addRefused(ErrorCode.UNKNOWN_TOPIC_ID, null);
+        }
+        PartitionLookup.Result result = lookup.find(grant, topic.topicId(), topic.name(), partition.index());
+        if (result.error() != ErrorCode.NONE) {
+            return answer.pending.addRefused(result.error(), null);
+        }
+        Replica replica = result.replica();
+        BufferSlice records = partition.records() instanceof Payload.Bytes bytes ? bytes.slice() : BufferSlice.EMPTY;
+        if (answer.request.transactionalId() != null) {
+            TransactionVerification verification = replica.leader().verificationOf(records,
+                    answer.protocol() == TransactionProtocol.IMPLICIT);
+            if (verification != null) {
+                if (!answer.context.canHold(records.lengthBytes())) {
+                    return answer.pending.addRefused(ErrorCode.MESSAGE_TOO_LARGE, NO_MEMORY);
+                }
+                answer.appendLater(grant, replica, records, verification);
+                return null;
+            }
+        } else if (replica.leader().isTransactional(records)) {
+            // Permission for the transactional id was only checked if the request names it.
+            return answer.pending.addRefused(ErrorCode.TRANSACTIONAL_ID_AUTHORIZATION_FAILED,
+                    "the request has records of a transaction, but no transactional id");
+        }
+        return answer.appendOrDefer(answer.parts.size(), grant, replica.leader(), records, null);
+    }
+
+    /**
+     * Any client can choose its id, and WRITE on all topics is a common ACL. Unlike Kafka, this also takes ALTER on the
+     * cluster, because coordinators load forged records without a budget.
+     */
+    private boolean mayWriteInternalTopics(RequestContext context) {
+        return ADMIN_CLIENT.equals(context.clientId())
+                && lookup.grants().onCluster(context.client(), AclOperation.ALTER) != null;
+    }
+
+    private static ProduceResponse.PartitionProduceResponse withLeader(
+            ProduceResponse.PartitionProduceResponse answer, PartitionImage known) {
+        return known == null ? answer : answer.toBuilder().currentLeader(ProduceResponse.LeaderIdAndEpoch.builder()
+                .leaderId(known.leader()).leaderEpoch(known.leaderEpoch()).build()).build();
+    }
+
+    private static List<ProduceResponse.NodeEndpoint> endpoints(List<ClusterNodes.Node> nodes) {
+        List<ProduceResponse.NodeEndpoint> endpoints = new ArrayList<>(nodes.size());
+        for (ClusterNodes.Node node : nodes) {
+            endpoints.add(ProduceResponse.NodeEndpoint.builder().nodeId(node.id()).host(node.host())
+                    .port(node.port()).rack(node.broker().rack()).build());
+        }
+        return endpoints;
+    }
+
+    /** A response that is not complete yet. */
+    private final class Answer {
+        private final RequestContext context;
+        /** Its topics are needed for the response. Its records are only valid in this turn. */
+        private final ProduceRequest request;
+        private final Acks acks;
+        private final PendingProduce pending;
+        /** One for each partition of the request; null while its records wait for a verification or a turn. */
+        private final List<PendingProduce.Part> parts = new ArrayList<>();
+        /** The partitions that the transaction coordinator has to verify. */
+        private List<TransactionVerifier.Question> questions = List.of();
+        /** The number of partitions whose records wait, plus one until all partitions were handled. */
+        private int undecided = 1;
+
+        private Answer(RequestContext context, ProduceRequest request, Acks acks) {
+            this.context = context;
+            this.request = request;
+            this.acks = acks;
+            this.pending = new PendingProduce(acks == null ? Acks.LEADER : acks, () -> context.resume(this::send));
+        }
+
+        private TransactionProtocol protocol() {
+            return TransactionProtocol.ofProduce(context.version());
+        }
+
+        /** Appends records and returns their part, or returns null and sets the part at {@code place} later. */
+        private PendingProduce.Part appendOrDefer(int place, Grant grant, PartitionLeader leader, BufferSlice records,
+                                                  TransactionVerification verification) {
+            boolean mayAttempt = deferred.mayAttempt(leader);
+            if (mayAttempt) {
+                AppendOutcome outcome = verification == null ? leader.append(records, acks, context.version())
+                        : leader.append(records, acks, context.version(), verification);
+                if (outcome != AppendOutcome.UNFINISHED) {
+                    return pending.add(leader, outcome);
+                }
+            }
+            if (!context.canHold(records.lengthBytes())) {
+                return pending.addRefused(ErrorCode.MESSAGE_TOO_LARGE, NO_MEMORY);
+            }
+            undecided++;
+            deferred.add(leader, new DeferredAppends.Batch(context, grant, records, acks, verification), mayAttempt,
+                    outcome -> {
+                        parts.set(place, pending.add(leader, outcome));
+                        oneDecided();
+                    });
+            return null;
+        }
+
+        /** Appends records after their transaction was verified, unless the grant was revoked meanwhile. */
+        private void appendLater(Grant grant, Replica replica, BufferSlice records,
+                                 TransactionVerification verification) {
+            int place = parts.size();
+            PartitionLeader leader = replica.leader();
+            context.hold(records.lengthBytes());
+            BufferSlice copy = BufferSlice.of(records.toByteArray());
+            undecided++;
+            verification.await(context.guardCallback(error -> {
+                if (lookup.grants().renew(grant) == null) {
+                    parts.set(place, pending.addRefused(ErrorCode.TOPIC_AUTHORIZATION_FAILED, null));
+                } else if (error == ErrorCode.NONE) {
+                    parts.set(place, appendOrDefer(place, grant, leader, copy, verification));
+                } else {
+                    parts.set(place, pending.addRefused(error,
+                            "the transaction coordinator has not confirmed the transaction"));
+                }
+                oneDecided();
+            }));
+            if (verification.beginAsking()) {
+                questions = questions.isEmpty() ? new ArrayList<>() : questions;
+                questions.add(new TransactionVerifier.Question(replica.topic(), replica.partition(), verification));
+            }
+        }
+
+        private void oneDecided() {
+            if (--undecided == 0 && !context.abandoned()) {
+                pending.begin(timers, Nanos.ofMillis(Math.max(0, request.timeoutMs())));
+                if (!context.responded()) {
+                    context.whenAbandoned(pending::abandon);
+                }
+            }
+        }
+
+        private void send() {
+            if (acks != Acks.NONE) {
+                context.respond(response());
+            } else if (parts.stream().allMatch(part -> part.error() == ErrorCode.NONE)) {
+                context.respondNothing();
+            } else {
+                // With acks=0 there is no response, so closing the connection is the only way to make the producer
+                // refresh its metadata.
+                context.disconnect(CloseReason.DONE);
+            }
+        }
+
+        private ProduceResponse response() {
+            LeaderHints hints = context.version() < FIRST_VERSION_WITH_LEADERS ? null
+                    : new LeaderHints(metadata.image(), context.connection().listenerName());
+            List<ProduceResponse.TopicProduceResponse> topics = new ArrayList<>(request.topicData().size());
+            int next = 0;
+            for (ProduceRequest.TopicProduceData topic : request.topicData()) {
+                List<ProduceResponse.PartitionProduceResponse> partitions =
+                        new ArrayList<>(topic.partitionData().size());
+                for (ProduceRequest.PartitionProduceData partition : topic.partitionData()) {
+                    var answer = answer(partition.index(), parts.get(next++));
+                    partitions.add(hints == null || !LeaderHints.wantedFor(answer.errorCode()) ? answer
+                            : withLeader(answer, hints.of(topic.topicId(), topic.name(), partition.index())));
+                }
+                topics.add(ProduceResponse.TopicProduceResponse.builder().name(topic.name()).topicId(topic.topicId())
+                        .partitionResponses(partitions).build());
+            }
+            return ProduceResponse.builder().responses(topics)
+                    .nodeEndpoints(hints == null ? List.of() : endpoints(hints.nodes())).build();
+        }
+
+        private ProduceResponse.PartitionProduceResponse answer(int index, PendingProduce.Part part) {
+            boolean acknowledged = part.error() == ErrorCode.NONE;
+            List<ProduceResponse.BatchIndexAndErrorMessage> refused = new ArrayList<>(0);
+            for (RecordDefect defect : part.outcome().defects()) {
+                refused.add(ProduceResponse.BatchIndexAndErrorMessage.builder().batchIndex(defect.index())
+                        .batchIndexErrorMessage(defect.message()).build());
+            }
+            return ProduceResponse.PartitionProduceResponse.builder().index(index).errorCode(part.error().code())
+                    .baseOffset(acknowledged ? part.outcome().baseOffset() : -1)
+                    .logAppendTimeMs(acknowledged ? part.outcome().appendTimeMs() : -1)
+                    .logStartOffset(part.leader() == null ? -1 : part.leader().log().logStartOffset())
+                    .recordErrors(refused).errorMessage(part.outcome().message()).build();
+        }
+    }
+
+    /** The response if the whole request fails; null with acks=0. */
+    static WireMessage failed(ProduceRequest request, short version, ErrorCode error) {
+        List<ProduceResponse.TopicProduceResponse> topics = new ArrayList<>();
+        for (ProduceRequest.TopicProduceData topic : request.topicData()) {
+            topics.add(ProduceResponse.TopicProduceResponse.builder().name(topic.name()).topicId(topic.topicId())
+                    .partitionResponses(topic.partitionData().stream().map(partition ->
+                            ProduceResponse.PartitionProduceResponse.builder().index(partition.index())
+                                    .errorCode(error.code()).baseOffset(-1).build()).toList()).build());
+        }
+        return request.acks() == 0 ? null : ProduceResponse.builder().responses(topics).build();
+    }
+}

@@ -1,0 +1,110 @@
+package dev.seedlog.server.partition;
+
+import dev.seedlog.base.BufferSlice;
+import dev.seedlog.base.Uuid;
+import dev.seedlog.server.service.TopicSplitter;
+import dev.seedlog.wire.Payload;
+import dev.seedlog.wire.message.ProduceRequest;
+import dev.seedlog.wire.message.ProduceRequest.PartitionProduceData;
+import dev.seedlog.wire.message.ProduceRequest.TopicProduceData;
+import dev.seedlog.wire.message.ProduceResponse;
+import dev.seedlog.wire.message.ProduceResponse.NodeEndpoint;
+import dev.seedlog.wire.message.ProduceResponse.PartitionProduceResponse;
+import dev.seedlog.wire.message.ProduceResponse.TopicProduceResponse;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+
+/** Splits Produce over shards. Records for other shards are lent, not copied. */
+final class ProduceSplitter extends TopicSplitter<ProduceRequest, TopicProduceData, PartitionProduceData,
+        ProduceResponse, TopicProduceResponse, PartitionProduceResponse> {
+
+    @Override
+    protected List<TopicProduceData> topics(ProduceRequest request) {
+        return request.topicData();
+    }
+
+    @Override
+    protected String name(TopicProduceData topic) {
+        return topic.name();
+    }
+
+    @Override
+    protected Uuid id(TopicProduceData topic) {
+        return topic.topicId();
+    }
+
+    @Override
+    protected List<PartitionProduceData> partitions(TopicProduceData topic) {
+        return topic.partitionData();
+    }
+
+    @Override
+    protected int index(PartitionProduceData partition) {
+        return partition.index();
+    }
+
+    @Override
+    protected TopicProduceData with(TopicProduceData topic, List<PartitionProduceData> partitions) {
+        return topic.toBuilder().partitionData(partitions).build();
+    }
+
+    @Override
+    protected ProduceRequest withTopics(ProduceRequest request, List<TopicProduceData> topics) {
+        return request.toBuilder().topicData(topics).build();
+    }
+
+    @Override
+    protected List<TopicProduceResponse> responseTopics(ProduceResponse response) {
+        return response.responses();
+    }
+
+    @Override
+    protected List<PartitionProduceResponse> responsePartitions(TopicProduceResponse topic) {
+        return topic.partitionResponses();
+    }
+
+    @Override
+    protected TopicProduceResponse responseTopic(TopicProduceResponse topic,
+                                                 List<PartitionProduceResponse> partitions) {
+        return topic.toBuilder().partitionResponses(partitions).build();
+    }
+
+    @Override
+    protected ProduceResponse response(List<TopicProduceResponse> topics) {
+        return ProduceResponse.builder().responses(topics).build();
+    }
+
+    @Override
+    protected ProduceResponse withShared(ProduceResponse joined, List<ProduceResponse> responses) {
+        TreeMap<Integer, NodeEndpoint> endpoints = new TreeMap<>();
+        for (ProduceResponse response : responses) {
+            if (response != null) {
+                response.nodeEndpoints().forEach(endpoint -> endpoints.put(endpoint.nodeId(), endpoint));
+            }
+        }
+        return endpoints.isEmpty() ? joined
+                : joined.toBuilder().nodeEndpoints(new ArrayList<>(endpoints.values())).build();
+    }
+
+    @Override
+    public ProduceRequest lend(ProduceRequest part, UnaryOperator<BufferSlice> lender) {
+        List<TopicProduceData> topics = new ArrayList<>(part.topicData().size());
+        for (TopicProduceData topic : part.topicData()) {
+            List<PartitionProduceData> partitions = new ArrayList<>(topic.partitionData().size());
+            for (PartitionProduceData partition : topic.partitionData()) {
+                partitions.add(lend(partition, lender));
+            }
+            topics.add(topic.toBuilder().partitionData(partitions).build());
+        }
+        return part.toBuilder().topicData(topics).build();
+    }
+
+    private static PartitionProduceData lend(PartitionProduceData partition, UnaryOperator<BufferSlice> lender) {
+        if (!(partition.records() instanceof Payload.Bytes received) || received.sizeBytes() == 0) {
+            return partition;
+        }
+        return partition.toBuilder().records(Payload.of(lender.apply(received.slice()))).build();
+    }
+}

@@ -1,0 +1,7 @@
+/**
+ * The APIs of partitions: Produce, Fetch, offsets, producers and log directories. Each shard serves them for its own
+ * partitions. {@link dev.seedlog.server.partition.PartitionApis} has the rows; begin there.
+ *
+ * <p>A handler converts requests and responses. Appends, reads and replication are in {@code dev.seedlog.replica}.
+ */
+package dev.seedlog.server.partition;

@@ -1,0 +1,89 @@
+package dev.seedlog.server.service;
+
+import dev.seedlog.metadata.MetadataView;
+import dev.seedlog.metadata.SupportedFeatures;
+import dev.seedlog.request.RequestContext;
+import dev.seedlog.request.RequestOrigin;
+import dev.seedlog.server.pipeline.ApiDefinition;
+import dev.seedlog.server.pipeline.ApiTable;
+import dev.seedlog.wire.Api;
+import dev.seedlog.wire.ErrorCode;
+import dev.seedlog.wire.message.ApiVersionsRequest;
+import dev.seedlog.wire.message.ApiVersionsResponse;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/**
+ * Handles ApiVersions, versions 0 to 4. The response has the supported APIs and the features of the cluster (KIP-584).
+ * Version 3 has the client's name (KIP-511). Features whose lowest level is 0 are only returned since version 4,
+ * because older clients reject them.
+ *
+ * <p>Produce is listed from version 0 on although version 3 is the first supported one, because librdkafka requires
+ * that.
+ */
+public final class ApiVersionsHandler {
+
+    private static final short FIRST_VERSION_WITH_CLIENT = 3;
+    private static final short FIRST_VERSION_WITH_LEVEL_0 = 4;
+    private static final Pattern CLIENT_TEXT = Pattern.compile("[a-zA-Z0-9](?:[a-zA-Z0-9\\-.]*[a-zA-Z0-9])?");
+
+    private final ApiTable served;
+    private final MetadataView metadata;
+    private final FeatureFacts features;
+
+    /** Creates the handler for the APIs of a table. */
+    public ApiVersionsHandler(ApiTable served, MetadataView metadata, FeatureFacts features) {
+        this.served = served;
+        this.metadata = metadata;
+        this.features = features;
+    }
+
+    /** Adds the row of ApiVersions, which every listener and every shard has. */
+    public void register(ApiTable apis) {
+        apis.serve(Api.API_VERSIONS, ApiVersionsRequest::read)
+                .ownedByAnyShard()
+                .needsNoPermission()
+                .failsWith((request, version, error) -> ApiVersionsResponse.builder().errorCode(error.code()).build())
+                .handledBy(this::handle);
+    }
+
+    private void handle(RequestContext context, ApiVersionsRequest request) {
+        boolean named = CLIENT_TEXT.matcher(request.clientSoftwareName()).matches()
+                && CLIENT_TEXT.matcher(request.clientSoftwareVersion()).matches();
+        if (context.version() >= FIRST_VERSION_WITH_CLIENT && !named) {
+            context.respond(ApiVersionsResponse.builder().errorCode(ErrorCode.INVALID_REQUEST.code()).build());
+            return;
+        }
+        if (named) {
+            context.connection().software(
+                    new RequestOrigin.Software(request.clientSoftwareName(), request.clientSoftwareVersion()));
+        }
+        List<ApiVersionsResponse.ApiVersion> versions = new ArrayList<>();
+        served.definitions().forEach(each -> versions.add(version(each)));
+        List<ApiVersionsResponse.FinalizedFeatureKey> finalized = new ArrayList<>();
+        metadata.image().features().withLevel(SupportedFeatures.KRAFT, (short) features.kraftVersion().getAsInt())
+                .finalized().forEach((feature, level) -> finalized.add(ApiVersionsResponse.FinalizedFeatureKey.builder()
+                        .name(feature).maxVersionLevel(level).minVersionLevel(level).build()));
+        context.respond(ApiVersionsResponse.builder().apiKeys(versions)
+                .supportedFeatures(supported(context.version() >= FIRST_VERSION_WITH_LEVEL_0))
+                .finalizedFeatures(finalized).finalizedFeaturesEpoch(features.epoch().getAsLong()).build());
+    }
+
+    private static List<ApiVersionsResponse.SupportedFeatureKey> supported(boolean knowsLevel0) {
+        List<ApiVersionsResponse.SupportedFeatureKey> supported = new ArrayList<>();
+        SupportedFeatures.CURRENT.ranges().forEach((feature, range) -> {
+            if (range.max() > 0 && (range.min() > 0 || knowsLevel0)) {
+                supported.add(ApiVersionsResponse.SupportedFeatureKey.builder().name(feature)
+                        .minVersion(range.min()).maxVersion(range.max()).build());
+            }
+        });
+        return supported;
+    }
+
+    private static ApiVersionsResponse.ApiVersion version(ApiDefinition<?> each) {
+        short lowest = each.api() == Api.PRODUCE ? 0 : each.lowestVersion();
+        return ApiVersionsResponse.ApiVersion.builder().apiKey(each.api().id()).minVersion(lowest)
+                .maxVersion(each.highestVersion()).build();
+    }
+}

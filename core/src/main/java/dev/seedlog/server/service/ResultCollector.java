@@ -1,0 +1,86 @@
+package dev.seedlog.server.service;
+
+import dev.seedlog.machine.Command;
+import dev.seedlog.machine.Decision;
+import dev.seedlog.machine.Refusal;
+import dev.seedlog.machine.RefusedException;
+import dev.seedlog.machine.Reply;
+import dev.seedlog.request.RequestContext;
+import dev.seedlog.wire.ErrorCode;
+import dev.seedlog.wire.WireMessage;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/**
+ * Collects the results of several coordinators in the order of the request. They are passed on once, when all have
+ * arrived and {@link #allAsked} was called.
+ *
+ * @param <A> the type of a result
+ */
+public final class ResultCollector<A> {
+
+    /** The error message for the parts of a request that no longer fit into its response. */
+    public static final String RESPONSE_FULL = "The response would take too much memory. Ask for less in one request.";
+
+    private final RequestContext context;
+    private final Consumer<List<A>> whenComplete;
+    private final List<A> parts = new ArrayList<>();
+    private int missing = 1;
+
+    /** Collects the results for a request, and passes them to {@code whenComplete}. */
+    public ResultCollector(RequestContext context, Consumer<List<A>> whenComplete) {
+        this.context = context;
+        this.whenComplete = whenComplete;
+    }
+
+    /**
+     * Returns the reply for the next result.
+     *
+     * @param onRefusal converts an error to a result
+     */
+    public Reply<A> next(Function<Refusal, A> onRefusal) {
+        int place = parts.size();
+        parts.add(null);
+        missing++;
+        return context.guard(new Reply<>() {
+            @Override
+            public void answer(A part) {
+                parts.set(place, part);
+                arrived();
+            }
+
+            @Override
+            public void refuse(Refusal refusal) {
+                answer(onRefusal.apply(refusal));
+            }
+        });
+    }
+
+    /**
+     * Wraps a read whose result can be much larger than its part of the request. The result is charged to the client
+     * before it waits for a commit. When the response is full, the read is rejected with MESSAGE_TOO_LARGE.
+     */
+    public static <T, P extends WireMessage> Command<T, P> charged(RequestContext context, Command<T, P> read) {
+        return at -> {
+            if (context.holdsTooMuch()) {
+                throw new RefusedException(ErrorCode.MESSAGE_TOO_LARGE, RESPONSE_FULL);
+            }
+            Decision<T, P> decision = read.decide(at);
+            context.holdPart(decision.answer());
+            return decision;
+        };
+    }
+
+    /** Called after the last {@link #next}. */
+    public void allAsked() {
+        arrived();
+    }
+
+    private void arrived() {
+        if (--missing == 0) {
+            whenComplete.accept(parts);
+        }
+    }
+}

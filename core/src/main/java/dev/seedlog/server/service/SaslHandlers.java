@@ -1,0 +1,66 @@
+package dev.seedlog.server.service;
+
+import dev.seedlog.request.RequestContext;
+import dev.seedlog.request.SaslLogin;
+import dev.seedlog.server.pipeline.ApiTable;
+import dev.seedlog.server.quota.QuotaClass;
+import dev.seedlog.wire.Api;
+import dev.seedlog.wire.ErrorCode;
+import dev.seedlog.wire.message.SaslAuthenticateRequest;
+import dev.seedlog.wire.message.SaslAuthenticateResponse;
+import dev.seedlog.wire.message.SaslHandshakeRequest;
+import dev.seedlog.wire.message.SaslHandshakeResponse;
+
+/**
+ * Handles SaslHandshake 0 to 1 and SaslAuthenticate 0 to 2. Every listener has these APIs, as in Kafka; without SASL
+ * they fail with ILLEGAL_SASL_STATE. After version 0 of SaslHandshake, the client's messages have no request headers.
+ * SaslAuthenticate 1 adds the lifetime of the session (KIP-368).
+ */
+public final class SaslHandlers {
+
+    private SaslHandlers() {
+    }
+
+    /** Adds the rows, which every listener and every shard has. */
+    public static void register(ApiTable apis) {
+        apis.serve(Api.SASL_HANDSHAKE, SaslHandshakeRequest::read)
+                .ownedByAnyShard()
+                .needsNoPermission()
+                .countsAs(QuotaClass.EXEMPT)
+                .failsWith((request, version, error) -> handshakeFailure(error))
+                .handledBy(SaslHandlers::handshake);
+        apis.serve(Api.SASL_AUTHENTICATE, SaslAuthenticateRequest::read)
+                .ownedByAnyShard()
+                .needsNoPermission()
+                .countsAs(QuotaClass.EXEMPT)
+                .failsWith((request, version, error) -> authenticateFailure(error))
+                .handledBy(SaslHandlers::authenticate);
+    }
+
+    private static void handshake(RequestContext context, SaslHandshakeRequest request) {
+        SaslLogin login = context.connection().login();
+        if (login == null) {
+            context.respond(handshakeFailure(ErrorCode.ILLEGAL_SASL_STATE));
+        } else {
+            login.handshake(context, request);
+        }
+    }
+
+    private static void authenticate(RequestContext context, SaslAuthenticateRequest request) {
+        SaslLogin login = context.connection().login();
+        if (login == null) {
+            context.respond(authenticateFailure(ErrorCode.ILLEGAL_SASL_STATE));
+        } else {
+            login.authenticate(context, request);
+        }
+    }
+
+    private static SaslHandshakeResponse handshakeFailure(ErrorCode error) {
+        return SaslHandshakeResponse.builder().errorCode(error.code()).build();
+    }
+
+    private static SaslAuthenticateResponse authenticateFailure(ErrorCode error) {
+        return SaslAuthenticateResponse.builder().errorCode(error.code())
+                .errorMessage("this connection does not log in with SASL").build();
+    }
+}

@@ -1,0 +1,29 @@
+package dev.seedlog.server.service;
+
+/** The transaction protocol of a client, according to the version of its request (KIP-890). */
+public enum TransactionProtocol {
+
+    /** The client adds partitions; the broker verifies them. */
+    VERIFIED,
+    /** Like {@link #VERIFIED}, and the client understands TRANSACTION_ABORTABLE. */
+    VERIFIED_ABORTABLE,
+    /** The broker adds partitions, and each transaction has its own producer epoch. */
+    IMPLICIT;
+
+    private static final short PRODUCE_WITH_ABORTABLE = 11;
+    private static final short PRODUCE_IMPLICIT = 12;
+    private static final short OFFSETS_WITH_ABORTABLE = 4;
+    private static final short OFFSETS_IMPLICIT = 5;
+
+    /** The protocol of a client with this version of Produce. */
+    public static TransactionProtocol ofProduce(short version) {
+        return version >= PRODUCE_IMPLICIT ? IMPLICIT : version >= PRODUCE_WITH_ABORTABLE ? VERIFIED_ABORTABLE
+                : VERIFIED;
+    }
+
+    /** The protocol of a client with this version of TxnOffsetCommit. */
+    public static TransactionProtocol ofOffsetCommit(short version) {
+        return version >= OFFSETS_IMPLICIT ? IMPLICIT : version >= OFFSETS_WITH_ABORTABLE ? VERIFIED_ABORTABLE
+                : VERIFIED;
+    }
+}

@@ -1,0 +1,8 @@
+/**
+ * The code that {@code server.partition}, {@code server.group}, {@code server.txn} and {@code server.admin} share.
+ * Splitters divide a request over shards. Filters reject or hide the resources that a client may not access;
+ * {@link dev.seedlog.server.service.ItemFilter} does this for most APIs without a splitter.
+ *
+ * <p>ApiVersions and the SASL APIs are here as well, because every listener serves them.
+ */
+package dev.seedlog.server.service;

@@ -1,0 +1,69 @@
+package dev.seedlog.server.txn;
+
+import dev.seedlog.base.TopicPartition;
+import dev.seedlog.coordinator.CoordinatorRuntime;
+import dev.seedlog.coordinator.InternalTopics;
+import dev.seedlog.machine.Producer;
+import dev.seedlog.machine.Refusal;
+import dev.seedlog.machine.Reply;
+import dev.seedlog.request.RequestContext;
+import dev.seedlog.txn.TransactionMachine;
+import dev.seedlog.txn.TransactionRecord;
+import dev.seedlog.wire.ErrorCode;
+import dev.seedlog.wire.WireMessage;
+import dev.seedlog.wire.message.AddOffsetsToTxnRequest;
+import dev.seedlog.wire.message.AddOffsetsToTxnResponse;
+import java.util.List;
+
+/**
+ * Handles AddOffsetsToTxn, versions 0 to 4: adds the partition with a group's offsets to a transaction. Version 2 added
+ * PRODUCER_FENCED (KIP-588), version 4 TRANSACTION_ABORTABLE (KIP-890).
+ */
+public final class AddOffsetsToTxnHandler {
+
+    private static final short FIRST_VERSION_WITH_FENCED = 2;
+
+    private final CoordinatorRuntime<TransactionRecord, TransactionMachine> coordinators;
+    private final CoordinatorRuntime<?, ?> groups;
+
+    /**
+     * Creates the handler.
+     *
+     * @param groups finds the partition of a group
+     */
+    public AddOffsetsToTxnHandler(CoordinatorRuntime<TransactionRecord, TransactionMachine> coordinators,
+                                  CoordinatorRuntime<?, ?> groups) {
+        this.coordinators = coordinators;
+        this.groups = groups;
+    }
+
+    void handle(RequestContext context, AddOffsetsToTxnRequest request) {
+        Reply<ErrorCode> reply = context.guard(new Reply<>() {
+            @Override
+            public void answer(ErrorCode error) {
+                context.respond(AddOffsetsToTxnResponse.builder().errorCode(error.code()).build());
+            }
+
+            @Override
+            public void refuse(Refusal refusal) {
+                answer(TransactionErrors.known(refusal.error(), context.version() >= FIRST_VERSION_WITH_FENCED));
+            }
+        });
+        int partition = groups.partitionFor(request.groupId());
+        if (request.transactionalId().isEmpty()) {
+            reply.answer(ErrorCode.INVALID_REQUEST);
+        } else if (partition == CoordinatorRuntime.NO_PARTITION) {
+            // The client searches the transaction coordinator again, which creates the topic.
+            reply.answer(ErrorCode.COORDINATOR_NOT_AVAILABLE);
+        } else {
+            List<TopicPartition> added = List.of(new TopicPartition(InternalTopics.CONSUMER_OFFSETS, partition));
+            coordinators.submit(request.transactionalId(), machine -> machine.add(request.transactionalId(),
+                    new Producer(request.producerId(), request.producerEpoch()), added), reply);
+        }
+    }
+
+    /** The response if the request fails. */
+    static WireMessage failed(AddOffsetsToTxnRequest request, short version, ErrorCode error) {
+        return AddOffsetsToTxnResponse.builder().errorCode(error.code()).build();
+    }
+}

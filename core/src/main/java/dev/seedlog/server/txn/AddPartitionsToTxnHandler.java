@@ -1,0 +1,158 @@
+package dev.seedlog.server.txn;
+
+import dev.seedlog.base.TopicPartition;
+import dev.seedlog.coordinator.CoordinatorRuntime;
+import dev.seedlog.machine.Producer;
+import dev.seedlog.machine.Refusal;
+import dev.seedlog.machine.Reply;
+import dev.seedlog.metadata.MetadataView;
+import dev.seedlog.metadata.TopicImage;
+import dev.seedlog.request.RequestContext;
+import dev.seedlog.server.service.ResultCollector;
+import dev.seedlog.txn.TransactionMachine;
+import dev.seedlog.txn.TransactionRecord;
+import dev.seedlog.wire.ErrorCode;
+import dev.seedlog.wire.WireMessage;
+import dev.seedlog.wire.message.AddPartitionsToTxnRequest;
+import dev.seedlog.wire.message.AddPartitionsToTxnRequest.AddPartitionsToTxnTopic;
+import dev.seedlog.wire.message.AddPartitionsToTxnRequest.AddPartitionsToTxnTransaction;
+import dev.seedlog.wire.message.AddPartitionsToTxnResponse;
+import dev.seedlog.wire.message.AddPartitionsToTxnResponse.AddPartitionsToTxnPartitionResult;
+import dev.seedlog.wire.message.AddPartitionsToTxnResponse.AddPartitionsToTxnResult;
+import dev.seedlog.wire.message.AddPartitionsToTxnResponse.AddPartitionsToTxnTopicResult;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedSet;
+import java.util.function.Function;
+
+/**
+ * Handles AddPartitionsToTxn, versions 0 to 5. Until version 3, a client adds partitions to its transaction. Since
+ * version 4, brokers send it for several transactions, to add partitions for their clients or to verify that they were
+ * added (KIP-890). Version 2 added PRODUCER_FENCED (KIP-588), version 5 TRANSACTION_ABORTABLE.
+ */
+public final class AddPartitionsToTxnHandler {
+
+    private static final short FIRST_VERSION_WITH_FENCED = 2;
+    private static final short FIRST_VERSION_OF_MANY = 4;
+    private static final short FIRST_VERSION_WITH_ABORTABLE = 5;
+
+    private final CoordinatorRuntime<TransactionRecord, TransactionMachine> coordinators;
+    private final MetadataView metadata;
+
+    /** Creates the handler. */
+    public AddPartitionsToTxnHandler(CoordinatorRuntime<TransactionRecord, TransactionMachine> coordinators,
+                                     MetadataView metadata) {
+        this.coordinators = coordinators;
+        this.metadata = metadata;
+    }
+
+    void handle(RequestContext context, AddPartitionsToTxnRequest request) {
+        if (context.version() < FIRST_VERSION_OF_MANY) {
+            AddPartitionsToTxnTransaction only = AddPartitionsToTxnTransaction.builder()
+                    .transactionalId(request.v3AndBelowTransactionalId())
+                    .producerId(request.v3AndBelowProducerId()).producerEpoch(request.v3AndBelowProducerEpoch())
+                    .topics(request.v3AndBelowTopics()).build();
+            ResultCollector<AddPartitionsToTxnResult> result = new ResultCollector<>(context,
+                    results -> context.respond(AddPartitionsToTxnResponse.builder()
+                            .resultsByTopicV3AndBelow(results.get(0).topicResults()).build()));
+            handle(context, only, result);
+            result.allAsked();
+        } else {
+            ResultCollector<AddPartitionsToTxnResult> all = new ResultCollector<>(context, results -> context.respond(
+                    AddPartitionsToTxnResponse.builder().resultsByTransaction(results).build()));
+            request.transactions().forEach(transaction -> handle(context, transaction, all));
+            all.allAsked();
+        }
+    }
+
+    private void handle(RequestContext context, AddPartitionsToTxnTransaction transaction,
+                        ResultCollector<AddPartitionsToTxnResult> results) {
+        Reply<AddPartitionsToTxnResult> reply = results.next(refusal -> result(transaction, partition ->
+                TransactionErrors.known(refusal.error(), context.version() >= FIRST_VERSION_WITH_FENCED)));
+        List<TopicPartition> partitions = partitions(transaction);
+        if (transaction.transactionalId().isEmpty()) {
+            reply.refuse(Refusal.of(ErrorCode.INVALID_REQUEST));
+        } else if (transaction.verifyOnly()) {
+            verify(context, transaction, partitions, reply);
+        } else if (partitions.stream().allMatch(this::exists)) {
+            Producer producer = new Producer(transaction.producerId(), transaction.producerEpoch());
+            coordinators.submit(transaction.transactionalId(),
+                    machine -> machine.add(transaction.transactionalId(), producer, partitions),
+                    context.guard(answering(reply, error -> result(transaction, partition -> error))));
+        } else {
+            // Adds either all partitions or none, because the client would have to abort a partial transaction.
+            reply.answer(result(transaction, partition -> exists(partition) ? ErrorCode.OPERATION_NOT_ATTEMPTED
+                    : ErrorCode.UNKNOWN_TOPIC_OR_PARTITION));
+        }
+    }
+
+    private void verify(RequestContext context, AddPartitionsToTxnTransaction transaction,
+                        List<TopicPartition> partitions, Reply<AddPartitionsToTxnResult> reply) {
+        ErrorCode notAdded = context.version() >= FIRST_VERSION_WITH_ABORTABLE
+                ? ErrorCode.TRANSACTION_ABORTABLE : ErrorCode.INVALID_TXN_STATE;
+        Producer producer = new Producer(transaction.producerId(), transaction.producerEpoch());
+        coordinators.submit(transaction.transactionalId(),
+                machine -> machine.verify(transaction.transactionalId(), producer, partitions),
+                context.guard(answering(reply, (SortedSet<TopicPartition> added) -> result(transaction, partition ->
+                        added.contains(partition) ? ErrorCode.NONE : notAdded))));
+    }
+
+    private static <A> Reply<A> answering(Reply<AddPartitionsToTxnResult> reply,
+                                          Function<A, AddPartitionsToTxnResult> result) {
+        return new Reply<>() {
+            @Override
+            public void answer(A answer) {
+                reply.answer(result.apply(answer));
+            }
+
+            @Override
+            public void refuse(Refusal refusal) {
+                reply.refuse(refusal);
+            }
+        };
+    }
+
+    private boolean exists(TopicPartition partition) {
+        TopicImage topic = metadata.image().topics().topic(partition.topic());
+        return topic != null && topic.partition(partition.partition()) != null;
+    }
+
+    private static List<TopicPartition> partitions(AddPartitionsToTxnTransaction transaction) {
+        List<TopicPartition> partitions = new ArrayList<>();
+        for (AddPartitionsToTxnTopic topic : transaction.topics()) {
+            for (int partition : topic.partitions()) {
+                partitions.add(new TopicPartition(topic.name(), partition));
+            }
+        }
+        return partitions;
+    }
+
+    private static AddPartitionsToTxnResult result(AddPartitionsToTxnTransaction transaction,
+                                                   Function<TopicPartition, ErrorCode> errors) {
+        return AddPartitionsToTxnResult.builder().transactionalId(transaction.transactionalId())
+                .topicResults(results(transaction.topics(), errors)).build();
+    }
+
+    private static List<AddPartitionsToTxnTopicResult> results(List<AddPartitionsToTxnTopic> topics,
+                                                               Function<TopicPartition, ErrorCode> errors) {
+        List<AddPartitionsToTxnTopicResult> results = new ArrayList<>(topics.size());
+        for (AddPartitionsToTxnTopic topic : topics) {
+            List<AddPartitionsToTxnPartitionResult> partitions = new ArrayList<>(topic.partitions().size());
+            for (int partition : topic.partitions()) {
+                partitions.add(AddPartitionsToTxnPartitionResult.builder().partitionIndex(partition)
+                        .partitionErrorCode(errors.apply(new TopicPartition(topic.name(), partition)).code()).build());
+            }
+            results.add(AddPartitionsToTxnTopicResult.builder().name(topic.name()).resultsByPartition(partitions)
+                    .build());
+        }
+        return results;
+    }
+
+    /** The response if the whole request fails. */
+    static WireMessage failed(AddPartitionsToTxnRequest request, short version, ErrorCode error) {
+        return version < FIRST_VERSION_OF_MANY
+                ? AddPartitionsToTxnResponse.builder()
+                        .resultsByTopicV3AndBelow(results(request.v3AndBelowTopics(), partition -> error)).build()
+                : AddPartitionsToTxnResponse.builder().errorCode(error.code()).build();
+    }
+}

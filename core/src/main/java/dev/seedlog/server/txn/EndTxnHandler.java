@@ -1,0 +1,66 @@
+package dev.seedlog.server.txn;
+
+import dev.seedlog.coordinator.CoordinatorRuntime;
+import dev.seedlog.machine.Producer;
+import dev.seedlog.machine.Refusal;
+import dev.seedlog.machine.Reply;
+import dev.seedlog.request.RequestContext;
+import dev.seedlog.txn.TransactionMachine;
+import dev.seedlog.txn.TransactionRecord;
+import dev.seedlog.wire.ErrorCode;
+import dev.seedlog.wire.WireMessage;
+import dev.seedlog.wire.message.EndTxnRequest;
+import dev.seedlog.wire.message.EndTxnResponse;
+
+/**
+ * Handles EndTxn, versions 0 to 5: commits or aborts a transaction. Version 2 added PRODUCER_FENCED (KIP-588), version
+ * 4 TRANSACTION_ABORTABLE. With version 5, the client gets a new producer epoch for the next transaction (KIP-890).
+ */
+public final class EndTxnHandler {
+
+    private static final short FIRST_VERSION_WITH_FENCED = 2;
+    private static final short FIRST_VERSION_WITH_NEXT_EPOCH = 5;
+
+    private final CoordinatorRuntime<TransactionRecord, TransactionMachine> coordinators;
+
+    /** Creates the handler. */
+    public EndTxnHandler(CoordinatorRuntime<TransactionRecord, TransactionMachine> coordinators) {
+        this.coordinators = coordinators;
+    }
+
+    void handle(RequestContext context, EndTxnRequest request) {
+        boolean raisesEpoch = context.version() >= FIRST_VERSION_WITH_NEXT_EPOCH;
+        Reply<Producer> reply = context.guard(new Reply<>() {
+            @Override
+            public void answer(Producer next) {
+                EndTxnResponse.Builder response = EndTxnResponse.builder();
+                if (raisesEpoch) {
+                    response.producerId(next.id()).producerEpoch(next.epoch());
+                }
+                context.respond(response.build());
+            }
+
+            @Override
+            public void refuse(Refusal refusal) {
+                context.respond(refused(
+                        TransactionErrors.known(refusal.error(), context.version() >= FIRST_VERSION_WITH_FENCED)));
+            }
+        });
+        if (request.transactionalId().isEmpty()) {
+            reply.refuse(Refusal.of(ErrorCode.INVALID_REQUEST));
+        } else {
+            Producer producer = new Producer(request.producerId(), request.producerEpoch());
+            coordinators.submit(request.transactionalId(), machine -> machine.end(request.transactionalId(), producer,
+                    request.committed(), raisesEpoch), reply);
+        }
+    }
+
+    private static EndTxnResponse refused(ErrorCode error) {
+        return EndTxnResponse.builder().errorCode(error.code()).build();
+    }
+
+    /** The response if the request fails. */
+    static WireMessage failed(EndTxnRequest request, short version, ErrorCode error) {
+        return refused(error);
+    }
+}

@@ -1,0 +1,91 @@
+package dev.seedlog.server.txn;
+
+import dev.seedlog.coordinator.CoordinatorRuntime;
+import dev.seedlog.machine.Producer;
+import dev.seedlog.machine.Refusal;
+import dev.seedlog.machine.Reply;
+import dev.seedlog.request.RequestContext;
+import dev.seedlog.server.service.MachineReplies;
+import dev.seedlog.txn.TransactionMachine;
+import dev.seedlog.txn.TransactionRecord;
+import dev.seedlog.wire.ErrorCode;
+import dev.seedlog.wire.WireMessage;
+import dev.seedlog.wire.message.InitProducerIdRequest;
+import dev.seedlog.wire.message.InitProducerIdResponse;
+
+/**
+ * Handles InitProducerId, versions 0 to 5. Without a transactional id, the producer gets a new producer id (KIP-98).
+ * With one, it takes over the id and fences earlier producers. Since version 3, a producer can send its id and epoch to
+ * get the next epoch (KIP-360). Version 4 added PRODUCER_FENCED.
+ *
+ * <p>Gaps: two-phase commit (KIP-939) needs version 6, which is not stable.
+ */
+public final class InitProducerIdHandler {
+
+    private static final short FIRST_VERSION_WITH_FENCED = 4;
+    private static final short FIRST_EPOCH = 0;
+
+    private final CoordinatorRuntime<TransactionRecord, TransactionMachine> coordinators;
+    private final ProducerIdBlocks ids;
+
+    /** Creates the handler. */
+    public InitProducerIdHandler(CoordinatorRuntime<TransactionRecord, TransactionMachine> coordinators,
+                                 ProducerIdBlocks ids) {
+        this.coordinators = coordinators;
+        this.ids = ids;
+    }
+
+    void handle(RequestContext context, InitProducerIdRequest request) {
+        boolean hasOnlyOne = request.producerId() < 0 != request.producerEpoch() < 0;
+        if (hasOnlyOne || request.transactionalId() != null && request.transactionalId().isEmpty()) {
+            context.respond(refused(ErrorCode.INVALID_REQUEST));
+            return;
+        }
+        if (request.transactionalId() == null) {
+            Reply<InitProducerIdResponse> reply = MachineReplies.of(context, refusal -> refused(refusal.error()));
+            ids.await(() -> reply.answer(InitProducerIdResponse.builder().producerId(ids.next())
+                            .producerEpoch(FIRST_EPOCH).build()),
+                    () -> reply.refuse(Refusal.of(ErrorCode.COORDINATOR_LOAD_IN_PROGRESS)));
+        } else {
+            takeOver(context, request);
+        }
+    }
+
+    private void takeOver(RequestContext context, InitProducerIdRequest request) {
+        boolean knowsFenced = context.version() >= FIRST_VERSION_WITH_FENCED;
+        Producer present = request.producerId() < 0 ? null
+                : new Producer(request.producerId(), request.producerEpoch());
+        Reply<InitProducerIdResponse> reply = MachineReplies.of(context,
+                refusal -> refused(TransactionErrors.known(refusal.error(), knowsFenced)));
+        String id = request.transactionalId();
+        int timeoutMs = request.transactionTimeoutMs();
+        coordinators.submit(id, machine -> machine.init(id, timeoutMs, present), context.guard(new Reply<>() {
+            @Override
+            public void answer(InitProducerIdResponse response) {
+                reply.answer(response);
+            }
+
+            @Override
+            public void refuse(Refusal refusal) {
+                if (refusal.error() == ErrorCode.COORDINATOR_LOAD_IN_PROGRESS) {
+                    // A new transactional id needs a producer id, and there may be none at the moment.
+                    ids.await(context.guardTask(() -> coordinators.submit(id,
+                            machine -> machine.initIfUnknown(id, timeoutMs, present), reply)),
+                            () -> reply.refuse(refusal));
+                } else {
+                    reply.refuse(refusal);
+                }
+            }
+        }));
+    }
+
+    private static InitProducerIdResponse refused(ErrorCode error) {
+        return InitProducerIdResponse.builder().errorCode(error.code()).producerId(-1).producerEpoch((short) -1)
+                .build();
+    }
+
+    /** The response if the request fails. */
+    static WireMessage failed(InitProducerIdRequest request, short version, ErrorCode error) {
+        return refused(error);
+    }
+}

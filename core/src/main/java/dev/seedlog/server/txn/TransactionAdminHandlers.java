@@ -1,0 +1,131 @@
+package dev.seedlog.server.txn;
+
+import dev.seedlog.coordinator.CoordinatorRuntime;
+import dev.seedlog.machine.Refusal;
+import dev.seedlog.machine.Reply;
+import dev.seedlog.replica.leader.TurnBudget;
+import dev.seedlog.request.ClientPattern;
+import dev.seedlog.request.RequestContext;
+import dev.seedlog.server.service.ResultCollector;
+import dev.seedlog.txn.TransactionFilter;
+import dev.seedlog.txn.TransactionMachine;
+import dev.seedlog.txn.TransactionRecord;
+import dev.seedlog.txn.TransactionState;
+import dev.seedlog.wire.ErrorCode;
+import dev.seedlog.wire.WireMessage;
+import dev.seedlog.wire.message.DescribeTransactionsRequest;
+import dev.seedlog.wire.message.DescribeTransactionsResponse;
+import dev.seedlog.wire.message.ListTransactionsRequest;
+import dev.seedlog.wire.message.ListTransactionsResponse;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Serves the administration of transactions (KIP-664):
+ * <ul>
+ * <li>DescribeTransactions, version 0.
+ * <li>ListTransactions, versions 0 to 2. Version 1 filters by duration (KIP-994), version 2 by a regular expression
+ *     for transactional ids (KIP-1152).
+ * </ul>
+ */
+public final class TransactionAdminHandlers {
+
+    private final CoordinatorRuntime<TransactionRecord, TransactionMachine> coordinators;
+    private final TurnBudget budget;
+
+    /** Creates the handlers. */
+    public TransactionAdminHandlers(CoordinatorRuntime<TransactionRecord, TransactionMachine> coordinators,
+                                    TurnBudget budget) {
+        this.coordinators = coordinators;
+        this.budget = budget;
+    }
+
+    void describe(RequestContext context, DescribeTransactionsRequest request) {
+        ResultCollector<DescribeTransactionsResponse.TransactionState> answers = new ResultCollector<>(context,
+                states -> context.respond(DescribeTransactionsResponse.builder().transactionStates(states).build()));
+        for (String transactionalId : request.transactionalIds()) {
+            Reply<DescribeTransactionsResponse.TransactionState> reply =
+                    answers.next(refusal -> notDescribed(transactionalId, refusal.error()));
+            if (transactionalId.isEmpty()) {
+                reply.refuse(Refusal.of(ErrorCode.INVALID_REQUEST));
+            } else {
+                coordinators.submit(transactionalId,
+                        machine -> ResultCollector.charged(context, machine.describe(transactionalId)), reply);
+            }
+        }
+        answers.allAsked();
+    }
+
+    private static DescribeTransactionsResponse.TransactionState notDescribed(String transactionalId,
+                                                                              ErrorCode error) {
+        return DescribeTransactionsResponse.TransactionState.builder().transactionalId(transactionalId)
+                .errorCode(error.code()).build();
+    }
+
+    void list(RequestContext context, ListTransactionsRequest request) {
+        String expression = request.transactionalIdPattern();
+        ClientPattern pattern;
+        try {
+            pattern = expression == null || expression.isEmpty() ? null : ClientPattern.compile(expression);
+        } catch (IllegalArgumentException e) {
+            context.respond(listFailed(request, context.version(), ErrorCode.INVALID_REGULAR_EXPRESSION));
+            return;
+        }
+        List<String> unknown = request.stateFilters().stream().filter(name -> TransactionState.ofName(name) == null)
+                .toList();
+        ResultCollector<ListTransactionsResponse> answers = new ResultCollector<>(context, parts -> {
+            ListTransactionsResponse all = listed(parts).toBuilder().unknownStateFilters(unknown).build();
+            if (pattern == null) {
+                context.respond(all);
+            } else {
+                new PendingIdFilter(context, pattern, all, budget).begin();
+            }
+        });
+        TransactionFilter filter = new TransactionFilter(request);
+        coordinators.submitToAll(machine -> machine.list(filter), () -> context.guard(part(answers.next(refusal ->
+                ListTransactionsResponse.builder().errorCode(refusal.error().code()).build()))));
+        answers.allAsked();
+    }
+
+    private static Reply<List<ListTransactionsResponse.TransactionState>> part(Reply<ListTransactionsResponse> reply) {
+        return new Reply<>() {
+            @Override
+            public void answer(List<ListTransactionsResponse.TransactionState> states) {
+                reply.answer(ListTransactionsResponse.builder().transactionStates(states).build());
+            }
+
+            @Override
+            public void refuse(Refusal refusal) {
+                if (refusal.error() == ErrorCode.NOT_COORDINATOR) {
+                    // The next leader lists them.
+                    answer(List.of());
+                } else {
+                    reply.refuse(refusal);
+                }
+            }
+        };
+    }
+
+    /** All transactions, or the first error: a partial list would look complete. */
+    static ListTransactionsResponse listed(List<ListTransactionsResponse> parts) {
+        List<ListTransactionsResponse.TransactionState> states = new ArrayList<>();
+        for (ListTransactionsResponse part : parts) {
+            if (part.errorCode() != ErrorCode.NONE.code()) {
+                return part;
+            }
+            states.addAll(part.transactionStates());
+        }
+        return ListTransactionsResponse.builder().transactionStates(states).build();
+    }
+
+    /** The response if a whole DescribeTransactions request fails. */
+    static WireMessage describeFailed(DescribeTransactionsRequest request, short version, ErrorCode error) {
+        return DescribeTransactionsResponse.builder().transactionStates(request.transactionalIds().stream()
+                .map(transactionalId -> notDescribed(transactionalId, error)).toList()).build();
+    }
+
+    /** The response if a ListTransactions request fails. */
+    static WireMessage listFailed(ListTransactionsRequest request, short version, ErrorCode error) {
+        return ListTransactionsResponse.builder().errorCode(error.code()).build();
+    }
+}

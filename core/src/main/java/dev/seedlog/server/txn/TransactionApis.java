@@ -1,0 +1,85 @@
+package dev.seedlog.server.txn;
+
+import dev.seedlog.metadata.AclOperation;
+import dev.seedlog.metadata.ResourceType;
+import dev.seedlog.server.pipeline.ApiTable;
+import dev.seedlog.server.pipeline.ShardOwnership;
+import dev.seedlog.server.quota.QuotaClass;
+import dev.seedlog.server.security.Permission;
+import dev.seedlog.server.service.ShardTools;
+import dev.seedlog.wire.Api;
+import dev.seedlog.wire.message.AddOffsetsToTxnRequest;
+import dev.seedlog.wire.message.AddPartitionsToTxnRequest;
+import dev.seedlog.wire.message.DescribeTransactionsRequest;
+import dev.seedlog.wire.message.EndTxnRequest;
+import dev.seedlog.wire.message.InitProducerIdRequest;
+import dev.seedlog.wire.message.ListTransactionsRequest;
+import dev.seedlog.wire.message.WriteTxnMarkersRequest;
+
+/** The rows of producer ids and transactions. The shard of the transaction coordinator handles them. */
+public final class TransactionApis {
+
+    private TransactionApis() {
+    }
+
+    /** Adds the rows. */
+    public static void register(ApiTable apis, ShardTools tools) {
+        apis.serve(Api.INIT_PRODUCER_ID, InitProducerIdRequest::read)
+                .ownedByShard(TransactionApis::shardOfProducer)
+                .needs(AclOperation.WRITE, ResourceType.TRANSACTIONAL_ID, InitProducerIdRequest::transactionalId)
+                .filteredBy(TransactionFilters.INIT_PRODUCER_ID)
+                .failsWith(InitProducerIdHandler::failed)
+                .handledBy(new InitProducerIdHandler(tools.transactions(), tools.producerIds())::handle);
+        apis.serve(Api.ADD_PARTITIONS_TO_TXN, AddPartitionsToTxnRequest::read)
+                .ownedByShards(new AddPartitionsToTxnSplitter())
+                .needs(AclOperation.CLUSTER_ACTION, ResourceType.CLUSTER, TransactionApis::clusterIfBatched)
+                .needs(AclOperation.WRITE, ResourceType.TRANSACTIONAL_ID, TransactionApis::idIfSingle)
+                .filteredBy(TransactionFilters.ADD_PARTITIONS)
+                .exemptsFromQuotas(request -> !request.transactions().isEmpty())
+                .failsWith(AddPartitionsToTxnHandler::failed)
+                .handledBy(new AddPartitionsToTxnHandler(tools.transactions(), tools.metadata())::handle);
+        apis.serve(Api.ADD_OFFSETS_TO_TXN, AddOffsetsToTxnRequest::read)
+                .ownedByShard((request, shards) -> shards.ofTransactionalId(request.transactionalId()))
+                .needs(AclOperation.WRITE, ResourceType.TRANSACTIONAL_ID, AddOffsetsToTxnRequest::transactionalId)
+                .needs(AclOperation.READ, ResourceType.GROUP, AddOffsetsToTxnRequest::groupId)
+                .failsWith(AddOffsetsToTxnHandler::failed)
+                .handledBy(new AddOffsetsToTxnHandler(tools.transactions(), tools.groups())::handle);
+        apis.serve(Api.END_TXN, EndTxnRequest::read)
+                .ownedByShard((request, shards) -> shards.ofTransactionalId(request.transactionalId()))
+                .needs(AclOperation.WRITE, ResourceType.TRANSACTIONAL_ID, EndTxnRequest::transactionalId)
+                .failsWith(EndTxnHandler::failed).handledBy(new EndTxnHandler(tools.transactions())::handle);
+        apis.serve(Api.WRITE_TXN_MARKERS, WriteTxnMarkersRequest::read)
+                .ownedByShards(new WriteTxnMarkersSplitter())
+                .needs(AclOperation.ALTER, ResourceType.CLUSTER).exceptNodes()
+                .countsAs(QuotaClass.EXEMPT)
+                .failsWith(WriteTxnMarkersHandler::failed)
+                .handledBy(new WriteTxnMarkersHandler(tools)::handle);
+        registerListing(apis,
+                new TransactionAdminHandlers(tools.transactions(), tools.replicas().tools().budget()));
+    }
+
+    private static void registerListing(ApiTable apis, TransactionAdminHandlers admin) {
+        apis.serve(Api.DESCRIBE_TRANSACTIONS, DescribeTransactionsRequest::read)
+                .ownedByShards(new DescribeTransactionsSplitter())
+                .needs(AclOperation.DESCRIBE, ResourceType.TRANSACTIONAL_ID).filteredBy(TransactionFilters.TOPICS)
+                .failsWith(TransactionAdminHandlers::describeFailed).handledBy(admin::describe);
+        apis.serve(Api.LIST_TRANSACTIONS, ListTransactionsRequest::read).versions(0, 2)
+                .ownedByShards(new ListTransactionsSplitter())
+                .filteredBy(TransactionFilters.LIST)
+                .failsWith(TransactionAdminHandlers::listFailed).handledBy(admin::list);
+    }
+
+    /** Any shard can allocate ids for producers without transactions. */
+    private static int shardOfProducer(InitProducerIdRequest request, ShardOwnership shards) {
+        return request.transactionalId() == null ? shards.self() : shards.ofTransactionalId(request.transactionalId());
+    }
+
+    /** Only brokers send several transactions in a request. */
+    private static String clusterIfBatched(AddPartitionsToTxnRequest request) {
+        return request.transactions().isEmpty() ? null : Permission.CLUSTER_NAME;
+    }
+
+    private static String idIfSingle(AddPartitionsToTxnRequest request) {
+        return request.transactions().isEmpty() ? request.v3AndBelowTransactionalId() : null;
+    }
+}

@@ -1,0 +1,99 @@
+package dev.seedlog.server.txn;
+
+import dev.seedlog.server.service.TopicSplitter;
+import dev.seedlog.server.txn.WriteTxnMarkersSplitter.MarkedTopic;
+import dev.seedlog.server.txn.WriteTxnMarkersSplitter.MarkedTopicResult;
+import dev.seedlog.wire.message.WriteTxnMarkersRequest;
+import dev.seedlog.wire.message.WriteTxnMarkersRequest.WritableTxnMarker;
+import dev.seedlog.wire.message.WriteTxnMarkersRequest.WritableTxnMarkerTopic;
+import dev.seedlog.wire.message.WriteTxnMarkersResponse;
+import dev.seedlog.wire.message.WriteTxnMarkersResponse.WritableTxnMarkerPartitionResult;
+import dev.seedlog.wire.message.WriteTxnMarkersResponse.WritableTxnMarkerResult;
+import dev.seedlog.wire.message.WriteTxnMarkersResponse.WritableTxnMarkerTopicResult;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Splits WriteTxnMarkers over shards. The merged response has one entry for each producer. */
+final class WriteTxnMarkersSplitter extends TopicSplitter<WriteTxnMarkersRequest, MarkedTopic, Integer,
+        WriteTxnMarkersResponse, MarkedTopicResult, WritableTxnMarkerPartitionResult> {
+
+    /** A topic of a marker. */
+    record MarkedTopic(WritableTxnMarker marker, WritableTxnMarkerTopic topic) {
+    }
+
+    /** The results of a topic. */
+    record MarkedTopicResult(long producerId, WritableTxnMarkerTopicResult topic) {
+    }
+
+    @Override
+    protected List<MarkedTopic> topics(WriteTxnMarkersRequest request) {
+        List<MarkedTopic> topics = new ArrayList<>();
+        for (WritableTxnMarker marker : request.markers()) {
+            marker.topics().forEach(topic -> topics.add(new MarkedTopic(marker, topic)));
+        }
+        return topics;
+    }
+
+    @Override
+    protected String name(MarkedTopic topic) {
+        return topic.topic.name();
+    }
+
+    @Override
+    protected List<Integer> partitions(MarkedTopic topic) {
+        return topic.topic.partitionIndexes();
+    }
+
+    @Override
+    protected int index(Integer partition) {
+        return partition;
+    }
+
+    @Override
+    protected MarkedTopic with(MarkedTopic topic, List<Integer> partitions) {
+        return new MarkedTopic(topic.marker, topic.topic.toBuilder().partitionIndexes(partitions).build());
+    }
+
+    @Override
+    protected WriteTxnMarkersRequest withTopics(WriteTxnMarkersRequest request, List<MarkedTopic> topics) {
+        List<WritableTxnMarker> markers = new ArrayList<>();
+        for (MarkedTopic topic : topics) {
+            markers.add(topic.marker.toBuilder().topics(List.of(topic.topic)).build());
+        }
+        return request.toBuilder().markers(markers).build();
+    }
+
+    @Override
+    protected List<MarkedTopicResult> responseTopics(WriteTxnMarkersResponse response) {
+        List<MarkedTopicResult> topics = new ArrayList<>();
+        for (WritableTxnMarkerResult marker : response.markers()) {
+            marker.topics().forEach(topic -> topics.add(new MarkedTopicResult(marker.producerId(), topic)));
+        }
+        return topics;
+    }
+
+    @Override
+    protected List<WritableTxnMarkerPartitionResult> responsePartitions(MarkedTopicResult topic) {
+        return topic.topic.partitions();
+    }
+
+    @Override
+    protected MarkedTopicResult responseTopic(MarkedTopicResult topic,
+                                              List<WritableTxnMarkerPartitionResult> partitions) {
+        return new MarkedTopicResult(topic.producerId, topic.topic.toBuilder().partitions(partitions).build());
+    }
+
+    @Override
+    protected WriteTxnMarkersResponse response(List<MarkedTopicResult> topics) {
+        Map<Long, List<WritableTxnMarkerTopicResult>> byProducer = new LinkedHashMap<>();
+        for (MarkedTopicResult topic : topics) {
+            byProducer.computeIfAbsent(topic.producerId, producerId -> new ArrayList<>()).add(topic.topic);
+        }
+        List<WritableTxnMarkerResult> markers = new ArrayList<>(byProducer.size());
+        byProducer.forEach((producerId, ofProducer) -> markers.add(
+                WritableTxnMarkerResult.builder().producerId(producerId).topics(ofProducer).build()));
+        return WriteTxnMarkersResponse.builder().markers(markers).build();
+    }
+}

@@ -1,0 +1,47 @@
+package dev.seedlog.server.group;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.seedlog.server.service.FailureResponses;
+import dev.seedlog.wire.Api;
+import dev.seedlog.wire.message.DeleteGroupsRequest;
+import dev.seedlog.wire.message.DescribeGroupsRequest;
+import dev.seedlog.wire.message.HeartbeatRequest;
+import dev.seedlog.wire.message.JoinGroupRequest;
+import dev.seedlog.wire.message.LeaveGroupRequest;
+import dev.seedlog.wire.message.ListGroupsRequest;
+import dev.seedlog.wire.message.OffsetCommitRequest;
+import dev.seedlog.wire.message.OffsetDeleteRequest;
+import dev.seedlog.wire.message.OffsetFetchRequest;
+import dev.seedlog.wire.message.SyncGroupRequest;
+import dev.seedlog.wire.message.TxnOffsetCommitRequest;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class GroupFailureResponsesTest {
+
+    @Test
+    void everyVersionWithAnErrorFieldReturnsTheError() {
+        FailureResponses all = new FailureResponses();
+        all.add(Api.JOIN_GROUP, GroupMembershipHandlers::joinFailed, JoinGroupRequest.builder().build());
+        all.add(Api.SYNC_GROUP, GroupMembershipHandlers::syncFailed, SyncGroupRequest.builder().build());
+        all.add(Api.HEARTBEAT, GroupMembershipHandlers::heartbeatFailed, HeartbeatRequest.builder().build());
+        all.add(Api.LEAVE_GROUP, GroupMembershipHandlers::leaveFailed, LeaveGroupRequest.builder().build());
+        all.add(Api.LIST_GROUPS, GroupAdminHandlers::listFailed, ListGroupsRequest.builder().build());
+        all.add(Api.OFFSET_DELETE, OffsetDeleteHandler::failed, OffsetDeleteRequest.builder().build());
+        all.add(Api.OFFSET_FETCH, OffsetFetchHandler::failed, OffsetFetchRequest.builder().groups(List.of(
+                OffsetFetchRequest.OffsetFetchRequestGroup.builder().groupId("g").build())).build());
+        all.add(Api.DESCRIBE_GROUPS, GroupAdminHandlers::describeFailed,
+                DescribeGroupsRequest.builder().groups(List.of("g")).build());
+        all.add(Api.DELETE_GROUPS, GroupAdminHandlers::deleteFailed,
+                DeleteGroupsRequest.builder().groupsNames(List.of("g")).build());
+        all.add(Api.OFFSET_COMMIT, OffsetCommitHandler::failed, OffsetCommitRequest.builder().topics(List.of(
+                OffsetCommitRequest.OffsetCommitRequestTopic.builder().name("t").partitions(List.of(
+                        OffsetCommitRequest.OffsetCommitRequestPartition.builder().build())).build())).build());
+        all.add(Api.TXN_OFFSET_COMMIT, TxnOffsetCommitHandler::failed, TxnOffsetCommitRequest.builder().topics(List.of(
+                TxnOffsetCommitRequest.TxnOffsetCommitRequestTopic.builder().name("t").partitions(List.of(
+                        TxnOffsetCommitRequest.TxnOffsetCommitRequestPartition.builder().build())).build())).build());
+
+        assertEquals(List.of("OFFSET_FETCH 1"), all.check());
+    }
+}
