@@ -34,9 +34,9 @@ public final class DamagedRanges {
     private final LogContext context;
     private final TopicPartition partition;
     private final SegmentList segments;
-    private final Supplier<String> directory;
-    private final LongSupplier logStartOffset;
-    private final BooleanSupplier closed;
+    private Supplier<String> directory;
+    private LongSupplier logStartOffset;
+    private BooleanSupplier closed = () -> false;
     private List<DamagedRange> ranges = List.of();
     private List<DamageMarker> markers = List.of();
     private List<Suspicion> suspicions = List.of();
@@ -51,14 +51,19 @@ public final class DamagedRanges {
     record Suspicion(long offset, long sizeBytes) {
     }
 
-    DamagedRanges(LogContext context, TopicPartition partition, SegmentList segments, Supplier<String> directory,
-                  LongSupplier logStartOffset, BooleanSupplier closed) {
-        this.context = context;
-        this.partition = partition;
+    DamagedRanges(LogLocation location, SegmentList segments, LongSupplier logStartOffset) {
+        this.context = location.context();
+        this.partition = location.partition();
         this.segments = segments;
-        this.directory = directory;
+        this.directory = location::directory;
         this.logStartOffset = logStartOffset;
-        this.closed = closed;
+    }
+
+    /** Follows the state of the log that owns these ranges from now on. */
+    void track(Supplier<String> logDirectory, LongSupplier logStart, BooleanSupplier logClosed) {
+        directory = logDirectory;
+        logStartOffset = logStart;
+        closed = logClosed;
     }
 
     void listen(Runnable suspected, Runnable changed) {

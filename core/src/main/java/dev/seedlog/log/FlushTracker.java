@@ -24,7 +24,7 @@ import java.util.List;
  * {@link LogState#flushedEndOffset} is the log's end at the round's start. Only then producer snapshots and leader
  * epochs of those records are written. When these are durable too, {@link LogState#recoveryPoint} follows.
  */
-public final class FlushTracker {
+final class FlushTracker {
 
     /** The state of the flush round. IDLE and FORCING lead to each other; FORCING leads to FAILED. */
     enum Stage {
@@ -86,7 +86,7 @@ public final class FlushTracker {
     }
 
     /** The list of the flushed segments. */
-    public SegmentManifest manifest() {
+    SegmentManifest manifest() {
         return manifest;
     }
 
@@ -105,7 +105,7 @@ public final class FlushTracker {
      * The log's directory may be new. Before its parent and {@code partition.metadata} are flushed, no record counts as
      * flushed.
      */
-    public void onCreated() {
+    void onCreated() {
         identityChanged = !log.topicId.isZero();
         directoryChanged = true;
         parentChanged = true;
@@ -117,7 +117,7 @@ public final class FlushTracker {
     }
 
     /** Removes the marker of an {@linkplain LogState#incomplete incomplete} log. A failure takes the disk offline. */
-    public void clearIncomplete() {
+    void clearIncomplete() {
         if (!log.incomplete || !log.context.health().isOnline()) {
             return;
         }
@@ -144,15 +144,29 @@ public final class FlushTracker {
     }
 
     /** A segment was sealed and is not flushed as a whole yet. */
-    public void onSealed(Segment segment) {
+    void onSealed(Segment segment) {
         sealed.add(segment);
+    }
+
+    /** The log was recovered: the next flush covers the parts that may not be durable. */
+    void onRecovered(RecoveredState.Unflushed unflushed) {
+        unflushed.snapshots().forEach(this::keep);
+        if (unflushed.directoryMayBeNew()) {
+            onCreated();
+        }
+        if (unflushed.afterKill()) {
+            onLoadedAfterKill();
+            unflushed.sealedSegments().forEach(this::onSealed);
+        } else {
+            onEpochsLoaded();
+        }
     }
 
     /**
      * The log was loaded after a kill: file contents and file names may not be durable, those of producer snapshots
      * included.
      */
-    public void onLoadedAfterKill() {
+    private void onLoadedAfterKill() {
         directoryChanged = true;
         filesUncertain = true;
         writtenEpochs = null;
@@ -165,7 +179,7 @@ public final class FlushTracker {
     }
 
     /** The leader epochs were read from the checkpoint, which is therefore up to date. */
-    public void onEpochsLoaded() {
+    private void onEpochsLoaded() {
         writtenEpochs = forcedEpochs();
     }
 
@@ -183,7 +197,7 @@ public final class FlushTracker {
     }
 
     /** Writes a producer snapshot that recovery has rebuilt. */
-    public void keep(ProducerSnapshot found) {
+    void keep(ProducerSnapshot found) {
         snapshots.add(found);
     }
 
@@ -222,7 +236,7 @@ public final class FlushTracker {
     }
 
     /** Flushes the log as it is now. If a round runs, another one follows it. */
-    public void request() {
+    void request() {
         if (held) {
             again = true;
         } else if (stage == Stage.FORCING) {

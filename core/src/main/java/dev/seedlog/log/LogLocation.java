@@ -49,8 +49,7 @@ public record LogLocation(LogContext context, TopicPartition partition, String d
             if (!topicId.isZero()) {
                 PartitionMetadata.write(context.disk(), directory, topicId);
             }
-            LogState state = new LogState(context, partition, directory, config);
-            state.topicId = topicId;
+            LogState state = new LogState(this, topicId, config);
             state.segments.add(isNew ? Segment.createFirst(context, directory, config)
                     : Segment.create(context, directory, 0, config));
             PartitionLog log = new PartitionLog(state, writes, listener);
@@ -59,5 +58,13 @@ public record LogLocation(LogContext context, TopicPartition partition, String d
         } catch (DiskException e) {
             throw context.health().fail("creating " + directory, e);
         }
+    }
+
+    /** Makes the log that recovery has found here. It owns the contents of {@code recovered} from now on. */
+    public PartitionLog open(RecoveredState recovered, LogConfig config, TurnWrites writes,
+                             PartitionLog.Listener listener) {
+        PartitionLog log = new PartitionLog(new LogState(this, recovered, config), writes, listener);
+        log.flushes().onRecovered(recovered.unflushed());
+        return log;
     }
 }

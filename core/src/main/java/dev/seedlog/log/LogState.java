@@ -3,92 +3,124 @@ package dev.seedlog.log;
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.base.Uuid;
 import dev.seedlog.env.DiskDone;
+import dev.seedlog.env.DiskException;
 import dev.seedlog.log.config.LogConfig;
+import dev.seedlog.log.file.CorruptFileException;
 import dev.seedlog.log.file.LogFileNames;
 import dev.seedlog.log.file.LogOffsets;
-import dev.seedlog.log.producer.ProducerReplay;
 import dev.seedlog.log.producer.ProducerStates;
 import dev.seedlog.log.producer.SnapshotFiles;
 import dev.seedlog.log.segment.LogContext;
-import dev.seedlog.log.segment.Segment;
 import dev.seedlog.log.segment.SegmentList;
 import java.util.List;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import java.util.function.Supplier;
 
 /**
- * The state of one log: its segments, epochs, producers and offsets. {@link PartitionLog} and the classes that recover
- * and compact it work on this state together; no other code uses it.
+ * The state of one log: its segments, epochs, producers and offsets. Only the classes of this package see it. Recovery
+ * supplies its first values as a {@link RecoveredState}, and compaction changes it through {@link CompactableLog}.
  */
-public final class LogState {
-
-    private static final Logger LOGGER = LoggerFactory.getLogger(LogState.class);
+final class LogState {
 
     /** Value of {@link #missingFrom} if the log has all its segments. */
-    static final long NOTHING_MISSING = -1;
+    static final long NOTHING_MISSING = RecoveredState.Offsets.NOTHING_MISSING;
 
-    public final LogContext context;
-    public final TopicPartition partition;
+    final LogContext context;
+    final TopicPartition partition;
     /** The path of the partition's directory; it changes only when the log replaces another one. */
-    public String directory;
-    public final SegmentList segments = new SegmentList();
-    public LeaderEpochs epochs = new LeaderEpochs();
-    public ProducerStates producers = new ProducerStates();
-    public final SnapshotFiles snapshots;
-    public final DamagedRanges damage;
+    String directory;
+    final SegmentList segments;
+    LeaderEpochs epochs;
+    ProducerStates producers;
+    final SnapshotFiles snapshots;
+    final DamagedRanges damage;
     /** The base offsets in the manifest of the segments, or in its write that began last. */
     List<Long> listedSegments = List.of();
     /** The topic's id, or {@link Uuid#ZERO} if it is not known. */
-    public Uuid topicId = Uuid.ZERO;
-    public LogConfig config;
+    Uuid topicId;
+    LogConfig config;
     /** The first offset that may be read. */
-    public long logStartOffset;
+    long logStartOffset;
     /**
      * The log start before the first segments vanished, or {@link #NOTHING_MISSING}. The checkpoint keeps this start
      * until a leader accepts the loss or a follower has fetched the log again. So a crash in between hides nothing.
      */
-    public long missingFrom = NOTHING_MISSING;
+    long missingFrom = NOTHING_MISSING;
     /** Whether recovery has found fewer records than the log had, and the controller may not know that yet. */
-    public boolean incomplete;
+    boolean incomplete;
     /** The offset after the last written record. */
-    public long logEndOffset;
+    long logEndOffset;
     /** Records below this offset survive a power cut. */
-    public long flushedEndOffset;
+    long flushedEndOffset;
     /**
      * Below this offset everything that recovery needs is flushed too, so recovery trusts it. {@link
      * LogOffsets#NOT_KNOWN} from the loss of the checkpoint until the first flush.
      */
-    public long recoveryPoint;
-    public long highWatermark;
+    long recoveryPoint;
+    long highWatermark;
     /**
      * Compaction may have removed records below this offset; 0 if the log was never compacted. A truncation to a
      * smaller offset drops the whole log. The new leader may still have records that compaction removed here because
      * of records that the truncation removes.
      */
-    public long compactedBelow;
+    long compactedBelow;
     /** The number of committed offsets that truncations have set aside since the start. */
-    public long setAsideCommittedRecords;
+    long setAsideCommittedRecords;
     /** Counts truncations: the result of a flush that began before one is void. */
     long truncations;
     /** The log was truncated, but its files still have the old records after the log's end. */
     boolean truncationDeferred;
     /** The compaction that reads the log's segments now, or null. */
-    public OngoingCompaction compaction;
-    public boolean closed;
+    OngoingCompaction compaction;
+    boolean closed;
 
     /** An empty log without a segment. */
-    public LogState(LogContext context, TopicPartition partition, String directory, LogConfig config) {
-        this.context = context;
-        this.partition = partition;
-        this.directory = directory;
+    LogState(LogLocation location, Uuid topicId, LogConfig config) {
+        this(location, topicId, config, LogContents.empty(location, () -> 0));
+    }
+
+    LogState(LogLocation location, RecoveredState recovered, LogConfig config) {
+        this(location, recovered.topicId(), config, recovered.contents());
+        RecoveredState.Offsets offsets = recovered.offsets();
+        this.listedSegments = recovered.listedSegments();
+        this.incomplete = recovered.incomplete();
+        this.logStartOffset = offsets.logStartOffset();
+        this.missingFrom = offsets.missingFrom();
+        this.compactedBelow = offsets.compactedBelow();
+        this.highWatermark = offsets.highWatermark();
+        this.recoveryPoint = offsets.recoveryPoint();
+        this.flushedEndOffset = Math.max(0, offsets.recoveryPoint());
+        this.logEndOffset = offsets.logEndOffset();
+    }
+
+    private LogState(LogLocation location, Uuid topicId, LogConfig config, LogContents contents) {
+        this.context = location.context();
+        this.partition = location.partition();
+        this.directory = location.directory();
+        this.topicId = topicId;
         this.config = config;
-        this.snapshots = new SnapshotFiles(context.disk(), directory);
-        this.damage = new DamagedRanges(context, partition, segments, () -> this.directory, () -> logStartOffset,
-                () -> closed);
+        this.segments = contents.segments();
+        this.epochs = contents.epochs();
+        this.producers = contents.producers();
+        this.snapshots = contents.snapshots();
+        this.damage = contents.damage();
+        damage.track(() -> directory, () -> logStartOffset, () -> closed);
+    }
+
+    /** Runs a search in the files. A disk error takes the directory offline, and corrupt bytes become suspect. */
+    <T> T search(Supplier<T> search) {
+        context.health().check();
+        try {
+            return search.get();
+        } catch (DiskException e) {
+            throw context.health().fail("reading " + directory, e);
+        } catch (CorruptFileException e) {
+            damage.suspect(e);
+            throw e;
+        }
     }
 
     /** Whether this is a copy for another log directory that has not replaced the log yet. */
-    public boolean isCopy() {
+    boolean isCopy() {
         return directory.endsWith(LogFileNames.FUTURE_DIRECTORY);
     }
 
@@ -139,7 +171,7 @@ public final class LogState {
      *
      * @return false if nothing is written; then {@code done} is not called
      */
-    public boolean lowerCleanedOffset(DiskDone done) {
+    boolean lowerCleanedOffset(DiskDone done) {
         if (isCopy() || context.checkpoints().cleanedUpTo(partition) <= compactedBelow) {
             return false;
         }
@@ -159,13 +191,13 @@ public final class LogState {
     }
 
     /** The last stable offset: no transaction below it is undecided. */
-    public long lastStableOffset() {
+    long lastStableOffset() {
         long firstUnstable = Math.min(producers.firstUnstableOffset(), damage.firstUndecidedOffset());
         return Math.min(highWatermark, Math.max(firstUnstable, logStartOffset));
     }
 
     /** The log start for the directory's checkpoint. */
-    public long checkpointedStart() {
+    long checkpointedStart() {
         return missingFrom == NOTHING_MISSING ? logStartOffset : missingFrom;
     }
 
@@ -173,30 +205,13 @@ public final class LogState {
      * The high watermark for the directory's checkpoint. Where acknowledgements imply a flush, it is at most the
      * flushed end: a replica that catches up has committed records that a power cut may still take.
      */
-    public long checkpointedHighWatermark() {
+    long checkpointedHighWatermark() {
         boolean flushesFirst = config.forcesAcknowledged() || partition.isMetadata();
         return flushesFirst ? Math.min(highWatermark, flushedEndOffset) : highWatermark;
     }
 
     /** The offsets for the directory's checkpoints. */
-    public LogOffsets checkpointedOffsets() {
+    LogOffsets checkpointedOffsets() {
         return new LogOffsets(recoveryPoint, checkpointedStart(), checkpointedHighWatermark());
-    }
-
-    /**
-     * Starts to rebuild the producer state, from the newest snapshot before the segments that recovery has checked.
-     *
-     * @param checked these segments, in order; empty if all were trusted
-     */
-    public ProducerReplay replayProducers(List<Segment> checked) {
-        long snapshotLimit = checked.isEmpty() ? logEndOffset : checked.get(0).baseOffset();
-        ProducerReplay replay = new ProducerReplay(context, segments, producers, snapshots, snapshotLimit,
-                compactedBelow, logEndOffset);
-        if (!checked.isEmpty() && logEndOffset > 0) {
-            LOGGER.info("Partition {}: recovered log from {} to {}; checked from offset {} on, replayed producers from"
-                    + " offset {} on", partition, logStartOffset, logEndOffset, checked.get(0).baseOffset(),
-                    replay.startOffset());
-        }
-        return replay;
     }
 }

@@ -8,7 +8,6 @@ import dev.seedlog.log.file.LogDirectoryOffline;
 import dev.seedlog.log.file.TruncationMarker;
 import dev.seedlog.log.producer.ProducerReplay;
 import dev.seedlog.log.segment.Segment;
-import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -227,7 +226,8 @@ final class LogTruncation {
 
     private void beginReplay() {
         try {
-            replay = log.replayProducers(List.of());
+            replay = new ProducerReplay(log.context, log.segments, log.producers, log.snapshots, log.logEndOffset,
+                    log.compactedBelow, log.logEndOffset);
         } catch (DiskException e) {
             log.context.health().fail("reading " + log.directory, e);
             return;

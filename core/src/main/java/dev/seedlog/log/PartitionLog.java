@@ -4,18 +4,18 @@ import dev.seedlog.base.Invariant;
 import dev.seedlog.base.Nanos;
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.base.Uuid;
+import dev.seedlog.env.DiskDone;
 import dev.seedlog.env.DiskException;
 import dev.seedlog.log.append.AppendOrigin;
 import dev.seedlog.log.append.AppendResult;
 import dev.seedlog.log.config.LogConfig;
 import dev.seedlog.log.file.CorruptFileException;
 import dev.seedlog.log.file.LogDirectoryOffline;
+import dev.seedlog.log.file.LogOffsets;
 import dev.seedlog.log.file.PartitionMetadata;
 import dev.seedlog.log.producer.ProducerStates;
 import dev.seedlog.log.segment.AbortedTransaction;
-import dev.seedlog.log.segment.Segment;
 import java.util.List;
-import java.util.function.Supplier;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 
@@ -30,20 +30,9 @@ import org.agrona.MutableDirectBuffer;
 public final class PartitionLog {
 
     private final Listener listener;
+    private LogStorage storage;
+    /** The state of {@link #storage}. */
     private LogState log;
-    private FlushTracker flushes;
-    private LogAppender appender;
-    private DelayedDeletes deletes;
-    private Retention retention;
-    private LogTruncation truncation;
-    private LogReader reader;
-    private Owner owner;
-    private Runnable closeWhenAppendable;
-
-    /** The log that the parts above belong to; it changes when two logs exchange their files. */
-    private static final class Owner {
-        private PartitionLog log;
-    }
 
     /** Receives a log's events, always on the log's shard. */
     public interface Listener {
@@ -74,39 +63,16 @@ public final class PartitionLog {
     }
 
     /** Creates a log with this state, which has at least one segment. */
-    public PartitionLog(LogState log, TurnWrites turnWrites, Listener listener) {
-        Owner holder = new Owner();
-        holder.log = this;
-        this.owner = holder;
-        this.log = log;
+    PartitionLog(LogState state, TurnWrites turnWrites, Listener listener) {
         this.listener = listener;
-        this.flushes = new FlushTracker(log, () -> holder.log.listener.onForced(holder.log));
-        this.appender = new LogAppender(log, flushes, turnWrites, () -> holder.log.listener.onWritten(holder.log));
-        this.deletes = new DelayedDeletes(log);
-        this.retention = new Retention(log, flushes, deletes, () -> !holder.log.isAppendable());
-        this.truncation = new LogTruncation(log, flushes, appender, retention, () -> holder.log.onTruncated());
-        this.reader = new LogReader(log, () -> holder.log.listener.onPrefetched(holder.log));
-        log.damage.listen(() -> holder.log.listener.onDamageSuspected(holder.log),
-                () -> holder.log.listener.onDamageChanged(holder.log));
-        log.producers.onHighWatermark(log.highWatermark);
+        use(new LogStorage(state, turnWrites));
+        state.producers.onHighWatermark(state.highWatermark);
     }
 
-    /** Creates a temporary owner of another log's parts, to exchange them. */
-    private PartitionLog(PartitionLog other) {
-        this.listener = other.listener;
-        take(other);
-    }
-
-    private void take(PartitionLog other) {
-        log = other.log;
-        flushes = other.flushes;
-        appender = other.appender;
-        deletes = other.deletes;
-        retention = other.retention;
-        truncation = other.truncation;
-        reader = other.reader;
-        owner = other.owner;
-        owner.log = this;
+    private void use(LogStorage files) {
+        storage = files;
+        log = files.state;
+        files.reportTo(this, listener);
     }
 
     /**
@@ -127,22 +93,22 @@ public final class PartitionLog {
         } catch (DiskException e) {
             throw copy.log.context.health().fail("renaming " + copy.log.directory, e);
         }
-        copy.flushes.onDirectoryRenamed();
+        copy.storage.flushes.onDirectoryRenamed();
         copy.log.continueFrom(log);
-        copy.appender.dropQueued();
-        PartitionLog own = new PartitionLog(this);
-        take(copy);
-        copy.take(own);
+        copy.storage.appender.dropQueued();
+        LogStorage former = storage;
+        use(copy.storage);
+        copy.use(former);
     }
 
     /** See {@link LogAppender#skipTo}. */
     void skipTo(long offset) {
-        appender.skipTo(offset);
+        storage.appender.skipTo(offset);
     }
 
     /** Whether nothing is queued, truncated or compacted. */
     boolean isQuiet() {
-        return appender.isQueueEmpty() && isAppendable() && log.compaction == null && !log.closed;
+        return storage.appender.isQueueEmpty() && isAppendable() && log.compaction == null && !log.closed;
     }
 
     /**
@@ -154,7 +120,7 @@ public final class PartitionLog {
     public AppendResult appendAsLeader(MutableDirectBuffer buffer, int offset, int lengthBytes, int leaderEpoch,
                                        AppendOrigin origin) {
         checkAppendable();
-        return appender.appendAsLeader(buffer, offset, lengthBytes, leaderEpoch, origin);
+        return storage.appender.appendAsLeader(buffer, offset, lengthBytes, leaderEpoch, origin);
     }
 
     /**
@@ -163,7 +129,7 @@ public final class PartitionLog {
      */
     public AppendResult appendAsFollower(DirectBuffer buffer, int offset, int lengthBytes) {
         checkAppendable();
-        return appender.appendAsFollower(buffer, offset, lengthBytes);
+        return storage.appender.appendAsFollower(buffer, offset, lengthBytes);
     }
 
     private void checkAppendable() {
@@ -179,7 +145,7 @@ public final class PartitionLog {
      * @throws LogDirectoryOffline if that fails; the queue is dropped
      */
     public void write() {
-        appender.write();
+        storage.appender.write();
     }
 
     /**
@@ -192,7 +158,7 @@ public final class PartitionLog {
      * @throws CorruptFileException if there is no valid batch at this position
      */
     public LogRead read(long offset, int maxBytes, boolean minOneBatch, long upperBound) {
-        return find(() -> reader.read(offset, maxBytes, minOneBatch, upperBound));
+        return log.search(() -> storage.reader.read(offset, maxBytes, minOneBatch, upperBound));
     }
 
     /**
@@ -200,12 +166,12 @@ public final class PartitionLog {
      * PartitionLog.Listener#onPrefetched}, the read can be repeated.
      */
     public LogRead readWarm(long offset, int maxBytes, boolean minOneBatch, long upperBound) {
-        return find(() -> reader.readWarm(offset, maxBytes, minOneBatch, upperBound, false));
+        return log.search(() -> storage.reader.readWarm(offset, maxBytes, minOneBatch, upperBound, false));
     }
 
     /** Like {@link #readWarm}, but skips leading empty batches: kafkajs does not advance if it gets only those. */
     public LogRead readForConsumer(long offset, int maxBytes, boolean minOneBatch, long upperBound) {
-        return find(() -> reader.readWarm(offset, maxBytes, minOneBatch, upperBound, true));
+        return log.search(() -> storage.reader.readWarm(offset, maxBytes, minOneBatch, upperBound, true));
     }
 
     /**
@@ -214,29 +180,18 @@ public final class PartitionLog {
      * is below the log start, the caller searches again after the batch.
      */
     public BatchPosition batchByTimestamp(long timestampMs, long fromOffset) {
-        return find(() -> reader.batchByTimestamp(timestampMs, Math.max(fromOffset, log.logStartOffset)));
+        return log.search(
+                () -> storage.reader.batchByTimestamp(timestampMs, Math.max(fromOffset, log.logStartOffset)));
     }
 
     /** The first batch that has the log's largest timestamp, or null. */
     public BatchPosition batchOfMaxTimestamp() {
-        return find(reader::batchOfMaxTimestamp);
+        return log.search(storage.reader::batchOfMaxTimestamp);
     }
 
     /** The batch with this offset or, after a compaction, the next one; null if the log has none. */
     public BatchPosition batchAt(long offset) {
-        return find(() -> reader.batchAt(offset));
-    }
-
-    private <T> T find(Supplier<T> search) {
-        log.context.health().check();
-        try {
-            return search.get();
-        } catch (DiskException e) {
-            throw log.context.health().fail("reading " + log.directory, e);
-        } catch (CorruptFileException e) {
-            log.damage.suspect(e);
-            throw e;
-        }
+        return log.search(() -> storage.reader.batchAt(offset));
     }
 
     /**
@@ -246,12 +201,12 @@ public final class PartitionLog {
      * @param sizeBytes the number of bytes that it has found
      */
     public List<AbortedTransaction> abortedTransactionsOfRead(long fromOffset, int sizeBytes) {
-        return find(() -> reader.abortedTransactions(fromOffset, sizeBytes, lastStableOffset()));
+        return log.search(() -> storage.reader.abortedTransactions(fromOffset, sizeBytes, lastStableOffset()));
     }
 
     /** The aborted transactions that have records between {@code fromOffset} and {@code upperBound}. */
     public List<AbortedTransaction> abortedTransactions(long fromOffset, long upperBound) {
-        return find(() -> reader.abortedTransactions(fromOffset, upperBound));
+        return log.search(() -> storage.reader.abortedTransactions(fromOffset, upperBound));
     }
 
     /**
@@ -264,7 +219,7 @@ public final class PartitionLog {
      */
     public boolean truncateTo(long offset) {
         checkWritten();
-        return truncation.truncateTo(offset);
+        return storage.truncation.truncateTo(offset);
     }
 
     /**
@@ -273,33 +228,18 @@ public final class PartitionLog {
      */
     public void truncateFullyAndStartAt(long offset) {
         checkWritten();
-        truncation.truncateFullyAndStartAt(offset);
+        storage.truncation.truncateFullyAndStartAt(offset);
     }
 
     private void checkWritten() {
         log.context.health().check();
-        Invariant.check(appender.isQueueEmpty(), "log-truncate-written", log.partition,
+        Invariant.check(storage.appender.isQueueEmpty(), "log-truncate-written", log.partition,
                 "truncated records were written before");
-    }
-
-    private void onTruncated() {
-        try {
-            retention.resume();
-        } catch (LogDirectoryOffline e) {
-            // The directory's listener knows.
-            return;
-        }
-        listener.onAppendable(this);
-        if (closeWhenAppendable != null) {
-            Runnable done = closeWhenAppendable;
-            closeWhenAppendable = null;
-            closeCleanly(done);
-        }
     }
 
     /** Whether no truncation is pending. */
     public boolean isAppendable() {
-        return !truncation.isPending();
+        return storage.isAppendable();
     }
 
     /**
@@ -313,17 +253,8 @@ public final class PartitionLog {
         if (offset > log.highWatermark) {
             return false;
         }
-        moveStartTo(offset);
+        storage.retention.advanceStartTo(offset);
         return true;
-    }
-
-    private void moveStartTo(long offset) {
-        if (offset > log.logStartOffset) {
-            log.missingFrom = LogState.NOTHING_MISSING;
-            log.logStartOffset = offset;
-            log.context.probes().deleted(log.topicId, log.directory, offset);
-            retention.onStartMoved();
-        }
     }
 
     /**
@@ -332,29 +263,7 @@ public final class PartitionLog {
      * @return the number of segments that will be deleted
      */
     public int applyRetention() {
-        log.context.health().check();
-        // On a busy partition, records are queued at any time.
-        write();
-        int expired = find(() -> retention.countExpired(log.context.clock().epochMillis()));
-        // Without room for a roll, the active segment expires at the next check.
-        expired -= expired == log.segments.size() && !log.context.rolls().hasRoom() ? 1 : 0;
-        if (expired == 0 || !appender.isQueueEmpty() || !isAppendable() || log.missingFrom >= 0) {
-            return 0;
-        }
-        try {
-            if (expired == log.segments.size()) {
-                appender.roll(log.logEndOffset);
-            }
-            long newStart = log.segments.get(expired).baseOffset();
-            if (newStart > log.logStartOffset) {
-                moveStartTo(newStart);
-            } else {
-                retention.onStartMoved();
-            }
-        } catch (DiskException e) {
-            throw log.context.health().fail("applying retention to " + log.directory, e);
-        }
-        return expired;
+        return storage.retention.apply();
     }
 
     /** Removes idempotent producers that have been idle for {@code producer.id.expiration.ms}. */
@@ -364,7 +273,7 @@ public final class PartitionLog {
 
     /** Flushes the log as it is now, and then notifies the listener. Requests during a flush share the next one. */
     public void requestForce() {
-        flushes.request();
+        storage.flushes.request();
     }
 
     /**
@@ -372,39 +281,12 @@ public final class PartitionLog {
      * directory goes offline meanwhile, {@code done} is not called.
      */
     public void closeCleanly(Runnable done) {
-        log.context.health().check();
-        if (!isAppendable()) {
-            closeWhenAppendable = done;
-            return;
-        }
-        write();
-        try {
-            log.segments.active().seal();
-        } catch (DiskException e) {
-            throw log.context.health().fail("closing " + log.directory, e);
-        }
-        flushes.onSealed(log.segments.active());
-        flushes.snapshotAt(log.logEndOffset);
-        flushes.close(() -> {
-            close();
-            done.run();
-        });
+        storage.closeCleanly(done);
     }
 
     /** Closes the files without a flush: the partition is deleted or its directory is offline. */
     public void close() {
-        if (log.closed) {
-            return;
-        }
-        log.closed = true;
-        appender.dropQueued();
-        flushes.stop();
-        truncation.stop();
-        if (log.compaction != null) {
-            log.compaction.stop();
-        }
-        deletes.stop();
-        log.segments.all().forEach(Segment::close);
+        storage.close();
     }
 
     /** Replaces the configuration. */
@@ -457,7 +339,7 @@ public final class PartitionLog {
 
     /** The offset after the last queued record. */
     public long queuedEndOffset() {
-        return appender.queuedEndOffset();
+        return storage.appender.queuedEndOffset();
     }
 
     /** Records below this offset survive a power failure. */
@@ -477,7 +359,7 @@ public final class PartitionLog {
     public void beginEpoch(int leaderEpoch) {
         log.missingFrom = LogState.NOTHING_MISSING;
         if (log.epochs.assign(leaderEpoch, log.logEndOffset)) {
-            appender.beginEpoch(leaderEpoch);
+            storage.appender.beginEpoch(leaderEpoch);
         }
         log.context.probes().leads(log.topicId, log.directory, leaderEpoch);
     }
@@ -527,7 +409,7 @@ public final class PartitionLog {
         try {
             log.topicId = id;
             PartitionMetadata.write(log.context.disk(), log.directory, id);
-            flushes.onCreated();
+            storage.flushes.onCreated();
         } catch (DiskException e) {
             throw log.context.health().fail("writing the topic id of " + log.directory, e);
         }
@@ -549,7 +431,7 @@ public final class PartitionLog {
     }
 
     LogReader reader() {
-        return reader;
+        return storage.reader;
     }
 
     /** Whether the log was closed. */
@@ -557,34 +439,61 @@ public final class PartitionLog {
         return log.closed;
     }
 
+    /** Whether the log's directory is online. */
+    public boolean isOnline() {
+        return log.context.health().isOnline();
+    }
+
+    /** Whether the log may have fewer records than it had, and the controller may not know that yet. */
+    public boolean isIncomplete() {
+        return log.incomplete;
+    }
+
+    /** Marks the log as {@linkplain #isIncomplete incomplete}, in memory only. */
+    public void markIncomplete() {
+        log.incomplete = true;
+    }
+
+    /** Clears {@link #isIncomplete} and removes its marker file. A failure takes the directory offline. */
+    public void clearIncomplete() {
+        storage.flushes.clearIncomplete();
+    }
+
+    /** The number of committed offsets that truncations have set aside since the start. */
+    public long setAsideCommittedRecords() {
+        return log.setAsideCommittedRecords;
+    }
+
+    /** The offsets for the directory's checkpoints. */
+    public LogOffsets checkpointedOffsets() {
+        return log.checkpointedOffsets();
+    }
+
+    /** The high watermark of {@link #checkpointedOffsets}. */
+    public long checkpointedHighWatermark() {
+        return log.checkpointedHighWatermark();
+    }
+
     /**
-     * Replaces segments by the compacted one that was made from them.
+     * Lowers the log's offset in the cleaner checkpoint to the end of its compacted part, if it is higher. Earlier
+     * truncations must be durable.
      *
-     * @param compactedBelow the end of the compacted range
+     * @return false if nothing is written; then {@code done} is not called
      */
-    public void replaceSegments(List<Segment> replaced, Segment compacted, long compactedBelow) {
-        int number = log.segments.floor(replaced.get(0).baseOffset());
-        Invariant.check(number >= 0 && number + replaced.size() < log.segments.size()
-                        && log.segments.all().subList(number, number + replaced.size()).equals(replaced),
-                "log-cleaning-pinned", log.partition,
-                "the segments that are compacted stay, and the active one is not among them");
-        log.segments.replace(number, replaced.size(), compacted);
-        log.compactedBelow = Math.max(log.compactedBelow, compactedBelow);
-        replaced.forEach(retention::remove);
+    public boolean lowerCleanedOffset(DiskDone done) {
+        return log.lowerCleanedOffset(done);
     }
 
-    /** Resumes retention after the end of a compaction. */
-    public void resumeRetention() {
-        retention.resume();
+    /** The log as the cleaner sees it. Valid until the log moves to another directory. */
+    public CompactableLog forCompaction() {
+        return storage.compactable;
     }
 
-    /** Tracks the unflushed parts of the log; for recovery. */
-    public FlushTracker flushes() {
-        return flushes;
+    FlushTracker flushes() {
+        return storage.flushes;
     }
 
-    /** The log's state, for its recovery and compaction. */
-    public LogState state() {
+    LogState state() {
         return log;
     }
 }

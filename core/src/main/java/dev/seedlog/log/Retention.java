@@ -19,19 +19,59 @@ final class Retention {
 
     private final LogState log;
     private final FlushTracker flushes;
+    private final LogAppender appender;
     private final DelayedDeletes deletes;
     private final BooleanSupplier truncating;
     private boolean awaitingFlush;
 
-    Retention(LogState log, FlushTracker flushes, DelayedDeletes deletes, BooleanSupplier truncating) {
+    Retention(LogState log, FlushTracker flushes, LogAppender appender, DelayedDeletes deletes,
+              BooleanSupplier truncating) {
         this.log = log;
         this.flushes = flushes;
+        this.appender = appender;
         this.deletes = deletes;
         this.truncating = truncating;
     }
 
+    /** See {@link PartitionLog#applyRetention}. */
+    int apply() {
+        log.context.health().check();
+        // On a busy partition, records are queued at any time.
+        appender.write();
+        int expired = log.search(() -> countExpired(log.context.clock().epochMillis()));
+        // Without room for a roll, the active segment expires at the next check.
+        expired -= expired == log.segments.size() && !log.context.rolls().hasRoom() ? 1 : 0;
+        if (expired == 0 || !appender.isQueueEmpty() || truncating.getAsBoolean() || log.missingFrom >= 0) {
+            return 0;
+        }
+        try {
+            if (expired == log.segments.size()) {
+                appender.roll(log.logEndOffset);
+            }
+            long newStart = log.segments.get(expired).baseOffset();
+            if (newStart > log.logStartOffset) {
+                advanceStartTo(newStart);
+            } else {
+                onStartMoved();
+            }
+        } catch (DiskException e) {
+            throw log.context.health().fail("applying retention to " + log.directory, e);
+        }
+        return expired;
+    }
+
+    /** Advances the log start, if the offset is above it. The segments below it are deleted later. */
+    void advanceStartTo(long offset) {
+        if (offset > log.logStartOffset) {
+            log.missingFrom = LogState.NOTHING_MISSING;
+            log.logStartOffset = offset;
+            log.context.probes().deleted(log.topicId, log.directory, offset);
+            onStartMoved();
+        }
+    }
+
     /** The number of oldest segments that retention deletes. */
-    int countExpired(long nowMs) {
+    private int countExpired(long nowMs) {
         LogConfig config = log.config;
         int expired = 0;
         if (!config.deletes()) {
@@ -68,7 +108,7 @@ final class Retention {
     }
 
     /** The log start has moved: makes it durable, then deletes the segments below it. */
-    void onStartMoved() {
+    private void onStartMoved() {
         checkpoint(log.logStartOffset);
     }
 

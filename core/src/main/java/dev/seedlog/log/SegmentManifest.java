@@ -1,5 +1,6 @@
 package dev.seedlog.log;
 
+import dev.seedlog.env.Disk;
 import dev.seedlog.env.DiskDone;
 import dev.seedlog.log.file.CheckpointFile;
 import dev.seedlog.log.file.CheckpointText;
@@ -38,17 +39,17 @@ public final class SegmentManifest {
         this.log = log;
     }
 
-    /** Reads the file into {@link LogState#listedSegments}, and returns that. A corrupt file lists nothing. */
-    public static List<Long> load(LogState log) {
-        String path = log.directory + "/" + LogFileNames.SEGMENTS;
-        byte[] bytes = SmallFiles.read(log.context.disk(), path);
+    /** Reads the file in a partition's directory. A missing or corrupt file lists nothing. */
+    public static List<Long> read(Disk disk, String directory) {
+        String path = directory + "/" + LogFileNames.SEGMENTS;
+        byte[] bytes = SmallFiles.read(disk, path);
         try {
-            log.listedSegments = bytes == null ? List.of() : CheckpointText.decode(path, bytes, 1).stream()
+            return bytes == null ? List.of() : CheckpointText.decode(path, bytes, 1).stream()
                     .map(fields -> CheckpointText.number(path, fields[0])).toList();
         } catch (CorruptFileException e) {
             LOGGER.warn("{}; it is ignored", e.getMessage());
+            return List.of();
         }
-        return log.listedSegments;
     }
 
     /** A flush is complete that began when the segment at this offset was the active one. */
@@ -67,7 +68,7 @@ public final class SegmentManifest {
     }
 
     /** Unlists the segments that a compaction is about to replace, except the first one; see {@link #update}. */
-    public void unlistMerged(List<Segment> replaced, DiskDone done) {
+    void unlistMerged(List<Segment> replaced, DiskDone done) {
         merged = replaced.stream().skip(1).map(Segment::baseOffset).toList();
         update(done);
     }

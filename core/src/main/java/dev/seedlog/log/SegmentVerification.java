@@ -3,7 +3,9 @@ package dev.seedlog.log;
 import dev.seedlog.log.segment.BatchScan;
 import dev.seedlog.log.segment.BatchSearch;
 import dev.seedlog.log.segment.DamagedRange;
+import dev.seedlog.log.segment.LogContext;
 import dev.seedlog.log.segment.Segment;
+import dev.seedlog.log.segment.SegmentList;
 import dev.seedlog.record.RecordBatch;
 
 /**
@@ -17,7 +19,8 @@ public final class SegmentVerification {
     static final int SLICE_BYTES = 1_024 * 1_024;
     private static final long UNKNOWN = -1;
 
-    private final LogState log;
+    private final LogContext context;
+    private final DamagedRanges damage;
     private final Segment segment;
     private final int sizeBytes;
     private final long endOffset;
@@ -34,13 +37,15 @@ public final class SegmentVerification {
     private record Boundary(int position, long offset, int epoch) {
     }
 
-    private SegmentVerification(LogState log, Segment segment, int position, long lastSegmentEnd, long tornFromOffset) {
-        this.log = log;
+    private SegmentVerification(LogContext context, SegmentList segments, DamagedRanges damage, Segment segment,
+                                int position, long lastSegmentEnd, long tornFromOffset) {
+        this.context = context;
+        this.damage = damage;
         this.segment = segment;
         this.sizeBytes = segment.sizeBytes();
         this.tornFromOffset = tornFromOffset;
-        this.endOffset = log.segments.endOffset(log.segments.floor(segment.baseOffset()), lastSegmentEnd);
-        this.maxEndOffset = segment != log.segments.active() && endOffset <= tornFromOffset ? endOffset
+        this.endOffset = segments.endOffset(segments.floor(segment.baseOffset()), lastSegmentEnd);
+        this.maxEndOffset = segment != segments.active() && endOffset <= tornFromOffset ? endOffset
                 : segment.baseOffset() + Integer.MAX_VALUE + 1;
         this.valid = new Boundary(position, position == 0 ? segment.baseOffset() : UNKNOWN, -1);
     }
@@ -48,8 +53,8 @@ public final class SegmentVerification {
     /** Verifies a segment of a loaded log, from the batch before {@code offset} on. */
     static SegmentVerification from(LogState log, Segment segment, long offset) {
         int position = offset <= segment.baseOffset() ? 0 : segment.positionBefore(offset - 1);
-        SegmentVerification verification =
-                new SegmentVerification(log, segment, position, log.logEndOffset, Long.MAX_VALUE);
+        SegmentVerification verification = new SegmentVerification(log.context, log.segments, log.damage, segment,
+                position, log.logEndOffset, Long.MAX_VALUE);
         // The files may still have truncated batches, whose epochs are forgotten.
         if (log.epochs.latestEpoch() >= 0 && !log.truncationDeferred) {
             verification.maxEpoch = log.epochs.latestEpoch();
@@ -63,9 +68,10 @@ public final class SegmentVerification {
      * @param flushedEndOffset the log has at least the records below this offset
      * @param tornFromOffset invalid bytes from this offset on may be a torn write: the verification ends at them
      */
-    public static SegmentVerification inRecovery(LogState log, Segment segment, long flushedEndOffset,
-                                                 long tornFromOffset) {
-        return new SegmentVerification(log, segment, 0, flushedEndOffset, tornFromOffset);
+    public static SegmentVerification inRecovery(LogContext context, LogContents contents, Segment segment,
+                                                 long flushedEndOffset, long tornFromOffset) {
+        return new SegmentVerification(context, contents.segments(), contents.damage(), segment, 0, flushedEndOffset,
+                tornFromOffset);
     }
 
     /** Does a part of the work; true if it is complete. */
@@ -144,7 +150,7 @@ public final class SegmentVerification {
 
     private void resumeAt(long position) {
         if (!tryResumeAt(position)) {
-            search = new BatchSearch(log.context.scan(), segment, (int) position + 1);
+            search = new BatchSearch(context.scan(), segment, (int) position + 1);
         }
     }
 
@@ -164,14 +170,14 @@ public final class SegmentVerification {
     }
 
     private boolean endRange(int position, long offset) {
-        log.damage.add(segment, new DamagedRange(valid.offset, offset, valid.position, position, problem));
+        damage.add(segment, new DamagedRange(valid.offset, offset, valid.position, position, problem));
         valid = new Boundary(position, offset, valid.epoch);
         validBeforeLast = null;
         return true;
     }
 
     private BatchScan scanFrom(long position) {
-        return log.context.scan().start(segment.file(), position, sizeBytes, BatchScan.SCAN_BYTES)
+        return context.scan().start(segment.file(), position, sizeBytes, BatchScan.SCAN_BYTES)
                 .skipping(segment.damage());
     }
 

@@ -11,6 +11,9 @@
  * <li>{@code directory}: log directories with their checkpoints and locks
  * </ul>
  *
+ * <p>Only this package sees the state of a log. Recovery returns a {@link dev.seedlog.log.RecoveredState}, and
+ * compaction works through a {@link dev.seedlog.log.CompactableLog}.
+ *
  * <p>No call blocks on the disk's flushes. Work that takes several steps is a stage and an {@code advance()} method.
  */
 package dev.seedlog.log;

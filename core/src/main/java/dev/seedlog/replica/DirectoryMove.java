@@ -226,7 +226,7 @@ final class DirectoryMove {
         source.add(copy.copy());
         target.add(replica.log());
         // The log may have been truncated since the move began.
-        replica.log().state().lowerCleanedOffset(failure -> {
+        replica.log().lowerCleanedOffset(failure -> {
             if (failure != null) {
                 target.health().fail("moving " + copy, failure);
             }

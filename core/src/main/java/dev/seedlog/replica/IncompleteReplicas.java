@@ -47,12 +47,12 @@ final class IncompleteReplicas {
     /** Tells the controller what it does not know of a replica with a log. Returns whether it may lead or follow. */
     boolean update(Replica replica, PartitionImage partition) {
         PartitionLog log = replica.log();
-        if (log.state().incomplete && mustReport(partition)) {
+        if (log.isIncomplete() && mustReport(partition)) {
             report(replica, "its log lacks records that it had");
             return false;
         }
-        log.flushes().clearIncomplete();
-        if (partition.needsUncleanRecovery() && log.state().context.health().isOnline()) {
+        log.clearIncomplete();
+        if (partition.needsUncleanRecovery() && log.isOnline()) {
             reports.repeatLogEnd(replica.id(), replica.assignedDirectory(), new ReplicaLogEnd(partition.leaderEpoch(),
                     log.leaderEpochs().epochOf(log.logEndOffset() - 1), log.logEndOffset()));
         } else {

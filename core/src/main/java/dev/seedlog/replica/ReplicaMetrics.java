@@ -105,7 +105,7 @@ public final class ReplicaMetrics {
             offline += count(replica.unavailable() == ErrorCode.KAFKA_STORAGE_ERROR);
             if (replica.log() != null) {
                 producerIds += replica.log().producers().size();
-                setAsideRecords += replica.log().state().setAsideCommittedRecords;
+                setAsideRecords += replica.log().setAsideCommittedRecords();
             }
             if (isr != null) {
                 leaders++;

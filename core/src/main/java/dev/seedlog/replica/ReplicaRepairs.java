@@ -142,7 +142,7 @@ public final class ReplicaRepairs implements DamageListener {
     }
 
     private static boolean isUsable(PartitionLog log) {
-        return !log.isClosed() && log.state().context.health().isOnline();
+        return !log.isClosed() && log.isOnline();
     }
 
     private void resign(Replica replica, Repair repair, boolean truncates) {

@@ -470,11 +470,7 @@ public final class Replicas implements PartitionLog.Listener, BrokerRegistration
                 }
             }
             if (log != null) {
-                // The assigned directory is gone, so this log may be what a move to it has left behind.
-                log.state().incomplete |= directories.isGone(assigned);
-                for (PartitionLog former : recovered.takeFormer(name)) {
-                    directories.setAside(former, StrayReason.MOVED);
-                }
+                adopt(log, name, assigned);
             }
             if (log == null) {
                 log = create(replica, name, partition, copy);
@@ -486,7 +482,7 @@ public final class Replicas implements PartitionLog.Listener, BrokerRegistration
                 return;
             }
             boolean isMoving = copy != null && !copy.isClosed();
-            if (isMoving && log.state().incomplete && copy.logEndOffset() > log.logEndOffset()) {
+            if (isMoving && log.isIncomplete() && copy.logEndOffset() > log.logEndOffset()) {
                 directories.setAside(copy, StrayReason.UNFINISHED_COPY);
                 isMoving = false;
             }
@@ -505,6 +501,17 @@ public final class Replicas implements PartitionLog.Listener, BrokerRegistration
             if (replica.log() == null) {
                 unusable(replica);
             }
+        }
+    }
+
+    /** Takes a log that was found on disk, and sets aside the logs that its earlier moves have left behind. */
+    private void adopt(PartitionLog log, TopicPartition name, Uuid assigned) {
+        if (directories.isGone(assigned)) {
+            // This log may be what a move to the assigned directory has left behind.
+            log.markIncomplete();
+        }
+        for (PartitionLog former : recovered.takeFormer(name)) {
+            directories.setAside(former, StrayReason.MOVED);
         }
     }
 

@@ -1,7 +1,7 @@
 package dev.seedlog.log.compaction;
 
 import dev.seedlog.base.BufferSlice;
-import dev.seedlog.log.LogState;
+import dev.seedlog.log.CompactableLog;
 import dev.seedlog.log.producer.ProducerEntry;
 import dev.seedlog.log.producer.ProducerStates;
 import dev.seedlog.record.BatchBuilder;
@@ -83,15 +83,15 @@ final class BatchFilter {
      * @param mappedEnd records from this offset on are not in the map, and are kept
      * @param rangeEnd the end of the whole compaction
      */
-    void begin(LogState log, long mappedEnd, long rangeEnd) {
+    void begin(CompactableLog log, long mappedEnd, long rangeEnd) {
         builder = new BatchBuilder(codecs, CompressionLevels.DEFAULT);
         step = Step.NONE;
-        producers = log.producers;
+        producers = log.producers();
         previousLeaderEpoch = RecordBatch.NO_LEADER_EPOCH;
         mappedEndOffset = mappedEnd;
         rangeEndOffset = rangeEnd;
-        nowMs = log.context.clock().epochMillis();
-        deleteRetentionMs = log.config.compaction().deleteRetentionMs();
+        nowMs = log.context().clock().epochMillis();
+        deleteRetentionMs = log.config().compaction().deleteRetentionMs();
     }
 
     /** Releases the memory of rewritten batches, until the next {@link #begin}. */

@@ -1,6 +1,6 @@
 package dev.seedlog.log.compaction;
 
-import dev.seedlog.log.LogState;
+import dev.seedlog.log.CompactableLog;
 import dev.seedlog.log.config.CompactionConfig;
 import dev.seedlog.log.file.CleanerCheckpoints;
 import dev.seedlog.log.segment.Segment;
@@ -23,15 +23,13 @@ record CleanableRange(long firstDirtyOffset, long endOffset, long cleanBytes, lo
      *
      * @param cleanedUpTo the offset in the cleaner checkpoint, or {@link CleanerCheckpoints#NEVER}
      */
-    static CleanableRange of(LogState log, long cleanedUpTo, long nowMs) {
-        boolean usable = cleanedUpTo >= log.logStartOffset && cleanedUpTo <= log.logEndOffset;
-        long firstDirty = usable ? cleanedUpTo : log.logStartOffset;
-        List<Segment> segments = log.segments.all();
+    static CleanableRange of(CompactableLog log, long cleanedUpTo, long nowMs) {
+        long firstDirty = log.isInRange(cleanedUpTo) ? cleanedUpTo : log.logStartOffset();
+        List<Segment> segments = log.segments();
         int active = segments.size() - 1;
-        long limit = Math.min(Math.min(log.lastStableOffset(), log.recoveryPoint),
-                segments.get(active).baseOffset());
-        CompactionConfig config = log.config.compaction();
-        int firstDirtySegment = Math.max(0, log.segments.floor(firstDirty));
+        long limit = Math.min(log.cleanableEndOffset(), segments.get(active).baseOffset());
+        CompactionConfig config = log.config().compaction();
+        int firstDirtySegment = log.segmentNumberOf(firstDirty);
         long oldestDirtyMs = Long.MAX_VALUE;
         for (int number = firstDirtySegment; number < active; number++) {
             Segment segment = segments.get(number);
@@ -42,7 +40,7 @@ record CleanableRange(long firstDirtyOffset, long endOffset, long cleanBytes, lo
             oldestDirtyMs = firstMs > 0 ? Math.min(oldestDirtyMs, firstMs) : oldestDirtyMs;
         }
         // Segments are compacted as a whole.
-        int end = Math.max(0, log.segments.floor(limit));
+        int end = log.segmentNumberOf(limit);
         long endOffset = segments.get(end).baseOffset();
         long clean = 0;
         long dirty = 0;

@@ -5,7 +5,7 @@ import dev.seedlog.env.Clock;
 import dev.seedlog.env.DiskException;
 import dev.seedlog.env.ShardEnv;
 import dev.seedlog.env.Timer;
-import dev.seedlog.log.LogState;
+import dev.seedlog.log.CompactableLog;
 import dev.seedlog.log.PartitionLog;
 import dev.seedlog.log.config.CleanerConfig;
 import dev.seedlog.log.file.LogDirectoryOffline;
@@ -36,6 +36,7 @@ public final class LogCleaner {
     /** The logs that cannot be compacted, with the size of their dirty part. */
     private final Map<PartitionLog, Long> uncleanable = new LinkedHashMap<>();
     private LogCompaction current;
+    private PartitionLog currentLog;
     private boolean stopped = true;
 
     /**
@@ -99,7 +100,7 @@ public final class LogCleaner {
         try {
             more = current.advance();
         } catch (LogDirectoryOffline e) {
-            LOGGER.debug("{} is not compacted: {}", current.owner().partition(), e.getMessage());
+            LOGGER.debug("{} is not compacted: {}", currentLog.partition(), e.getMessage());
         }
         long workedBytes = current.takeWorkedBytes();
         metrics.worked(workedBytes);
@@ -119,15 +120,16 @@ public final class LogCleaner {
 
     private void noteEnd() {
         if (current.failure() != null) {
-            LOGGER.warn("{} is not compacted any more: {}", current.owner().directory(),
+            LOGGER.warn("{} is not compacted any more: {}", currentLog.directory(),
                     current.failure().getMessage());
-            uncleanable.put(current.owner(), current.dirtyBytes());
+            uncleanable.put(currentLog, current.dirtyBytes());
         }
         boolean done = current.isDone();
         if (done) {
             metrics.ended();
         }
         current = null;
+        currentLog = null;
         if (done) {
             timer.startIn(0);
         } else {
@@ -157,20 +159,21 @@ public final class LogCleaner {
         }
         if (dirtiest != null) {
             metrics.begin();
-            current = new LogCompaction(dirtiest, chosen, tools);
+            currentLog = dirtiest;
+            current = new LogCompaction(dirtiest.forCompaction(), chosen, tools);
         }
         return dirtiest != null;
     }
 
     private boolean isCleanable(PartitionLog log) {
-        return log.config().compacts() && !log.isClosed() && log.isAppendable() && log.state().compaction == null
-                && !uncleanable.containsKey(log) && log.state().context.health().isOnline()
-                && !hasSegmentsBelowStart(log.state()) && log.damage().isEmpty();
+        return log.config().compacts() && !log.isClosed() && log.isAppendable() && !log.forCompaction().isCompacting()
+                && !uncleanable.containsKey(log) && log.isOnline()
+                && !hasSegmentsBelowStart(log.forCompaction()) && log.damage().isEmpty();
     }
 
     /** Whether retention still has to delete segments. It cannot do that during a compaction. */
-    private static boolean hasSegmentsBelowStart(LogState log) {
-        return log.segments.floor(log.logStartOffset) > 0;
+    private static boolean hasSegmentsBelowStart(CompactableLog log) {
+        return log.segmentNumberOf(log.logStartOffset()) > 0;
     }
 
     /**
@@ -184,7 +187,7 @@ public final class LogCleaner {
             long bytes = 0;
             long partitions = 0;
             for (Map.Entry<PartitionLog, Long> log : uncleanable.entrySet()) {
-                if (log.getKey().state().context.health().directory().equals(directory)) {
+                if (log.getKey().forCompaction().context().health().directory().equals(directory)) {
                     bytes += log.getValue();
                     partitions++;
                 }
@@ -196,10 +199,10 @@ public final class LogCleaner {
     /** The cleanable range of a log; null if reading it fails, which takes the directory offline. */
     private CleanableRange rangeOf(PartitionLog log) {
         try {
-            long cleanedUpTo = log.state().context.checkpoints().cleanedUpTo(log.partition());
-            return CleanableRange.of(log.state(), cleanedUpTo, clock.epochMillis());
+            long cleanedUpTo = log.forCompaction().context().checkpoints().cleanedUpTo(log.partition());
+            return CleanableRange.of(log.forCompaction(), cleanedUpTo, clock.epochMillis());
         } catch (DiskException e) {
-            log.state().context.health().fail("reading " + log.directory(), e);
+            log.forCompaction().context().health().fail("reading " + log.directory(), e);
             return null;
         }
     }

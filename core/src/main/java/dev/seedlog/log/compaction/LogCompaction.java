@@ -3,9 +3,8 @@ package dev.seedlog.log.compaction;
 import dev.seedlog.base.BufferSlice;
 import dev.seedlog.env.DiskException;
 import dev.seedlog.env.FileRegion;
-import dev.seedlog.log.LogState;
+import dev.seedlog.log.CompactableLog;
 import dev.seedlog.log.OngoingCompaction;
-import dev.seedlog.log.PartitionLog;
 import dev.seedlog.log.file.CorruptFileException;
 import dev.seedlog.log.file.LogDirectoryOffline;
 import dev.seedlog.log.segment.Segment;
@@ -47,8 +46,7 @@ final class LogCompaction implements OngoingCompaction {
 
     private static final int PREFETCHED_BYTES = 1024 * 1024;
 
-    private final PartitionLog owner;
-    private final LogState log;
+    private final CompactableLog log;
     private final CleanerTools tools;
     private final CleanableRange range;
     private final List<Segment> segments = new ArrayList<>();
@@ -75,22 +73,21 @@ final class LogCompaction implements OngoingCompaction {
     private long workedBytes;
     private long sizeBefore;
 
-    LogCompaction(PartitionLog owner, CleanableRange range, CleanerTools tools) {
-        this.owner = owner;
-        this.log = owner.state();
+    LogCompaction(CompactableLog log, CleanableRange range, CleanerTools tools) {
+        this.log = log;
         this.range = range;
         this.tools = tools;
-        for (Segment segment : log.segments.all()) {
+        for (Segment segment : log.segments()) {
             if (segment.baseOffset() < range.endOffset()) {
                 segments.add(segment);
             }
         }
         this.mappedEndOffset = range.firstDirtyOffset();
-        this.segmentNumber = Math.max(0, log.segments.floor(range.firstDirtyOffset()));
-        this.sizeBefore = log.segments.sizeBytes();
+        this.segmentNumber = log.segmentNumberOf(range.firstDirtyOffset());
+        this.sizeBefore = logSizeBytes();
         tools.keys().begin(range.endOffset() - range.firstDirtyOffset(), tools.settings().keyMapBytes(),
                 tools.settings().keyMapLoadFactor());
-        log.compaction = this;
+        log.beginCompaction(this);
     }
 
     /**
@@ -100,7 +97,7 @@ final class LogCompaction implements OngoingCompaction {
      */
     boolean advance() {
         try {
-            log.context.health().check();
+            log.context().health().check();
             return switch (stage) {
                 case MAPPING -> map();
                 case COPYING -> copy();
@@ -110,18 +107,18 @@ final class LogCompaction implements OngoingCompaction {
         } catch (DiskException e) {
             if (e.kind() == DiskException.Kind.NO_SPACE && stage == Stage.COPYING) {
                 // The log is unchanged, and there may be enough space the next time.
-                LOGGER.warn("{} is not compacted: {}", log.directory, e.getMessage());
+                LOGGER.warn("{} is not compacted: {}", log.directory(), e.getMessage());
                 abandon();
                 return false;
             }
             end(Stage.ABANDONED);
-            throw log.context.health().fail("compacting " + log.directory, e);
+            throw log.context().health().fail("compacting " + log.directory(), e);
         } catch (LogDirectoryOffline e) {
             end(Stage.ABANDONED);
             throw e;
         } catch (CorruptFileException | BadBatchException e) {
             if (warmSegment != null) {
-                log.damage.suspect(warmSegment.baseOffset(), warmSegment.sizeBytes());
+                log.suspect(warmSegment);
             }
             failure = e;
             abandon();
@@ -140,7 +137,7 @@ final class LogCompaction implements OngoingCompaction {
             position = segment.offsetIndex().lookup(range.firstDirtyOffset());
             // Reading begins at the first dirty offset, so markers before it do not end anything here.
             long from = Math.max(segment.baseOffset(), range.firstDirtyOffset());
-            transactions.add(owner.abortedTransactions(from, endOf(segmentNumber)));
+            transactions.add(log.abortedTransactions(from, endOf(segmentNumber)));
         }
         if (position == segment.sizeBytes()) {
             mappedEndOffset = Math.max(mappedEndOffset, endOf(segmentNumber));
@@ -226,7 +223,7 @@ final class LogCompaction implements OngoingCompaction {
         while (reader.hasNext() && KeyHash.work(reader) - before < tools.sliceWork()) {
             if (tools.hash().hashPiece(reader) && reader.hasKey() && reader.offset() >= range.firstDirtyOffset()
                     && !tools.keys().put(tools.hash(), reader.offset())) {
-                log.context.probes().hit("log.cleaner.map-full");
+                log.context().probes().hit("log.cleaner.map-full");
                 segmentNumber = segments.size();
                 chunk = null;
                 isInBatch = false;
@@ -266,7 +263,7 @@ final class LogCompaction implements OngoingCompaction {
             bytes += segment.sizeBytes();
             indexBytes += segment.indexSizeBytes();
             List<Segment> last = all.isEmpty() ? null : all.get(all.size() - 1);
-            if (last == null || bytes > log.config.segmentBytes() || indexBytes > log.config.segmentIndexBytes()
+            if (last == null || bytes > log.config().segmentBytes() || indexBytes > log.config().segmentIndexBytes()
                     || endOf(number) - 1 - last.get(0).baseOffset() > Integer.MAX_VALUE) {
                 last = new ArrayList<>();
                 all.add(last);
@@ -282,8 +279,8 @@ final class LogCompaction implements OngoingCompaction {
         group = groups.remove(0);
         segmentNumber = 0;
         segmentBegun = false;
-        output = new CleanedSegment(Segment.createCleaned(log.context, log.directory, group.get(0).baseOffset(),
-                log.config), log.config.indexIntervalBytes());
+        output = new CleanedSegment(Segment.createCleaned(log.context(), log.directory(), group.get(0).baseOffset(),
+                log.config()), log.config().indexIntervalBytes());
     }
 
     private boolean copy() {
@@ -291,7 +288,7 @@ final class LogCompaction implements OngoingCompaction {
             output.flush();
             output.segment().seal();
             output.segment().inheritAge(group.get(group.size() - 1));
-            swap = new SegmentSwap(owner, group, output.segment(), range.endOffset(), tools::wake);
+            swap = new SegmentSwap(log, group, output.segment(), range.endOffset(), tools::wake);
             stage = Stage.SWAPPING;
             swap.begin(group.get(0) == segments.get(0));
             return false;
@@ -302,7 +299,7 @@ final class LogCompaction implements OngoingCompaction {
             position = 0;
             long end = segmentNumber + 1 < group.size() ? group.get(segmentNumber + 1).baseOffset()
                     : groups.isEmpty() ? range.endOffset() : groups.get(0).get(0).baseOffset();
-            transactions.add(owner.abortedTransactions(segment.baseOffset(), end));
+            transactions.add(log.abortedTransactions(segment.baseOffset(), end));
         }
         if (position == segment.sizeBytes()) {
             segmentNumber++;
@@ -350,10 +347,10 @@ final class LogCompaction implements OngoingCompaction {
             beginGroup();
             return true;
         }
-        LOGGER.debug("compacted {} up to offset {}: {} bytes, {} before", log.directory, mappedEndOffset,
-                log.segments.sizeBytes(), sizeBefore);
+        LOGGER.debug("compacted {} up to offset {}: {} bytes, {} before", log.directory(), mappedEndOffset,
+                logSizeBytes(), sizeBefore);
         stage = Stage.RECORDING;
-        log.context.checkpoints().cleaned(log.partition, mappedEndOffset, this::onRecorded);
+        log.context().checkpoints().cleaned(log.partition(), mappedEndOffset, this::onRecorded);
         return false;
     }
 
@@ -363,21 +360,21 @@ final class LogCompaction implements OngoingCompaction {
         }
         end(Stage.DONE);
         if (problem != null) {
-            log.context.health().fail("writing a checkpoint", problem);
+            log.context().health().fail("writing a checkpoint", problem);
         }
         tools.wake();
     }
 
     private void end(Stage last) {
         stage = last;
-        log.compaction = null;
+        log.endCompaction();
         tools.release();
         try {
-            if (last != Stage.STOPPED && log.context.health().isOnline() && owner.isAppendable()) {
-                owner.resumeRetention();
+            if (last != Stage.STOPPED && log.context().health().isOnline() && !log.isTruncating()) {
+                log.resumeRetention();
             }
         } catch (LogDirectoryOffline e) {
-            LOGGER.debug("{} is offline; its listener was notified", log.directory);
+            LOGGER.debug("{} is offline; its listener was notified", log.directory());
         }
     }
 
@@ -400,7 +397,7 @@ final class LogCompaction implements OngoingCompaction {
                 unfinished.delete();
             }
         } catch (DiskException e) {
-            log.context.health().fail("compacting " + log.directory, e);
+            log.context().health().fail("compacting " + log.directory(), e);
         }
         tools.wake();
     }
@@ -455,12 +452,12 @@ final class LogCompaction implements OngoingCompaction {
         return range.dirtyBytes();
     }
 
-    PartitionLog owner() {
-        return owner;
+    private long logSizeBytes() {
+        return log.segments().stream().mapToLong(Segment::sizeBytes).sum();
     }
 
     @Override
     public String toString() {
-        return "compaction of " + log.directory + ", " + stage + (swap == null ? "" : " " + swap);
+        return "compaction of " + log.directory() + ", " + stage + (swap == null ? "" : " " + swap);
     }
 }

@@ -2,8 +2,7 @@ package dev.seedlog.log.compaction;
 
 import dev.seedlog.env.DiskException;
 import dev.seedlog.env.DiskFile;
-import dev.seedlog.log.LogState;
-import dev.seedlog.log.PartitionLog;
+import dev.seedlog.log.CompactableLog;
 import dev.seedlog.log.file.LogFileNames;
 import dev.seedlog.log.segment.Segment;
 import java.util.ArrayList;
@@ -32,8 +31,7 @@ final class SegmentSwap {
         DONE
     }
 
-    private final PartitionLog owner;
-    private final LogState log;
+    private final CompactableLog log;
     private final List<Segment> replaced;
     private final Segment cleaned;
     private final long endOffset;
@@ -47,9 +45,8 @@ final class SegmentSwap {
      * @param endOffset the end of the compacted range
      * @param onForced called in a later turn, whenever {@link #advance} can continue
      */
-    SegmentSwap(PartitionLog owner, List<Segment> replaced, Segment cleaned, long endOffset, Runnable onForced) {
-        this.owner = owner;
-        this.log = owner.state();
+    SegmentSwap(CompactableLog log, List<Segment> replaced, Segment cleaned, long endOffset, Runnable onForced) {
+        this.log = log;
         this.replaced = replaced;
         this.cleaned = cleaned;
         this.endOffset = endOffset;
@@ -68,27 +65,26 @@ final class SegmentSwap {
         files.add(cleaned.file());
         cleaned.addIndexFiles(files);
         forcing = files.size() + (first ? 3 : 2);
-        owner.flushes().manifest().unlistMerged(replaced, this::onOperation);
+        log.unlistMerged(replaced, this::onOperation);
         for (DiskFile file : files) {
             file.force((generation, end, failure) -> onOperation(failure));
         }
-        log.context.disk().forceDirectory(log.directory, this::onOperation);
+        log.context().disk().forceDirectory(log.directory(), this::onOperation);
         if (first) {
-            log.context.checkpoints().checkpoint(log.partition, log.checkpointedOffsets(),
-                    this::onOperation);
+            log.checkpoint(this::onOperation);
         }
     }
 
     private void forceDirectory(Stage next) {
         stage = next;
         forcing = 1;
-        log.context.disk().forceDirectory(log.directory, this::onOperation);
+        log.context().disk().forceDirectory(log.directory(), this::onOperation);
     }
 
     private void onOperation(DiskException failure) {
         // The partition may have been deleted meanwhile, and its directory renamed.
-        if (failure != null && !log.closed) {
-            log.context.health().fail("compacting " + log.directory, failure);
+        if (failure != null && !log.isClosed()) {
+            log.context().health().fail("compacting " + log.directory(), failure);
         }
         if (--forcing == 0 || failure != null) {
             onForced.run();
@@ -111,10 +107,10 @@ final class SegmentSwap {
                 forceDirectory(Stage.COMMITTING);
             }
             case COMMITTING -> {
-                if (!owner.isAppendable()) {
+                if (log.isTruncating()) {
                     return false;
                 }
-                owner.replaceSegments(replaced, cleaned, endOffset);
+                log.replaceSegments(replaced, cleaned, endOffset);
                 forceDirectory(Stage.RETIRING);
             }
             case RETIRING -> {
@@ -137,7 +133,7 @@ final class SegmentSwap {
 
     /** Whether the log still has the compacted segment: a truncation or retention may have removed it. */
     private boolean isInPlace() {
-        return log.segments.all().contains(cleaned);
+        return log.segments().contains(cleaned);
     }
 
     /** Whether the log still has the old segments. */

@@ -225,7 +225,7 @@ final class DirectoryOffsets {
 
     private SortedMap<TopicPartition, Long> offsets(ToLongFunction<LogOffsets> value) {
         for (PartitionLog log : logs.values()) {
-            reported.put(log.partition(), log.state().checkpointedOffsets());
+            reported.put(log.partition(), log.checkpointedOffsets());
         }
         SortedMap<TopicPartition, Long> offsets = new TreeMap<>();
         reported.forEach((partition, of) -> offsets.put(partition, value.applyAsLong(of)));
@@ -312,7 +312,7 @@ final class DirectoryOffsets {
     private long hashOfWatermarks() {
         long hash = logs.size();
         for (PartitionLog log : logs.values()) {
-            hash = 31 * hash + log.state().checkpointedHighWatermark();
+            hash = 31 * hash + log.checkpointedHighWatermark();
         }
         return hash;
     }

@@ -178,7 +178,7 @@ public final class DirectoryShare implements DirectoryCheckpoints, LogStore {
     private void report(Iterable<PartitionLog> which) {
         List<LogReport> reports = new ArrayList<>();
         for (PartitionLog log : which) {
-            LogOffsets now = log.state().checkpointedOffsets();
+            LogOffsets now = log.checkpointedOffsets();
             if (!now.equals(reported.put(log.partition(), now))) {
                 reports.add(new LogReport(log.partition(), now));
             }

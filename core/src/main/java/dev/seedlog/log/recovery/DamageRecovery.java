@@ -1,7 +1,6 @@
 package dev.seedlog.log.recovery;
 
 import dev.seedlog.env.DirectoryEntry;
-import dev.seedlog.log.LogState;
 import dev.seedlog.log.SegmentVerification;
 import dev.seedlog.log.file.CorruptFileException;
 import dev.seedlog.log.file.DamageMarker;
@@ -17,14 +16,14 @@ import java.util.List;
  */
 final class DamageRecovery {
 
-    private final LogState log;
+    private final LogDraft log;
     private final RecoveryHints hints;
     private final List<DamageMarker> markers = new ArrayList<>(0);
     private final List<Segment> verified = new ArrayList<>(0);
     private int examinedMarkers;
     private SegmentVerification verification;
 
-    DamageRecovery(LogState log, RecoveryHints hints) {
+    DamageRecovery(LogDraft log, RecoveryHints hints) {
         this.log = log;
         this.hints = hints;
     }
@@ -99,8 +98,8 @@ final class DamageRecovery {
             return false;
         }
         verified.add(segment);
-        verification = SegmentVerification.inRecovery(log, segment, Math.max(hints.recoveryPoint(), log.logEndOffset),
-                tornFromOffset());
+        verification = SegmentVerification.inRecovery(log.context, log.contents, segment,
+                Math.max(hints.recoveryPoint(), log.logEndOffset), tornFromOffset());
         return true;
     }
 

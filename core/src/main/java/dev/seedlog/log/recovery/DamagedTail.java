@@ -1,7 +1,6 @@
 package dev.seedlog.log.recovery;
 
 import dev.seedlog.env.DiskFile;
-import dev.seedlog.log.LogState;
 import dev.seedlog.log.file.LogFileNames;
 import dev.seedlog.log.segment.BatchSearch;
 import dev.seedlog.log.segment.Segment;
@@ -22,7 +21,7 @@ final class DamagedTail {
 
     private static final Logger LOGGER = LoggerFactory.getLogger(DamagedTail.class);
 
-    private final LogState log;
+    private final LogDraft log;
     private final String ending;
     private final List<Segment> searched = new ArrayList<>();
     private final List<Segment> kept = new ArrayList<>();
@@ -41,7 +40,7 @@ final class DamagedTail {
      * @param shared the segment that the log ends in, or null
      * @param sharedPosition the position of the log's end in its file
      */
-    DamagedTail(LogState log, int firstWhole, Segment shared, int sharedPosition) {
+    DamagedTail(LogDraft log, int firstWhole, Segment shared, int sharedPosition) {
         this.log = log;
         this.shared = shared;
         this.sharedPosition = sharedPosition;

@@ -1,14 +1,13 @@
 package dev.seedlog.log.recovery;
 
 import dev.seedlog.env.OpenMode;
-import dev.seedlog.log.LogState;
 import dev.seedlog.log.file.LogFileNames;
 import dev.seedlog.log.file.TruncationMarker;
 
 /**
  * Decides whether a recovered log has lost records. This must be stored durably before recovery changes the files that
  * show the loss. The broker then registers as one that lost data. If no power failure explains the loss, the log is
- * also {@linkplain LogState#incomplete incomplete}.
+ * also {@linkplain LogDraft#incomplete incomplete}.
  */
 final class MissingRecords {
 
@@ -70,7 +69,7 @@ final class MissingRecords {
     }
 
     /** Creates the marker of an incomplete log, if it is missing. Returns whether the directory must be flushed. */
-    boolean mark(LogState log) {
+    boolean mark(LogDraft log) {
         if (!incomplete || log.incomplete || log.isCopy() || log.partition.isMetadata()) {
             return false;
         }

@@ -1,6 +1,5 @@
 package dev.seedlog.log.recovery;
 
-import dev.seedlog.log.LogState;
 import dev.seedlog.log.SegmentManifest;
 import dev.seedlog.log.file.CorruptFileException;
 import java.util.TreeSet;
@@ -15,11 +14,11 @@ final class MissingSegments {
 
     private static final Logger LOGGER = LoggerFactory.getLogger(MissingSegments.class);
 
-    private final LogState log;
+    private final LogDraft log;
     private final MissingRecords missing;
     private final TreeSet<Long> expected = new TreeSet<>();
 
-    MissingSegments(LogState log, MissingRecords missing) {
+    MissingSegments(LogDraft log, MissingRecords missing) {
         this.log = log;
         this.missing = missing;
     }

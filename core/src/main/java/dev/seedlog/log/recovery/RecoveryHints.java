@@ -1,6 +1,5 @@
 package dev.seedlog.log.recovery;
 
-import dev.seedlog.log.LogState;
 import dev.seedlog.log.config.LogConfig;
 import dev.seedlog.log.producer.SnapshotFiles;
 import java.util.List;
@@ -63,7 +62,7 @@ public record RecoveryHints(long recoveryPoint, long logStartOffset, long highWa
     }
 
     /** The base offset of the first segment that recovery must check after a crash. */
-    long firstUntrusted(List<Long> baseOffsets, LogState log) {
+    long firstUntrusted(List<Long> baseOffsets, LogDraft log) {
         int number = 0;
         if (!log.epochs.entries().isEmpty() && maySkipFlushed(log.config)) {
             // The indexes of a segment that was rolled exactly at the recovery point may not be flushed.
@@ -82,7 +81,7 @@ public record RecoveryHints(long recoveryPoint, long logStartOffset, long highWa
      * earlier log of this name. But the copy of a log may end before the offset, which is that of the original. A power
      * failure may also have removed the end of a compacted part.
      */
-    long maybeCompactedBelow(LogState log) {
+    long maybeCompactedBelow(LogDraft log) {
         if (compactedBelow == NOT_KNOWN) {
             return log.config.compacts() ? log.highWatermark : 0;
         }

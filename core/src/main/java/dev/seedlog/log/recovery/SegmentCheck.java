@@ -1,6 +1,5 @@
 package dev.seedlog.log.recovery;
 
-import dev.seedlog.log.LogState;
 import dev.seedlog.log.segment.BatchScan;
 import dev.seedlog.log.segment.Segment;
 import dev.seedlog.record.RecordBatch;
@@ -15,7 +14,7 @@ final class SegmentCheck {
 
     private static final long SLICE_BYTES = 4 * 1_024 * 1_024;
 
-    private final LogState log;
+    private final LogDraft log;
     private final Segment segment;
     private long expectedOffset;
     private final boolean epochsUncertain;
@@ -32,7 +31,7 @@ final class SegmentCheck {
      * @param gapsBelow the offset below which compaction may have left gaps between segments
      * @param followsLost whether the gap before the segment is a lost segment
      */
-    SegmentCheck(LogState log, Segment segment, long expectedOffset, boolean epochsUncertain, long gapsBelow,
+    SegmentCheck(LogDraft log, Segment segment, long expectedOffset, boolean epochsUncertain, long gapsBelow,
                  boolean followsLost) {
         this.log = log;
         this.segment = segment;

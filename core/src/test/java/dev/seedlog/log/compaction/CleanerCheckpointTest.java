@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.base.Uuid;
 import dev.seedlog.log.Batches;
+import dev.seedlog.log.LogInternals;
 import dev.seedlog.log.LogWorld;
 import dev.seedlog.log.MemoryDisk;
 import dev.seedlog.log.PartitionLog;
@@ -135,7 +136,7 @@ class CleanerCheckpointTest {
         assertEquals(offset, copies.directory.cleanedUpTo(LogWorld.PARTITION));
         target.kill();
         copies.start();
-        assertEquals(2, copies.load().state().compactedBelow);
+        assertEquals(2, LogInternals.compactedBelow(copies.load()));
         assertEquals(offset, copies.directory.cleanedUpTo(LogWorld.PARTITION));
     }
 }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.env.RandomSource;
 import dev.seedlog.env.SeededRandom;
+import dev.seedlog.log.LogInternals;
 import dev.seedlog.log.LogWorld;
 import dev.seedlog.log.MemoryDisk;
 import dev.seedlog.log.compaction.CompactedLog.Entry;
@@ -151,7 +152,7 @@ final class CleaningRun {
         } catch (MemoryDisk.Killed e) {
             assertTrue(dies);
         }
-        totals.killedWhileCleaning += compacted.log.state().compaction == null ? 0 : 1;
+        totals.killedWhileCleaning += LogInternals.compaction(compacted.log) == null ? 0 : 1;
     }
 
     private void step() {
@@ -229,7 +230,8 @@ final class CleaningRun {
         totals.gone += written.size() - left;
         for (Entry expected : newest.values()) {
             if (expected.value() != null || found.containsKey(expected.key())) {
-                assertEquals(expected, found.get(expected.key()), () -> "newest of " + compacted.log.state().segments
+                assertEquals(expected, found.get(expected.key()),
+                        () -> "newest of " + LogInternals.segments(compacted.log)
                         .all());
             } else {
                 totals.tombstonesGone++;

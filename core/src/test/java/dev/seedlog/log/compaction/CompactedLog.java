@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.base.BufferSlice;
 import dev.seedlog.log.Batches;
+import dev.seedlog.log.LogInternals;
 import dev.seedlog.log.LogRead;
 import dev.seedlog.log.LogWorld;
 import dev.seedlog.log.MemoryDisk;
@@ -214,7 +215,8 @@ public final class CompactedLog {
         for (int i = 0; i < patienceTurns; i++) {
             turn();
         }
-        assertEquals(null, log.state().compaction, () -> "the cleaner does not end: " + log.state().compaction);
+        assertEquals(null, LogInternals.compaction(log),
+                () -> "the cleaner does not end: " + LogInternals.compaction(log));
     }
 
     /** All records of the log except fillers. */

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.github.luben.zstd.ZstdCompressCtx;
 import dev.seedlog.base.BufferSlice;
+import dev.seedlog.log.LogInternals;
 import dev.seedlog.record.BatchBuilder;
 import dev.seedlog.record.CodecInstances;
 import dev.seedlog.record.Codecs;
@@ -49,7 +50,7 @@ class HostileCompactionTest {
         compacted.world.nowMs += CompactedLog.BACKOFF_MS;
         compacted.turns(2);
         int turns = 0;
-        for (; compacted.log.state().compaction != null && turns < compacted.patienceTurns; turns++) {
+        for (; LogInternals.compaction(compacted.log) != null && turns < compacted.patienceTurns; turns++) {
             compacted.turn();
         }
 

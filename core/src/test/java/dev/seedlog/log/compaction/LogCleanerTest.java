@@ -13,6 +13,7 @@ import dev.seedlog.env.DiskException;
 import dev.seedlog.env.OpenMode;
 import dev.seedlog.env.contract.ObservedProgram;
 import dev.seedlog.log.EpochEntry;
+import dev.seedlog.log.LogInternals;
 import dev.seedlog.log.LogRead;
 import dev.seedlog.log.LogWorld;
 import dev.seedlog.log.MemoryDisk;
@@ -410,7 +411,7 @@ class LogCleanerTest {
         awaitCompaction();
         compacted.log.truncateFullyAndStartAt(100);
         compacted.turns(300);
-        assertNull(compacted.log.state().compaction);
+        assertNull(LogInternals.compaction(compacted.log));
         assertEquals(100, compacted.log.logEndOffset());
         compacted.put("a=3");
         assertEquals("[100:a=3]", entries());
@@ -424,7 +425,7 @@ class LogCleanerTest {
         }
         compacted.roll();
         compacted.clean();
-        List<Segment> segments = compacted.log.state().segments.all();
+        List<Segment> segments = LogInternals.segments(compacted.log).all();
         assertTrue(segments.size() > 5, segments.toString());
         for (Segment segment : segments.subList(1, segments.size())) {
             assertTrue(compacted.files().contains(String.format("%020d.snapshot", segment.baseOffset())),
@@ -434,7 +435,7 @@ class LogCleanerTest {
 
     private void awaitCompaction() {
         compacted.world.nowMs += CompactedLog.BACKOFF_MS + 1;
-        for (int i = 0; compacted.log.state().compaction == null; i++) {
+        for (int i = 0; LogInternals.compaction(compacted.log) == null; i++) {
             assertTrue(i < 100, "nothing is compacted");
             compacted.turn();
         }
@@ -452,7 +453,7 @@ class LogCleanerTest {
         assertTrue(compacted.log.applyRetention() > 0);
         assertTrue(compacted.log.logStartOffset() > 0);
         compacted.clean();
-        assertEquals(compacted.log.logStartOffset(), compacted.log.state().segments.first().baseOffset());
+        assertEquals(compacted.log.logStartOffset(), LogInternals.segments(compacted.log).first().baseOffset());
     }
 
     /** Each pass maps a few keys only, so the next one is due at once. */
@@ -465,9 +466,9 @@ class LogCleanerTest {
             compacted.put("k" + key + "=" + "x".repeat(100));
         }
         awaitCompaction();
-        OngoingCompaction first = compacted.log.state().compaction;
+        OngoingCompaction first = LogInternals.compaction(compacted.log);
         compacted.log.deleteRecordsBefore(90);
-        for (int i = 0; compacted.log.state().compaction == first; i++) {
+        for (int i = 0; LogInternals.compaction(compacted.log) == first; i++) {
             assertTrue(i < 1_000, "the compaction does not end");
             compacted.turn();
         }
@@ -475,9 +476,9 @@ class LogCleanerTest {
             compacted.world.nowMs++;
             compacted.world.timers.expire();
         }
-        assertNull(compacted.log.state().compaction, "the new log start is not durable yet");
+        assertNull(LogInternals.compaction(compacted.log), "the new log start is not durable yet");
         compacted.turns(5);
-        assertEquals(0, compacted.log.state().segments.floor(90));
+        assertEquals(0, LogInternals.segments(compacted.log).floor(90));
         awaitCompaction();
     }
 
@@ -490,7 +491,7 @@ class LogCleanerTest {
         compacted.roll();
         compacted.roll();
         compacted.clean();
-        assertFalse(compacted.log.state().segments.first().hasRecords());
+        assertFalse(LogInternals.segments(compacted.log).first().hasRecords());
         compacted.world.config = compacted.world.config.withCleanupPolicy(true, true).withRetention(60_000, -1);
         compacted.world.nowMs += 60_001;
         compacted.world.stop();

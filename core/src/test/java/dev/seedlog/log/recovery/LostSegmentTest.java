@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.seedlog.base.Uuid;
 import dev.seedlog.env.SeededRandom;
 import dev.seedlog.log.Batches;
+import dev.seedlog.log.LogInternals;
 import dev.seedlog.log.LogWorld;
 import dev.seedlog.log.MemoryDisk;
 import dev.seedlog.log.compaction.CompactedLog;
@@ -141,12 +142,12 @@ class LostSegmentTest {
     }
 
     private long baseOffset(int segment) {
-        return compacted.log.state().segments.get(segment).baseOffset();
+        return LogInternals.segments(compacted.log).get(segment).baseOffset();
     }
 
     private int gaps() {
         int gaps = 0;
-        SegmentList segments = compacted.log.state().segments;
+        SegmentList segments = LogInternals.segments(compacted.log);
         for (int number = 1; number < segments.size(); number++) {
             long end = segments.get(number - 1).readNextOffset();
             gaps += end >= 0 && end < segments.get(number).baseOffset() ? 1 : 0;

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import dev.seedlog.base.Uuid;
 import dev.seedlog.env.SeededRandom;
 import dev.seedlog.log.Batches;
+import dev.seedlog.log.LogInternals;
 import dev.seedlog.log.LogWorld;
 import dev.seedlog.log.MemoryDisk;
 import dev.seedlog.log.PartitionLog;
@@ -34,13 +35,13 @@ class ReturnedSegmentTest {
             world.turns(3);
         }
         long end = log.logEndOffset();
-        long second = log.state().segments.get(1).baseOffset();
-        long start = log.state().segments.get(2).baseOffset();
+        long second = LogInternals.segments(log).get(1).baseOffset();
+        long start = LogInternals.segments(log).get(2).baseOffset();
         byte[] returned = disk.content(file(log, 0, LogFileNames.LOG));
         log.highWatermark(end);
         log.deleteRecordsBefore(start);
         boolean[] durable = new boolean[1];
-        world.directory.checkpoint(log.partition(), log.state().checkpointedOffsets(), failure -> durable[0] = true);
+        world.directory.checkpoint(log.partition(), log.checkpointedOffsets(), failure -> durable[0] = true);
         world.turns(10);
         assertEquals(true, durable[0]);
         disk.cutPower(new SeededRandom(1));

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.log.Batches;
+import dev.seedlog.log.LogInternals;
 import dev.seedlog.log.LogWorld;
 import dev.seedlog.log.MemoryDisk;
 import dev.seedlog.log.PartitionLog;
@@ -38,11 +39,11 @@ class SegmentBudgetTest {
 
     @Test
     void aLogStopsRollingAtTheLimitUntilSegmentsAreDeleted() {
-        log.state().context.segments().addSegments(16_380);
+        LogInternals.context(log).segments().addSegments(16_380);
         appendWithRolls(10);
         assertEquals(4, log.segmentCount());
         world.turns(10);
-        log.state().segments.removeFirst().delete();
+        LogInternals.segments(log).removeFirst().delete();
         appendWithRolls(10);
         assertEquals(4, log.segmentCount());
     }

@@ -5,13 +5,13 @@ enum SingleFaultBug {
     /** A retried batch that is already in the log gets an error instead of its first response. */
     DUPLICATE_REFUSED(Mutant.DUPLICATE_REFUSED.bug()),
     /** Recovery keeps a torn end and appends after it. */
-    TORN_END_KEPT(Bug.in("log.recovery.LogRecovery", "cut/1", PlantedBugs.Nothing.class)),
+    TORN_END_KEPT(Bug.in("log.recovery.SegmentRecovery", "cut/1", PlantedBugs.Nothing.class)),
     /** A flush does not cover the names of new files and the topic id. */
     NAMES_NOT_FORCED(Bug.in("log.FlushTracker", "forceNewNames/1", PlantedBugs.Nothing.class)),
     /** Everything that a killed process has written is treated as flushed. */
     LEFTOVERS_BELIEVED(Bug.in("log.FlushTracker", "onLoadedAfterKill/0", PlantedBugs.Nothing.class)),
     /** Recovery deletes a log without its first segments if no checkpoint says that it was flushed. */
-    DROPPED_WITHOUT_BEGINNING(Bug.in("log.recovery.LogRecovery", "noteMissingBeginning/0",
+    DROPPED_WITHOUT_BEGINNING(Bug.in("log.recovery.LogListing", "noteMissingBeginning/0",
             PlantedBugs.DroppedWithoutBeginning.class)),
     /** After a clean shutdown, the log end offset is one too low. */
     LAST_RECORD_FORGOTTEN(Bug.in("log.segment.Segment", "readNextOffset/0", PlantedBugs.LastForgotten.class)),

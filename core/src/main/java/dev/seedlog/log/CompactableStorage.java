@@ -1,0 +1,135 @@
+package dev.seedlog.log;
+
+import dev.seedlog.base.Invariant;
+import dev.seedlog.base.TopicPartition;
+import dev.seedlog.env.DiskDone;
+import dev.seedlog.log.config.LogConfig;
+import dev.seedlog.log.producer.ProducerStates;
+import dev.seedlog.log.segment.AbortedTransaction;
+import dev.seedlog.log.segment.LogContext;
+import dev.seedlog.log.segment.Segment;
+import java.util.List;
+
+/** The cleaner's access to a {@link LogStorage}. */
+final class CompactableStorage implements CompactableLog {
+
+    private final LogStorage storage;
+    private final LogState log;
+
+    CompactableStorage(LogStorage storage) {
+        this.storage = storage;
+        this.log = storage.state;
+    }
+
+    @Override
+    public LogContext context() {
+        return log.context;
+    }
+
+    @Override
+    public TopicPartition partition() {
+        return log.partition;
+    }
+
+    @Override
+    public String directory() {
+        return log.directory;
+    }
+
+    @Override
+    public LogConfig config() {
+        return log.config;
+    }
+
+    @Override
+    public List<Segment> segments() {
+        return log.segments.all();
+    }
+
+    @Override
+    public int segmentNumberOf(long offset) {
+        return Math.max(0, log.segments.floor(offset));
+    }
+
+    @Override
+    public boolean isInRange(long offset) {
+        return offset >= log.logStartOffset && offset <= log.logEndOffset;
+    }
+
+    @Override
+    public long logStartOffset() {
+        return log.logStartOffset;
+    }
+
+    @Override
+    public long cleanableEndOffset() {
+        return Math.min(log.lastStableOffset(), log.recoveryPoint);
+    }
+
+    @Override
+    public ProducerStates producers() {
+        return log.producers;
+    }
+
+    @Override
+    public List<AbortedTransaction> abortedTransactions(long fromOffset, long upperBound) {
+        return log.search(() -> storage.reader.abortedTransactions(fromOffset, upperBound));
+    }
+
+    @Override
+    public void suspect(Segment segment) {
+        log.damage.suspect(segment.baseOffset(), segment.sizeBytes());
+    }
+
+    @Override
+    public boolean isTruncating() {
+        return !storage.isAppendable();
+    }
+
+    @Override
+    public boolean isClosed() {
+        return log.closed;
+    }
+
+    @Override
+    public boolean isCompacting() {
+        return log.compaction != null;
+    }
+
+    @Override
+    public void beginCompaction(OngoingCompaction compaction) {
+        log.compaction = compaction;
+    }
+
+    @Override
+    public void unlistMerged(List<Segment> replaced, DiskDone done) {
+        storage.flushes.manifest().unlistMerged(replaced, done);
+    }
+
+    @Override
+    public void checkpoint(DiskDone done) {
+        log.context.checkpoints().checkpoint(log.partition, log.checkpointedOffsets(), done);
+    }
+
+    @Override
+    public void replaceSegments(List<Segment> replaced, Segment compacted, long compactedBelow) {
+        int number = log.segments.floor(replaced.get(0).baseOffset());
+        Invariant.check(number >= 0 && number + replaced.size() < log.segments.size()
+                        && log.segments.all().subList(number, number + replaced.size()).equals(replaced),
+                "log-cleaning-pinned", log.partition,
+                "the segments that are compacted stay, and the active one is not among them");
+        log.segments.replace(number, replaced.size(), compacted);
+        log.compactedBelow = Math.max(log.compactedBelow, compactedBelow);
+        replaced.forEach(storage.retention::remove);
+    }
+
+    @Override
+    public void endCompaction() {
+        log.compaction = null;
+    }
+
+    @Override
+    public void resumeRetention() {
+        storage.retention.resume();
+    }
+}

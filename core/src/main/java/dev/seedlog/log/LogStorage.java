@@ -1,0 +1,100 @@
+package dev.seedlog.log;
+
+import dev.seedlog.env.DiskException;
+import dev.seedlog.log.file.LogDirectoryOffline;
+import dev.seedlog.log.segment.Segment;
+
+/**
+ * The files of a log in one log directory, with the parts that append to, flush, truncate, read and delete them. It
+ * connects these parts, and closes them. When a log moves to another directory (KIP-113), the {@link PartitionLog} and
+ * its copy exchange their storages.
+ */
+final class LogStorage {
+
+    final LogState state;
+    final FlushTracker flushes;
+    final LogAppender appender;
+    final Retention retention;
+    final LogTruncation truncation;
+    final LogReader reader;
+    final CompactableLog compactable;
+    private final DelayedDeletes deletes;
+    private PartitionLog log;
+    private PartitionLog.Listener listener;
+    private Runnable closeWhenAppendable;
+
+    LogStorage(LogState state, TurnWrites turnWrites) {
+        this.state = state;
+        this.flushes = new FlushTracker(state, () -> listener.onForced(log));
+        this.appender = new LogAppender(state, flushes, turnWrites, () -> listener.onWritten(log));
+        this.deletes = new DelayedDeletes(state);
+        this.retention = new Retention(state, flushes, appender, deletes, () -> !isAppendable());
+        this.truncation = new LogTruncation(state, flushes, appender, retention, this::onTruncated);
+        this.reader = new LogReader(state, () -> listener.onPrefetched(log));
+        this.compactable = new CompactableStorage(this);
+        state.damage.listen(() -> listener.onDamageSuspected(log), () -> listener.onDamageChanged(log));
+    }
+
+    /** Reports all events from now on as those of this log. */
+    void reportTo(PartitionLog newLog, PartitionLog.Listener newListener) {
+        log = newLog;
+        listener = newListener;
+    }
+
+    /** Whether no truncation is pending. */
+    boolean isAppendable() {
+        return !truncation.isPending();
+    }
+
+    private void onTruncated() {
+        try {
+            retention.resume();
+        } catch (LogDirectoryOffline e) {
+            // The directory's listener knows.
+            return;
+        }
+        listener.onAppendable(log);
+        if (closeWhenAppendable != null) {
+            Runnable done = closeWhenAppendable;
+            closeWhenAppendable = null;
+            closeCleanly(done);
+        }
+    }
+
+    /** See {@link PartitionLog#closeCleanly}. */
+    void closeCleanly(Runnable done) {
+        state.context.health().check();
+        if (!isAppendable()) {
+            closeWhenAppendable = done;
+            return;
+        }
+        appender.write();
+        try {
+            state.segments.active().seal();
+        } catch (DiskException e) {
+            throw state.context.health().fail("closing " + state.directory, e);
+        }
+        flushes.onSealed(state.segments.active());
+        flushes.snapshotAt(state.logEndOffset);
+        flushes.close(() -> {
+            close();
+            done.run();
+        });
+    }
+
+    /** See {@link PartitionLog#close}. */
+    void close() {
+        if (state.closed) {
+            return;
+        }
+        state.closed = true;
+        appender.dropQueued();
+        flushes.stop();
+        truncation.stop();
+        if (state.compaction != null) {
+            state.compaction.stop();
+        }
+        deletes.stop();
+        state.segments.all().forEach(Segment::close);
+    }
+}

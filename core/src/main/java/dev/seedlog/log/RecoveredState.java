@@ -1,0 +1,45 @@
+package dev.seedlog.log;
+
+import dev.seedlog.base.Uuid;
+import dev.seedlog.log.file.LogOffsets;
+import dev.seedlog.log.producer.ProducerSnapshot;
+import dev.seedlog.log.segment.Segment;
+import java.util.List;
+
+/**
+ * The result of a recovery, from which {@link LogLocation#open} makes a log.
+ *
+ * @param topicId the topic's id, or {@link Uuid#ZERO} if the directory does not have it
+ * @param contents the contents, with at least one segment
+ * @param listedSegments the base offsets in the {@link SegmentManifest}
+ * @param incomplete whether the log has fewer records than it had, and the controller may not know that yet
+ */
+public record RecoveredState(Uuid topicId, LogContents contents, List<Long> listedSegments, Offsets offsets,
+                             boolean incomplete, Unflushed unflushed) {
+
+    /**
+     * The offsets of the log.
+     *
+     * @param missingFrom the log start before the first segments vanished, or {@link #NOTHING_MISSING}
+     * @param compactedBelow compaction may have removed records below this offset
+     * @param recoveryPoint the records below it are flushed; {@link LogOffsets#NOT_KNOWN} if the checkpoint is lost
+     */
+    public record Offsets(long missingFrom, long logStartOffset, long compactedBelow, long highWatermark,
+                          long recoveryPoint, long logEndOffset) {
+
+        /** Value of {@link #missingFrom} if the log has all its segments. */
+        public static final long NOTHING_MISSING = -1;
+    }
+
+    /**
+     * The parts that may not be durable, and that the log's next flush must cover.
+     *
+     * @param directoryMayBeNew whether the directory's own name and the topic id are among them
+     * @param afterKill whether the last process may have left files and names that it did not flush
+     * @param sealedSegments the segments before the active one that recovery has checked
+     * @param snapshots the producer snapshots that recovery has rebuilt
+     */
+    public record Unflushed(boolean directoryMayBeNew, boolean afterKill, List<Segment> sealedSegments,
+                            List<ProducerSnapshot> snapshots) {
+    }
+}

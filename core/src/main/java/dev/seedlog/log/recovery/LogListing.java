@@ -1,0 +1,123 @@
+package dev.seedlog.log.recovery;
+
+import dev.seedlog.env.DirectoryEntry;
+import dev.seedlog.log.SegmentManifest;
+import dev.seedlog.log.file.LogFileNames;
+import dev.seedlog.log.file.PartitionMetadata;
+import dev.seedlog.log.segment.Segment;
+import java.util.ArrayList;
+import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The first step of a recovery. It finds the segments by their names, reads the small files, and decides which segments
+ * can be trusted without reading them.
+ */
+final class LogListing {
+
+    private static final Logger LOGGER = LoggerFactory.getLogger(LogListing.class);
+
+    private final LogDraft log;
+    private final RecoveryHints hints;
+    private final MissingRecords missing;
+    private final MissingSegments missingSegments;
+    private final DamageRecovery damage;
+    private final RecoveryChanges changes;
+    private final List<Long> baseOffsets = new ArrayList<>(1);
+    private long untrustedFrom;
+    private boolean trustsAll;
+
+    LogListing(LogDraft log, RecoveryHints hints, MissingRecords missing, MissingSegments missingSegments,
+               DamageRecovery damage, RecoveryChanges changes) {
+        this.log = log;
+        this.hints = hints;
+        this.missing = missing;
+        this.missingSegments = missingSegments;
+        this.damage = damage;
+        this.changes = changes;
+    }
+
+    /** Reads a directory that has no {@link LeftoverFiles}. */
+    void read(List<DirectoryEntry> entries) {
+        for (DirectoryEntry entry : entries) {
+            long offset = LogFileNames.offsetOf(entry.name());
+            if (entry.name().equals(LogFileNames.CUT)) {
+                changes.onTruncationMarkerFound();
+            }
+            log.incomplete |= entry.name().equals(LogFileNames.INCOMPLETE);
+            if (entry.name().equals(LogFileNames.SEGMENTS)) {
+                log.listedSegments = SegmentManifest.read(log.context.disk(), log.directory);
+                log.listedSegments.forEach(missingSegments::expect);
+            }
+            if (offset < 0 || entry.directory()) {
+                continue;
+            }
+            if (LogFileNames.isFile(entry.name(), offset, LogFileNames.LOG)) {
+                baseOffsets.add(offset);
+            } else if (LogFileNames.isFile(entry.name(), offset, LogFileNames.SNAPSHOT)) {
+                log.snapshots.add(offset);
+            }
+        }
+        missing.foundTruncationMarker(changes.isTruncationMarked());
+        baseOffsets.sort(null);
+        log.topicId = PartitionMetadata.read(log.context.disk(), log.context.probes(), log.directory);
+        if (baseOffsets.isEmpty() || log.topicId.isZero()) {
+            missing.foundEmptied();
+        }
+        deleteBelowStart();
+        if (LeftoverFiles.deleteOrphanIndexes(log.context.disk(), log.directory, entries, baseOffsets)) {
+            changes.onDirectoryChanged();
+        }
+        // If the log start is unknown, records may be served again after their epochs were removed.
+        long epochsFrom = hints.startKnown() || baseOffsets.isEmpty() ? Long.MAX_VALUE : baseOffsets.get(0);
+        boolean clean = hints.wasClosed(log.snapshots) & log.epochs.load(log.context, log.directory, epochsFrom);
+        noteMissingBeginning();
+        log.logStartOffset = hints.logStartOffset();
+        untrustedFrom = Math.min(clean ? Long.MAX_VALUE : hints.firstUntrusted(baseOffsets, log),
+                damage.readMarkers(entries, baseOffsets));
+        trustsAll = clean && untrustedFrom == Long.MAX_VALUE;
+    }
+
+    /** Notes vanished first segments. If retention deleted them, the leader epochs begin at the remaining ones. */
+    private void noteMissingBeginning() {
+        if (baseOffsets.isEmpty() || !hints.startKnown() || baseOffsets.get(0) <= hints.logStartOffset()
+                || log.epochs.beginFrom(baseOffsets.get(0))) {
+            return;
+        }
+        LOGGER.warn("Log {} begins at offset {}; its records from offset {} on are missing", log.directory,
+                baseOffsets.get(0), hints.logStartOffset());
+        log.context.probes().hit("log.recovery.beginning-lost");
+        log.missingFrom = hints.logStartOffset();
+        missing.from(log.missingFrom);
+    }
+
+    /**
+     * Deletes segments that are wholly below the log start, if a later segment reaches the log start. Otherwise
+     * retention deletes them once the log is loaded.
+     */
+    private void deleteBelowStart() {
+        long firstKept = hints.firstKept(baseOffsets, log.snapshots);
+        boolean startReached = !baseOffsets.isEmpty()
+                && baseOffsets.get(baseOffsets.size() - 1) >= hints.logStartOffset();
+        while (startReached && baseOffsets.get(0) < firstKept) {
+            Segment.open(log.context, log.directory, baseOffsets.remove(0), log.config).delete();
+            changes.onDirectoryChanged();
+        }
+    }
+
+    /** The base offsets of the segments, in ascending order. */
+    List<Long> baseOffsets() {
+        return baseOffsets;
+    }
+
+    /** The base offset of the first segment that is not trusted. */
+    long untrustedFrom() {
+        return untrustedFrom;
+    }
+
+    /** Whether the files are those of a clean shutdown, and no marker asks for a check. */
+    boolean trustsAll() {
+        return trustsAll;
+    }
+}

@@ -1,0 +1,75 @@
+package dev.seedlog.log.recovery;
+
+import dev.seedlog.env.DiskFile;
+import dev.seedlog.log.file.TruncationMarker;
+import dev.seedlog.log.segment.Segment;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The changes of a recovery that must be flushed before the log is used, and the marker of its truncation. */
+final class RecoveryChanges {
+
+    private final LogDraft log;
+    private final List<DiskFile> files = new ArrayList<>(0);
+    private boolean directoryChanged;
+    private boolean truncationMarked;
+
+    RecoveryChanges(LogDraft log) {
+        this.log = log;
+    }
+
+    /** Files were created, renamed or deleted. */
+    void onDirectoryChanged() {
+        directoryChanged = true;
+    }
+
+    boolean isDirectoryChanged() {
+        return directoryChanged;
+    }
+
+    /** The files to flush, in order. */
+    List<DiskFile> files() {
+        return files;
+    }
+
+    void add(DiskFile file) {
+        files.add(file);
+    }
+
+    void remove(DiskFile file) {
+        files.remove(file);
+    }
+
+    void addIndexes(Segment segment) {
+        segment.addIndexFiles(files);
+    }
+
+    void removeIndexes(Segment segment) {
+        List<DiskFile> indexes = new ArrayList<>();
+        segment.addIndexFiles(indexes);
+        files.removeAll(indexes);
+    }
+
+    void removeAllFiles() {
+        files.clear();
+    }
+
+    /** The last process has left a {@link TruncationMarker}. */
+    void onTruncationMarkerFound() {
+        truncationMarked = true;
+    }
+
+    /** Marks the log as being truncated: if this process dies too, the next one flushes the truncation. */
+    void beforeTruncation() {
+        directoryChanged = true;
+        if (!truncationMarked) {
+            truncationMarked = true;
+            TruncationMarker.put(log.context.disk(), log.directory);
+        }
+    }
+
+    /** Whether this process or the last one has begun a truncation. */
+    boolean isTruncationMarked() {
+        return truncationMarked;
+    }
+}

@@ -1,0 +1,290 @@
+package dev.seedlog.log.recovery;
+
+import dev.seedlog.log.file.CorruptFileException;
+import dev.seedlog.log.segment.Segment;
+import java.util.ArrayList;
+import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Opens the segments of a log, checks those that are not trusted, and removes those that are not part of the log. The
+ * checks find the log end.
+ */
+final class SegmentRecovery {
+
+    private static final Logger LOGGER = LoggerFactory.getLogger(SegmentRecovery.class);
+    private static final int SEGMENTS_IN_SLICE = 16;
+
+    /** The result of a part of the checks. */
+    enum Step {
+        /** The checks continue. */
+        MORE,
+        /** The log ends before its files do. */
+        DAMAGED_TAIL,
+        /** The log end is known. */
+        DONE
+    }
+
+    private final LogDraft log;
+    private final RecoveryHints hints;
+    private final LogListing listing;
+    private final MissingRecords missing;
+    private final MissingSegments missingSegments;
+    private final DamageRecovery damage;
+    private final RecoveryChanges changes;
+    private final List<Segment> distrusted = new ArrayList<>(1);
+    /** Distrusted segments below the recovery point: their new indexes are written beside the old ones. */
+    private final List<Segment> indexedAside = new ArrayList<>(0);
+    /** Segments below the log start that were taken out of the log. */
+    private final List<Segment> belowStart = new ArrayList<>(0);
+    private int checking;
+    private long checkedEndOffset;
+    private SegmentCheck check;
+    private DamagedTail tail;
+
+    SegmentRecovery(LogDraft log, RecoveryHints hints, LogListing listing, MissingRecords missing,
+                    MissingSegments missingSegments, DamageRecovery damage, RecoveryChanges changes) {
+        this.log = log;
+        this.hints = hints;
+        this.listing = listing;
+        this.missing = missing;
+        this.missingSegments = missingSegments;
+        this.damage = damage;
+        this.changes = changes;
+    }
+
+    /** Opens some segments and checks their indexes; true if all are open. */
+    boolean open() {
+        List<Long> baseOffsets = listing.baseOffsets();
+        int limit = Math.min(baseOffsets.size(), log.segments.size() + SEGMENTS_IN_SLICE);
+        while (log.segments.size() < limit) {
+            int number = log.segments.size();
+            Segment segment = Segment.open(log.context, log.directory, baseOffsets.get(number), log.config);
+            log.segments.add(segment);
+            if (baseOffsets.get(number) >= listing.untrustedFrom() || log.context.faults().at("log.indexes.lost")
+                    || !segment.openIndexes()) {
+                distrusted.add(segment);
+                if (number + 1 < baseOffsets.size() && baseOffsets.get(number + 1) <= hints.recoveryPoint()) {
+                    log.context.probes().hit("log.indexes.rebuilt");
+                    segment.makeIndexesAside();
+                    indexedAside.add(segment);
+                }
+            }
+        }
+        if (log.segments.size() != baseOffsets.size()) {
+            return false;
+        }
+        if (listing.trustsAll() && !baseOffsets.isEmpty() && !distrusted.contains(log.segments.active())) {
+            log.logEndOffset = log.segments.active().readNextOffset();
+            if (log.logEndOffset < 0) {
+                distrusted.add(log.segments.active());
+            }
+        }
+        return true;
+    }
+
+    /** Does a part of the checks. */
+    Step check() {
+        if (damage.advance()) {
+            return Step.MORE;
+        }
+        if (check == null) {
+            if (checking == distrusted.size()) {
+                return Step.DONE;
+            }
+            if (followsDeleted(distrusted.get(checking))) {
+                deleteBefore(distrusted.get(checking));
+            }
+            check = checkOf(distrusted.get(checking));
+        }
+        if (!check.advance()) {
+            return Step.MORE;
+        }
+        Segment segment = distrusted.get(checking);
+        if (damage.verifyAfter(check, segment)) {
+            check = null;
+            return Step.MORE;
+        }
+        if (check.problem() != null) {
+            beginCut(segment);
+            return Step.DAMAGED_TAIL;
+        }
+        checkedEndOffset = check.endOffset();
+        if (segment == log.segments.active()) {
+            endChecksAt(checkedEndOffset);
+            return Step.MORE;
+        }
+        check = null;
+        checking++;
+        segment.seal();
+        if (indexedAside.contains(segment)) {
+            changes.addIndexes(segment);
+        }
+        return Step.MORE;
+    }
+
+    /** Whether the segments before this one were deleted, and a power cut brought some of them back. */
+    private boolean followsDeleted(Segment segment) {
+        return followsChecked(segment) && !log.config.compacts() && checkedEndOffset < segment.baseOffset()
+                && hints.isDeletedBeforeHoleAt(segment.baseOffset(), log.snapshots, changes.isTruncationMarked());
+    }
+
+    /** Whether the segment before this one was checked too. Trusted segments are not read. */
+    private boolean followsChecked(Segment segment) {
+        return checking > 0 && log.segments.before(segment) == distrusted.get(checking - 1);
+    }
+
+    private void endChecksAt(long endOffset) {
+        check = null;
+        log.logEndOffset = endOffset;
+        checking = distrusted.size();
+    }
+
+    private void deleteBefore(Segment segment) {
+        log.context.probes().hit("log.recovery.leftovers");
+        missing.belowStart();
+        changes.onDirectoryChanged();
+        while (log.segments.first() != segment) {
+            Segment deleted = log.segments.removeFirst();
+            distrusted.remove(deleted);
+            if (indexedAside.remove(deleted)) {
+                changes.removeIndexes(deleted);
+            }
+            belowStart.add(deleted);
+        }
+        checking = distrusted.indexOf(segment);
+    }
+
+    private SegmentCheck checkOf(Segment segment) {
+        long expected = followsChecked(segment) ? checkedEndOffset : segment.baseOffset();
+        long gapsBelow = log.config.compacts() ? Long.MAX_VALUE : hints.gapsBelow();
+        if (segment.baseOffset() > Math.max(expected, gapsBelow) && hints.survivesCrash(segment.baseOffset() - 1)
+                && !log.isCopy() && !log.partition.isMetadata()) {
+            missingSegments.expect(expected);
+            expected = segment.baseOffset();
+        }
+        boolean epochsUncertain = segment.baseOffset() >= listing.untrustedFrom();
+        return new SegmentCheck(log, segment, expected, epochsUncertain, gapsBelow,
+                hints.isSegmentLostBefore(segment.baseOffset(), expected, log.isCopy()));
+    }
+
+    /** The log ends in this segment, or before it if the segment does not continue the one before. */
+    private void beginCut(Segment segment) {
+        if (hints.clean() || check.endOffset() < hints.recoveryPoint()) {
+            throw new CorruptFileException(segment.file().path(), "at position " + check.position() + ", offset "
+                    + check.endOffset() + ": " + check.problem() + ". These records were forced to the disk, so they"
+                    + " are damaged, not torn by a crash; restore the file, or delete the partition's directory and let"
+                    + " it be replicated again");
+        }
+        int number = log.segments.floor(segment.baseOffset());
+        tail = check.isMisplaced() ? new DamagedTail(log, number, null, 0)
+                : new DamagedTail(log, number + 1, segment, check.position());
+    }
+
+    /** The part after the log's end, once {@link #check} has returned {@link Step#DAMAGED_TAIL}. */
+    DamagedTail tail() {
+        return tail;
+    }
+
+    /** The offset where the {@link #tail} begins. */
+    long tailOffset() {
+        return check.endOffset();
+    }
+
+    /** Truncates the log at the {@link #tail}, whose copies must be durable. This ends the checks. */
+    void truncateTail() {
+        long end = check.endOffset();
+        cut(distrusted.get(checking));
+        endChecksAt(end);
+    }
+
+    private void cut(Segment segment) {
+        tail.announce(check.endOffset(), check.problem());
+        log.context.probes().hit("log.recovery.cut");
+        changes.beforeTruncation();
+        while (log.segments.active() != segment) {
+            removeLast();
+        }
+        if (check.isMisplaced()) {
+            log.context.probes().hit("log.recovery.segment-removed");
+            removeLast();
+        } else {
+            segment.cutAt(check.position(), check.endOffset());
+            changes.add(segment.file());
+        }
+    }
+
+    private void removeLast() {
+        Segment last = log.segments.removeLast();
+        distrusted.remove(last);
+        changes.remove(last.file());
+        tail.remove(last);
+    }
+
+    /** Removes the segments that the checks have found below the log start. */
+    void discardBelowStart(boolean startIsDoubtful) {
+        belowStart.forEach(segment -> discard(segment, startIsDoubtful));
+        belowStart.clear();
+    }
+
+    /**
+     * Removes a segment below the log start. If the log start is doubtful, because its checkpoint is lost or behind the
+     * log's end, the segment is set aside, unless a truncation was pending.
+     */
+    private void discard(Segment segment, boolean startIsDoubtful) {
+        if (startIsDoubtful && !missing.isTruncationPending() && segment.sizeBytes() > 0) {
+            String ending = log.context.newStrayEnding(log.directory, "below-start");
+            LOGGER.warn("Log {} seems to begin behind {}, which is set aside under a name that ends with {}",
+                    log.directory, segment, ending);
+            segment.setAside(ending);
+        } else {
+            segment.delete();
+        }
+    }
+
+    /** Replaces all segments by an empty one, because no record is at or after the log start. */
+    void replaceAllByEmpty() {
+        changes.beforeTruncation();
+        replaceIndexes();
+        while (!log.segments.isEmpty()) {
+            discard(log.segments.removeLast(), true);
+        }
+        distrusted.clear();
+        changes.removeAllFiles();
+        log.snapshots.deleteAll();
+        log.epochs.clear();
+        log.segments.add(Segment.create(log.context, log.directory, log.logStartOffset, log.config));
+        log.logEndOffset = log.logStartOffset;
+    }
+
+    /** The segments that were read, in order; empty if all were trusted. */
+    List<Segment> checked() {
+        return distrusted;
+    }
+
+    /** The replay of the producers has rebuilt the transaction indexes of the checked segments. */
+    void onProducersReplayed() {
+        for (Segment segment : distrusted) {
+            segment.onTransactionsFound();
+            if (segment.transactions().file() != null && segment != log.segments.active()) {
+                changes.add(segment.transactions().file());
+            }
+        }
+    }
+
+    /** Puts the indexes that were written beside the old ones into their place. */
+    void replaceIndexes() {
+        indexedAside.forEach(Segment::replaceIndexes);
+        indexedAside.clear();
+    }
+
+    /** Closes all files, because the recovery has failed. */
+    void close() {
+        log.segments.all().forEach(Segment::close);
+        belowStart.forEach(Segment::close);
+        if (tail != null) {
+            tail.close();
+        }
+    }
+}

@@ -1,0 +1,27 @@
+package dev.seedlog.log;
+
+import dev.seedlog.log.segment.LogContext;
+import dev.seedlog.log.segment.SegmentList;
+
+/** Shows the state of a log to the tests of the packages below this one. */
+public final class LogInternals {
+
+    private LogInternals() {
+    }
+
+    public static SegmentList segments(PartitionLog log) {
+        return log.state().segments;
+    }
+
+    public static OngoingCompaction compaction(PartitionLog log) {
+        return log.state().compaction;
+    }
+
+    public static long compactedBelow(PartitionLog log) {
+        return log.state().compactedBelow;
+    }
+
+    public static LogContext context(PartitionLog log) {
+        return log.state().context;
+    }
+}
