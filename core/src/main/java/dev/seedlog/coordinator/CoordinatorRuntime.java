@@ -62,14 +62,14 @@ public final class CoordinatorRuntime<T, M extends CoordinatorMachine<T>> implem
         this.commitWaits = new CommitWaits(tools.clock()::nanoTime);
     }
 
-    /** The internal topic. */
-    public String topic() {
-        return topic;
-    }
-
     /** The partition of a key; {@link #NO_PARTITION} while the topic does not exist. */
     public int partitionFor(String key) {
-        TopicImage found = metadata.get().topics().topic(topic);
+        return partitionFor(metadata.get(), topic, key);
+    }
+
+    /** The partition of a key in an internal topic; {@link #NO_PARTITION} if the image does not have the topic. */
+    public static int partitionFor(MetadataImage image, String topic, String key) {
+        TopicImage found = image.topics().topic(topic);
         return found == null || found.partitionCount() == 0
                 ? NO_PARTITION : partitionFor(key, found.partitionCount());
     }

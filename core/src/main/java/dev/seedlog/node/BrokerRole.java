@@ -4,6 +4,7 @@ import dev.seedlog.base.Invariant;
 import dev.seedlog.base.config.BrokerConfigKeys;
 import dev.seedlog.base.config.Config;
 import dev.seedlog.base.config.NodeConfig;
+import dev.seedlog.base.config.ProcessRole;
 import dev.seedlog.env.ShardEnv;
 import dev.seedlog.env.ShardMessage;
 import dev.seedlog.forwarding.ControllerChannels;
@@ -15,7 +16,11 @@ import dev.seedlog.metadata.QuotaEntity;
 import dev.seedlog.metric.MetricReport;
 import dev.seedlog.quorum.MetadataQuorum;
 import dev.seedlog.quorum.QuorumObserver;
+import dev.seedlog.server.admin.AdminService;
+import dev.seedlog.server.admin.AdminTools;
+import dev.seedlog.server.admin.ClusterIdentity;
 import dev.seedlog.server.admission.ConnectionRateLimits;
+import dev.seedlog.server.config.BrokerLoggers;
 import dev.seedlog.server.config.EffectiveBrokerConfigs;
 import dev.seedlog.server.service.FeatureFacts;
 import org.pcollections.TreePMap;
@@ -79,8 +84,7 @@ final class BrokerRole {
     void register(BrokerLifecycle.Listener listener, QuorumObserver observer) {
         serving = new ShardServing(env, config, data, quorum::image,
                 new FeatureFacts(quorum::appliedOffset, quorum::kraftVersion), node.mailbox());
-        ClientApis.register(serving.localApis(), node, quorum, channels.requests(), data.coordinators(),
-                data.replicas().tools().budget());
+        serving.add(new AdminService(adminTools(), env.timers(), serving.internalTopics()));
         serving.begin(node.admission(), node.workers().gate());
         node.listeners().open(serving.clients(), false);
         BrokerRegistration first = registration();
@@ -115,7 +119,7 @@ final class BrokerRole {
         new DirectoryEpochTimer(env.timers(), node.directories().data(),
                 config.config().getLong(BrokerConfigKeys.SEEDLOG_DIRECTORY_EPOCH_INTERVAL_MS),
                 lifecycle::directoryEpochsFlushed).start();
-        node.workers().follow(quorum, node.listeners().ofClients(), serving.localApis().definitions(),
+        node.workers().follow(quorum, node.listeners().ofClients(), serving.localApis(),
                 lifecycle::readyToUnfence);
     }
 
@@ -126,6 +130,7 @@ final class BrokerRole {
         }
         lifecycle.onMetadata(image);
         data.onMetadata(image, delta);
+        serving.onMetadata(delta);
         node.workers().onMetadata(image, delta, quorum.appliedOffset());
         noteFencing(!image.cluster().isActive(config.nodeId()));
         limitConnections(image);
@@ -253,6 +258,13 @@ final class BrokerRole {
         return lifecycle == null ? "logs to be loaded, which reads all that a crash may have damaged: "
                 + data.recovery().progress() + "; other shards that are not done: " + node.workers().left()
                 : lifecycle.waitingFor() + "; " + quorum.controllerReport();
+    }
+
+    private AdminTools adminTools() {
+        return new AdminTools(ProcessRole.BROKER, config,
+                new ClusterIdentity(node.directories().clusterId(), config.nodeId()), quorum,
+                new ListenerChangeGate(channels.requests(), config, env.network(), quorum::image),
+                new BrokerLoggers(node.logLevels(), config.nodeId()), data.replicas().tools().budget());
     }
 
     private BrokerRegistration registration() {

@@ -10,12 +10,9 @@ import dev.seedlog.server.admin.AdminApis;
 import dev.seedlog.server.admin.AdminTools;
 import dev.seedlog.server.admin.EnvelopeHandler;
 import dev.seedlog.server.admin.QuorumApis;
-import dev.seedlog.server.pipeline.AccessStage;
 import dev.seedlog.server.pipeline.ApiTable;
-import dev.seedlog.server.pipeline.AuthorizationStage;
-import dev.seedlog.server.pipeline.NodeRequestStage;
-import dev.seedlog.server.pipeline.QuotaStage;
 import dev.seedlog.server.pipeline.RequestStage;
+import dev.seedlog.server.pipeline.RequestStages;
 import dev.seedlog.server.quota.ClientQuotas;
 import dev.seedlog.server.security.StandardAuthorizer;
 import dev.seedlog.server.service.ApiVersionsHandler;
@@ -30,13 +27,11 @@ final class ControllerApis {
 
     /** Registers the APIs. The listeners are open already, because other voters must know their ports. */
     static void register(ApiTable apis, AdminTools tools, BrokerWatches watches, Probes probes,
-                         RequestFailures failures,
-                         MemoryBudget memory) {
+                         RequestFailures failures, MemoryBudget memory) {
         MetadataQuorum quorum = tools.quorum();
         Authorizer authorizer = StandardAuthorizer.of(tools.node(), quorum::image, quorum.driver().clock(), memory);
-        RequestStage[] stages = {new QuotaStage(ClientQuotas.NONE, quorum.driver().clock()),
-            new AuthorizationStage(authorizer, quorum::image), new NodeRequestStage(),
-            new AccessStage(authorizer, quorum::image)};
+        RequestStage[] stages = RequestStages.inOrder(ClientQuotas.NONE, quorum.driver().clock(), authorizer,
+                quorum::image, RequestStage.NONE, RequestStage.NONE);
         ApiTable here = new ApiTable();
         AdminApis.register(here, tools);
         ApiTable forwarded = new ApiTable();

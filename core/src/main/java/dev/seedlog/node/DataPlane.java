@@ -36,8 +36,6 @@ import dev.seedlog.replica.leader.ProducerBudget;
 import dev.seedlog.replica.leader.TurnBudget;
 import dev.seedlog.server.config.EffectiveBrokerConfigs;
 import dev.seedlog.server.config.ImageTopicConfigs;
-import dev.seedlog.server.group.EndOffsets;
-import dev.seedlog.server.group.GroupMetrics;
 import dev.seedlog.server.service.TransactionVerifier;
 import java.util.List;
 
@@ -45,16 +43,14 @@ import java.util.List;
 final class DataPlane {
 
     private final PartitionOwners owners;
-    private final Codecs codecs;
+    private final ShardControllerRequests controller;
     private final Replicas replicas;
     private final ReplicaMetrics metrics;
-    private final GroupMetrics groupMetrics;
     private final LogsRecovery recovery;
     private final LogMaintenance maintenance;
     private final IsrChecks isrChecks;
     private final LogCleaner cleaner;
     private final ReplicaRepairs repairs;
-    private final Coordinators coordinators;
     private final EffectiveBrokerConfigs brokerConfigs;
     private final ReplicationThrottles throttles;
     private final DirectoryMoves moves;
@@ -63,7 +59,7 @@ final class DataPlane {
 
     DataPlane(ShardEnv env, NodeConfig config, List<? extends LogStore> directories, MetadataView metadata,
               Codecs codecs, ShardControllerRequests controller, Runnable onRecovered) {
-        this.codecs = codecs;
+        this.controller = controller;
         brokerConfigs = new EffectiveBrokerConfigs(config);
         LogDirectories all = new LogDirectories(directories, env.shards().self());
         ImageTopicConfigs configs = new ImageTopicConfigs(config, metadata);
@@ -102,11 +98,6 @@ final class DataPlane {
         brokers = new BrokerConnections(toBrokers, config.nodeId(), config.interBrokerListenerName().orElseThrow(),
                 metadata);
         verifier = new TransactionVerifier(env, brokers, metadata, config.config());
-        coordinators = new Coordinators(env, config, metadata, codecs, brokers, controller);
-        groupMetrics = new GroupMetrics(coordinators.groups(),
-                new EndOffsets(replicas, metadata, brokers, env.timers()),
-                config.config().getBoolean(BrokerConfigKeys.SEEDLOG_METRICS_PARTITIONS));
-        coordinators.follow(replicas);
     }
 
     private List<ProducerStates> producerStates() {
@@ -132,7 +123,6 @@ final class DataPlane {
         }
         throttles.apply(image, delta);
         replicas.apply(image, delta);
-        coordinators.onMetadata(delta);
     }
 
     /** Applies dynamic configurations. */
@@ -144,18 +134,14 @@ final class DataPlane {
         moves.configure(config, owners.count());
     }
 
-    Coordinators coordinators() {
-        return coordinators;
+    /** Sends requests from this shard to the active controller. */
+    ShardControllerRequests controller() {
+        return controller;
     }
 
     /** Sends requests from this shard to other brokers. */
     BrokerRequests brokers() {
         return brokers;
-    }
-
-    /** The compression codecs of this shard. */
-    Codecs codecs() {
-        return codecs;
     }
 
     /** Verifies transactions for the partitions of this shard. */
@@ -176,8 +162,6 @@ final class DataPlane {
         metrics.report(report);
         throttles.report(report);
         repairs.report(report);
-        groupMetrics.report(report);
-        coordinators.report(report);
         verifier.report(report);
         cleaner.report(report, replicas.directories().all().stream().map(LogStore::path).toList());
     }

@@ -19,8 +19,6 @@ import dev.seedlog.record.Codecs;
 record NodeLimits(NodeConfig node, long memoryBytes, long descriptors) {
     /** A controller has two images, and needs about three times the size of one to write a snapshot. */
     private static final int METADATA_PART = 16;
-    private static final int GROUPS_PART = 8;
-    private static final int TRANSACTIONS_PART = 16;
     private static final int PRODUCERS_PART = 16;
     private static final int QUOTAS_PART = 32;
     /** Requests, deferred requests and the cleaner each have a block. */
@@ -46,12 +44,9 @@ record NodeLimits(NodeConfig node, long memoryBytes, long descriptors) {
         return get(BrokerConfigKeys.SEEDLOG_METADATA_MAX_BYTES, memoryBytes / METADATA_PART);
     }
 
-    long groupBytes() {
-        return get(BrokerConfigKeys.SEEDLOG_GROUP_STATE_MAX_BYTES, memoryBytes / GROUPS_PART);
-    }
-
-    long transactionBytes() {
-        return get(BrokerConfigKeys.SEEDLOG_TRANSACTION_STATE_MAX_BYTES, memoryBytes / TRANSACTIONS_PART);
+    /** The limit for the state of a coordinator, whose service chooses its default part of the memory. */
+    long coordinatorBytes(ConfigKey key, int part) {
+        return get(key, memoryBytes / part);
     }
 
     long producerBytes() {

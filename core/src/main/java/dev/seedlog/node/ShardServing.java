@@ -1,29 +1,26 @@
 package dev.seedlog.node;
 
 import dev.seedlog.base.config.NodeConfig;
-import dev.seedlog.env.RequestFailures;
 import dev.seedlog.env.ShardEnv;
 import dev.seedlog.env.ShardMessage;
+import dev.seedlog.metadata.MetadataDelta;
 import dev.seedlog.metadata.MetadataView;
 import dev.seedlog.metric.MetricReport;
-import dev.seedlog.request.grant.Authorizer;
-import dev.seedlog.request.memory.MemoryBudget;
 import dev.seedlog.server.admission.ConnectionAdmission;
 import dev.seedlog.server.connection.ConnectionManager;
-import dev.seedlog.server.pipeline.AccessStage;
+import dev.seedlog.server.group.GroupService;
+import dev.seedlog.server.partition.PartitionService;
 import dev.seedlog.server.pipeline.ApiDefinition;
 import dev.seedlog.server.pipeline.ApiTable;
-import dev.seedlog.server.pipeline.AuthorizationStage;
-import dev.seedlog.server.pipeline.NodeRequestStage;
-import dev.seedlog.server.pipeline.QuotaStage;
 import dev.seedlog.server.pipeline.RequestPipeline;
-import dev.seedlog.server.quota.QuotaWindows;
-import dev.seedlog.server.quota.ShardQuotas;
+import dev.seedlog.server.pipeline.RequestStage;
+import dev.seedlog.server.pipeline.RequestStages;
 import dev.seedlog.server.quota.UsageReport;
 import dev.seedlog.server.sasl.SaslListeners;
 import dev.seedlog.server.security.CertificatePrincipals;
-import dev.seedlog.server.security.StandardAuthorizer;
 import dev.seedlog.server.service.ApiVersionsHandler;
+import dev.seedlog.server.service.BrokerService;
+import dev.seedlog.server.service.CoordinatorTopic;
 import dev.seedlog.server.service.FeatureFacts;
 import dev.seedlog.server.service.SaslHandlers;
 import dev.seedlog.server.shard.ApiRouting;
@@ -34,95 +31,94 @@ import dev.seedlog.server.shard.RequestOwnership;
 import dev.seedlog.server.shard.ShardMailbox;
 import dev.seedlog.server.shard.ShardRequests;
 import dev.seedlog.server.shard.ShardWork;
+import dev.seedlog.server.telemetry.TelemetryService;
+import dev.seedlog.server.txn.TransactionService;
+import java.util.ArrayList;
 import java.util.List;
 
-/** Serves the clients of a shard. On a node with several shards, requests are routed to the owning shard. */
+/**
+ * Serves the clients of a shard with its list of {@link BrokerService}s. On a node with several shards, requests are
+ * routed to the owning shard.
+ */
 final class ShardServing {
 
-    private final ShardEnv env;
-    private final NodeConfig config;
-    private final DataPlane data;
-    private final MetadataView metadata;
-    private final ShardMailbox post;
-    private final DataApis dataApis;
+    private final ServiceHost shard;
+    private final List<BrokerService> services = new ArrayList<>();
     private final ApiTable localApis = new ApiTable();
     private final ApiTable forClients = new ApiTable();
-    private final MemoryBudget memory;
-    private final ShardQuotas quotas;
-    private final QuotaStage quotaStage;
-    private final AuthorizationStage authorization;
-    private final AccessStage access;
-    private final RequestFailures failures;
     private ConnectionManager clients;
     private ShardWork work;
 
-    /** Creates it without APIs. */
+    /** Creates the services that every shard has. */
     ShardServing(ShardEnv env, NodeConfig config, DataPlane data, MetadataView metadata, FeatureFacts features,
                  ShardMailbox post) {
-        this.env = env;
-        this.config = config;
-        this.data = data;
-        this.metadata = metadata;
-        this.post = post;
-        this.failures = new RequestFailures(env.clock(), env.probes());
-        this.memory = MemoryBudgets.ofBrokerShard(env, config);
-        this.quotas = new ShardQuotas(env, metadata, QuotaWindows.ofClients(config.config()),
-                NodeLimits.of(env, config).quotaBytes(env.shards().count()), post::sendToOthers);
-        this.quotaStage = new QuotaStage(quotas, env.clock());
-        Authorizer authorizer = StandardAuthorizer.of(config, metadata, env.clock(), memory);
-        this.authorization = new AuthorizationStage(authorizer, metadata);
-        this.access = new AccessStage(authorizer, metadata);
-        this.dataApis = new DataApis(env, config, data, metadata, post, authorizer, failures, memory);
-        dataApis.register(localApis, quotas);
+        shard = new ServiceHost(env, config, data, metadata, post);
+        GroupService groups = new GroupService(shard);
+        add(new PartitionService(shard));
+        add(groups);
+        add(new TransactionService(shard, groups.coordinators(), data.controller()::allocateProducerIds));
+        add(new TelemetryService(shard));
         new ApiVersionsHandler(forClients, metadata, features).register(localApis);
         SaslHandlers.register(localApis);
     }
 
-    /** The APIs that this shard handles itself. More can be added until {@code begin}. */
-    ApiTable localApis() {
-        return localApis;
+    /** Adds a service and its rows, before {@code begin}. */
+    void add(BrokerService service) {
+        services.add(service);
+        service.register(localApis);
     }
 
-    /** Starts with the APIs of this shard; on the first shard, these are all APIs of the node. */
+    /** The APIs that this shard handles itself; on the first shard, these are all APIs of the node. */
+    List<ApiDefinition<?>> localApis() {
+        return localApis.definitions();
+    }
+
+    /** The internal topics of all services. */
+    List<CoordinatorTopic> internalTopics() {
+        return services.stream().flatMap(service -> service.internalTopics().stream()).toList();
+    }
+
+    /** Starts on the first shard. */
     void begin(ConnectionAdmission admission, MetadataGate gate) {
-        ApiTable checked = checked();
-        ApiTable gated = new ApiTable();
-        gated.addAll(localApis.definitions(), checked,
-                new MetadataGateStage(gate, new RequestPipeline(checked, failures), memory));
-        begin(localApis.definitions(), gated, admission);
+        ApiTable ungated = new ApiTable();
+        begin(localApis(), admission, ungated.resumingAfter(
+                new MetadataGateStage(gate, new RequestPipeline(ungated, shard.failures()), shard.memory())));
     }
 
-    /** Starts with the APIs of the node. */
+    /** Starts on another shard, with the APIs of the node. */
     void begin(List<ApiDefinition<?>> apis, ConnectionAdmission admission) {
-        begin(apis, checked(), admission);
+        begin(apis, admission, RequestStage.NONE);
     }
 
-    /** The APIs of this shard with the checks of single resources, which run on the shard that owns them. */
-    private ApiTable checked() {
-        ApiTable checked = new ApiTable();
-        checked.addAll(localApis.definitions(), localApis, access);
-        return checked;
-    }
-
-    private void begin(List<ApiDefinition<?>> apis, ApiTable own, ConnectionAdmission admission) {
-        RequestPipeline pipeline = new RequestPipeline(forClients, failures);
-        ShardRequests requests = new ShardRequests(post, new RequestPipeline(own, failures), env.clock(), memory);
-        PartitionOwnership partitions = new PartitionOwnership(data.owners(), metadata);
-        forClients.addAll(apis, own, quotaStage, authorization, new NodeRequestStage(), new ApiRouting(requests,
-                new RequestOwnership(data.owners(), partitions, data.coordinators().groups(),
-                        data.coordinators().transactions()), pipeline));
-        clients = new ConnectionManager(env, NodeListeners.limits(config, config.config()), memory, pipeline,
+    private void begin(List<ApiDefinition<?>> apis, ConnectionAdmission admission, RequestStage metadataGate) {
+        ShardEnv env = shard.env();
+        NodeConfig config = shard.node();
+        MetadataView metadata = shard.metadata();
+        ApiTable routed = new ApiTable();
+        RequestPipeline pipeline = new RequestPipeline(forClients, shard.failures());
+        ShardRequests requests = new ShardRequests(shard.mailbox(), new RequestPipeline(routed, shard.failures()),
+                env.clock(), shard.memory());
+        RequestOwnership ownership =
+                new RequestOwnership(shard.owners(), new PartitionOwnership(shard.owners(), metadata), metadata);
+        forClients.addAll(apis, localApis, RequestStages.inOrder(shard.quotas(), env.clock(), shard.authorizer(),
+                metadata, routed.resumingAfter(new ApiRouting(requests, ownership, pipeline)), metadataGate));
+        clients = new ConnectionManager(env, NodeListeners.limits(config, config.config()), shard.memory(), pipeline,
                 admission, SaslListeners.of(config, env, metadata), CertificatePrincipals.of(config));
         clients.hold();
-        work = new ShardWork(post, requests, dataApis.fetches(), clients);
+        work = new ShardWork(shard.mailbox(), requests, clients);
     }
 
-    /** Reports the requests of the clients. */
+    /** Applies committed metadata, after the replicas have applied it. */
+    void onMetadata(MetadataDelta delta) {
+        services.forEach(service -> service.onMetadata(delta));
+    }
+
+    /** Reports the services and the requests of the clients. */
     void report(MetricReport report) {
         if (clients != null) {
             clients.report(report);
-            dataApis.report(report);
-            quotas.report(report);
+            services.forEach(service -> service.report(report));
+            shard.quotas().report(report);
         }
     }
 
@@ -138,10 +134,17 @@ final class ShardServing {
      */
     boolean onMessage(int from, ShardMessage message) {
         if (message instanceof UsageReport report) {
-            quotas.onReport(report);
+            shard.quotas().onReport(report);
             return true;
         }
-        return work != null && work.onMessage(from, message);
+        if (work == null) {
+            return false;
+        }
+        boolean isHandled = work.onMessage(from, message);
+        for (int i = 0; !isHandled && i < services.size(); i++) {
+            isHandled = services.get(i).onMessage(from, message);
+        }
+        return isHandled;
     }
 
     /** Called after the writes of the turn have returned. */
@@ -164,9 +167,10 @@ final class ShardServing {
     /** Closes the connections, and rejects requests of other shards. */
     void close() {
         clients.close();
-        quotas.close();
+        shard.quotas().close();
         if (work != null) {
             work.close();
         }
+        services.forEach(BrokerService::stop);
     }
 }

@@ -89,6 +89,7 @@ final class WorkerShard implements ShardProgram {
             image = changed.image();
             metadataOffset = changed.offset();
             data.onMetadata(changed.image(), changed.delta());
+            serving.onMetadata(changed.delta());
             tellFirst(new ShardControlMessage.Applied(changed.number()));
         } else if (mail instanceof ShardControlMessage.Serve) {
             become(WorkerStage.SERVING);

@@ -6,6 +6,8 @@
  * registration, unfencing, serving. A step that takes longer than 5 s is logged with what it waits for and what would
  * help ({@code StartupReporter}).
  *
+ * <p><b>Services.</b> {@code ShardServing} has the list of the {@code BrokerService}s of a shard.
+ *
  * <p><b>Restarts.</b> A broker that lost no data names its previous epoch when it registers (KIP-966), and stays in
  * the ISR. Kafka's brokers do so after a clean shutdown only. Here a killed process loses nothing either, unless the
  * machine was rebooted with unflushed records. {@code DurabilityMarker} in {@code log.directory} proves this.

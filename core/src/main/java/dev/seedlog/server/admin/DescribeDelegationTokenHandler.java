@@ -1,6 +1,7 @@
 package dev.seedlog.server.admin;
 
 import dev.seedlog.base.BufferSlice;
+import dev.seedlog.base.config.Config;
 import dev.seedlog.metadata.MetadataView;
 import dev.seedlog.request.Principal;
 import dev.seedlog.request.RequestContext;
@@ -28,9 +29,9 @@ final class DescribeDelegationTokenHandler {
     /** Computes the HMACs of tokens; null if delegation tokens are disabled. */
     private final DelegationTokenKey key;
 
-    DescribeDelegationTokenHandler(MetadataTools tools) {
-        this.metadata = tools.metadata();
-        this.key = DelegationTokenKey.of(tools.node().config());
+    DescribeDelegationTokenHandler(MetadataView metadata, Config config) {
+        this.metadata = metadata;
+        this.key = DelegationTokenKey.of(config);
     }
 
     /** The response if the request fails. */

@@ -1,6 +1,7 @@
 package dev.seedlog.server.admin;
 
 import dev.seedlog.base.config.BrokerConfigKeys;
+import dev.seedlog.base.config.Config;
 import dev.seedlog.controller.TopicNames;
 import dev.seedlog.coordinator.InternalTopics;
 import dev.seedlog.metadata.MetadataImage;
@@ -28,9 +29,9 @@ final class DescribeTopicPartitionsHandler {
     private final MetadataView metadata;
     private final int mostPartitions;
 
-    DescribeTopicPartitionsHandler(MetadataTools tools) {
-        this.metadata = tools.metadata();
-        this.mostPartitions = tools.node().config().getInt(BrokerConfigKeys.MAX_REQUEST_PARTITION_SIZE_LIMIT);
+    DescribeTopicPartitionsHandler(MetadataView metadata, Config config) {
+        this.metadata = metadata;
+        this.mostPartitions = config.getInt(BrokerConfigKeys.MAX_REQUEST_PARTITION_SIZE_LIMIT);
     }
 
     void handle(RequestContext context, DescribeTopicPartitionsRequest request) {

@@ -7,6 +7,7 @@ import dev.seedlog.metadata.PartitionImage;
 import dev.seedlog.metadata.TopicImage;
 import dev.seedlog.request.RequestContext;
 import dev.seedlog.server.service.ClusterNodes;
+import dev.seedlog.server.service.CoordinatorTopic;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.WireMessage;
 import dev.seedlog.wire.message.FindCoordinatorRequest;
@@ -27,21 +28,17 @@ import java.util.List;
 final class FindCoordinatorHandler {
 
     private static final short FIRST_VERSION_WITH_MANY_KEYS = 4;
-    private static final byte GROUP = 0;
-    private static final byte TRANSACTION = 1;
     private static final byte SHARE = 2;
     private static final int NO_NODE = -1;
 
     private final MetadataView metadata;
     private final TopicAutoCreation autoCreation;
-    private final CoordinatorRuntime<?, ?> groups;
-    private final CoordinatorRuntime<?, ?> transactions;
+    private final List<CoordinatorTopic> topics;
 
-    FindCoordinatorHandler(MetadataTools tools) {
-        this.metadata = tools.metadata();
-        this.autoCreation = tools.autoCreation();
-        this.groups = tools.groups();
-        this.transactions = tools.transactions();
+    FindCoordinatorHandler(MetadataView metadata, TopicAutoCreation autoCreation, List<CoordinatorTopic> topics) {
+        this.metadata = metadata;
+        this.autoCreation = autoCreation;
+        this.topics = topics;
     }
 
     void handle(RequestContext context, FindCoordinatorRequest request) {
@@ -58,18 +55,20 @@ final class FindCoordinatorHandler {
         }
     }
 
-    /** A transaction can have the offsets of a group, whose partition must exist before the group is looked for. */
+    /** The topics that must exist before a coordinator of this key type is returned. */
     private List<String> topicsFor(byte keyType) {
-        return switch (keyType) {
-            case GROUP -> List.of(groups.topic());
-            case TRANSACTION -> List.of(transactions.topic(), groups.topic());
-            default -> List.of();
-        };
+        List<String> names = new ArrayList<>();
+        CoordinatorTopic topic = ofType(keyType);
+        if (topic != null) {
+            names.add(topic.name());
+            names.addAll(topic.dependencies());
+        }
+        return names;
     }
 
-    /** The coordinators for a key type, or null. */
-    private CoordinatorRuntime<?, ?> ofType(byte keyType) {
-        return keyType == GROUP ? groups : keyType == TRANSACTION ? transactions : null;
+    /** The topic of the coordinators for a key type, or null. */
+    private CoordinatorTopic ofType(byte keyType) {
+        return topics.stream().filter(topic -> topic.keyType() == keyType).findFirst().orElse(null);
     }
 
     private FindCoordinatorResponse answer(RequestContext context, FindCoordinatorRequest request) {
@@ -89,17 +88,17 @@ final class FindCoordinatorHandler {
     }
 
     private FindCoordinatorResponse.Coordinator find(byte keyType, String key, String listener) {
-        CoordinatorRuntime<?, ?> coordinators = ofType(keyType);
-        if (coordinators == null) {
+        CoordinatorTopic internal = ofType(keyType);
+        if (internal == null) {
             return keyType == SHARE ? refused(key, ErrorCode.UNSUPPORTED_VERSION, "share groups are not served")
                     : refused(key, ErrorCode.INVALID_REQUEST, "there is no coordinator of type " + keyType);
         }
         MetadataImage image = metadata.image();
-        TopicImage topic = image.topics().topic(coordinators.topic());
+        TopicImage topic = image.topics().topic(internal.name());
         if (topic == null) {
             return unavailable(key);
         }
-        PartitionImage partition = topic.partition(coordinators.partitionFor(key));
+        PartitionImage partition = topic.partition(CoordinatorRuntime.partitionFor(image, internal.name(), key));
         ClusterNodes.Node node = partition == null || !partition.hasLeader()
                 ? null : ClusterNodes.find(image, listener, partition.leader());
         return node == null ? unavailable(key)

@@ -1,8 +1,11 @@
 package dev.seedlog.server.admin;
 
+import dev.seedlog.base.config.Config;
 import dev.seedlog.metadata.AclOperation;
+import dev.seedlog.metadata.MetadataView;
 import dev.seedlog.metadata.ResourceType;
 import dev.seedlog.server.pipeline.ApiTable;
+import dev.seedlog.server.service.CoordinatorTopic;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.message.DescribeClientQuotasRequest;
 import dev.seedlog.wire.message.DescribeDelegationTokenRequest;
@@ -11,41 +14,43 @@ import dev.seedlog.wire.message.DescribeUserScramCredentialsRequest;
 import dev.seedlog.wire.message.FindCoordinatorRequest;
 import dev.seedlog.wire.message.ListConfigResourcesRequest;
 import dev.seedlog.wire.message.MetadataRequest;
+import java.util.List;
 
 /** The rows of the metadata APIs, which the first shard handles. */
-public final class MetadataApis {
+final class MetadataApis {
 
     private MetadataApis() {
     }
 
-    /** Adds the rows. */
-    public static void register(ApiTable apis, MetadataTools tools) {
-        MetadataHandler metadata = new MetadataHandler(tools);
+    static void register(ApiTable apis, MetadataView metadata, Config config, ClusterIdentity cluster,
+                         TopicAutoCreation autoCreation, List<CoordinatorTopic> coordinatorTopics) {
+        MetadataHandler topics = new MetadataHandler(metadata, autoCreation, cluster, config);
         apis.serve(Api.METADATA, MetadataRequest::read)
-                .filteredBy(metadata.filter())
-                .failsWith(MetadataHandler::failed).handledBy(metadata::handle);
+                .filteredBy(topics.filter())
+                .failsWith(MetadataHandler::failed).handledBy(topics::handle);
         apis.serve(Api.DESCRIBE_TOPIC_PARTITIONS, DescribeTopicPartitionsRequest::read)
                 .filteredBy(new TopicPartitionsFilter())
                 .failsWith(DescribeTopicPartitionsHandler::failed)
-                .handledBy(new DescribeTopicPartitionsHandler(tools)::handle);
+                .handledBy(new DescribeTopicPartitionsHandler(metadata, config)::handle);
         apis.serve(Api.FIND_COORDINATOR, FindCoordinatorRequest::read)
                 .filteredBy(new FindCoordinatorFilter())
-                .failsWith(FindCoordinatorHandler::failed).handledBy(new FindCoordinatorHandler(tools)::handle);
+                .failsWith(FindCoordinatorHandler::failed)
+                .handledBy(new FindCoordinatorHandler(metadata, autoCreation, coordinatorTopics)::handle);
         apis.serve(Api.LIST_CONFIG_RESOURCES, ListConfigResourcesRequest::read)
                 .needs(AclOperation.DESCRIBE_CONFIGS, ResourceType.CLUSTER)
                 .failsWith(ListConfigResourcesHandler::failed)
-                .handledBy(new ListConfigResourcesHandler(tools.metadata())::handle);
+                .handledBy(new ListConfigResourcesHandler(metadata)::handle);
         apis.serve(Api.DESCRIBE_CLIENT_QUOTAS, DescribeClientQuotasRequest::read)
                 .needs(AclOperation.DESCRIBE_CONFIGS, ResourceType.CLUSTER)
                 .failsWith(DescribeClientQuotasHandler::failed)
-                .handledBy(new DescribeClientQuotasHandler(tools.metadata())::handle);
+                .handledBy(new DescribeClientQuotasHandler(metadata)::handle);
         apis.serve(Api.DESCRIBE_USER_SCRAM_CREDENTIALS, DescribeUserScramCredentialsRequest::read)
                 .needs(AclOperation.DESCRIBE, ResourceType.CLUSTER)
                 .failsWith(DescribeUserScramCredentialsHandler::failed)
-                .handledBy(new DescribeUserScramCredentialsHandler(tools.metadata())::handle);
+                .handledBy(new DescribeUserScramCredentialsHandler(metadata)::handle);
         apis.serve(Api.DESCRIBE_DELEGATION_TOKEN, DescribeDelegationTokenRequest::read)
                 .filteredBy(DelegationTokenFilters.DESCRIBE)
                 .failsWith(DescribeDelegationTokenHandler::failed)
-                .handledBy(new DescribeDelegationTokenHandler(tools)::handle);
+                .handledBy(new DescribeDelegationTokenHandler(metadata, config)::handle);
     }
 }

@@ -2,6 +2,7 @@ package dev.seedlog.server.admin;
 
 import dev.seedlog.base.Uuid;
 import dev.seedlog.base.config.BrokerConfigKeys;
+import dev.seedlog.base.config.Config;
 import dev.seedlog.controller.TopicNames;
 import dev.seedlog.coordinator.InternalTopics;
 import dev.seedlog.metadata.MetadataImage;
@@ -38,11 +39,11 @@ final class MetadataHandler {
     private final ClusterIdentity cluster;
     private final boolean autoCreateEnabled;
 
-    MetadataHandler(MetadataTools tools) {
-        this.metadata = tools.metadata();
-        this.autoCreation = tools.autoCreation();
-        this.cluster = tools.cluster();
-        this.autoCreateEnabled = tools.node().config().getBoolean(BrokerConfigKeys.AUTO_CREATE_TOPICS_ENABLE);
+    MetadataHandler(MetadataView metadata, TopicAutoCreation autoCreation, ClusterIdentity cluster, Config config) {
+        this.metadata = metadata;
+        this.autoCreation = autoCreation;
+        this.cluster = cluster;
+        this.autoCreateEnabled = config.getBoolean(BrokerConfigKeys.AUTO_CREATE_TOPICS_ENABLE);
     }
 
     /** The check of the client's permissions. */

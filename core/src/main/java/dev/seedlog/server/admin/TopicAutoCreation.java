@@ -1,7 +1,6 @@
 package dev.seedlog.server.admin;
 
 import dev.seedlog.base.Nanos;
-import dev.seedlog.base.config.ConfigKey;
 import dev.seedlog.controller.ClientCall;
 import dev.seedlog.controller.CreateTopicsHandler;
 import dev.seedlog.env.Timer;
@@ -11,6 +10,7 @@ import dev.seedlog.machine.Refusal;
 import dev.seedlog.machine.Reply;
 import dev.seedlog.metadata.MetadataView;
 import dev.seedlog.request.RequestContext;
+import dev.seedlog.server.service.NewTopicSettings;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.message.CreateTopicsRequest;
 import dev.seedlog.wire.message.CreateTopicsResponse;
@@ -24,7 +24,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Creates topics on first use, with this broker's defaults; internal topics with their own settings. */
-public final class TopicAutoCreation {
+final class TopicAutoCreation {
 
     private static final Logger LOG = LoggerFactory.getLogger(TopicAutoCreation.class);
     private static final int TIMEOUT_MS = 30_000;
@@ -38,19 +38,8 @@ public final class TopicAutoCreation {
     private final MetadataView metadata;
     private final Timers timers;
     private final Set<Creation> unseen = new LinkedHashSet<>();
-    private final Settings defaults;
-    private final Map<String, Settings> internal;
-
-    /**
-     * The settings of new topics.
-     *
-     * @param partitions the number of partitions
-     * @param replicas the replication factor
-     * @param replicasKey the key of the replication factor in this node's configuration
-     * @param configs the configurations
-     */
-    public record Settings(int partitions, short replicas, ConfigKey replicasKey, Map<String, String> configs) {
-    }
+    private final NewTopicSettings defaults;
+    private final Map<String, NewTopicSettings> internal;
 
     /**
      * Creates topics through the controller.
@@ -58,8 +47,8 @@ public final class TopicAutoCreation {
      * @param defaults the settings of all other topics
      * @param internal the settings of internal topics by name
      */
-    public TopicAutoCreation(ControllerGateway controller, MetadataView metadata, Timers timers, Settings defaults,
-                             Map<String, Settings> internal) {
+    TopicAutoCreation(ControllerGateway controller, MetadataView metadata, Timers timers,
+                      NewTopicSettings defaults, Map<String, NewTopicSettings> internal) {
         this.controller = controller;
         this.metadata = metadata;
         this.timers = timers;
@@ -68,7 +57,7 @@ public final class TopicAutoCreation {
     }
 
     /** This broker has applied new metadata. */
-    public void metadataChanged() {
+    void metadataChanged() {
         List.copyOf(unseen).forEach(Creation::goOnIfSeen);
     }
 
@@ -79,7 +68,7 @@ public final class TopicAutoCreation {
      * @param client the request of the client that uses the topics first; null for internal topics, which this node
      *     creates
      */
-    public void create(RequestContext client, List<String> topics, Runnable then) {
+    void create(RequestContext client, List<String> topics, Runnable then) {
         List<CreateTopicsRequest.CreatableTopic> wanted = new ArrayList<>(topics.size());
         for (String topic : topics) {
             wanted.add(wanted(topic));
@@ -113,7 +102,7 @@ public final class TopicAutoCreation {
     }
 
     /** The line has no topic, because clients can ask for any number of them, and equal lines are printed once. */
-    private static void warnOfReplicationFactor(Settings settings, String problem) {
+    private static void warnOfReplicationFactor(NewTopicSettings settings, String problem) {
         LOG.warn("Topic not created, because {}={} cannot be met: {}", settings.replicasKey().name(),
                 settings.replicas(), problem);
     }
@@ -155,12 +144,12 @@ public final class TopicAutoCreation {
         }
     }
 
-    private Settings settingsOf(String topic) {
+    private NewTopicSettings settingsOf(String topic) {
         return internal.getOrDefault(topic, defaults);
     }
 
     private CreateTopicsRequest.CreatableTopic wanted(String topic) {
-        Settings settings = settingsOf(topic);
+        NewTopicSettings settings = settingsOf(topic);
         List<CreateTopicsRequest.CreatableTopicConfig> configs = new ArrayList<>();
         settings.configs().forEach((key, value) -> configs.add(
                 CreateTopicsRequest.CreatableTopicConfig.builder().name(key).value(value).build()));

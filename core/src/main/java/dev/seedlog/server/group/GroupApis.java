@@ -1,9 +1,12 @@
 package dev.seedlog.server.group;
 
+import dev.seedlog.coordinator.CoordinatorRuntime;
+import dev.seedlog.group.GroupRecord;
+import dev.seedlog.group.machine.GroupMachine;
 import dev.seedlog.metadata.AclOperation;
 import dev.seedlog.metadata.ResourceType;
 import dev.seedlog.server.pipeline.ApiTable;
-import dev.seedlog.server.service.ShardTools;
+import dev.seedlog.server.service.BrokerShard;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.message.DeleteGroupsRequest;
 import dev.seedlog.wire.message.DescribeGroupsRequest;
@@ -18,16 +21,15 @@ import dev.seedlog.wire.message.SyncGroupRequest;
 import dev.seedlog.wire.message.TxnOffsetCommitRequest;
 
 /** The rows of the APIs of consumer groups. The shard of the group coordinator handles them. */
-public final class GroupApis {
+final class GroupApis {
 
     private GroupApis() {
     }
 
-    /** Adds the rows. */
-    public static void register(ApiTable apis, ShardTools tools) {
-        registerMembership(apis, new GroupMembershipHandlers(tools.groups(), tools.partitions().grants()));
-        registerOffsets(apis, tools);
-        GroupAdminHandlers admin = new GroupAdminHandlers(tools.groups());
+    static void register(ApiTable apis, BrokerShard shard, CoordinatorRuntime<GroupRecord, GroupMachine> groups) {
+        registerMembership(apis, new GroupMembershipHandlers(groups, shard.partitions().grants()));
+        registerOffsets(apis, shard, groups);
+        GroupAdminHandlers admin = new GroupAdminHandlers(groups);
         apis.serve(Api.DESCRIBE_GROUPS, DescribeGroupsRequest::read)
                 .ownedByShards(new DescribeGroupsSplitter())
                 .needs(AclOperation.DESCRIBE, ResourceType.GROUP).filteredBy(GroupFilters.OPERATIONS)
@@ -61,30 +63,32 @@ public final class GroupApis {
                 .failsWith(GroupMembershipHandlers::leaveFailed).handledBy(members::leave);
     }
 
-    private static void registerOffsets(ApiTable apis, ShardTools tools) {
+    private static void registerOffsets(ApiTable apis, BrokerShard shard,
+                                        CoordinatorRuntime<GroupRecord, GroupMachine> groups) {
         apis.serve(Api.OFFSET_COMMIT, OffsetCommitRequest::read)
                 .ownedByCoordinatorOf(OffsetCommitRequest::groupId)
                 .needs(AclOperation.READ, ResourceType.GROUP, OffsetCommitRequest::groupId)
                 .filteredBy(OffsetFilters.COMMIT)
                 .failsWith(OffsetCommitHandler::failed)
-                .handledBy(new OffsetCommitHandler(tools.groups(), tools.metadata())::handle);
+                .handledBy(new OffsetCommitHandler(groups, shard.metadata())::handle);
         apis.serve(Api.OFFSET_FETCH, OffsetFetchRequest::read)
                 .ownedByShards(new OffsetFetchSplitter())
                 .needs(AclOperation.DESCRIBE, ResourceType.GROUP).filteredBy(new OffsetFetchFilter())
                 .failsWith(OffsetFetchHandler::failed)
-                .handledBy(new OffsetFetchHandler(tools.groups(), tools.metadata())::handle);
+                .handledBy(new OffsetFetchHandler(groups, shard.metadata())::handle);
         apis.serve(Api.OFFSET_DELETE, OffsetDeleteRequest::read)
                 .ownedByCoordinatorOf(OffsetDeleteRequest::groupId)
                 .needs(AclOperation.DELETE, ResourceType.GROUP, OffsetDeleteRequest::groupId)
                 .filteredBy(OffsetFilters.DELETE)
                 .failsWith(OffsetDeleteHandler::failed)
-                .handledBy(new OffsetDeleteHandler(tools.groups(), tools.metadata())::handle);
+                .handledBy(new OffsetDeleteHandler(groups, shard.metadata())::handle);
         apis.serve(Api.TXN_OFFSET_COMMIT, TxnOffsetCommitRequest::read)
                 .ownedByCoordinatorOf(TxnOffsetCommitRequest::groupId)
                 .needs(AclOperation.WRITE, ResourceType.TRANSACTIONAL_ID, TxnOffsetCommitRequest::transactionalId)
                 .needs(AclOperation.READ, ResourceType.GROUP, TxnOffsetCommitRequest::groupId)
                 .filteredBy(OffsetFilters.COMMIT_IN_TRANSACTION)
                 .failsWith(TxnOffsetCommitHandler::failed)
-                .handledBy(new TxnOffsetCommitHandler(tools)::handle);
+                .handledBy(new TxnOffsetCommitHandler(groups, shard.metadata(), shard.replicas(),
+                        shard.partitions().grants(), shard.verifier())::handle);
     }
 }

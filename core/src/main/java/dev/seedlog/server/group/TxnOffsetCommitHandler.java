@@ -16,7 +16,6 @@ import dev.seedlog.replica.leader.PartitionLeader;
 import dev.seedlog.replica.leader.TransactionVerification;
 import dev.seedlog.request.RequestContext;
 import dev.seedlog.request.grant.Grants;
-import dev.seedlog.server.service.ShardTools;
 import dev.seedlog.server.service.TransactionProtocol;
 import dev.seedlog.server.service.TransactionVerifier;
 import dev.seedlog.wire.ErrorCode;
@@ -42,12 +41,13 @@ final class TxnOffsetCommitHandler {
     private final Grants grants;
     private final TransactionVerifier verifier;
 
-    TxnOffsetCommitHandler(ShardTools tools) {
-        this.coordinators = tools.groups();
-        this.metadata = tools.metadata();
-        this.replicas = tools.replicas();
-        this.grants = tools.partitions().grants();
-        this.verifier = tools.verifier();
+    TxnOffsetCommitHandler(CoordinatorRuntime<GroupRecord, GroupMachine> coordinators, MetadataView metadata,
+                           Replicas replicas, Grants grants, TransactionVerifier verifier) {
+        this.coordinators = coordinators;
+        this.metadata = metadata;
+        this.replicas = replicas;
+        this.grants = grants;
+        this.verifier = verifier;
     }
 
     void handle(RequestContext context, TxnOffsetCommitRequest request) {

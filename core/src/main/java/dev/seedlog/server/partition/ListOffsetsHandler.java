@@ -17,7 +17,6 @@ import dev.seedlog.replica.leader.TurnBudget;
 import dev.seedlog.replica.leader.TurnBudget.Progress;
 import dev.seedlog.request.RequestContext;
 import dev.seedlog.request.grant.Grant;
-import dev.seedlog.server.service.ShardTools;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.WireMessage;
 import dev.seedlog.wire.message.ListOffsetsRequest;
@@ -52,10 +51,9 @@ final class ListOffsetsHandler {
     private final OffsetSearch search;
     private final OffsetSearch slicedSearch;
 
-    ListOffsetsHandler(ShardTools tools) {
-        Codecs codecs = tools.replicas().tools().codecs();
-        this.lookup = tools.partitions();
-        this.budget = tools.replicas().tools().budget();
+    ListOffsetsHandler(PartitionLookup lookup, Codecs codecs, TurnBudget budget) {
+        this.lookup = lookup;
+        this.budget = budget;
         // Copying a byte is a unit of work. Only the one search that takes several turns copies larger batches.
         this.search = new OffsetSearch(codecs, budget, budget.sliceWork());
         this.slicedSearch = new OffsetSearch(codecs.second(), budget, Long.MAX_VALUE);

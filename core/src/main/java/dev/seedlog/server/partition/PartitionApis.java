@@ -2,12 +2,15 @@ package dev.seedlog.server.partition;
 
 import dev.seedlog.metadata.AclOperation;
 import dev.seedlog.metadata.ResourceType;
+import dev.seedlog.replica.PartitionLookup;
 import dev.seedlog.replica.fetch.FetchReader;
+import dev.seedlog.replica.leader.AppendTools;
+import dev.seedlog.replica.leader.DeferredAppends;
 import dev.seedlog.server.pipeline.ApiTable;
 import dev.seedlog.server.pipeline.ShardOwnership;
 import dev.seedlog.server.quota.QuotaClass;
 import dev.seedlog.server.security.Permission;
-import dev.seedlog.server.service.ShardTools;
+import dev.seedlog.server.service.BrokerShard;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.message.AlterReplicaLogDirsRequest;
 import dev.seedlog.wire.message.DeleteRecordsRequest;
@@ -19,19 +22,21 @@ import dev.seedlog.wire.message.OffsetForLeaderEpochRequest;
 import dev.seedlog.wire.message.ProduceRequest;
 
 /** The rows of the APIs that each shard handles for its partitions. */
-public final class PartitionApis {
+final class PartitionApis {
 
     private PartitionApis() {
     }
 
-    /** Adds the rows. */
-    public static void register(ApiTable apis, ShardTools tools, FetchHandler fetch) {
+    static void register(ApiTable apis, BrokerShard shard, FetchHandler fetch) {
+        PartitionLookup partitions = shard.partitions();
+        AppendTools appends = shard.replicas().tools();
         apis.serve(Api.PRODUCE, ProduceRequest::read)
                 .ownedByShards(new ProduceSplitter())
                 .needs(AclOperation.WRITE, ResourceType.TRANSACTIONAL_ID, ProduceRequest::transactionalId)
                 .needs(AclOperation.WRITE, ResourceType.TOPIC)
                 .countsAs(QuotaClass.PRODUCE).failsWith(ProduceHandler::failed)
-                .handledBy(new ProduceHandler(tools)::handle);
+                .handledBy(new ProduceHandler(partitions, shard.metadata(), shard.env().timers(), shard.verifier(),
+                        new DeferredAppends(appends, partitions.grants()))::handle);
         apis.serve(Api.FETCH, FetchRequest::read)
                 .ownedByShard(PartitionApis::shardOfSession)
                 .needs(AclOperation.CLUSTER_ACTION, ResourceType.CLUSTER, PartitionApis::clusterIfFollower)
@@ -43,34 +48,34 @@ public final class PartitionApis {
                 .needs(AclOperation.DESCRIBE, ResourceType.TOPIC).exceptNodes()
                 .exemptsFromQuotas(request -> request.replicaId() >= 0)
                 .failsWith(ListOffsetsHandler::failed)
-                .handledBy(new ListOffsetsHandler(tools)::handle);
+                .handledBy(new ListOffsetsHandler(partitions, appends.codecs(), appends.budget())::handle);
         apis.serve(Api.DELETE_RECORDS, DeleteRecordsRequest::read)
                 .ownedByShards(new DeleteRecordsSplitter())
                 .needs(AclOperation.DELETE, ResourceType.TOPIC)
                 .failsWith(DeleteRecordsHandler::failed)
-                .handledBy(new DeleteRecordsHandler(tools.partitions(), tools.env().timers())::handle);
+                .handledBy(new DeleteRecordsHandler(partitions, shard.env().timers())::handle);
         apis.serve(Api.OFFSET_FOR_LEADER_EPOCH, OffsetForLeaderEpochRequest::read)
                 .ownedByShards(new OffsetForLeaderEpochSplitter())
                 .needs(AclOperation.CLUSTER_ACTION, ResourceType.CLUSTER, each -> clusterIfReplica(each.replicaId()))
                 .needs(AclOperation.DESCRIBE, ResourceType.TOPIC).exceptNodes()
                 .exemptsFromQuotas(request -> request.replicaId() >= 0)
                 .failsWith(OffsetForLeaderEpochHandler::failed)
-                .handledBy(new OffsetForLeaderEpochHandler(tools.partitions())::handle);
+                .handledBy(new OffsetForLeaderEpochHandler(partitions)::handle);
         apis.serve(Api.DESCRIBE_LOG_DIRS, DescribeLogDirsRequest::read)
                 .ownedByShards(new DescribeLogDirsSplitter())
                 .needs(AclOperation.DESCRIBE, ResourceType.CLUSTER)
                 .failsWith(DescribeLogDirsHandler::failed)
-                .handledBy(new DescribeLogDirsHandler(tools.replicas(), tools.env().disk())::handle);
+                .handledBy(new DescribeLogDirsHandler(shard.replicas(), shard.env().disk())::handle);
         apis.serve(Api.ALTER_REPLICA_LOG_DIRS, AlterReplicaLogDirsRequest::read)
                 .ownedByShards(new AlterReplicaLogDirsSplitter())
                 .needs(AclOperation.ALTER, ResourceType.CLUSTER)
                 .failsWith(AlterReplicaLogDirsHandler::failed)
-                .handledBy(new AlterReplicaLogDirsHandler(tools.replicas())::handle);
+                .handledBy(new AlterReplicaLogDirsHandler(shard.replicas())::handle);
         apis.serve(Api.DESCRIBE_PRODUCERS, DescribeProducersRequest::read)
                 .ownedByShards(new DescribeProducersSplitter())
                 .needs(AclOperation.READ, ResourceType.TOPIC)
                 .failsWith(DescribeProducersHandler::failed)
-                .handledBy(new DescribeProducersHandler(tools.partitions())::handle);
+                .handledBy(new DescribeProducersHandler(partitions)::handle);
     }
 
     /** The session id contains the shard. A new session starts on the shard that the client is connected to. */

@@ -20,7 +20,6 @@ import dev.seedlog.replica.leader.TransactionVerification;
 import dev.seedlog.request.RequestContext;
 import dev.seedlog.request.grant.Grant;
 import dev.seedlog.server.service.ClusterNodes;
-import dev.seedlog.server.service.ShardTools;
 import dev.seedlog.server.service.TransactionProtocol;
 import dev.seedlog.server.service.TransactionVerifier;
 import dev.seedlog.wire.ErrorCode;
@@ -53,12 +52,13 @@ final class ProduceHandler {
     private final TransactionVerifier verifier;
     private final DeferredAppends deferred;
 
-    ProduceHandler(ShardTools tools) {
-        this.lookup = tools.partitions();
-        this.metadata = tools.metadata();
-        this.timers = tools.env().timers();
-        this.verifier = tools.verifier();
-        this.deferred = new DeferredAppends(tools.replicas().tools(), lookup.grants());
+    ProduceHandler(PartitionLookup lookup, MetadataView metadata, Timers timers, TransactionVerifier verifier,
+                   DeferredAppends deferred) {
+        this.lookup = lookup;
+        this.metadata = metadata;
+        this.timers = timers;
+        this.verifier = verifier;
+        this.deferred = deferred;
     }
 
     void handle(RequestContext context, ProduceRequest request) {

@@ -1,6 +1,7 @@
 /**
  * The APIs of partitions: Produce, Fetch, offsets, producers and log directories. Each shard serves them for its own
- * partitions. {@link dev.seedlog.server.partition.PartitionApis} has the rows; begin there.
+ * partitions.
+ * Begin with {@link dev.seedlog.server.partition.PartitionService}; {@code PartitionApis} has its rows.
  *
  * <p>A handler converts requests and responses. Appends, reads and replication are in {@code dev.seedlog.replica}.
  */

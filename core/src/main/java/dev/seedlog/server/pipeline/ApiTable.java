@@ -55,6 +55,22 @@ public final class ApiTable {
         add(api, handler);
     }
 
+    /**
+     * Wraps a stage, so that this table receives the rows as they are after that stage. A request that the stage has
+     * delayed or sent to another shard continues through this table.
+     */
+    public RequestStage resumingAfter(RequestStage stage) {
+        return new RequestStage() {
+            @Override
+            public <Q extends WireMessage> RequestHandler<Q> before(ApiDefinition<Q> api, RequestHandler<Q> next) {
+                if (next != null) {
+                    add(api, next);
+                }
+                return stage.before(api, next);
+            }
+        };
+    }
+
     /** The row of an API, or null. */
     public Row<?> find(Api api) {
         return rows.get(api);

@@ -6,6 +6,14 @@ import dev.seedlog.wire.WireMessage;
 /** A stage that decoded requests pass before their handler. */
 public interface RequestStage {
 
+    /** Stands for a stage that a listener does not need. */
+    RequestStage NONE = new RequestStage() {
+        @Override
+        public <Q extends WireMessage> RequestHandler<Q> before(ApiDefinition<Q> api, RequestHandler<Q> next) {
+            return next;
+        }
+    };
+
     /**
      * Adds this stage before a handler. Called once for each row of a table.
      *

@@ -2,6 +2,8 @@ package dev.seedlog.server.shard;
 
 import dev.seedlog.base.Uuid;
 import dev.seedlog.coordinator.CoordinatorRuntime;
+import dev.seedlog.coordinator.InternalTopics;
+import dev.seedlog.metadata.MetadataView;
 import dev.seedlog.replica.PartitionOwners;
 import dev.seedlog.server.pipeline.ShardOwnership;
 
@@ -10,16 +12,13 @@ public final class RequestOwnership implements ShardOwnership {
 
     private final PartitionOwners owners;
     private final PartitionOwnership partitions;
-    private final CoordinatorRuntime<?, ?> groups;
-    private final CoordinatorRuntime<?, ?> transactions;
+    private final MetadataView metadata;
 
-    /** Creates it from the ownership of partitions and the coordinators. */
-    public RequestOwnership(PartitionOwners owners, PartitionOwnership partitions, CoordinatorRuntime<?, ?> groups,
-                            CoordinatorRuntime<?, ?> transactions) {
+    /** Creates it from the ownership of partitions and the metadata of the internal topics. */
+    public RequestOwnership(PartitionOwners owners, PartitionOwnership partitions, MetadataView metadata) {
         this.owners = owners;
         this.partitions = partitions;
-        this.groups = groups;
-        this.transactions = transactions;
+        this.metadata = metadata;
     }
 
     @Override
@@ -39,17 +38,16 @@ public final class RequestOwnership implements ShardOwnership {
 
     @Override
     public int ofGroup(String groupId) {
-        return ofKey(groupId, groups);
+        return ofKey(groupId, InternalTopics.CONSUMER_OFFSETS);
     }
 
     @Override
     public int ofTransactionalId(String transactionalId) {
-        return ofKey(transactionalId, transactions);
+        return ofKey(transactionalId, InternalTopics.TRANSACTION_STATE);
     }
 
-    private int ofKey(String key, CoordinatorRuntime<?, ?> coordinators) {
-        int partition = coordinators.partitionFor(key);
-        return partition == CoordinatorRuntime.NO_PARTITION ? owners.self()
-                : owners.of(coordinators.topic(), partition);
+    private int ofKey(String key, String topic) {
+        int partition = CoordinatorRuntime.partitionFor(metadata.image(), topic, key);
+        return partition == CoordinatorRuntime.NO_PARTITION ? owners.self() : owners.of(topic, partition);
     }
 }

@@ -2,6 +2,7 @@ package dev.seedlog.server.shard;
 
 import dev.seedlog.env.Clock;
 import dev.seedlog.env.RequestFailures;
+import dev.seedlog.env.ShardMessage;
 import dev.seedlog.env.Timers;
 import dev.seedlog.replica.fetch.FetchSessions;
 import dev.seedlog.replica.fetch.FetchTarget;
@@ -88,8 +89,20 @@ public final class ShardFetches implements OtherShards {
         }
     }
 
-    /** Handles a message. */
-    void onMail(int from, FetchMessage message) {
+    /**
+     * Handles a message of another shard.
+     *
+     * @return false if it is not about a fetch
+     */
+    public boolean onMessage(int from, ShardMessage message) {
+        if (message instanceof FetchMessage fetch) {
+            onMail(from, fetch);
+            return true;
+        }
+        return false;
+    }
+
+    private void onMail(int from, FetchMessage message) {
         if (message instanceof FetchMessage.Request request) {
             if (!closed) {
                 serve(from, request);

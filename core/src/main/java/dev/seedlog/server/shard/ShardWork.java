@@ -3,19 +3,17 @@ package dev.seedlog.server.shard;
 import dev.seedlog.env.ShardMessage;
 import dev.seedlog.server.connection.ConnectionManager;
 
-/** The messages of a shard about requests and fetches. */
+/** The messages of a shard about requests. */
 public final class ShardWork {
 
     private final ShardMailbox post;
     private final ShardRequests requests;
-    private final ShardFetches fetches;
     private final ConnectionManager clients;
 
     /** Creates it for these clients. */
-    public ShardWork(ShardMailbox post, ShardRequests requests, ShardFetches fetches, ConnectionManager clients) {
+    public ShardWork(ShardMailbox post, ShardRequests requests, ConnectionManager clients) {
         this.post = post;
         this.requests = requests;
-        this.fetches = fetches;
         this.clients = clients;
         requests.lendFrom(clients.loans());
     }
@@ -28,12 +26,9 @@ public final class ShardWork {
     public boolean onMessage(int from, ShardMessage message) {
         if (message instanceof RequestMessage mail) {
             requests.onMail(from, mail);
-        } else if (message instanceof FetchMessage mail) {
-            fetches.onMail(from, mail);
-        } else {
-            return false;
+            return true;
         }
-        return true;
+        return false;
     }
 
     /** Returns loans, after the writes of the turn have returned. */
@@ -51,6 +46,5 @@ public final class ShardWork {
     /** Stops handling requests of other shards, because the logs are closed next. */
     public void close() {
         requests.close();
-        fetches.close();
     }
 }

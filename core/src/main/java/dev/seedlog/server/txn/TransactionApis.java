@@ -1,12 +1,17 @@
 package dev.seedlog.server.txn;
 
+import dev.seedlog.coordinator.CoordinatorRuntime;
+import dev.seedlog.group.GroupRecord;
+import dev.seedlog.group.machine.GroupMachine;
 import dev.seedlog.metadata.AclOperation;
 import dev.seedlog.metadata.ResourceType;
 import dev.seedlog.server.pipeline.ApiTable;
 import dev.seedlog.server.pipeline.ShardOwnership;
 import dev.seedlog.server.quota.QuotaClass;
 import dev.seedlog.server.security.Permission;
-import dev.seedlog.server.service.ShardTools;
+import dev.seedlog.server.service.BrokerShard;
+import dev.seedlog.txn.TransactionMachine;
+import dev.seedlog.txn.TransactionRecord;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.message.AddOffsetsToTxnRequest;
 import dev.seedlog.wire.message.AddPartitionsToTxnRequest;
@@ -16,20 +21,21 @@ import dev.seedlog.wire.message.InitProducerIdRequest;
 import dev.seedlog.wire.message.ListTransactionsRequest;
 import dev.seedlog.wire.message.WriteTxnMarkersRequest;
 
-/** The rows of producer ids and transactions. The shard of the transaction coordinator handles them. */
-public final class TransactionApis {
+/** The rows of producer ids and transactions. The shard of the transaction coordinator handles all but the markers. */
+final class TransactionApis {
 
     private TransactionApis() {
     }
 
-    /** Adds the rows. */
-    public static void register(ApiTable apis, ShardTools tools) {
+    static void register(ApiTable apis, BrokerShard shard,
+                         CoordinatorRuntime<TransactionRecord, TransactionMachine> transactions,
+                         CoordinatorRuntime<GroupRecord, GroupMachine> groups, ProducerIdBlocks producerIds) {
         apis.serve(Api.INIT_PRODUCER_ID, InitProducerIdRequest::read)
                 .ownedByShard(TransactionApis::shardOfProducer)
                 .needs(AclOperation.WRITE, ResourceType.TRANSACTIONAL_ID, InitProducerIdRequest::transactionalId)
                 .filteredBy(TransactionFilters.INIT_PRODUCER_ID)
                 .failsWith(InitProducerIdHandler::failed)
-                .handledBy(new InitProducerIdHandler(tools.transactions(), tools.producerIds())::handle);
+                .handledBy(new InitProducerIdHandler(transactions, producerIds)::handle);
         apis.serve(Api.ADD_PARTITIONS_TO_TXN, AddPartitionsToTxnRequest::read)
                 .ownedByShards(new AddPartitionsToTxnSplitter())
                 .needs(AclOperation.CLUSTER_ACTION, ResourceType.CLUSTER, TransactionApis::clusterIfBatched)
@@ -37,25 +43,25 @@ public final class TransactionApis {
                 .filteredBy(TransactionFilters.ADD_PARTITIONS)
                 .exemptsFromQuotas(request -> !request.transactions().isEmpty())
                 .failsWith(AddPartitionsToTxnHandler::failed)
-                .handledBy(new AddPartitionsToTxnHandler(tools.transactions(), tools.metadata())::handle);
+                .handledBy(new AddPartitionsToTxnHandler(transactions, shard.metadata())::handle);
         apis.serve(Api.ADD_OFFSETS_TO_TXN, AddOffsetsToTxnRequest::read)
                 .ownedByShard((request, shards) -> shards.ofTransactionalId(request.transactionalId()))
                 .needs(AclOperation.WRITE, ResourceType.TRANSACTIONAL_ID, AddOffsetsToTxnRequest::transactionalId)
                 .needs(AclOperation.READ, ResourceType.GROUP, AddOffsetsToTxnRequest::groupId)
                 .failsWith(AddOffsetsToTxnHandler::failed)
-                .handledBy(new AddOffsetsToTxnHandler(tools.transactions(), tools.groups())::handle);
+                .handledBy(new AddOffsetsToTxnHandler(transactions, groups)::handle);
         apis.serve(Api.END_TXN, EndTxnRequest::read)
                 .ownedByShard((request, shards) -> shards.ofTransactionalId(request.transactionalId()))
                 .needs(AclOperation.WRITE, ResourceType.TRANSACTIONAL_ID, EndTxnRequest::transactionalId)
-                .failsWith(EndTxnHandler::failed).handledBy(new EndTxnHandler(tools.transactions())::handle);
+                .failsWith(EndTxnHandler::failed).handledBy(new EndTxnHandler(transactions)::handle);
         apis.serve(Api.WRITE_TXN_MARKERS, WriteTxnMarkersRequest::read)
                 .ownedByShards(new WriteTxnMarkersSplitter())
                 .needs(AclOperation.ALTER, ResourceType.CLUSTER).exceptNodes()
                 .countsAs(QuotaClass.EXEMPT)
                 .failsWith(WriteTxnMarkersHandler::failed)
-                .handledBy(new WriteTxnMarkersHandler(tools)::handle);
-        registerListing(apis,
-                new TransactionAdminHandlers(tools.transactions(), tools.replicas().tools().budget()));
+                .handledBy(new WriteTxnMarkersHandler(shard.partitions(), groups, shard.env().timers(),
+                        shard.env().probes())::handle);
+        registerListing(apis, new TransactionAdminHandlers(transactions, shard.replicas().tools().budget()));
     }
 
     private static void registerListing(ApiTable apis, TransactionAdminHandlers admin) {

@@ -22,7 +22,6 @@ import dev.seedlog.request.RequestContext;
 import dev.seedlog.request.grant.Grant;
 import dev.seedlog.server.security.Permission;
 import dev.seedlog.server.service.ResultCollector;
-import dev.seedlog.server.service.ShardTools;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.WireMessage;
 import dev.seedlog.wire.message.WriteTxnMarkersRequest;
@@ -51,11 +50,12 @@ final class WriteTxnMarkersHandler {
     private final Timers timers;
     private final Probes probes;
 
-    WriteTxnMarkersHandler(ShardTools tools) {
-        this.lookup = tools.partitions();
-        this.groups = tools.groups();
-        this.timers = tools.env().timers();
-        this.probes = tools.env().probes();
+    WriteTxnMarkersHandler(PartitionLookup lookup, CoordinatorRuntime<GroupRecord, GroupMachine> groups,
+                           Timers timers, Probes probes) {
+        this.lookup = lookup;
+        this.groups = groups;
+        this.timers = timers;
+        this.probes = probes;
     }
 
     void handle(RequestContext context, WriteTxnMarkersRequest request) {

@@ -63,11 +63,13 @@ final class HouseRules {
 
     /**
      * Code that serves clients finds replicas with a grant, by {@code PartitionLookup}. The exceptions neither read nor
-     * append records: two handlers of log directories, and one that needs the leader of a group's partition.
+     * append records: two handlers of log directories, one that needs the leader of a group's partition, and the end
+     * offsets for the metrics of consumer lag.
      */
     static ArchRule replicasNeedAGrant() {
         return noClasses().that().resideInAnyPackage("dev.seedlog.server..", "dev.seedlog.replica.fetch..")
                 .and().haveNameNotMatching(".*\\.(DescribeLogDirs|AlterReplicaLogDirs|TxnOffsetCommit)Handler")
+                .and().doNotHaveFullyQualifiedName("dev.seedlog.server.group.EndOffsets")
                 .should().accessTargetWhere(DescribedPredicate.describe("a replica is found without a grant",
                         access -> access.getTargetOwner().getName().equals("dev.seedlog.replica.Replicas")
                                 && access.getName().matches("find|all")))

@@ -1,6 +1,10 @@
 package dev.seedlog.server.telemetry;
 
+import dev.seedlog.base.config.BrokerConfigKeys;
+import dev.seedlog.metric.MetricReport;
 import dev.seedlog.server.pipeline.ApiTable;
+import dev.seedlog.server.service.BrokerService;
+import dev.seedlog.server.service.BrokerShard;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.message.GetTelemetrySubscriptionsRequest;
 import dev.seedlog.wire.message.GetTelemetrySubscriptionsResponse;
@@ -14,13 +18,18 @@ import dev.seedlog.wire.message.PushTelemetryResponse;
  * <p>Clients are asked for totals instead of deltas, because Prometheus expects totals. A push that is too large only
  * after its decompression gets TELEMETRY_TOO_LARGE, in Kafka INVALID_RECORD.
  */
-public final class TelemetryHandlers {
+public final class TelemetryService implements BrokerService {
 
-    private TelemetryHandlers() {
+    private final ClientTelemetry telemetry;
+
+    /** Creates the service for the clients that are connected to a shard. */
+    public TelemetryService(BrokerShard shard) {
+        telemetry = new ClientTelemetry(shard.env(), shard.metadata(), shard.replicas().tools().codecs(),
+                shard.node().config().getInt(BrokerConfigKeys.TELEMETRY_MAX_BYTES));
     }
 
-    /** Adds the rows, which the shard of the client's connection handles. */
-    public static void register(ApiTable apis, ClientTelemetry telemetry) {
+    @Override
+    public void register(ApiTable apis) {
         apis.serve(Api.GET_TELEMETRY_SUBSCRIPTIONS, GetTelemetrySubscriptionsRequest::read)
                 .ownedByAnyShard()
                 .needsNoPermission()
@@ -34,5 +43,10 @@ public final class TelemetryHandlers {
                         PushTelemetryResponse.builder().errorCode(error.code()).build())
                 .handledBy((context, request) -> context.respond(PushTelemetryResponse.builder()
                         .errorCode(telemetry.push(context, request).code()).build()));
+    }
+
+    @Override
+    public void report(MetricReport report) {
+        telemetry.report(report);
     }
 }

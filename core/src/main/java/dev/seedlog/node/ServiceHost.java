@@ -1,0 +1,141 @@
+package dev.seedlog.node;
+
+import dev.seedlog.base.config.ConfigKey;
+import dev.seedlog.base.config.NodeConfig;
+import dev.seedlog.coordinator.CoordinatorLogSettings;
+import dev.seedlog.coordinator.CoordinatorRuntime;
+import dev.seedlog.coordinator.CoordinatorTools;
+import dev.seedlog.env.RequestFailures;
+import dev.seedlog.env.ShardEnv;
+import dev.seedlog.forwarding.BrokerRequests;
+import dev.seedlog.machine.CoordinatorMachine;
+import dev.seedlog.machine.RecordCodec;
+import dev.seedlog.machine.StateBudget;
+import dev.seedlog.metadata.MetadataView;
+import dev.seedlog.metadata.TopicImage;
+import dev.seedlog.replica.PartitionLookup;
+import dev.seedlog.replica.PartitionOwners;
+import dev.seedlog.replica.Replicas;
+import dev.seedlog.request.grant.Authorizer;
+import dev.seedlog.request.grant.Grants;
+import dev.seedlog.request.memory.MemoryBudget;
+import dev.seedlog.server.quota.QuotaWindows;
+import dev.seedlog.server.quota.ShardQuotas;
+import dev.seedlog.server.security.StandardAuthorizer;
+import dev.seedlog.server.service.BrokerShard;
+import dev.seedlog.server.service.TransactionVerifier;
+import dev.seedlog.server.shard.ShardMailbox;
+import java.util.function.Supplier;
+
+/** Provides the services of a shard with its partitions, its peers and the limits of its clients. */
+final class ServiceHost implements BrokerShard {
+
+    private final ShardEnv env;
+    private final NodeConfig node;
+    private final DataPlane data;
+    private final MetadataView metadata;
+    private final ShardMailbox mailbox;
+    private final RequestFailures failures;
+    private final MemoryBudget memory;
+    private final ShardQuotas quotas;
+    private final Authorizer authorizer;
+    private final PartitionLookup partitions;
+
+    ServiceHost(ShardEnv env, NodeConfig node, DataPlane data, MetadataView metadata, ShardMailbox mailbox) {
+        this.env = env;
+        this.node = node;
+        this.data = data;
+        this.metadata = metadata;
+        this.mailbox = mailbox;
+        failures = new RequestFailures(env.clock(), env.probes());
+        memory = MemoryBudgets.ofBrokerShard(env, node);
+        quotas = new ShardQuotas(env, metadata, QuotaWindows.ofClients(node.config()),
+                NodeLimits.of(env, node).quotaBytes(env.shards().count()), mailbox::sendToOthers);
+        authorizer = StandardAuthorizer.of(node, metadata, env.clock(), memory);
+        partitions = new PartitionLookup(data.replicas(), metadata, new Grants(authorizer, metadata, env.clock()));
+    }
+
+    @Override
+    public <T, M extends CoordinatorMachine<T>> CoordinatorRuntime<T, M> startCoordinators(
+            String topic, Supplier<M> machines, RecordCodec<T> codec, CoordinatorLogSettings logs) {
+        CoordinatorRuntime<T, M> coordinators = new CoordinatorRuntime<>(topic, metadata::image, machines, codec,
+                new CoordinatorTools(env.clock(), env.timers(), env.faults(),
+                        new RequestFailures(env.clock(), env.probes()), data.replicas().tools().codecs(), logs));
+        data.replicas().listen(coordinators);
+        return coordinators;
+    }
+
+    @Override
+    public StateBudget stateBudget(String topic, String name, ConfigKey maxBytes, int memoryDivisor) {
+        long totalBytes = NodeLimits.of(env, node).coordinatorBytes(maxBytes, memoryDivisor);
+        return new StateBudget(name, maxBytes, () -> {
+            TopicImage found = metadata.image().topics().topic(topic);
+            return found == null ? totalBytes : totalBytes / Math.max(1, found.partitionCount());
+        }, env.clock());
+    }
+
+    @Override
+    public ShardEnv env() {
+        return env;
+    }
+
+    @Override
+    public NodeConfig node() {
+        return node;
+    }
+
+    @Override
+    public MetadataView metadata() {
+        return metadata;
+    }
+
+    @Override
+    public Replicas replicas() {
+        return data.replicas();
+    }
+
+    @Override
+    public PartitionLookup partitions() {
+        return partitions;
+    }
+
+    @Override
+    public PartitionOwners owners() {
+        return data.owners();
+    }
+
+    @Override
+    public ShardMailbox mailbox() {
+        return mailbox;
+    }
+
+    @Override
+    public BrokerRequests brokers() {
+        return data.brokers();
+    }
+
+    @Override
+    public TransactionVerifier verifier() {
+        return data.verifier();
+    }
+
+    @Override
+    public Authorizer authorizer() {
+        return authorizer;
+    }
+
+    @Override
+    public ShardQuotas quotas() {
+        return quotas;
+    }
+
+    @Override
+    public MemoryBudget memory() {
+        return memory;
+    }
+
+    @Override
+    public RequestFailures failures() {
+        return failures;
+    }
+}

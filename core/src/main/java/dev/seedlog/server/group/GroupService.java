@@ -1,0 +1,113 @@
+package dev.seedlog.server.group;
+
+import dev.seedlog.base.Nanos;
+import dev.seedlog.base.config.BrokerConfigKeys;
+import dev.seedlog.base.config.Config;
+import dev.seedlog.coordinator.CoordinatorLogSettings;
+import dev.seedlog.coordinator.CoordinatorRuntime;
+import dev.seedlog.coordinator.InternalTopics;
+import dev.seedlog.env.RandomSource;
+import dev.seedlog.env.ShardEnv;
+import dev.seedlog.group.GroupConfig;
+import dev.seedlog.group.GroupCoordinatorMetrics;
+import dev.seedlog.group.GroupRecord;
+import dev.seedlog.group.GroupRecordCodec;
+import dev.seedlog.group.machine.GroupMachine;
+import dev.seedlog.machine.StateBudget;
+import dev.seedlog.metadata.MetadataDelta;
+import dev.seedlog.metric.MetricReport;
+import dev.seedlog.record.Compression;
+import dev.seedlog.server.pipeline.ApiTable;
+import dev.seedlog.server.service.BrokerService;
+import dev.seedlog.server.service.BrokerShard;
+import dev.seedlog.server.service.CoordinatorTopic;
+import dev.seedlog.server.service.NewTopicSettings;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Coordinates the groups in the partitions of {@code __consumer_offsets} that a shard leads. */
+public final class GroupService implements BrokerService {
+
+    private static final String TOPIC = InternalTopics.CONSUMER_OFFSETS;
+    private static final byte KEY_TYPE = 0;
+    /** By default, groups may take an eighth of the memory. */
+    private static final int MEMORY_DIVISOR = 8;
+    private static final long MS_PER_MINUTE = 60_000;
+
+    private final BrokerShard shard;
+    private final Config config;
+    private final GroupCoordinatorMetrics coordinatorMetrics;
+    private final StateBudget budget;
+    private final CoordinatorRuntime<GroupRecord, GroupMachine> coordinators;
+    private final GroupMetrics groupMetrics;
+
+    /** Creates the service without partitions. */
+    public GroupService(BrokerShard shard) {
+        ShardEnv env = shard.env();
+        this.shard = shard;
+        config = shard.node().config();
+        coordinatorMetrics = new GroupCoordinatorMetrics(env.clock()::nanoTime);
+        budget = shard.stateBudget(TOPIC, "group-bytes", BrokerConfigKeys.SEEDLOG_GROUP_STATE_MAX_BYTES,
+                MEMORY_DIVISOR);
+        GroupConfig groupConfig = groupConfig(config);
+        RandomSource random = env.random().fork("groups");
+        coordinators = shard.startCoordinators(TOPIC,
+                () -> new GroupMachine(groupConfig, random, coordinatorMetrics, budget), new GroupRecordCodec(),
+                logSettings(config));
+        groupMetrics = new GroupMetrics(coordinators,
+                new EndOffsets(shard.replicas(), shard.metadata(), shard.brokers(), env.timers()),
+                config.getBoolean(BrokerConfigKeys.SEEDLOG_METRICS_PARTITIONS));
+    }
+
+    /** The group coordinators of this shard. */
+    public CoordinatorRuntime<GroupRecord, GroupMachine> coordinators() {
+        return coordinators;
+    }
+
+    @Override
+    public void register(ApiTable apis) {
+        GroupApis.register(apis, shard, coordinators);
+    }
+
+    @Override
+    public List<CoordinatorTopic> internalTopics() {
+        Map<String, String> configs = new LinkedHashMap<>();
+        configs.put("cleanup.policy", "compact");
+        configs.put("compression.type", "producer");
+        configs.put("segment.bytes", String.valueOf(config.getInt(BrokerConfigKeys.OFFSETS_TOPIC_SEGMENT_BYTES)));
+        NewTopicSettings settings = NewTopicSettings.of(config, BrokerConfigKeys.OFFSETS_TOPIC_NUM_PARTITIONS,
+                BrokerConfigKeys.OFFSETS_TOPIC_REPLICATION_FACTOR, configs);
+        return List.of(new CoordinatorTopic(TOPIC, KEY_TYPE, settings, List.of()));
+    }
+
+    @Override
+    public void onMetadata(MetadataDelta delta) {
+        coordinators.onMetadata(delta);
+    }
+
+    @Override
+    public void report(MetricReport report) {
+        groupMetrics.report(report);
+        coordinators.report(report, "group-coordinator-metrics");
+        coordinatorMetrics.report(report);
+        budget.report(report, coordinators.maxSizeBytes());
+    }
+
+    private static GroupConfig groupConfig(Config config) {
+        return new GroupConfig(config.getInt(BrokerConfigKeys.GROUP_MIN_SESSION_TIMEOUT_MS),
+                config.getInt(BrokerConfigKeys.GROUP_MAX_SESSION_TIMEOUT_MS),
+                config.getInt(BrokerConfigKeys.GROUP_INITIAL_REBALANCE_DELAY_MS),
+                config.getInt(BrokerConfigKeys.GROUP_MAX_SIZE),
+                config.getInt(BrokerConfigKeys.OFFSET_METADATA_MAX_BYTES),
+                MS_PER_MINUTE * config.getInt(BrokerConfigKeys.OFFSETS_RETENTION_MINUTES),
+                config.getLong(BrokerConfigKeys.OFFSETS_RETENTION_CHECK_INTERVAL_MS));
+    }
+
+    private static CoordinatorLogSettings logSettings(Config config) {
+        return new CoordinatorLogSettings(
+                Compression.forId(config.getInt(BrokerConfigKeys.OFFSETS_TOPIC_COMPRESSION_CODEC)),
+                config.getInt(BrokerConfigKeys.OFFSETS_LOAD_BUFFER_SIZE),
+                Nanos.ofMillis(config.getLong(BrokerConfigKeys.OFFSETS_COMMIT_TIMEOUT_MS)));
+    }
+}

@@ -1,0 +1,32 @@
+package dev.seedlog.server.pipeline;
+
+import dev.seedlog.env.Clock;
+import dev.seedlog.metadata.MetadataView;
+import dev.seedlog.request.grant.Authorizer;
+import dev.seedlog.server.quota.ClientQuotas;
+
+/** The order of the stages between a decoded request and its handler, on brokers and controllers. */
+public final class RequestStages {
+
+    private RequestStages() {
+    }
+
+    /**
+     * The stages in the order in which a request passes them. Those after {@code routing} run on the shard that owns
+     * the request, the others on the shard of the client's connection.
+     *
+     * @param routing sends a request, or its parts, to the shards that own them
+     * @param metadataGate delays responses until all shards have the metadata that they show
+     */
+    public static RequestStage[] inOrder(ClientQuotas quotas, Clock clock, Authorizer authorizer, MetadataView metadata,
+                                         RequestStage routing, RequestStage metadataGate) {
+        return new RequestStage[] {
+            new QuotaStage(quotas, clock),
+            new AuthorizationStage(authorizer, metadata),
+            new NodeRequestStage(),
+            routing,
+            metadataGate,
+            new AccessStage(authorizer, metadata),
+        };
+    }
+}

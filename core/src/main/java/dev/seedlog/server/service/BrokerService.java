@@ -1,0 +1,43 @@
+package dev.seedlog.server.service;
+
+import dev.seedlog.env.ShardMessage;
+import dev.seedlog.metadata.MetadataDelta;
+import dev.seedlog.metric.MetricReport;
+import dev.seedlog.server.pipeline.ApiTable;
+import java.util.List;
+
+/**
+ * The APIs of one subject on a shard of a broker, with the state behind them. A service is created after the logs are
+ * recovered, and before the shard leads any partition. All methods run on that shard.
+ */
+public interface BrokerService {
+
+    /** Adds the rows of this service's APIs. */
+    void register(ApiTable apis);
+
+    /** The internal topics of this service's coordinators. The broker creates them on first use. */
+    default List<CoordinatorTopic> internalTopics() {
+        return List.of();
+    }
+
+    /** Applies committed metadata, after the shard's replicas have applied it. */
+    default void onMetadata(MetadataDelta delta) {
+    }
+
+    /**
+     * Handles a message of another shard.
+     *
+     * @return false if the message is not for this service
+     */
+    default boolean onMessage(int from, ShardMessage message) {
+        return false;
+    }
+
+    /** Reports the metrics of this service. */
+    default void report(MetricReport report) {
+    }
+
+    /** Ends the work that waits. The connections of clients are closed before, the logs afterwards. */
+    default void stop() {
+    }
+}

@@ -1,0 +1,82 @@
+package dev.seedlog.server.service;
+
+import dev.seedlog.base.config.ConfigKey;
+import dev.seedlog.base.config.NodeConfig;
+import dev.seedlog.coordinator.CoordinatorLogSettings;
+import dev.seedlog.coordinator.CoordinatorRuntime;
+import dev.seedlog.env.RequestFailures;
+import dev.seedlog.env.ShardEnv;
+import dev.seedlog.forwarding.BrokerRequests;
+import dev.seedlog.machine.CoordinatorMachine;
+import dev.seedlog.machine.RecordCodec;
+import dev.seedlog.machine.StateBudget;
+import dev.seedlog.metadata.MetadataView;
+import dev.seedlog.replica.PartitionLookup;
+import dev.seedlog.replica.PartitionOwners;
+import dev.seedlog.replica.Replicas;
+import dev.seedlog.request.grant.Authorizer;
+import dev.seedlog.request.memory.MemoryBudget;
+import dev.seedlog.server.quota.ClientQuotas;
+import dev.seedlog.server.shard.ShardMailbox;
+import java.util.function.Supplier;
+
+/** A shard of a broker, as its {@link BrokerService}s see it. */
+public interface BrokerShard {
+
+    /** The clock, timers, randomness and disk of this shard. */
+    ShardEnv env();
+
+    /** The static configuration of the node. */
+    NodeConfig node();
+
+    /** The committed metadata that this shard has applied. */
+    MetadataView metadata();
+
+    /** The replicas of this shard. Handlers of clients' requests use {@link #partitions} instead. */
+    Replicas replicas();
+
+    /** Finds the partitions of this shard for a client with a grant. */
+    PartitionLookup partitions();
+
+    /** Maps partitions to shards. */
+    PartitionOwners owners();
+
+    /** Sends messages to the other shards. */
+    ShardMailbox mailbox();
+
+    /** Sends requests to other brokers. */
+    BrokerRequests brokers();
+
+    /** Verifies transactions before their first batch in a partition. */
+    TransactionVerifier verifier();
+
+    /** Decides on the permissions of clients. */
+    Authorizer authorizer();
+
+    /** The quotas of this shard's clients. */
+    ClientQuotas quotas();
+
+    /** The memory that requests of clients may take on this shard. */
+    MemoryBudget memory();
+
+    /** The unexpected exceptions of requests. */
+    RequestFailures failures();
+
+    /**
+     * Runs a machine on each partition of an internal topic that this shard leads.
+     *
+     * @param machines creates an empty machine
+     */
+    <T, M extends CoordinatorMachine<T>> CoordinatorRuntime<T, M> startCoordinators(
+            String topic, Supplier<M> machines, RecordCodec<T> codec, CoordinatorLogSettings logs);
+
+    /**
+     * Creates the limit for the state of each partition of an internal topic. The partitions get equal shares, because
+     * failovers can make one broker lead all.
+     *
+     * @param name the name of the limit in metrics
+     * @param maxBytes the key of the limit for all partitions together
+     * @param memoryDivisor if the key is not set, the limit is the memory of the process divided by this number
+     */
+    StateBudget stateBudget(String topic, String name, ConfigKey maxBytes, int memoryDivisor);
+}
