@@ -131,9 +131,9 @@ public final class ReplicaRepairs implements DamageListener {
             // Recovery distinguishes damage from a torn write only below the recovery point.
             log.requestForce();
             following.unfollow(log);
-            replicas.takeRole(replica);
+            replicas.roles().update(replica);
         } else if (replica.awaitingLead() != null) {
-            replicas.takeRole(replica);
+            replicas.roles().update(replica);
         }
         boolean truncates = following.isRefetchable(log) && !replica.metadata().isr().containsInt(brokerId);
         if (!repair.resigning && (truncates || replica.shouldResign(brokerId, replicas))) {

@@ -133,7 +133,7 @@ public final class DeferredAppends {
                     preparation.begin(leader.log().partition().topic(), leader.settings(), first.records,
                             first.request.version());
                 }
-                return leader.continueAppend(preparation, first.acks, first.verification);
+                return leader.appender().continueAppend(preparation, first.acks, first.verification);
             });
         }
 

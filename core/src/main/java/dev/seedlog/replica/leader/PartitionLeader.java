@@ -2,31 +2,23 @@ package dev.seedlog.replica.leader;
 
 import dev.seedlog.base.BufferSlice;
 import dev.seedlog.base.Invariant;
-import dev.seedlog.base.InvariantViolation;
 import dev.seedlog.log.LogRead;
 import dev.seedlog.log.PartitionLog;
-import dev.seedlog.log.append.AppendOrigin;
-import dev.seedlog.log.append.AppendResult;
-import dev.seedlog.log.append.AppendStatus;
 import dev.seedlog.log.file.LogDirectoryOffline;
 import dev.seedlog.metadata.PartitionImage;
-import dev.seedlog.record.RecordBatch;
-import dev.seedlog.record.TimestampType;
 import dev.seedlog.replica.metrics.TopicMeter;
 import dev.seedlog.replica.served.ServedPartition;
 import dev.seedlog.replica.served.WaitList;
 import dev.seedlog.replica.served.Waiter;
 import dev.seedlog.wire.ErrorCode;
-import dev.seedlog.wire.IntList;
 import dev.seedlog.wire.message.AlterPartitionRequest.BrokerState;
-import dev.seedlog.wire.message.AlterPartitionResponse;
 import java.util.List;
-import org.agrona.MutableDirectBuffer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The leader of a partition. It appends batches and advances the high watermark.
+ * The leader of a partition. It tracks the followers and advances the high watermark. {@link LeaderAppender} appends
+ * its batches, and {@link IsrProposer} sends its ISR changes to the controller.
  *
  * <p>Invariant: log start offset &lt;= high watermark &lt;= log end offset, and the high watermark never decreases
  * within an epoch. Consumers read up to the high watermark, and acks=all waits for it.
@@ -41,12 +33,10 @@ public final class PartitionLeader extends ServedPartition {
     private InSyncReplicas replicas;
     private long epochStartOffset;
     private final WaitList waiters = new WaitList();
-    private final TransactionVerifications verifications;
+    private final LeaderAppender appender;
+    private final IsrProposer proposer;
     private TopicSettings settings;
     private ErrorCode end;
-    /** The number of requested leadership checks, and the number of those that the controller has confirmed. */
-    private long requestedChecks;
-    private long confirmedChecks;
 
     /** Starts the leader epoch. */
     public PartitionLeader(PartitionLog log, PartitionImage image, TopicSettings settings, LeaderContext context) {
@@ -55,7 +45,8 @@ public final class PartitionLeader extends ServedPartition {
         this.settings = settings;
         this.context = context;
         this.tools = context.tools();
-        this.verifications = new TransactionVerifications(log.producers());
+        this.appender = new LeaderAppender(this, log, tools);
+        this.proposer = new IsrProposer(this, log, context);
         begin(image);
         if (settings.forcedAcks() && log.forcedEndOffset() < log.logEndOffset()) {
             log.requestForce();
@@ -80,6 +71,19 @@ public final class PartitionLeader extends ServedPartition {
     /** The topic's configuration. */
     public TopicSettings settings() {
         return settings;
+    }
+
+    LeaderAppender appender() {
+        return appender;
+    }
+
+    IsrProposer proposer() {
+        return proposer;
+    }
+
+    /** The ISR and the followers of the current leader epoch. */
+    InSyncReplicas replicas() {
+        return replicas;
     }
 
     /** Whether this leader epoch has ended on this broker. */
@@ -109,67 +113,12 @@ public final class PartitionLeader extends ServedPartition {
      */
     public AppendOutcome append(BufferSlice batch, Acks acks, short produceVersion,
                                 TransactionVerification verification) {
-        tools.preparation().begin(log.partition().topic(), settings, batch, produceVersion);
-        return continueAppend(tools.preparation(), acks, verification);
-    }
-
-    /** Does a slice of the work for a batch, and appends it if that was the last one. */
-    AppendOutcome continueAppend(BatchPreparation preparation, Acks acks, TransactionVerification verification) {
-        if (isEpochEnded()) {
-            // Not counted: the topic may be deleted, and its metrics with it.
-            return AppendOutcome.refused(end, null);
-        }
-        AppendOutcome outcome;
-        if (acks == Acks.ALL && !hasMinInsyncReplicas()) {
-            outcome = notEnoughInSync();
-        } else if (preparation.advance()) {
-            outcome = preparation.rejection() != null ? preparation.rejection() : append(preparation, verification);
-        } else {
-            return AppendOutcome.UNFINISHED;
-        }
-        return tools.produced().count(log.partition().topic(), preparation.received(), outcome);
-    }
-
-    private AppendOutcome append(BatchPreparation prepared, TransactionVerification verification) {
-        BufferSlice stored = prepared.stored(tools.mutableBatch());
-        RecordBatch batch = tools.batch().wrap(stored.buffer(), stored.offset());
-        ErrorCode refusal = batch.isTransactional() ? refusalOf(batch, verification) : null;
-        if (refusal != null) {
-            return AppendOutcome.refused(refusal, null);
-        }
-        AppendOutcome overLimit = batch.hasProducerId() && !log.producers().isKnown(batch.producerId())
-                ? tools.producers().rejectionOfNewProducer(log) : null;
-        if (overLimit != null) {
-            return overLimit;
-        }
-        AppendOutcome outcome = queue(stored, AppendOrigin.CLIENT, prepared.isLogAppendTime());
-        if (verification != null && outcome.accepted()) {
-            verification.finish();
-        }
-        return outcome;
-    }
-
-    private AppendOutcome notEnoughInSync() {
-        return AppendOutcome.refused(ErrorCode.NOT_ENOUGH_REPLICAS, replicas.committedCount() + " of "
-                + replicas.replicaCount() + " replicas are in sync, fewer than min.insync.replicas="
-                + settings.minInsyncReplicas() + " wants");
-    }
-
-    private ErrorCode refusalOf(RecordBatch batch, TransactionVerification verification) {
-        if (log.producers().hasTransaction(batch.producerId(), batch.producerEpoch())) {
-            return null;
-        }
-        return verification == null ? ErrorCode.INVALID_TXN_STATE
-                : verification.refusalOf(batch, log.producers().isKnown(batch.producerId()));
+        return appender.append(batch, acks, produceVersion, verification);
     }
 
     /** Whether records belong to a transaction, by the header of their batch, which is not validated yet. */
     public boolean isTransactional(BufferSlice records) {
-        if (records.lengthBytes() < RecordBatch.HEADER_SIZE_BYTES) {
-            return false;
-        }
-        RecordBatch batch = tools.batch().wrap(records.buffer(), records.offset());
-        return batch.magic() == RecordBatch.MAGIC && batch.isTransactional();
+        return appender.isTransactional(records);
     }
 
     /**
@@ -178,12 +127,7 @@ public final class PartitionLeader extends ServedPartition {
      * @param hasOwnEpoch whether each transaction of the producer has an epoch of its own (KIP-890, part 2)
      */
     public TransactionVerification verificationOf(BufferSlice records, boolean hasOwnEpoch) {
-        if (!isTransactional(records)) {
-            return null;
-        }
-        RecordBatch batch = tools.batch().wrap(records.buffer(), records.offset());
-        return batch.hasProducerId()
-                ? verifications.of(batch.producerId(), batch.producerEpoch(), batch.baseSequence(), hasOwnEpoch) : null;
+        return appender.verificationOf(records, hasOwnEpoch);
     }
 
     /**
@@ -191,7 +135,7 @@ public final class PartitionLeader extends ServedPartition {
      * transaction has begun in this partition.
      */
     public TransactionVerification verificationOf(long producerId, short producerEpoch, boolean hasOwnEpoch) {
-        return verifications.of(producerId, producerEpoch, RecordBatch.NO_SEQUENCE, hasOwnEpoch);
+        return appender.verificationOf(producerId, producerEpoch, hasOwnEpoch);
     }
 
     /**
@@ -199,24 +143,7 @@ public final class PartitionLeader extends ServedPartition {
      * watermark is behind it. A repeated marker is not appended again: the outcome has no base offset then.
      */
     public AppendOutcome endTransaction(TransactionMarker marker) {
-        if (!hasMinInsyncReplicas()) {
-            return notEnoughInSync();
-        }
-        if (marker.raisesEpoch()) {
-            AppendStatus status = log.producers().checkRaisedEpoch(marker.producerId(), marker.producerEpoch());
-            if (status == AppendStatus.DUPLICATE) {
-                return AppendOutcome.inLog(AppendOutcome.NONE, log.queuedEndOffset(), AppendOutcome.NONE);
-            }
-            if (status != AppendStatus.APPENDED) {
-                return AppendOutcome.refused(ErrorCode.forCode(status.errorCode()), null);
-            }
-        }
-        AppendOutcome outcome = queue(marker.toBatch(tools.builder(), tools.clock().epochMillis()),
-                AppendOrigin.COORDINATOR, false);
-        if (outcome.accepted()) {
-            verifications.onMarker(marker.producerId());
-        }
-        return outcome;
+        return appender.endTransaction(marker);
     }
 
     /**
@@ -238,7 +165,7 @@ public final class PartitionLeader extends ServedPartition {
 
     /** Appends a batch of a coordinator on this node. */
     public AppendOutcome appendInternal(BufferSlice batch) {
-        return queue(BatchPreparation.writable(batch), AppendOrigin.COORDINATOR, false);
+        return appender.appendInternal(batch);
     }
 
     /**
@@ -315,7 +242,7 @@ public final class PartitionLeader extends ServedPartition {
         long startBefore = follower.startOffset();
         follower.fetched(brokerEpoch, offset, logStartOffset, log.logEndOffset(), context.nowNanos());
         if (replicas.mayExpand(follower) && offset >= highWatermark() && offset >= epochStartOffset) {
-            proposeChange(replicas.expandBy(follower));
+            proposer.proposeChange(replicas.expandBy(follower));
         }
         if (before != offset && advanceHighWatermark() || startBefore != logStartOffset) {
             context.moved().accept(log);
@@ -339,23 +266,11 @@ public final class PartitionLeader extends ServedPartition {
     public void shrinkIsr() {
         List<BrokerState> kept = replicas.shrink(log.logEndOffset());
         if (kept != null) {
-            proposeChange(kept);
+            proposer.proposeChange(kept);
         } else {
             // A dead follower that was caught up no longer holds the high watermark back.
             noteIfMoved();
         }
-    }
-
-    private void proposeChange(List<BrokerState> isr) {
-        LOG.info("Partition {}: leader {} proposes ISR {} -> {}, log from {} to {}, high watermark {}", log.partition(),
-                context.brokerId(), replicas.committed(), replicas.proposed(), log.logStartOffset(), log.logEndOffset(),
-                log.highWatermark());
-        propose(isr);
-    }
-
-    private void propose(List<BrokerState> isr) {
-        context.proposals().propose(new IsrProposal(log.topicId(), log.partition().partition(), leaderEpoch(),
-                replicas.partitionEpoch(), isr, new Proposed()));
     }
 
     /**
@@ -372,30 +287,6 @@ public final class PartitionLeader extends ServedPartition {
     /** The low watermark: the smallest log start offset of all live replicas. */
     public long lowWatermark() {
         return replicas.leastStart(log.logStartOffset());
-    }
-
-    /**
-     * Requests a confirmation from the controller that this broker still is the leader. Another broker may have been
-     * elected in the meantime, and have records that are missing here.
-     *
-     * @return the number for {@link #isLeadershipConfirmed}
-     */
-    long requestLeadershipCheck() {
-        requestedChecks++;
-        checkLeadership();
-        return requestedChecks;
-    }
-
-    /** Whether the controller has confirmed the leadership since that request. */
-    boolean isLeadershipConfirmed(long number) {
-        return confirmedChecks >= number;
-    }
-
-    /** Sends a request if none is in flight. The response to an earlier one does not count, since it may be as old. */
-    private void checkLeadership() {
-        if (confirmedChecks < requestedChecks && !replicas.isProposing() && !isEpochEnded()) {
-            propose(replicas.unchanged());
-        }
     }
 
     /** Whether records up to {@code endOffset} can be acknowledged. */
@@ -461,14 +352,14 @@ public final class PartitionLeader extends ServedPartition {
             replicas.update(image);
             advanceHighWatermark();
         }
-        checkLeadership();
+        proposer.checkLeadership();
         // Waiting requests also depend on the ISR and on live replicas, so they are checked even if no offset has
         // changed.
         context.moved().accept(log);
         return isNewEpoch;
     }
 
-    private void noteIfMoved() {
+    void noteIfMoved() {
         if (advanceHighWatermark()) {
             context.moved().accept(log);
         }
@@ -487,7 +378,7 @@ public final class PartitionLeader extends ServedPartition {
      *
      * @return true if it advanced
      */
-    private boolean advanceHighWatermark() {
+    boolean advanceHighWatermark() {
         long before = log.highWatermark();
         if (!hasMinInsyncReplicas()) {
             return false;
@@ -507,66 +398,5 @@ public final class PartitionLeader extends ServedPartition {
                     "the high watermark %d is above the end offset %d of an ISR member", moved, follower.endOffset());
         }
         return true;
-    }
-
-    /** Receives the result of an AlterPartition request. */
-    private final class Proposed implements IsrAnswer {
-        private final long proves = requestedChecks;
-        private final IntList wanted = replicas.proposed();
-
-        /** Whether the leader still waits for this response. The metadata may have shown the result before. */
-        private boolean isPending() {
-            return !isEpochEnded() && replicas.proposed() == wanted;
-        }
-
-        @Override
-        public void committed(AlterPartitionResponse.PartitionData state) {
-            boolean sameEpoch = state.leaderId() == context.brokerId() && state.leaderEpoch() == leaderEpoch();
-            if (isPending() && sameEpoch && replicas.committed(state)) {
-                confirmedChecks = Math.max(confirmedChecks, proves);
-                advanceHighWatermark();
-                checkLeadership();
-                context.moved().accept(log);
-            }
-        }
-
-        @Override
-        public void refused(ErrorCode error) {
-            tools.isrChanges().failed();
-            if (!isPending()) {
-                return;
-            }
-            switch (error) {
-                case OPERATION_NOT_ATTEMPTED, INELIGIBLE_REPLICA -> {
-                    replicas.withdraw();
-                    noteIfMoved();
-                    checkLeadership();
-                }
-                case UNKNOWN_TOPIC_OR_PARTITION, UNKNOWN_TOPIC_ID, FENCED_LEADER_EPOCH, INVALID_REQUEST,
-                        NEW_LEADER_ELECTED, INVALID_UPDATE_VERSION -> {
-                    // The controller has newer metadata, which this broker will get.
-                }
-                default -> propose(replicas.proposedMembers());
-            }
-        }
-    }
-
-    private AppendOutcome queue(BufferSlice batch, AppendOrigin origin, boolean logAppendTime) {
-        Invariant.check(end == null, "replica-epoch-over", log.partition(), "append after the end of the leader epoch");
-        try {
-            AppendResult result = log.appendAsLeader((MutableDirectBuffer) batch.buffer(), batch.offset(),
-                    batch.lengthBytes(), leaderEpoch(), origin);
-            if (!result.isInLog()) {
-                return AppendOutcome.refused(ErrorCode.forCode(result.status().errorCode()), null);
-            }
-            boolean stamped = logAppendTime || result.status() == AppendStatus.DUPLICATE
-                    && settings.rules().timestampType() == TimestampType.LOG_APPEND_TIME;
-            return AppendOutcome.inLog(result.baseOffset(), result.lastOffset() + 1,
-                    stamped ? result.timestampMs() : -1);
-        } catch (LogDirectoryOffline e) {
-            return AppendOutcome.refused(ErrorCode.KAFKA_STORAGE_ERROR, e.getMessage());
-        } catch (RuntimeException | StackOverflowError e) {
-            throw InvariantViolation.interrupted("an append to " + log.partition(), e);
-        }
     }
 }

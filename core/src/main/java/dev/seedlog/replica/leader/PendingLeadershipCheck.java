@@ -16,7 +16,7 @@ public final class PendingLeadershipCheck extends PendingParts<PendingLeadership
 
         private Check(PartitionLeader leader) {
             super(leader, ErrorCode.NONE);
-            this.number = leader.requestLeadershipCheck();
+            this.number = leader.proposer().requestLeadershipCheck();
         }
     }
 
@@ -39,7 +39,7 @@ public final class PendingLeadershipCheck extends PendingParts<PendingLeadership
 
     @Override
     boolean isReached(Check part) {
-        return part.leader().isLeadershipConfirmed(part.number);
+        return part.leader().proposer().isLeadershipConfirmed(part.number);
     }
 
     @Override

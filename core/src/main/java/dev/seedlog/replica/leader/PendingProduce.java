@@ -36,7 +36,7 @@ public final class PendingProduce extends PendingParts<PendingProduce.Part> {
         private Part(PartitionLeader leader, AppendOutcome outcome, boolean toBeProved) {
             super(leader, toBeProved ? ErrorCode.NONE : outcome.error());
             this.outcome = outcome;
-            this.proof = toBeProved ? leader.requestLeadershipCheck() : 0;
+            this.proof = toBeProved ? leader.proposer().requestLeadershipCheck() : 0;
         }
 
         /** The result of the append. */
@@ -59,7 +59,7 @@ public final class PendingProduce extends PendingParts<PendingProduce.Part> {
     @Override
     boolean isReached(Part part) {
         return part.outcome.accepted() ? part.leader().acknowledges(part.outcome.endOffset(), acks)
-                : part.leader().isLeadershipConfirmed(part.proof);
+                : part.leader().proposer().isLeadershipConfirmed(part.proof);
     }
 
     @Override

@@ -1,0 +1,180 @@
+package dev.seedlog.replica;
+
+import dev.seedlog.base.TopicPartition;
+import dev.seedlog.base.Uuid;
+import dev.seedlog.log.PartitionLog;
+import dev.seedlog.log.directory.LogStore;
+import dev.seedlog.log.directory.StrayReason;
+import dev.seedlog.log.file.LogDirectoryOffline;
+import dev.seedlog.metadata.DirectoryIds;
+import dev.seedlog.metadata.PartitionImage;
+import dev.seedlog.wire.ErrorCode;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Gives each replica its log: the one that recovery has found, or a new one. Logs that belong to no replica are set
+ * aside. A replica gets no empty log while its records may be in a directory that is offline or was not loaded.
+ */
+final class ReplicaLogOpener {
+
+    private static final Logger LOG = LoggerFactory.getLogger(ReplicaLogOpener.class);
+
+    private final int brokerId;
+    private final Replicas replicas;
+    private final ReplicaRoles roles;
+    private final LogDirectories directories;
+    private final TopicConfigs configs;
+    private final DirectoryMoves moves;
+    private final IncompleteReplicas incomplete;
+    private final DirectoryReports reports;
+    private RecoveredLogs recovered = new RecoveredLogs();
+
+    ReplicaLogOpener(int brokerId, Replicas replicas, ReplicaRoles roles, LogDirectories directories,
+                     TopicConfigs configs, DirectoryMoves moves, IncompleteReplicas incomplete,
+                     DirectoryReports reports) {
+        this.brokerId = brokerId;
+        this.replicas = replicas;
+        this.roles = roles;
+        this.directories = directories;
+        this.configs = configs;
+        this.moves = moves;
+        this.incomplete = incomplete;
+        this.reports = reports;
+    }
+
+    /** Takes the logs found on disk. */
+    void recovered(RecoveredLogs found) {
+        recovered = found;
+    }
+
+    /** Uses the log that was found on disk if it belongs to this topic, or creates one. */
+    void open(Replica replica, PartitionImage partition) {
+        TopicPartition name = nameOf(replica);
+        Uuid assigned = replica.assignedDirectory();
+        PartitionLog log = recovered.take(name, replica.topicId(), assigned, directories.isOffline(assigned));
+        PartitionLog copy = recovered.takeCopy(name, replica.topicId());
+        if (log == null && copy != null && directories.onlineIds().size() < directories.all().size()) {
+            // The log that the copy was made of must be in a directory that is offline.
+            recovered.failed(name);
+        }
+        if (log == null && recovered.hasFailed(name)) {
+            unusable(replica);
+            return;
+        }
+        try {
+            for (PartitionLog earlier : recovered.takeOthers(name, replica.topicId())) {
+                StrayReason reason = StrayReason.of(earlier.topicId(), StrayReason.OTHER_TOPIC);
+                if (!directories.setAside(earlier, reason) && log == null && earlier.topicId().isZero()) {
+                    // Its records may be those of this partition.
+                    recovered.failed(name);
+                }
+            }
+            if (log != null) {
+                adopt(log, name, assigned);
+            }
+            if (log == null) {
+                log = create(replica, name, partition, copy);
+            } else if (log.topicId().isZero()) {
+                log.rememberTopicId(replica.topicId());
+            }
+            if (log == null) {
+                unusable(replica);
+                return;
+            }
+            boolean isMoving = copy != null && !copy.isClosed();
+            if (isMoving && log.isIncomplete() && copy.logEndOffset() > log.logEndOffset()) {
+                directories.setAside(copy, StrayReason.UNFINISHED_COPY);
+                isMoving = false;
+            }
+            replicas.onOpened(replica, log);
+            if (isMoving) {
+                moves.resume(replica, copy);
+            }
+        } catch (LogDirectoryOffline e) {
+            // With a log, only its move to another directory has failed.
+            if (replica.log() == null) {
+                unusable(replica);
+            }
+        }
+    }
+
+    /** Takes a log that was found on disk, and sets aside the logs that its earlier moves have left behind. */
+    private void adopt(PartitionLog log, TopicPartition name, Uuid assigned) {
+        if (directories.isGone(assigned)) {
+            // This log may be what a move to the assigned directory has left behind.
+            log.markIncomplete();
+        }
+        for (PartitionLog former : recovered.takeFormer(name)) {
+            directories.setAside(former, StrayReason.MOVED);
+        }
+    }
+
+    /**
+     * Makes an empty log; null if no directory may have it now. If a disk fails, another directory is selected. A copy
+     * of a log that is gone is set aside.
+     */
+    private PartitionLog create(Replica replica, TopicPartition name, PartitionImage partition, PartitionLog copy) {
+        LogStore assigned = directories.place(replica.assignedDirectory(),
+                replica.wasFoundIncomplete() || replica.mayBeginEmpty(brokerId));
+        if (assigned == null || recovered.hasFailed(name)) {
+            return null;
+        }
+        if (copy != null && !directories.setAside(copy, StrayReason.UNFINISHED_COPY)) {
+            recovered.failed(name);
+            return null;
+        }
+        if (!incomplete.mayCreateLog(replica, partition)) {
+            return null;
+        }
+        LogStore directory = moves.takePreferred(name, assigned);
+        if (directory.hasDirectoryOf(name)) {
+            LOG.error("Partition {}: {} has a log of this name that was not loaded; restart the broker", replica,
+                    directory.path());
+            return null;
+        }
+        try {
+            return directory.create(name, replica.topicId(), configs.log(replica.topic()), replicas);
+        } catch (LogDirectoryOffline e) {
+            LOG.warn("Partition {}: no log in {}: {}", replica, directory.path(), e.getMessage());
+            return create(replica, name, partition, null);
+        }
+    }
+
+    /**
+     * Marks a replica whose log cannot be loaded or may be in an offline directory. If the controller could still elect
+     * it, an offline directory is reported.
+     */
+    private void unusable(Replica replica) {
+        roles.end(replica, ErrorCode.KAFKA_STORAGE_ERROR);
+        Uuid assigned = replica.assignedDirectory();
+        if (!replica.isReportingIncomplete() && DirectoryIds.isOnline(assigned, directories.onlineIds())) {
+            reports.assign(replica.id(), DirectoryIds.LOST);
+        }
+    }
+
+    /**
+     * Renames logs that belong to no replica. Their topic was deleted or reassigned while this broker was down or
+     * crashing.
+     */
+    void renameStrayLogs() {
+        for (PartitionLog stray : recovered.takeStrays()) {
+            try {
+                boolean moved = replicas.find(stray.topicId(), stray.partition().partition()) != null;
+                directories.of(stray).setAside(stray,
+                        StrayReason.of(stray.topicId(), moved ? StrayReason.MOVED : StrayReason.NO_REPLICA));
+            } catch (LogDirectoryOffline e) {
+                LOG.warn("Stray log {} could not be renamed: {}", stray.directory(), e.getMessage());
+            }
+        }
+    }
+
+    /** A replica was deleted: a later one of this name does not depend on the logs that were found for it. */
+    void onDeleted(Replica replica) {
+        recovered.deleted(nameOf(replica));
+    }
+
+    private static TopicPartition nameOf(Replica replica) {
+        return new TopicPartition(replica.topic(), replica.partition());
+    }
+}

@@ -1,0 +1,134 @@
+package dev.seedlog.replica;
+
+import dev.seedlog.log.file.LogDirectoryOffline;
+import dev.seedlog.metadata.PartitionImage;
+import dev.seedlog.replica.follower.FollowerReads;
+import dev.seedlog.replica.follower.PartitionFollower;
+import dev.seedlog.replica.leader.LeaderContext;
+import dev.seedlog.replica.leader.PartitionLeader;
+import dev.seedlog.wire.ErrorCode;
+import java.util.ArrayList;
+import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Makes replicas leaders or followers, ends their roles, and notifies the {@link LeadershipListener}s. A replica has no
+ * role while it is incomplete or its directory is offline.
+ */
+final class ReplicaRoles {
+
+    private static final Logger LOG = LoggerFactory.getLogger(ReplicaRoles.class);
+
+    private final int brokerId;
+    private final LogDirectories directories;
+    private final TopicConfigs configs;
+    private final Replication replication;
+    private final IncompleteReplicas incomplete;
+    private final LeaderContext context;
+    private final List<LeadershipListener> listeners = new ArrayList<>();
+    private final FollowerReads followerReads = new FollowerReads();
+
+    ReplicaRoles(int brokerId, LogDirectories directories, TopicConfigs configs, Replication replication,
+                 IncompleteReplicas incomplete, LeaderContext context) {
+        this.brokerId = brokerId;
+        this.directories = directories;
+        this.configs = configs;
+        this.replication = replication;
+        this.incomplete = incomplete;
+        this.context = context;
+    }
+
+    void listen(LeadershipListener listener) {
+        listeners.add(listener);
+    }
+
+    /** Leads or follows, as the metadata says. No appends may be queued. */
+    void update(Replica replica) {
+        PartitionImage partition = replica.metadata();
+        boolean isComplete = incomplete.update(replica, partition);
+        boolean isOnline = directories.of(replica.log()).health().isOnline();
+        if (!isOnline || !isComplete) {
+            end(replica, isOnline ? ErrorCode.NOT_LEADER_OR_FOLLOWER : ErrorCode.KAFKA_STORAGE_ERROR);
+            replication.following().unfollow(replica.log());
+        } else if (partition.leader() == brokerId) {
+            replication.following().unfollow(replica.log());
+            lead(replica, partition);
+        } else {
+            if (replica.follower() == null || replica.follower().leaderEpoch() != partition.leaderEpoch()) {
+                end(replica, ErrorCode.NOT_LEADER_OR_FOLLOWER);
+                replica.follow(new PartitionFollower(replica.log(), partition.leaderEpoch(), followerReads::awaited));
+            }
+            followLeader(replica, partition);
+        }
+    }
+
+    private void followLeader(Replica replica, PartitionImage partition) {
+        if (!partition.hasLeader()) {
+            replication.following().unfollow(replica.log());
+        } else if (replication.following().epochOf(replica.log()) != partition.leaderEpoch()) {
+            LOG.info("Partition {}: broker {} follows leader {} in epoch {}; log from {} to {}", replica, brokerId,
+                    partition.leader(), partition.leaderEpoch(), replica.log().logStartOffset(),
+                    replica.log().logEndOffset());
+            try {
+                replication.following().follow(partition.leader(), replica.topicId(), replica.log(),
+                        partition.leaderEpoch(), partition.isr().containsInt(brokerId));
+            } catch (LogDirectoryOffline e) {
+                LOG.debug("Partition {}: not followed: {}", replica, e.getMessage());
+            }
+        }
+    }
+
+    private void lead(Replica replica, PartitionImage partition) {
+        if (replica.leader() != null) {
+            if (replica.leader().update(partition)) {
+                listeners.forEach(listener -> listener.onNewEpoch(replica));
+            }
+            return;
+        }
+        end(replica, ErrorCode.NOT_LEADER_OR_FOLLOWER);
+        if (!replica.log().isAppendable() || replica.shouldResign(brokerId, context.brokers())) {
+            // A truncation must be durable before the log gets new records. A damaged log leads only as a last resort.
+            replica.awaitLead(partition);
+            return;
+        }
+        LOG.info("Partition {}: broker {} becomes leader in epoch {}; log from {} to {}, high watermark {}", replica,
+                brokerId, partition.leaderEpoch(), replica.log().logStartOffset(), replica.log().logEndOffset(),
+                replica.log().highWatermark());
+        replica.lead(new PartitionLeader(replica.log(), partition, configs.settings(replica.topic()), context));
+        listeners.forEach(listener -> listener.onLeading(replica));
+    }
+
+    /** The replica's log has changed: its leader checks the high watermark and the waiting requests. */
+    void wake(Replica replica) {
+        if (replica.leader() != null) {
+            replica.leader().logMoved();
+        }
+        for (LeadershipListener listener : listeners) {
+            if (replica.leader() != null) {
+                listener.onHighWatermark(replica);
+            }
+        }
+    }
+
+    /** Ends the replica's role. Waiting requests get the error. */
+    void end(Replica replica, ErrorCode why) {
+        boolean led = replica.leader() != null;
+        replica.end(why);
+        if (led) {
+            listeners.forEach(listener -> listener.onEnded(replica));
+        }
+    }
+
+    /** A truncation of the replica's log is durable: it leads now, if it waited for that. */
+    void onAppendable(Replica replica) {
+        if (replica.awaitingLead() != null) {
+            lead(replica, replica.awaitingLead());
+        }
+    }
+
+    /** Ends the turn for the consumers that wait for a follower's records. */
+    void endTurn() {
+        followerReads.endTurn();
+    }
+}

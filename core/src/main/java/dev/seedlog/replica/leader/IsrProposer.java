@@ -1,0 +1,116 @@
+package dev.seedlog.replica.leader;
+
+import dev.seedlog.log.PartitionLog;
+import dev.seedlog.wire.ErrorCode;
+import dev.seedlog.wire.IntList;
+import dev.seedlog.wire.message.AlterPartitionRequest.BrokerState;
+import dev.seedlog.wire.message.AlterPartitionResponse;
+import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The AlterPartition requests of a {@link PartitionLeader}, one at a time. A request changes the ISR, or proposes the
+ * same one so that the controller confirms the leadership.
+ */
+final class IsrProposer {
+
+    private static final Logger LOG = LoggerFactory.getLogger(IsrProposer.class);
+
+    private final PartitionLeader leader;
+    private final PartitionLog log;
+    private final LeaderContext context;
+    /** The number of requested leadership checks, and the number of those that the controller has confirmed. */
+    private long requestedChecks;
+    private long confirmedChecks;
+
+    IsrProposer(PartitionLeader leader, PartitionLog log, LeaderContext context) {
+        this.leader = leader;
+        this.log = log;
+        this.context = context;
+    }
+
+    /** Proposes an ISR with other members. */
+    void proposeChange(List<BrokerState> isr) {
+        LOG.info("Partition {}: leader {} proposes ISR {} -> {}, log from {} to {}, high watermark {}", log.partition(),
+                context.brokerId(), replicas().committed(), replicas().proposed(), log.logStartOffset(),
+                log.logEndOffset(), log.highWatermark());
+        propose(isr);
+    }
+
+    private void propose(List<BrokerState> isr) {
+        context.proposals().propose(new IsrProposal(log.topicId(), log.partition().partition(), leader.leaderEpoch(),
+                replicas().partitionEpoch(), isr, new Proposed()));
+    }
+
+    /**
+     * Requests a confirmation from the controller that this broker still is the leader. Another broker may have been
+     * elected in the meantime, and have records that are missing here.
+     *
+     * @return the number for {@link #isLeadershipConfirmed}
+     */
+    long requestLeadershipCheck() {
+        requestedChecks++;
+        checkLeadership();
+        return requestedChecks;
+    }
+
+    /** Whether the controller has confirmed the leadership since that request. */
+    boolean isLeadershipConfirmed(long number) {
+        return confirmedChecks >= number;
+    }
+
+    /** Sends a request if none is in flight. The response to an earlier one does not count, since it may be as old. */
+    void checkLeadership() {
+        if (confirmedChecks < requestedChecks && !replicas().isProposing() && !leader.isEpochEnded()) {
+            propose(replicas().unchanged());
+        }
+    }
+
+    /** The ISR of the current leader epoch. */
+    private InSyncReplicas replicas() {
+        return leader.replicas();
+    }
+
+    /** Receives the result of an AlterPartition request. */
+    private final class Proposed implements IsrAnswer {
+        private final long proves = requestedChecks;
+        private final IntList wanted = replicas().proposed();
+
+        /** Whether the leader still waits for this response. The metadata may have shown the result before. */
+        private boolean isPending() {
+            return !leader.isEpochEnded() && replicas().proposed() == wanted;
+        }
+
+        @Override
+        public void committed(AlterPartitionResponse.PartitionData state) {
+            boolean sameEpoch = state.leaderId() == context.brokerId() && state.leaderEpoch() == leader.leaderEpoch();
+            if (isPending() && sameEpoch && replicas().committed(state)) {
+                confirmedChecks = Math.max(confirmedChecks, proves);
+                leader.advanceHighWatermark();
+                checkLeadership();
+                context.moved().accept(log);
+            }
+        }
+
+        @Override
+        public void refused(ErrorCode error) {
+            context.tools().isrChanges().failed();
+            if (!isPending()) {
+                return;
+            }
+            switch (error) {
+                case OPERATION_NOT_ATTEMPTED, INELIGIBLE_REPLICA -> {
+                    replicas().withdraw();
+                    leader.noteIfMoved();
+                    checkLeadership();
+                }
+                case UNKNOWN_TOPIC_OR_PARTITION, UNKNOWN_TOPIC_ID, FENCED_LEADER_EPOCH, INVALID_REQUEST,
+                        NEW_LEADER_ELECTED, INVALID_UPDATE_VERSION -> {
+                    // The controller has newer metadata, which this broker will get.
+                }
+                default -> propose(replicas().proposedMembers());
+            }
+        }
+    }
+}
