@@ -77,7 +77,6 @@ public final class ClusterClient {
         return view;
     }
 
-    /** The settings of this client. */
     public ClientSettings settings() {
         return settings;
     }

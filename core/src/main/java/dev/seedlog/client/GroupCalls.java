@@ -60,7 +60,6 @@ public final class GroupCalls {
     public record Group(String groupId, String state, String protocol, List<Member> members) {
     }
 
-    /** Describes a group. */
     public static AdminCall<Group> describe(String groupId) {
         return new SimpleCall<>(Api.DESCRIBE_GROUPS, new AdminCall.CoordinatorOf(groupId), version ->
                 DescribeGroupsRequest.builder().groups(List.of(groupId)).build(), (body, version) -> {

@@ -50,7 +50,6 @@ public final class ProducerBatch {
         this.values = Collections.unmodifiableList(new ArrayList<>(values));
     }
 
-    /** The partition. */
     public TopicPartition partition() {
         return partition;
     }

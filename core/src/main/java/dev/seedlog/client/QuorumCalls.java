@@ -49,7 +49,6 @@ public final class QuorumCalls {
     public record Replica(int id, Uuid directoryId, long logEndOffset) {
     }
 
-    /** Describes the quorum. */
     public static AdminCall<Quorum> describe() {
         DescribeQuorumRequest request = DescribeQuorumRequest.builder().topics(List.of(
                 DescribeQuorumRequest.TopicData.builder().topicName(TOPIC).partitions(List.of(
@@ -94,7 +93,6 @@ public final class QuorumCalls {
         });
     }
 
-    /** Removes a voter. */
     public static AdminCall<Void> removeVoter(int id, Uuid directoryId) {
         RemoveRaftVoterRequest request = RemoveRaftVoterRequest.builder().clusterId(null).voterId(id)
                 .voterDirectoryId(directoryId).build();

@@ -16,8 +16,6 @@ public final class CallContext {
     private final short version;
 
     /**
-     * Creates the context of a call.
-     *
      * @param client the client's request; null if a node itself sends the request
      */
     CallContext(ControllerState controller, DecisionPoint at, RequestContext client, short version) {

@@ -31,7 +31,6 @@ public abstract class ControllerCall<Q extends WireMessage, A extends WireMessag
         this.responses = responses;
     }
 
-    /** The API. */
     public final Api api() {
         return api;
     }

@@ -3,6 +3,5 @@ package dev.seedlog.env;
 /** A lock on a directory. It ends with its release or with the process. */
 public interface DiskLock {
 
-    /** Releases the lock. */
     void release();
 }

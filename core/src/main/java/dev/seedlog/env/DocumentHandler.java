@@ -3,7 +3,6 @@ package dev.seedlog.env;
 /** Receives a document that was read on another thread. One of the methods is called, once, in a later turn. */
 public interface DocumentHandler {
 
-    /** The document. */
     void onDocument(byte[] content);
 
     /** The document could not be read; the reason contains its address. */

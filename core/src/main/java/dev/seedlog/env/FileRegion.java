@@ -8,7 +8,6 @@ import org.agrona.MutableDirectBuffer;
  */
 public interface FileRegion {
 
-    /** The size of the region. */
     int sizeBytes();
 
     /** Whether the file was not truncated since the region was created. Otherwise its bytes must not be used. */

@@ -12,7 +12,6 @@ public interface Shards {
     /** The number of this shard, from 0. */
     int self();
 
-    /** The number of shards. */
     int count();
 
     /** The memory that the shards share: the maximum of the heap or of direct memory, whichever is smaller. */

@@ -80,7 +80,6 @@ public final class ClusterIdLookup {
                 + String.join(", ", asked);
     }
 
-    /** Stops. */
     public void stop() {
         ended = true;
         retry.stop();

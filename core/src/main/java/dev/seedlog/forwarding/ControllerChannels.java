@@ -27,8 +27,6 @@ public final class ControllerChannels {
     private final ControllerChannel partitions;
 
     /**
-     * Creates the channels.
-     *
      * @param sessionTimeoutMs {@code broker.session.timeout.ms}
      */
     public ControllerChannels(ShardEnv env, int nodeId, ControllerLocation location, long sessionTimeoutMs) {

@@ -5,7 +5,6 @@ import java.util.function.Predicate;
 /** A group of any protocol, as far as committed offsets depend on it. */
 public interface Group {
 
-    /** The group id. */
     String id();
 
     /** Whether it has no members. It may have committed offsets. */

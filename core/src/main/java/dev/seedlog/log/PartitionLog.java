@@ -384,12 +384,10 @@ public final class PartitionLog {
         return log.segments.sizeBytes();
     }
 
-    /** The number of segments. */
     public int segmentCount() {
         return log.segments.size();
     }
 
-    /** The partition. */
     public TopicPartition partition() {
         return log.partition;
     }
@@ -415,12 +413,10 @@ public final class PartitionLog {
         }
     }
 
-    /** The partition's directory. */
     public String directory() {
         return log.directory;
     }
 
-    /** The configuration. */
     public LogConfig config() {
         return log.config;
     }
@@ -434,7 +430,6 @@ public final class PartitionLog {
         return storage.reader;
     }
 
-    /** Whether the log was closed. */
     public boolean isClosed() {
         return log.closed;
     }

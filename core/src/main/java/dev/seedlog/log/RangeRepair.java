@@ -44,7 +44,6 @@ public final class RangeRepair {
         return log.damage().isEmpty() ? null : new RangeRepair(log.state(), log.damage().all().get(0));
     }
 
-    /** The range. */
     public DamagedRange range() {
         return range;
     }

@@ -181,7 +181,6 @@ public final class SegmentVerification {
                 .skipping(segment.damage());
     }
 
-    /** The segment. */
     Segment segment() {
         return segment;
     }

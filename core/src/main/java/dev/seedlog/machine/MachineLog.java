@@ -8,10 +8,8 @@ public interface MachineLog<T> {
     /** The leadership or the log directory is lost. */
     long LOST = -1;
 
-    /** The log end offset. */
     long endOffset();
 
-    /** The high watermark. */
     long highWatermark();
 
     /**

@@ -29,8 +29,6 @@ public final class StateBudget {
     private long rejections;
 
     /**
-     * Creates a budget.
-     *
      * @param resource the name in metrics and errors
      * @param key the setting from which the limit is derived
      * @param max returns the limit of each account

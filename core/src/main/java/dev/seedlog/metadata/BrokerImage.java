@@ -14,12 +14,10 @@ import java.util.List;
  */
 public record BrokerImage(RegisterBrokerRecord registration) {
 
-    /** The broker id. */
     public int id() {
         return registration.brokerId();
     }
 
-    /** The broker epoch. */
     public long epoch() {
         return registration.brokerEpoch();
     }

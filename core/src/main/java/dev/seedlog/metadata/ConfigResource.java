@@ -22,17 +22,14 @@ public record ConfigResource(byte type, String name) implements Comparable<Confi
     /** The default of all brokers. */
     public static final ConfigResource ALL_BROKERS = new ConfigResource(BROKER, "");
 
-    /** A topic's configuration. */
     public static ConfigResource topic(String name) {
         return new ConfigResource(TOPIC, name);
     }
 
-    /** A broker's configuration. */
     public static ConfigResource broker(int id) {
         return new ConfigResource(BROKER, Integer.toString(id));
     }
 
-    /** Whether the type is known. */
     public boolean isKnownType() {
         return type == TOPIC || type == BROKER || type == BROKER_LOGGER || type == CLIENT_METRICS || type == GROUP;
     }

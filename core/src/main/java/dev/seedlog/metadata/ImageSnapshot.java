@@ -19,7 +19,6 @@ public final class ImageSnapshot {
     private ImageSnapshot() {
     }
 
-    /** The records of an image. */
     public static List<MetadataRecord> records(MetadataImage image) {
         List<MetadataRecord> out = new ArrayList<>();
         MetadataVersion version = image.metadataVersion();

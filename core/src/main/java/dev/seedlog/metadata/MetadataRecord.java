@@ -21,7 +21,6 @@ public record MetadataRecord(WireMessage value, short version) {
         return new MetadataRecord(value, (short) version);
     }
 
-    /** The type of the record. */
     public MetadataRecordType type() {
         return MetadataRecordType.of(value);
     }

@@ -166,7 +166,6 @@ public enum MetadataVersion {
         return !isAtLeast(V3_6_IV0);
     }
 
-    /** The version of RegisterBrokerRecord. */
     public short registerBrokerRecordVersion() {
         if (hasCordonedDirectories()) {
             return 4;

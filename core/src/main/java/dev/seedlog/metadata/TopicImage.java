@@ -17,7 +17,6 @@ public record TopicImage(String name, Uuid id, TreePMap<Integer, PartitionImage>
         return partitions.get(partitionId);
     }
 
-    /** The number of partitions. */
     public int partitionCount() {
         return partitions.size();
     }

@@ -17,7 +17,6 @@ public final class BudgetMetrics {
         report.gauge(name("Rejections", resource), rejections);
     }
 
-    /** The name of a metric of a budget. */
     public static MetricName name(String metric, String resource) {
         return MetricName.of("kafka.server", "Budget", metric, "resource", resource);
     }

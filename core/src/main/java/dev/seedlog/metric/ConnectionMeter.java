@@ -20,12 +20,10 @@ public final class ConnectionMeter {
         this.traffic = new TrafficMeter(nanoTime);
     }
 
-    /** A connection was created. */
     public void created() {
         created.mark();
     }
 
-    /** A connection was closed. */
     public void closed() {
         closed.mark();
     }

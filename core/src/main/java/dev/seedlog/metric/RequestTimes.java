@@ -55,7 +55,6 @@ public final class RequestTimes {
         return ofFollower;
     }
 
-    /** The size of the request. */
     public int sizeBytes() {
         return sizeBytes;
     }

@@ -27,7 +27,6 @@ public final class QuorumHandlers {
     private final RaftDriver driver;
     private final Probes probes;
 
-    /** Creates the handlers of a replica. */
     public QuorumHandlers(RaftDriver driver, Probes probes) {
         this.probes = probes;
         this.driver = driver;

@@ -25,8 +25,6 @@ final class QuorumStateStore {
     private Content waiting;
 
     /**
-     * Creates the store.
-     *
      * @param onPersisted called with each generation that is durable, in a later turn
      */
     QuorumStateStore(Disk disk, String directory, LongConsumer onPersisted, Consumer<DiskException> onFailure) {

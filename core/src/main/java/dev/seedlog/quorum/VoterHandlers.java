@@ -20,7 +20,6 @@ public final class VoterHandlers {
 
     private final RaftDriver driver;
 
-    /** Creates the handlers. */
     public VoterHandlers(RaftDriver driver) {
         this.driver = driver;
     }

@@ -6,7 +6,6 @@ package dev.seedlog.raft;
  */
 public sealed interface ControlRecord {
 
-    /** The record's offset. */
     long offset();
 
     /** The same record at another offset. Those of a snapshot are in force from its last offset on. */

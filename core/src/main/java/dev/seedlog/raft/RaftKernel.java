@@ -105,7 +105,6 @@ public final class RaftKernel {
         return new RaftOutput(state.out.take(), deadline);
     }
 
-    /** The role. */
     public RaftRole role() {
         return state.role.role();
     }

@@ -6,7 +6,6 @@ package dev.seedlog.raft;
  */
 public interface RaftLogView {
 
-    /** The log start offset. */
     long startOffset();
 
     /** The log end offset and the last record's epoch. For an empty log, those of the snapshot before it, or 0. */

@@ -96,7 +96,6 @@ public final class BatchValidation {
         return batchSizeBytes;
     }
 
-    /** The number of records. */
     public int recordCount() {
         return recordCount;
     }

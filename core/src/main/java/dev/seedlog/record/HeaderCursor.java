@@ -67,7 +67,6 @@ public final class HeaderCursor {
         return keyOffset;
     }
 
-    /** The length of the key. */
     public int keyLength() {
         return keyLength;
     }
@@ -82,7 +81,6 @@ public final class HeaderCursor {
         return valueLength;
     }
 
-    /** The key. */
     public String key() {
         byte[] bytes = new byte[keyLength];
         buffer.getBytes(keyOffset, bytes);

@@ -137,7 +137,6 @@ public final class RecordBatch {
         return intAt(LAST_OFFSET_DELTA_AT);
     }
 
-    /** The last record's offset. */
     public long lastOffset() {
         return baseOffset() + lastOffsetDelta();
     }
@@ -208,7 +207,6 @@ public final class RecordBatch {
         return Compression.forId(compressionId());
     }
 
-    /** The timestamp type. */
     public TimestampType timestampType() {
         return has(LOG_APPEND_TIME_BIT) ? TimestampType.LOG_APPEND_TIME : TimestampType.CREATE_TIME;
     }

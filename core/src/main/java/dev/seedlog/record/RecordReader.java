@@ -312,12 +312,10 @@ public final class RecordReader {
         return batch.partitionLeaderEpoch();
     }
 
-    /** The batch of the record. */
     public RecordBatch batch() {
         return batch;
     }
 
-    /** The offset. */
     public long offset() {
         return baseOffset + offsetDelta;
     }
@@ -392,7 +390,6 @@ public final class RecordReader {
         return hasValue() ? new BufferSlice(buffer(), valueOffset, valueLength) : null;
     }
 
-    /** The number of headers. */
     public int headerCount() {
         return headerCount;
     }

@@ -67,8 +67,6 @@ final class DirectoryMove {
     private long pausedUntilNanos;
 
     /**
-     * Creates a move.
-     *
      * @param copied an empty log in the target directory, or the unfinished copy of an earlier process
      * @param tellController reports {@link #directory} to the controller, for the metadata
      */

@@ -43,7 +43,6 @@ public final class LogDirectories {
         return all;
     }
 
-    /** The ids of the online directories. */
     public List<Uuid> onlineIds() {
         List<Uuid> ids = new ArrayList<>(all.size());
         for (LogStore directory : all) {

@@ -68,7 +68,6 @@ public final class LogsRecovery {
         advance();
     }
 
-    /** The progress, for the log. */
     public String progress() {
         Job next = runnable.peek();
         return "loaded " + (total - waiting.size() - running) + " of " + total + " logs"

@@ -34,7 +34,6 @@ public final class Replica {
         this.partition = partition;
     }
 
-    /** The topic id. */
     public Uuid topicId() {
         return topicId;
     }

@@ -76,7 +76,6 @@ public final class RequestContext {
         return part;
     }
 
-    /** The API of the request. */
     public Api api() {
         return api;
     }
@@ -86,7 +85,6 @@ public final class RequestContext {
         return header.requestApiVersion();
     }
 
-    /** The correlation id. */
     public int correlationId() {
         return header.correlationId();
     }
@@ -96,7 +94,6 @@ public final class RequestContext {
         return header.clientId();
     }
 
-    /** The request header. */
     public RequestHeader header() {
         return header;
     }
@@ -106,7 +103,6 @@ public final class RequestContext {
         return requestBytes;
     }
 
-    /** The client. */
     public ClientInfo client() {
         return connection.client();
     }

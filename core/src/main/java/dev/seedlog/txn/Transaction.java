@@ -49,7 +49,6 @@ public record Transaction(String transactionalId, TransactionLogValue value) {
         return sizeBytes;
     }
 
-    /** The state. */
     public TransactionState state() {
         return TransactionState.ofId(value.transactionStatus());
     }

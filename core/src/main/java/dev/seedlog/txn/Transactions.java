@@ -68,7 +68,6 @@ final class Transactions {
         return decision.atomic(answer);
     }
 
-    /** Starts the timeout of a transaction. */
     void startTimeout(String transactionalId, long nowNanos) {
         startNanos.put(transactionalId, nowNanos);
     }

@@ -299,7 +299,6 @@ public enum ErrorCode {
         return retriable;
     }
 
-    /** The error message. */
     public String message() {
         return message;
     }

@@ -16,7 +16,6 @@ public final class IntList extends AbstractList<Integer> implements RandomAccess
         this.values = values;
     }
 
-    /** An empty list. */
     public static IntList empty() {
         return (IntList) EMPTY;
     }

@@ -24,7 +24,6 @@ public final class UnknownTaggedField {
         this.value = value;
     }
 
-    /** The tag. */
     public int tag() {
         return tag;
     }

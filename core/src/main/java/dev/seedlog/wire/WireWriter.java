@@ -227,7 +227,6 @@ public final class WireWriter {
         position += length;
     }
 
-    /** Writes bytes. */
     public void writeBytes(boolean flexible, boolean nullable, BufferSlice value, String field) {
         if (value == null) {
             writeNullLength(flexible, nullable, Integer.BYTES, field);

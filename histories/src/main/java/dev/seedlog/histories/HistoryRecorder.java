@@ -23,8 +23,6 @@ public final class HistoryRecorder {
     private boolean started;
 
     /**
-     * Creates a recorder.
-     *
      * @param sink receives the entries
      * @param nowNanos the clock; while it is behind the last entry, entries repeat that entry's time
      * @param concurrency the largest number of lanes

@@ -6,8 +6,6 @@ public final class UnjudgeableHistoryException extends RuntimeException {
     private static final long serialVersionUID = 1;
 
     /**
-     * Creates the exception.
-     *
      * @param index the index of the entry that is the reason
      */
     public UnjudgeableHistoryException(long index, String what) {

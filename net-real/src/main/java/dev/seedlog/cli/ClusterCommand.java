@@ -56,8 +56,6 @@ public final class ClusterCommand implements Callable<Integer> {
     private List<String> overrides = new ArrayList<>();
 
     /**
-     * Creates the command.
-     *
      * @param nodeMain the main class of the nodes, which has the command {@code start}
      */
     public ClusterCommand(Class<?> nodeMain) {

@@ -25,8 +25,6 @@ final class RealShards implements Shards {
     private final Route[] routes;
 
     /**
-     * Creates the mailboxes of one shard.
-     *
      * @param queues all mailboxes of the node, {@code [from][to]}
      * @param owners wake the receivers
      */

@@ -61,8 +61,6 @@ final class ShardLoop {
     private boolean stopped;
 
     /**
-     * Creates the loop.
-     *
      * @param parking wakes {@code selector}
      */
     ShardLoop(Selector selector, Parking parking, RealShards shards, RealNodeOptions options, NodeServices services) {

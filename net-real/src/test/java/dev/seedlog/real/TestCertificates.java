@@ -63,7 +63,6 @@ public final class TestCertificates {
         return node;
     }
 
-    /** The certificate of a client. */
     public CertificateAuthority.Issued client() {
         return client;
     }

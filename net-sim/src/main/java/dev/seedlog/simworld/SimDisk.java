@@ -61,7 +61,6 @@ public final class SimDisk {
         this.capacityBytes = context.options().disk().capacityBytes();
     }
 
-    /** The faults. */
     public DiskFaults faults() {
         return faults;
     }

@@ -16,12 +16,10 @@ public final class SimFailure extends RuntimeException {
         this.timeNanos = timeNanos;
     }
 
-    /** The node. */
     public String node() {
         return node;
     }
 
-    /** The shard. */
     public int shard() {
         return shard;
     }

@@ -93,7 +93,6 @@ public final class SimWorld {
         return context.hits();
     }
 
-    /** The options of this world. */
     public SimOptions options() {
         return context.options();
     }

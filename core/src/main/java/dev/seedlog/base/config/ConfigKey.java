@@ -49,17 +49,14 @@ public final class ConfigKey {
         return ofRow("broker\t" + name + "\tunknown\tnull\t\tno\t\t\tcluster-wide");
     }
 
-    /** The scope. */
     public ConfigScope scope() {
         return scope;
     }
 
-    /** The name. */
     public String name() {
         return name;
     }
 
-    /** The type. */
     public ConfigType type() {
         return type;
     }

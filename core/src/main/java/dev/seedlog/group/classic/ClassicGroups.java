@@ -108,7 +108,6 @@ public final class ClassicGroups implements Groups {
         return describeGroups.describe(groupId, knowsNotFound);
     }
 
-    /** Lists groups. */
     public List<ListGroupsResponse.ListedGroup> list(NameFilter states, NameFilter types) {
         return describeGroups.list(states, types);
     }

@@ -25,7 +25,6 @@ record InitialDelay(boolean isRunning, boolean newMember, int remainingMs) {
         return newMember ? Math.min(delayMs, remainingMs) : 0;
     }
 
-    /** Extends the delay. */
     InitialDelay extend(int nextMs) {
         return new InitialDelay(isRunning, false, remainingMs - nextMs);
     }

@@ -98,7 +98,6 @@ public final class PendingOffsets {
         return OffsetCommitKey.builder().group(groupId).topic(topic).partition(partition).build();
     }
 
-    /** All pending offsets. */
     List<Pending> all() {
         return byKey.values().stream().flatMap(ofKey -> ofKey.values().stream()).toList();
     }

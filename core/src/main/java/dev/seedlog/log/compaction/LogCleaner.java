@@ -55,7 +55,6 @@ public final class LogCleaner {
                 this::wake);
     }
 
-    /** Starts the cleaner. */
     public void start() {
         stopped = false;
         rest();

@@ -40,8 +40,6 @@ final class SegmentSwap {
     private int forcing;
 
     /**
-     * Creates a swap.
-     *
      * @param endOffset the end of the compacted range
      * @param onForced called in a later turn, whenever {@link #advance} can continue
      */

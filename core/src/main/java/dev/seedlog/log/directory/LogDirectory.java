@@ -516,7 +516,6 @@ public final class LogDirectory implements DirectoryCheckpoints, LogStore {
         return stage;
     }
 
-    /** Its path. */
     @Override
     public String path() {
         return path;

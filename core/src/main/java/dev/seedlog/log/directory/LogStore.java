@@ -17,7 +17,6 @@ import java.util.List;
  */
 public interface LogStore extends CleanerCheckpoints {
 
-    /** Its path. */
     String path();
 
     /** The directory's own id, once it is open. */

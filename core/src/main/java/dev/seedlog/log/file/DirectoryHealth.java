@@ -42,7 +42,6 @@ public final class DirectoryHealth {
         return directory;
     }
 
-    /** Whether it is online. */
     public boolean isOnline() {
         return offline == null;
     }

@@ -13,7 +13,6 @@ public final class OffsetCheckpoint {
     private OffsetCheckpoint() {
     }
 
-    /** Encodes the offsets. */
     public static byte[] encode(SortedMap<TopicPartition, Long> offsets) {
         List<String> lines = new ArrayList<>(offsets.size());
         for (Map.Entry<TopicPartition, Long> entry : offsets.entrySet()) {

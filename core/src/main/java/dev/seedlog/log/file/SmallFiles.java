@@ -97,7 +97,6 @@ public final class SmallFiles {
         }
     }
 
-    /** Deletes a file, if it exists. */
     public static void deleteIfExists(Disk disk, String path) {
         if (!disk.exists(path)) {
             return;

@@ -126,12 +126,10 @@ public final class ProducerEntry {
         return timestamps[batch];
     }
 
-    /** The producer's id. */
     public long producerId() {
         return producerId;
     }
 
-    /** The producer's epoch. */
     public short epoch() {
         return epoch;
     }

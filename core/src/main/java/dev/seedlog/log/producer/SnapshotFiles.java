@@ -54,7 +54,6 @@ public final class SnapshotFiles {
         List.copyOf(offsets.tailSet(offset, false)).forEach(this::delete);
     }
 
-    /** Deletes all snapshots. */
     public void deleteAll() {
         List.copyOf(offsets).forEach(this::delete);
     }
@@ -66,7 +65,6 @@ public final class SnapshotFiles {
         }
     }
 
-    /** The path of a snapshot's file. */
     public String path(long offset) {
         return LogFileNames.file(directory, offset, LogFileNames.SNAPSHOT);
     }

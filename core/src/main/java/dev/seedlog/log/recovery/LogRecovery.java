@@ -82,8 +82,6 @@ public final class LogRecovery {
     private RuntimeException failure;
 
     /**
-     * Prepares the recovery.
-     *
      * @param onForced called in the turn when {@link #advance()} can continue after {@link Stage#FORCING}
      */
     public LogRecovery(LogLocation location, LogConfig config, RecoveryHints hints, TurnWrites turnWrites,

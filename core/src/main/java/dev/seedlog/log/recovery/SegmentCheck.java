@@ -24,8 +24,6 @@ final class SegmentCheck {
     private String problem;
 
     /**
-     * Creates the check.
-     *
      * @param expectedOffset the end of the previous segment
      * @param epochsUncertain whether the leader epochs are corrected by the batches
      * @param gapsBelow the offset below which compaction may have left gaps between segments

@@ -163,7 +163,6 @@ final class IndexFile {
         return file;
     }
 
-    /** The file was renamed. */
     void renamed(String newPath) {
         path = newPath;
         if (file != null) {

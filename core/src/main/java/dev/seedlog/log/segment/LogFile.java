@@ -33,7 +33,6 @@ final class LogFile extends OpenLogFiles.Entry implements DiskFile {
         this.path = path;
     }
 
-    /** Opens a file. */
     static LogFile open(LogContext context, String path, OpenMode mode) {
         LogFile file = new LogFile(context, path);
         file.open(mode);
@@ -101,7 +100,6 @@ final class LogFile extends OpenLogFiles.Entry implements DiskFile {
         openFiles.closed(this);
     }
 
-    /** The file was renamed. */
     void renamed(String newPath) {
         path = newPath;
     }

@@ -34,7 +34,6 @@ final class OpenLogFiles {
         this.limit = limit;
     }
 
-    /** The number of open files. */
     int count() {
         return open.size();
     }

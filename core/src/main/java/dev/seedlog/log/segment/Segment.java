@@ -552,7 +552,6 @@ public final class Segment {
         return transactionIndex;
     }
 
-    /** The offset index. */
     public OffsetIndex offsetIndex() {
         return offsetIndex;
     }

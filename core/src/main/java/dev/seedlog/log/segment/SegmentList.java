@@ -38,7 +38,6 @@ public final class SegmentList {
         segments.add(segment);
     }
 
-    /** Removes the last segment. */
     public Segment removeLast() {
         return segments.remove(segments.size() - 1);
     }
@@ -48,7 +47,6 @@ public final class SegmentList {
         segments.remove(number);
     }
 
-    /** Removes the first segment. */
     public Segment removeFirst() {
         return segments.remove(0);
     }

@@ -61,7 +61,6 @@ public final class ControlRecords {
         return ids.stream().map(id -> LeaderChangeMessage.Voter.builder().voterId(id).build()).toList();
     }
 
-    /** The value of a VotersRecord. */
     public static BufferSlice votersValue(VoterSet voters) {
         return bytes(VotersRecord.builder().version(VERSION).voters(voters.voters().stream().map(voter ->
                 VotersRecord.Voter.builder().voterId(voter.key().id()).voterDirectoryId(voter.key().directoryId())

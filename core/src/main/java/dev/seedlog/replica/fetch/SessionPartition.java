@@ -27,8 +27,6 @@ public final class SessionPartition {
     private Watch watch;
 
     /**
-     * Creates a partition.
-     *
      * @param onMoved called when the watched partition has changed; null if another shard's client reads it
      */
     SessionPartition(FetchTarget target, FetchRequest.FetchPartition wanted, Consumer<SessionPartition> onMoved) {

@@ -90,7 +90,6 @@ public final class FollowedPartition {
         }
     }
 
-    /** The topic id. */
     public Uuid topicId() {
         return topicId;
     }
@@ -100,12 +99,10 @@ public final class FollowedPartition {
         return log.partition().partition();
     }
 
-    /** The log. */
     public PartitionLog log() {
         return log;
     }
 
-    /** The leader epoch. */
     public int leaderEpoch() {
         return leaderEpoch;
     }

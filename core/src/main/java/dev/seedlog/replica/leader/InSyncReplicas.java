@@ -123,7 +123,6 @@ final class InSyncReplicas {
                 assignment.isChanging());
     }
 
-    /** The number of replicas. */
     int replicaCount() {
         return replicas.size();
     }

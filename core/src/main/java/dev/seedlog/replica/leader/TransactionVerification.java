@@ -37,7 +37,6 @@ public final class TransactionVerification {
         this.hasOwnEpoch = hasOwnEpoch;
     }
 
-    /** The producer. */
     public long producerId() {
         return producerId;
     }

@@ -50,7 +50,6 @@ public final class TurnBudget {
         Progress slice();
     }
 
-    /** Creates the budget of a shard. */
     public TurnBudget(long sliceWork, Timers timers, Faults faults, Probes probes) {
         this.faults = faults;
         this.sliceWork = sliceWork;

@@ -15,12 +15,10 @@ public abstract class ServedPartition {
         this.leaderEpoch = leaderEpoch;
     }
 
-    /** The log. */
     public final PartitionLog log() {
         return log;
     }
 
-    /** The leader epoch. */
     public final int leaderEpoch() {
         return leaderEpoch;
     }

@@ -67,7 +67,6 @@ public final class ByteBudget {
         return bytesPerSecond != UNLIMITED;
     }
 
-    /** Takes bytes. */
     public void take(long sizeBytes) {
         payOff();
         taken.add(clock.nanoTime(), sizeBytes);

@@ -35,7 +35,6 @@ public final class SaslCredentials {
         this.logins = () -> new TokenClient(token);
     }
 
-    /** The name of the mechanism. */
     public String mechanismName() {
         return mechanism.mechanismName();
     }

@@ -21,7 +21,6 @@ public final class Files {
         file.write(position, new BufferSlice[] {BufferSlice.of(bytes)}, 1);
     }
 
-    /** The content of a file. */
     public static byte[] content(DiskFile file) {
         return read(file, 0, (int) file.size());
     }

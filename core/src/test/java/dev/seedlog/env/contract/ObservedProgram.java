@@ -19,7 +19,6 @@ public final class ObservedProgram implements NodeProgram {
     private final NodeProgram program;
     private final List<ShardProgram> shards = new ArrayList<>();
 
-    /** Observes a program. */
     public ObservedProgram(NodeProgram program) {
         this.program = program;
     }

@@ -34,7 +34,6 @@ public abstract class WorldTest {
         world.close();
     }
 
-    /** This test's world. */
     protected final TestWorld world() {
         return world;
     }

@@ -10,8 +10,6 @@ public final class UnreadableHistoryException extends IOException {
     private final long line;
 
     /**
-     * Creates the exception.
-     *
      * @param line the line, counted from 1
      */
     public UnreadableHistoryException(long line, String what) {

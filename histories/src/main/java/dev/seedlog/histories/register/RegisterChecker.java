@@ -56,8 +56,6 @@ public final class RegisterChecker implements OpSink {
     }
 
     /**
-     * Creates a checker.
-     *
      * @param budget the number of states after which a search ends without a result
      */
     public RegisterChecker(long budget) {

@@ -12,8 +12,6 @@ public final class DiskTasks {
     private final List<Runnable> staged = new ArrayList<>();
 
     /**
-     * Creates the tasks of a shard.
-     *
      * @param inbox the results, for the disk phase
      */
     public DiskTasks(DiskLanes lanes, Inbox inbox) {

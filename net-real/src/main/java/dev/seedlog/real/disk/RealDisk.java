@@ -39,7 +39,6 @@ public final class RealDisk implements Disk {
     /** The pending flush of each directory. */
     private final Map<String, DirectoryForce> directoryForces = new HashMap<>();
 
-    /** Creates the disk of a shard. */
     public RealDisk(DiskLanes lanes, DiskTasks tasks, OpenFiles openFiles, FileAccess access) {
         this.lanes = lanes;
         this.tasks = tasks;

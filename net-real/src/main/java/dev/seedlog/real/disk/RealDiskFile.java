@@ -28,8 +28,6 @@ final class RealDiskFile implements DiskFile {
     private long knownSize;
 
     /**
-     * Creates the file.
-     *
      * @param lane the thread for its flushes and prefetches
      * @param views the views of the shard
      */

@@ -33,7 +33,6 @@ public final class RealNetwork implements Network {
     private final TlsContexts tls;
     private long lastId;
 
-    /** Creates the network of a shard. */
     public RealNetwork(ShardSockets sockets) {
         this.sockets = sockets;
         this.settings = sockets.settings();

@@ -57,8 +57,6 @@ public final class ShardSockets {
     private final Set<SelectableConnection> expendable = new LinkedHashSet<>();
 
     /**
-     * Creates the sockets of a shard.
-     *
      * @param inbox the results of helper threads and other shards, for the network phase
      * @param sendLimitBytes the limit of queued bytes of a connection
      * @param receiveSlabBytes the size of the receive buffer, and the limit for each turn

@@ -25,8 +25,6 @@ final class SharedListener {
     private int last;
 
     /**
-     * Creates the listener.
-     *
      * @param tls the keys and certificates; null without TLS
      * @param own the share of the shard that accepts the connections
      */

@@ -19,8 +19,6 @@ final class HistoryFile {
     private final OutputStream out;
 
     /**
-     * Creates the file.
-     *
      * @param file the path, or null to write no history
      * @throws ParameterException if the file cannot be written
      */

@@ -36,8 +36,6 @@ final class LiveClients {
     private Map<Integer, Path> logs = Map.of();
 
     /**
-     * Creates the clients of a command.
-     *
      * @param history receives the history
      * @param json whether to print the result as JSON
      */

@@ -101,7 +101,6 @@ final class SimCommand implements Callable<Integer> {
     @Option(names = "--verify-determinism", description = "Runs one seed in 50 twice and compares the hashes.")
     private boolean verifyDeterminism;
 
-    /** Creates the command. */
     SimCommand() {
         this(null);
     }

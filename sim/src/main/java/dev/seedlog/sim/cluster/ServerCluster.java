@@ -88,7 +88,6 @@ public final class ServerCluster {
         return nodes.stream().map(ServerNode::node).toList();
     }
 
-    /** The bootstrap servers. */
     public List<HostPort> bootstrap() {
         return nodes.stream().filter(ServerNode::isBroker).map(ServerNode::address).toList();
     }

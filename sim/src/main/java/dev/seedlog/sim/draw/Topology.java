@@ -220,7 +220,6 @@ public record Topology(List<Member> members, int replicas, Map<String, String> r
         return CONTROLLER_PORT;
     }
 
-    /** The port for clients. */
     public static int clientPort() {
         return CLIENT_PORT;
     }

@@ -34,8 +34,6 @@ public final class FaultPlan {
     private boolean over;
 
     /**
-     * Creates the plan.
-     *
      * @param clients the machines of all clients; more may be started
      */
     public FaultPlan(SimWorld world, ServerCluster cluster, ClientMachines clients, SwarmConfig config,

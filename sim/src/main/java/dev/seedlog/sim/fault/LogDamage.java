@@ -78,7 +78,6 @@ public final class LogDamage {
     private record Damage(DamagedBatches batches, int loadedIncarnation, boolean lasting, Episodes.Episode episode) {
     }
 
-    /** Creates the faults of one node's logs. */
     public LogDamage(FaultSite site, ServerNode server, Operator operator, Recorder recorder,
                      FaultBudget budget) {
         this.site = site;

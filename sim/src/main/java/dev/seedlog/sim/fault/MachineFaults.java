@@ -16,7 +16,6 @@ public final class MachineFaults {
     private final Totals totals;
     private Runnable beforeLoss = () -> { };
 
-    /** Creates the faults of a cluster's machines. */
     public MachineFaults(ServerCluster cluster, Episodes episodes, FaultBudget budget, Totals totals) {
         this.cluster = cluster;
         this.episodes = episodes;

@@ -155,7 +155,6 @@ final class ProcessFaults {
         pause(FaultKind.PAUSE, site, node, random);
     }
 
-    /** Pauses a client. */
     static void pauseClient(FaultSite site, RandomSource random) {
         pause(FaultKind.CLIENT_PAUSE, site, site.client(random), random);
     }

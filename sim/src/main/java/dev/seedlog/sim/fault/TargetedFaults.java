@@ -24,8 +24,6 @@ final class TargetedFaults {
     private final MachineFaults machines;
 
     /**
-     * Creates it.
-     *
      * @param faults the faults of each node, in the order of the nodes
      */
     TargetedFaults(FaultSite site, ServerCluster cluster, List<NodeFaults> faults, MachineFaults machines) {

@@ -77,8 +77,6 @@ public final class LiveRun implements NodeProgram {
     }
 
     /**
-     * Creates the run.
-     *
      * @param troubles injects faults
      * @param over called on the shard's thread at the end
      */

@@ -26,7 +26,6 @@ public enum Verdict {
         return word;
     }
 
-    /** The exit status. */
     public int exitStatus() {
         return exitStatus;
     }

@@ -41,7 +41,6 @@ public final class ConvergenceCheck {
     /** The time since which nothing but open transactions can have held up the first reader. */
     private long waitsSinceNanos;
 
-    /** Creates the check of a run. */
     public ConvergenceCheck(SimWorld world, ServerCluster cluster, Recorder recorder, Clients clients) {
         this.world = world;
         this.cluster = cluster;

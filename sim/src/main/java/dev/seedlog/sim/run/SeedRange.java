@@ -171,7 +171,6 @@ public final class SeedRange {
         return median(worth -> worth[2]);
     }
 
-    /** The median of events. */
     public long medianEvents() {
         return median(worth -> worth[3]);
     }

@@ -31,7 +31,6 @@ record Parties(int nodes) {
         return nodes + 2;
     }
 
-    /** Whether a party is a node. */
     boolean isNode(int party) {
         return party >= 1 && party <= nodes;
     }

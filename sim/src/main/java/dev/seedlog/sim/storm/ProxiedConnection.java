@@ -42,7 +42,6 @@ final class ProxiedConnection {
         this.farKey = far.register(selector, 0, this);
     }
 
-    /** The node. */
     int node() {
         return node;
     }
@@ -52,7 +51,6 @@ final class ProxiedConnection {
         return party;
     }
 
-    /** Whether it is closed. */
     boolean isClosed() {
         return closed;
     }

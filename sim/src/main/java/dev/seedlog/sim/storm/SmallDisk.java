@@ -34,7 +34,6 @@ final class SmallDisk implements Closeable {
         return at.resolve("filler");
     }
 
-    /** Fills the disk. */
     void fill() throws IOException {
         try (OutputStream out = Files.newOutputStream(filler())) {
             byte[] block = new byte[MEBIBYTE];

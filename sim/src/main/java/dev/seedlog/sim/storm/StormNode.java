@@ -33,7 +33,6 @@ final class StormNode {
         }
     }
 
-    /** Whether it is paused. */
     boolean paused() {
         return paused;
     }

@@ -68,7 +68,6 @@ public final class AclCalls {
                 AdminCall.Answer.failed(CreateAclsResponse.read(body, version).results().get(0).errorCode(), null));
     }
 
-    /** Deletes an ACL. */
     public static AdminCall<Void> delete(AclCreation acl) {
         return new SimpleCall<>(Api.DELETE_ACLS, SimpleCall.ANY, version -> DeleteAclsRequest.builder().filters(List.of(
                 DeleteAclsRequest.DeleteAclsFilter.builder().resourceTypeFilter(acl.resourceType())

@@ -14,7 +14,6 @@ public final class AdminProgram implements NodeProgram {
     private final AdminPlan plan;
     private Shard shard;
 
-    /** Creates the program. */
     public AdminProgram(Workload workload, AdminPlan plan) {
         this.workload = workload;
         this.plan = plan;

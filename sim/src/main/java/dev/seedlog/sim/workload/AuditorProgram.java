@@ -45,8 +45,6 @@ public final class AuditorProgram implements NodeProgram {
     private OffsetLookups lookups;
 
     /**
-     * Creates the client.
-     *
      * @param last whether there are no more writes, so that the client reads the final content
      */
     public AuditorProgram(Workload workload, ClientSettings settings, boolean last) {

@@ -18,7 +18,6 @@ public final class ClusterProgram implements NodeProgram {
     private final ClusterPlan plan;
     private Shard shard;
 
-    /** Creates the program. */
     public ClusterProgram(Workload workload, ClusterPlan plan) {
         this.workload = workload;
         this.plan = plan;

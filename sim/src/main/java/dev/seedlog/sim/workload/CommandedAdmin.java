@@ -30,7 +30,6 @@ public final class CommandedAdmin implements NodeProgram {
         }
     }
 
-    /** Creates the client. */
     public CommandedAdmin(Workload workload, ClientSettings client) {
         this.workload = workload;
         this.client = client;

@@ -40,7 +40,6 @@ public final class CommandedProducer implements NodeProgram {
     private int unknown;
     private int refused;
 
-    /** Creates the producer. */
     public CommandedProducer(Workload workload, ClientSettings client, ProducerSettings settings) {
         this.workload = workload;
         this.client = client;

@@ -26,7 +26,6 @@ public final class ConsumerProgram implements KillableProgram {
     private final ConsumerPlan plan;
     private Shard shard;
 
-    /** Creates the consumer. */
     public ConsumerProgram(Workload workload, ConsumerPlan plan) {
         this.workload = workload;
         this.plan = plan;

@@ -26,8 +26,6 @@ final class Expected<T> implements AdminListener<T> {
     }
 
     /**
-     * Creates a listener.
-     *
      * @param what describes the call
      * @param allowed the expected errors besides REQUEST_TIMED_OUT
      */

@@ -62,7 +62,6 @@ final class GuestAttempt {
         });
     }
 
-    /** The operation. */
     GuestOperation operation() {
         return operation;
     }

@@ -46,7 +46,6 @@ public final class GuestProgram implements NodeProgram {
     private final Workload workload;
     private final ClientSettings settings;
 
-    /** Creates the client. */
     public GuestProgram(Workload workload, ClientSettings settings) {
         this.workload = workload;
         this.settings = settings;

@@ -34,13 +34,11 @@ public final class KnownVoters {
         changes++;
     }
 
-    /** A voter was added. */
     void added(int id) {
         changes--;
         voters.add(id);
     }
 
-    /** A voter was removed. */
     void removed(int id) {
         changes--;
         voters.remove(id);

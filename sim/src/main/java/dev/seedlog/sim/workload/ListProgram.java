@@ -39,7 +39,6 @@ public final class ListProgram implements KillableProgram {
     private final TransactionPlan.ListClient plan;
     private Shard shard;
 
-    /** Creates the client. */
     public ListProgram(Workload workload, TransactionPlan.ListClient plan) {
         this.workload = workload;
         this.plan = plan;

@@ -73,7 +73,6 @@ final class LoginAttempt {
         });
     }
 
-    /** The broker. */
     HostPort broker() {
         return broker;
     }

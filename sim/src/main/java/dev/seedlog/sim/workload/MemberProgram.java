@@ -31,13 +31,11 @@ public final class MemberProgram implements KillableProgram {
     private final MemberPlan plan;
     private Shard shard;
 
-    /** Creates the member. */
     public MemberProgram(Workload workload, MemberPlan plan) {
         this.workload = workload;
         this.plan = plan;
     }
 
-    /** Its plan. */
     public MemberPlan plan() {
         return plan;
     }

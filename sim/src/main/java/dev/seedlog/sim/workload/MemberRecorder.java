@@ -56,7 +56,6 @@ final class MemberRecorder {
         return new Committing(generation, offsets, keys);
     }
 
-    /** The member has crashed. */
     void crashed(GroupGeneration generation) {
         polls.crashed();
     }

@@ -40,7 +40,6 @@ final class PasswordCalls {
         return "password-" + number;
     }
 
-    /** Sets a password. */
     static AdminCall<Void> set(int number) {
         byte[] salt = USER.getBytes(StandardCharsets.UTF_8);
         int iterations = ScramHash.LEAST_ITERATIONS + number;

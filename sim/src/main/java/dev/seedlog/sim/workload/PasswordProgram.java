@@ -28,7 +28,6 @@ public final class PasswordProgram implements NodeProgram {
     private final Workload workload;
     private final ClientSettings settings;
 
-    /** Creates the client. */
     public PasswordProgram(Workload workload, ClientSettings settings) {
         this.workload = workload;
         this.settings = settings;

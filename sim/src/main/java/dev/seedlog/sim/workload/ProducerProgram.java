@@ -23,7 +23,6 @@ public final class ProducerProgram implements KillableProgram {
     private final ProducerPlan plan;
     private Shard shard;
 
-    /** Creates the producer. */
     public ProducerProgram(Workload workload, ProducerPlan plan) {
         this.workload = workload;
         this.plan = plan;

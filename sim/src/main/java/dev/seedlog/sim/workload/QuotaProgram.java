@@ -38,7 +38,6 @@ public final class QuotaProgram implements NodeProgram {
     private final Workload workload;
     private final ClientSettings settings;
 
-    /** Creates the client. */
     public QuotaProgram(Workload workload, ClientSettings settings) {
         this.workload = workload;
         this.settings = settings;

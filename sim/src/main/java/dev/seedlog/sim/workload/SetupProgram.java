@@ -22,7 +22,6 @@ public final class SetupProgram implements NodeProgram {
     private final Workload workload;
     private final ClientSettings settings;
 
-    /** Creates the client. */
     public SetupProgram(Workload workload, ClientSettings settings) {
         this.workload = workload;
         this.settings = settings;

@@ -32,7 +32,6 @@ public final class TopicUserProgram implements NodeProgram {
     private final Workload workload;
     private final ClientSettings settings;
 
-    /** Creates the client. */
     public TopicUserProgram(Workload workload, ClientSettings settings) {
         this.workload = workload;
         this.settings = settings;

@@ -34,8 +34,6 @@ public final class TransactionDraw {
     private final String prefix;
 
     /**
-     * Creates a draw.
-     *
      * @param nanos the duration of the workload
      * @param prefix the prefix of topics, groups and transactional ids
      */

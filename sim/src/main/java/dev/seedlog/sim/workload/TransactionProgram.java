@@ -29,7 +29,6 @@ public final class TransactionProgram implements KillableProgram {
     private final TransactionPlan.Writer plan;
     private Shard shard;
 
-    /** Creates the producer. */
     public TransactionProgram(Workload workload, TransactionPlan.Writer plan) {
         this.workload = workload;
         this.plan = plan;

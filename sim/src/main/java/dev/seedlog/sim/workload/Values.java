@@ -14,7 +14,6 @@ public final class Values {
         return ((long) producer << COUNTER_BITS) | counter;
     }
 
-    /** The producer of a value. */
     public static int producer(long value) {
         return (int) (value >>> COUNTER_BITS);
     }

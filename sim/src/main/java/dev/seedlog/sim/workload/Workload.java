@@ -54,7 +54,6 @@ public final class Workload {
         return plan;
     }
 
-    /** The names of the topics. */
     public List<String> topicNames() {
         return plan.topics().stream().map(TopicPlan::name).toList();
     }

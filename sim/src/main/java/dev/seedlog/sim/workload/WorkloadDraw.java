@@ -34,8 +34,6 @@ public final class WorkloadDraw {
     private final List<TopicPlan> topics = new ArrayList<>();
 
     /**
-     * Creates a draw.
-     *
      * @param nanos the duration of the workload
      * @param sends the approximate number of batches
      * @param prefix the prefix of topics and groups

@@ -32,7 +32,6 @@ public final class StagedLiveRun {
         assertTrue(cluster.world().runUntil(() -> over || !clients.running(), 300 * SECOND), "the run does not end");
     }
 
-    /** The run. */
     public LiveRun run() {
         return run;
     }

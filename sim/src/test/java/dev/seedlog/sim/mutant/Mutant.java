@@ -154,7 +154,6 @@ enum Mutant {
         this.trait = trait;
     }
 
-    /** The bug. */
     Bug bug() {
         return bug;
     }

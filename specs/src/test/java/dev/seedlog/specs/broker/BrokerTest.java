@@ -76,7 +76,6 @@ abstract class BrokerTest extends WorldTest {
         client = connect();
     }
 
-    /** The node. */
     protected final TestNode node() {
         return node;
     }

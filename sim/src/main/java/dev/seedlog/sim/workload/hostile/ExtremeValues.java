@@ -28,7 +28,6 @@ public final class ExtremeValues implements RequestGenerator.Values {
     private int largeValues = 2;
     private boolean isRepeating;
 
-    /** Creates the values of a request. */
     public ExtremeValues(RequestGenerator.Values valid, RandomSource random) {
         this.valid = valid;
         this.random = random;

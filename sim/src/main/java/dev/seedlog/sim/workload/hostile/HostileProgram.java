@@ -21,7 +21,6 @@ public final class HostileProgram implements NodeProgram {
     private final Workload workload;
     private final ClientSettings settings;
 
-    /** Creates the client. */
     public HostileProgram(Workload workload, ClientSettings settings) {
         this.workload = workload;
         this.settings = settings;

@@ -40,8 +40,6 @@ public final class ValidValues implements RequestGenerator.Values {
     }
 
     /**
-     * Creates the values of one conversation.
-     *
      * @param name the name of its group, its transactional id, and a topic that it creates
      * @param records a batch for the first partition of the topic
      */
