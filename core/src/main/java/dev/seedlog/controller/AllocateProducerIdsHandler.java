@@ -19,7 +19,7 @@ public final class AllocateProducerIdsHandler {
             new SimpleCall<>(Api.ALLOCATE_PRODUCER_IDS, AllocateProducerIdsRequest::read,
                     AllocateProducerIdsResponse::read,
                     (call, request) -> decide(call.controller().image(), request),
-                    refusal -> AllocateProducerIdsResponse.builder().errorCode(refusal.error().code()).build(),
+                    refusal -> AllocateProducerIdsResponse.ofError(refusal.error()),
                     AllocateProducerIdsResponse::errorCode);
 
     /** The size of a block. */

@@ -36,7 +36,7 @@ public final class AlterPartitionHandler {
                     (call, request) ->
                             new AlterPartitionHandler(call.controller().image(), call.controller().schema())
                                     .decide(request),
-                    refusal -> AlterPartitionResponse.builder().errorCode(refusal.error().code()).build(),
+                    refusal -> AlterPartitionResponse.ofError(refusal.error()),
                     AlterPartitionResponse::errorCode);
 
     private static final long ANY_EPOCH = -1;

@@ -33,7 +33,7 @@ public final class AssignReplicasToDirsHandler {
                     (call, request) -> new AssignReplicasToDirsHandler(call.controller().image(),
                             call.controller().schema(), call.controller().sessions(), call.at().nowNanos())
                             .decide(request),
-                    refusal -> AssignReplicasToDirsResponse.builder().errorCode(refusal.error().code()).build(),
+                    refusal -> AssignReplicasToDirsResponse.ofError(refusal.error()),
                     AssignReplicasToDirsResponse::errorCode);
 
     private final MetadataImage image;

@@ -29,7 +29,7 @@ public final class BrokerHeartbeatHandler {
                     (call, request) -> new BrokerHeartbeatHandler(call.controller().image(),
                             call.controller().schema(), call.controller().sessions())
                             .decide(request, call.controller().registrationOffset(request.brokerId()), call.at()),
-                    refusal -> BrokerHeartbeatResponse.builder().errorCode(refusal.error().code()).build(),
+                    refusal -> BrokerHeartbeatResponse.ofError(refusal.error()),
                     BrokerHeartbeatResponse::errorCode);
 
     private static final int FENCE = 1;

@@ -38,7 +38,7 @@ public final class BrokerRegistrationHandler {
                     (call, request) -> new BrokerRegistrationHandler(call.controller().image(),
                             call.controller().settings(), call.controller().schema(), call.controller().sessions())
                             .decide(request, call.at()),
-                    refusal -> BrokerRegistrationResponse.builder().errorCode(refusal.error().code()).build(),
+                    refusal -> BrokerRegistrationResponse.ofError(refusal.error()),
                     BrokerRegistrationResponse::errorCode);
 
     private static final short FIRST_METADATA_VERSION = 1;

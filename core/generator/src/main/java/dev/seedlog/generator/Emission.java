@@ -20,7 +20,7 @@ final class Emission {
     private static final Set<String> FORBIDDEN_STRUCTS = Set.of("Builder", "List", "IntList", "FixedList", "Uuid",
             "BufferSlice", "Payload", "Objects", "WireReader", "WireWriter", "WireMessage", "String", "Override",
             "UnknownTaggedField", "UnsupportedFieldException", "UnsupportedVersionException", "Object", "Byte", "Short",
-            "Integer", "Long", "Double", "Boolean");
+            "Integer", "Long", "Double", "Boolean", "ErrorCode", "RequestTopics", "ResponseTopics");
 
     final MessageDefinition message;
     final JavaText text;

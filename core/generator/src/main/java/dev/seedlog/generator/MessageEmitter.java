@@ -27,6 +27,7 @@ final class MessageEmitter {
         text.blank();
         emitConstants();
         emitMembers(message.root());
+        new TopicAccessorEmitter(emission).emit();
         for (StructDefinition struct : message.structs()) {
             text.blank();
             text.line("/** {@code " + struct.path() + "}. */");
@@ -62,7 +63,7 @@ final class MessageEmitter {
         builder.emitFactories();
         new ReadEmitter(emission, struct).emit();
         new WriteEmitter(emission, struct).emit();
-        new ErrorCountEmitter(emission, struct).emit();
+        new ErrorEmitter(emission, struct).emit();
         value.emitAccessors();
         value.emitEquality();
         builder.emitBuilder();

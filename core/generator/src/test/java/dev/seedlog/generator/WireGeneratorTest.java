@@ -64,6 +64,33 @@ class WireGeneratorTest {
     }
 
     @Test
+    void onlyResponsesWithATopLevelErrorHaveAPlainErrorResponse() throws IOException {
+        generate();
+        assertFalse(Files.readString(generated("message/PingResponse")).contains("ofError"));
+
+        define("Ping", "response", "{ \"name\": \"ErrorCode\", \"type\": \"int16\", \"versions\": \"0+\" }");
+        generate();
+
+        assertTrue(Files.readString(generated("message/PingResponse")).contains("PingResponse ofError(ErrorCode"));
+    }
+
+    @Test
+    void onlyMessagesWithOneListOfTopicsHaveTopicAccessors() throws IOException {
+        String topics = """
+                { "name": "%ss", "type": "[]%<s", "versions": "0+", "fields": [
+                  { "name": "Topic", "type": "string", "versions": "0+" },
+                  { "name": "PartitionIndexes", "type": "[]int32", "versions": "0+" }]}""";
+        define("Ping", "request", topics.formatted("Added"));
+        define("Ping", "response", topics.formatted("Added") + "," + topics.formatted("Removed"));
+
+        generate();
+
+        assertTrue(Files.readString(generated("message/PingRequest"))
+                .contains("RequestTopics<PingRequest, Added, Integer> topicAccessors()"));
+        assertFalse(Files.readString(generated("message/PingResponse")).contains("topicAccessors"));
+    }
+
+    @Test
     void writesOnlyChangedFiles() throws IOException {
         generate();
         for (String name : new String[] {"message/PingRequest", "message/PingResponse", "Api"}) {

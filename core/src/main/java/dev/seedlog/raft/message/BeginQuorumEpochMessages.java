@@ -69,7 +69,7 @@ public final class BeginQuorumEpochMessages {
 
     /** A response with an error for the whole request. */
     public static BeginQuorumEpochResponse refusal(ErrorCode error) {
-        return BeginQuorumEpochResponse.builder().errorCode(error.code()).build();
+        return BeginQuorumEpochResponse.ofError(error);
     }
 
     /** The received response; empty if it is not about the metadata log. */

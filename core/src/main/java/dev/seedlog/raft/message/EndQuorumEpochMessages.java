@@ -77,7 +77,7 @@ public final class EndQuorumEpochMessages {
 
     /** A response with an error for the whole request. */
     public static EndQuorumEpochResponse refusal(ErrorCode error) {
-        return EndQuorumEpochResponse.builder().errorCode(error.code()).build();
+        return EndQuorumEpochResponse.ofError(error);
     }
 
     /** The received response; empty if it is not about the metadata log. */

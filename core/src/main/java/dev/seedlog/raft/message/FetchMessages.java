@@ -95,7 +95,7 @@ public final class FetchMessages {
 
     /** A response with an error for the whole request. */
     public static FetchResponse refusal(ErrorCode error) {
-        return FetchResponse.builder().errorCode(error.code()).build();
+        return FetchResponse.ofError(error);
     }
 
     /**

@@ -73,7 +73,7 @@ public final class FetchSnapshotMessages {
 
     /** A response with an error for the whole request. */
     public static FetchSnapshotResponse refusal(ErrorCode error) {
-        return FetchSnapshotResponse.builder().errorCode(error.code()).build();
+        return FetchSnapshotResponse.ofError(error);
     }
 
     /** The received response; empty if it is not about the metadata log. */

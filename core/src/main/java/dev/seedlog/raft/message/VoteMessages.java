@@ -65,7 +65,7 @@ public final class VoteMessages {
 
     /** A response with an error for the whole request. */
     public static VoteResponse refusal(ErrorCode error) {
-        return VoteResponse.builder().errorCode(error.code()).build();
+        return VoteResponse.ofError(error);
     }
 
     /** The received response; empty if it is not about the metadata log. */

@@ -6,7 +6,6 @@ import dev.seedlog.metadata.MetadataView;
 import dev.seedlog.request.Principal;
 import dev.seedlog.request.RequestContext;
 import dev.seedlog.wire.ErrorCode;
-import dev.seedlog.wire.WireMessage;
 import dev.seedlog.wire.message.DescribeDelegationTokenRequest;
 import dev.seedlog.wire.message.DescribeDelegationTokenResponse;
 import dev.seedlog.wire.message.DescribeDelegationTokenResponse.DescribedDelegationToken;
@@ -34,20 +33,11 @@ final class DescribeDelegationTokenHandler {
         this.key = DelegationTokenKey.of(config);
     }
 
-    /** The response if the request fails. */
-    static WireMessage failed(DescribeDelegationTokenRequest request, short version, ErrorCode error) {
-        return failed(error);
-    }
-
-    private static DescribeDelegationTokenResponse failed(ErrorCode error) {
-        return DescribeDelegationTokenResponse.builder().errorCode(error.code()).build();
-    }
-
     void handle(RequestContext context, DescribeDelegationTokenRequest request) {
         if (!context.client().principal().mayHaveDelegationTokens()) {
-            context.respond(failed(ErrorCode.DELEGATION_TOKEN_REQUEST_NOT_ALLOWED));
+            context.respond(DescribeDelegationTokenResponse.ofError(ErrorCode.DELEGATION_TOKEN_REQUEST_NOT_ALLOWED));
         } else if (key == null) {
-            context.respond(failed(ErrorCode.DELEGATION_TOKEN_AUTH_DISABLED));
+            context.respond(DescribeDelegationTokenResponse.ofError(ErrorCode.DELEGATION_TOKEN_AUTH_DISABLED));
         } else {
             Set<String> users = request.owners() == null ? null : new TreeSet<>(request.owners().stream()
                     .map(user -> new Principal(user.principalType(), user.principalName()).inAcls()).toList());

@@ -4,7 +4,6 @@ import dev.seedlog.metadata.MetadataView;
 import dev.seedlog.metadata.ScramUser;
 import dev.seedlog.request.RequestContext;
 import dev.seedlog.wire.ErrorCode;
-import dev.seedlog.wire.WireMessage;
 import dev.seedlog.wire.message.DescribeUserScramCredentialsRequest;
 import dev.seedlog.wire.message.DescribeUserScramCredentialsResponse;
 import dev.seedlog.wire.message.DescribeUserScramCredentialsResponse.CredentialInfo;
@@ -25,11 +24,6 @@ final class DescribeUserScramCredentialsHandler {
 
     DescribeUserScramCredentialsHandler(MetadataView metadata) {
         this.metadata = metadata;
-    }
-
-    /** The response if the request fails. */
-    static WireMessage failed(DescribeUserScramCredentialsRequest request, short version, ErrorCode error) {
-        return DescribeUserScramCredentialsResponse.builder().errorCode(error.code()).build();
     }
 
     void handle(RequestContext context, DescribeUserScramCredentialsRequest request) {

@@ -47,7 +47,7 @@ public final class EnvelopeHandler {
     /** Handles a forwarded request. */
     public void handle(RequestContext context, EnvelopeRequest envelope) {
         if (!isActive.getAsBoolean()) {
-            context.respond(refused(ErrorCode.NOT_CONTROLLER));
+            context.respond(EnvelopeResponse.ofError(ErrorCode.NOT_CONTROLLER));
             return;
         }
         BufferSlice request = envelope.requestData();
@@ -56,13 +56,13 @@ public final class EnvelopeHandler {
         try {
             header = header(request);
         } catch (WireFormatException e) {
-            context.respond(refused(ErrorCode.INVALID_REQUEST));
+            context.respond(EnvelopeResponse.ofError(ErrorCode.INVALID_REQUEST));
             return;
         }
         try {
             client = Envelope.clientOf(envelope, context.connection().listenerName());
         } catch (WireFormatException e) {
-            context.respond(refused(ErrorCode.PRINCIPAL_DESERIALIZATION_FAILURE));
+            context.respond(EnvelopeResponse.ofError(ErrorCode.PRINCIPAL_DESERIALIZATION_FAILURE));
             return;
         }
         ForwardedRequest origin = ForwardedRequest.of(context, client, new ForwardedRequest.Sender() {
@@ -74,7 +74,7 @@ public final class EnvelopeHandler {
 
             @Override
             public void onDisconnect(CloseReason why) {
-                context.respond(refused(ErrorCode.INVALID_REQUEST));
+                context.respond(EnvelopeResponse.ofError(ErrorCode.INVALID_REQUEST));
             }
         });
         context.whenAbandoned(origin::abandon);
@@ -89,14 +89,5 @@ public final class EnvelopeHandler {
             throw in.malformed("EnvelopeRequest.requestData", "the request cannot be forwarded");
         }
         return RequestHeader.read(in.wrap(request), api.requestHeaderVersion(version));
-    }
-
-    private static EnvelopeResponse refused(ErrorCode error) {
-        return EnvelopeResponse.builder().errorCode(error.code()).build();
-    }
-
-    /** The response if the request fails. */
-    public static WireMessage failed(EnvelopeRequest request, short version, ErrorCode error) {
-        return refused(error);
     }
 }

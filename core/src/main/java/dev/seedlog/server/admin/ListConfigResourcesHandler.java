@@ -5,7 +5,6 @@ import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.MetadataView;
 import dev.seedlog.request.RequestContext;
 import dev.seedlog.wire.ErrorCode;
-import dev.seedlog.wire.WireMessage;
 import dev.seedlog.wire.message.ListConfigResourcesRequest;
 import dev.seedlog.wire.message.ListConfigResourcesResponse;
 import java.util.ArrayList;
@@ -48,11 +47,6 @@ final class ListConfigResourcesHandler {
             }
         }
         context.respond(ListConfigResourcesResponse.builder().configResources(resources).build());
-    }
-
-    /** The response if the request fails. */
-    static WireMessage failed(ListConfigResourcesRequest request, short version, ErrorCode error) {
-        return ListConfigResourcesResponse.builder().errorCode(error.code()).build();
     }
 
     private List<String> names(byte type) {

@@ -9,10 +9,13 @@ import dev.seedlog.server.service.CoordinatorTopic;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.message.DescribeClientQuotasRequest;
 import dev.seedlog.wire.message.DescribeDelegationTokenRequest;
+import dev.seedlog.wire.message.DescribeDelegationTokenResponse;
 import dev.seedlog.wire.message.DescribeTopicPartitionsRequest;
 import dev.seedlog.wire.message.DescribeUserScramCredentialsRequest;
+import dev.seedlog.wire.message.DescribeUserScramCredentialsResponse;
 import dev.seedlog.wire.message.FindCoordinatorRequest;
 import dev.seedlog.wire.message.ListConfigResourcesRequest;
+import dev.seedlog.wire.message.ListConfigResourcesResponse;
 import dev.seedlog.wire.message.MetadataRequest;
 import java.util.List;
 
@@ -38,7 +41,7 @@ final class MetadataApis {
                 .handledBy(new FindCoordinatorHandler(metadata, autoCreation, coordinatorTopics)::handle);
         apis.serve(Api.LIST_CONFIG_RESOURCES, ListConfigResourcesRequest::read)
                 .needs(AclOperation.DESCRIBE_CONFIGS, ResourceType.CLUSTER)
-                .failsWith(ListConfigResourcesHandler::failed)
+                .failsWithErrorCode(ListConfigResourcesResponse::ofError)
                 .handledBy(new ListConfigResourcesHandler(metadata)::handle);
         apis.serve(Api.DESCRIBE_CLIENT_QUOTAS, DescribeClientQuotasRequest::read)
                 .needs(AclOperation.DESCRIBE_CONFIGS, ResourceType.CLUSTER)
@@ -46,11 +49,11 @@ final class MetadataApis {
                 .handledBy(new DescribeClientQuotasHandler(metadata)::handle);
         apis.serve(Api.DESCRIBE_USER_SCRAM_CREDENTIALS, DescribeUserScramCredentialsRequest::read)
                 .needs(AclOperation.DESCRIBE, ResourceType.CLUSTER)
-                .failsWith(DescribeUserScramCredentialsHandler::failed)
+                .failsWithErrorCode(DescribeUserScramCredentialsResponse::ofError)
                 .handledBy(new DescribeUserScramCredentialsHandler(metadata)::handle);
         apis.serve(Api.DESCRIBE_DELEGATION_TOKEN, DescribeDelegationTokenRequest::read)
                 .filteredBy(DelegationTokenFilters.DESCRIBE)
-                .failsWith(DescribeDelegationTokenHandler::failed)
+                .failsWithErrorCode(DescribeDelegationTokenResponse::ofError)
                 .handledBy(new DescribeDelegationTokenHandler(metadata, config)::handle);
     }
 }

@@ -153,8 +153,7 @@ final class MetadataHandler {
     /** The response if the whole request fails. Older versions only have an error for each topic. */
     static WireMessage failed(MetadataRequest request, short version, ErrorCode error) {
         if (request.topics() == null || request.topics().isEmpty()) {
-            return version < FIRST_VERSION_WITH_ERROR ? null
-                    : MetadataResponse.builder().errorCode(error.code()).build();
+            return version < FIRST_VERSION_WITH_ERROR ? null : MetadataResponse.ofError(error);
         }
         return MetadataResponse.builder().topics(request.topics().stream().map(topic ->
                 MetadataResponse.MetadataResponseTopic.builder().name(nameFor(topic, version)).topicId(topic.topicId())

@@ -24,6 +24,7 @@ import dev.seedlog.wire.message.BeginQuorumEpochRequest;
 import dev.seedlog.wire.message.BrokerHeartbeatRequest;
 import dev.seedlog.wire.message.EndQuorumEpochRequest;
 import dev.seedlog.wire.message.EnvelopeRequest;
+import dev.seedlog.wire.message.EnvelopeResponse;
 import dev.seedlog.wire.message.FetchRequest;
 import dev.seedlog.wire.message.FetchSnapshotRequest;
 import dev.seedlog.wire.message.UpdateRaftVoterRequest;
@@ -73,7 +74,8 @@ public final class QuorumApis {
 
     /** Adds the API with which brokers forward clients' requests. */
     public void registerForwarding(EnvelopeHandler envelopes) {
-        internal(Api.ENVELOPE, EnvelopeRequest::read).failsWith(EnvelopeHandler::failed).handledBy(envelopes::handle);
+        internal(Api.ENVELOPE, EnvelopeRequest::read).failsWithErrorCode(EnvelopeResponse::ofError)
+                .handledBy(envelopes::handle);
     }
 
     private <Q extends WireMessage> void decided(ControllerCall<Q, ?> call, ControllerGateway controller) {

@@ -92,7 +92,7 @@ public final class GroupAdminHandlers {
     /** The partition has moved to another broker, which lists its groups. */
     private static ListGroupsResponse notListed(Refusal refusal) {
         ErrorCode error = refusal.error() == ErrorCode.NOT_COORDINATOR ? ErrorCode.NONE : refusal.error();
-        return ListGroupsResponse.builder().errorCode(error.code()).build();
+        return ListGroupsResponse.ofError(error);
     }
 
     /** The groups of this broker, or the first error: a partial list would look complete. */
@@ -127,11 +127,6 @@ public final class GroupAdminHandlers {
         return DescribeGroupsResponse.builder().groups(request.groups().stream().map(group ->
                 DescribeGroupsResponse.DescribedGroup.builder().groupId(group).errorCode(error.code()).build())
                 .toList()).build();
-    }
-
-    /** The response if a ListGroups request fails. */
-    static WireMessage listFailed(ListGroupsRequest request, short version, ErrorCode error) {
-        return ListGroupsResponse.builder().errorCode(error.code()).build();
     }
 
     /** The response if a whole DeleteGroups request fails. */

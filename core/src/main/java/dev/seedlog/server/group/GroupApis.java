@@ -11,13 +11,18 @@ import dev.seedlog.wire.Api;
 import dev.seedlog.wire.message.DeleteGroupsRequest;
 import dev.seedlog.wire.message.DescribeGroupsRequest;
 import dev.seedlog.wire.message.HeartbeatRequest;
+import dev.seedlog.wire.message.HeartbeatResponse;
 import dev.seedlog.wire.message.JoinGroupRequest;
 import dev.seedlog.wire.message.LeaveGroupRequest;
+import dev.seedlog.wire.message.LeaveGroupResponse;
 import dev.seedlog.wire.message.ListGroupsRequest;
+import dev.seedlog.wire.message.ListGroupsResponse;
 import dev.seedlog.wire.message.OffsetCommitRequest;
 import dev.seedlog.wire.message.OffsetDeleteRequest;
+import dev.seedlog.wire.message.OffsetDeleteResponse;
 import dev.seedlog.wire.message.OffsetFetchRequest;
 import dev.seedlog.wire.message.SyncGroupRequest;
+import dev.seedlog.wire.message.SyncGroupResponse;
 import dev.seedlog.wire.message.TxnOffsetCommitRequest;
 
 /** The rows of the APIs of consumer groups. The shard of the group coordinator handles them. */
@@ -37,7 +42,7 @@ final class GroupApis {
         apis.serve(Api.LIST_GROUPS, ListGroupsRequest::read)
                 .ownedByShards(new ListGroupsSplitter())
                 .filteredBy(GroupFilters.LIST)
-                .failsWith(GroupAdminHandlers::listFailed).handledBy(admin::list);
+                .failsWithErrorCode(ListGroupsResponse::ofError).handledBy(admin::list);
         apis.serve(Api.DELETE_GROUPS, DeleteGroupsRequest::read)
                 .ownedByShards(new DeleteGroupsSplitter())
                 .needs(AclOperation.DELETE, ResourceType.GROUP)
@@ -52,15 +57,15 @@ final class GroupApis {
         apis.serve(Api.SYNC_GROUP, SyncGroupRequest::read)
                 .ownedByCoordinatorOf(SyncGroupRequest::groupId)
                 .needs(AclOperation.READ, ResourceType.GROUP, SyncGroupRequest::groupId)
-                .failsWith(GroupMembershipHandlers::syncFailed).handledBy(members::sync);
+                .failsWithErrorCode(SyncGroupResponse::ofError).handledBy(members::sync);
         apis.serve(Api.HEARTBEAT, HeartbeatRequest::read)
                 .ownedByCoordinatorOf(HeartbeatRequest::groupId)
                 .needs(AclOperation.READ, ResourceType.GROUP, HeartbeatRequest::groupId)
-                .failsWith(GroupMembershipHandlers::heartbeatFailed).handledBy(members::heartbeat);
+                .failsWithErrorCode(HeartbeatResponse::ofError).handledBy(members::heartbeat);
         apis.serve(Api.LEAVE_GROUP, LeaveGroupRequest::read)
                 .ownedByCoordinatorOf(LeaveGroupRequest::groupId)
                 .needs(AclOperation.READ, ResourceType.GROUP, LeaveGroupRequest::groupId)
-                .failsWith(GroupMembershipHandlers::leaveFailed).handledBy(members::leave);
+                .failsWithErrorCode(LeaveGroupResponse::ofError).handledBy(members::leave);
     }
 
     private static void registerOffsets(ApiTable apis, BrokerShard shard,
@@ -80,7 +85,7 @@ final class GroupApis {
                 .ownedByCoordinatorOf(OffsetDeleteRequest::groupId)
                 .needs(AclOperation.DELETE, ResourceType.GROUP, OffsetDeleteRequest::groupId)
                 .filteredBy(OffsetFilters.DELETE)
-                .failsWith(OffsetDeleteHandler::failed)
+                .failsWithErrorCode(OffsetDeleteResponse::ofError)
                 .handledBy(new OffsetDeleteHandler(groups, shard.metadata())::handle);
         apis.serve(Api.TXN_OFFSET_COMMIT, TxnOffsetCommitRequest::read)
                 .ownedByCoordinatorOf(TxnOffsetCommitRequest::groupId)

@@ -111,7 +111,7 @@ public final class GroupMembershipHandlers {
         Reply<ErrorCode> reply = context.guard(new Reply<>() {
             @Override
             public void answer(ErrorCode error) {
-                context.respond(HeartbeatResponse.builder().errorCode(error.code()).build());
+                context.respond(HeartbeatResponse.ofError(error));
             }
 
             @Override
@@ -141,7 +141,7 @@ public final class GroupMembershipHandlers {
                 if (refusal.error() == ErrorCode.UNKNOWN_MEMBER_ID) {
                     answer(unknown(leavers));
                 } else {
-                    context.respond(LeaveGroupResponse.builder().errorCode(refusal.error().code()).build());
+                    context.respond(LeaveGroupResponse.ofError(refusal.error()));
                 }
             }
         });
@@ -169,20 +169,5 @@ public final class GroupMembershipHandlers {
     /** The response if a JoinGroup request fails. */
     static WireMessage joinFailed(JoinGroupRequest request, short version, ErrorCode error) {
         return JoinGroupResponse.builder().errorCode(error.code()).memberId(request.memberId()).build();
-    }
-
-    /** The response if a SyncGroup request fails. */
-    static WireMessage syncFailed(SyncGroupRequest request, short version, ErrorCode error) {
-        return SyncGroupResponse.builder().errorCode(error.code()).build();
-    }
-
-    /** The response if a Heartbeat request fails. */
-    static WireMessage heartbeatFailed(HeartbeatRequest request, short version, ErrorCode error) {
-        return HeartbeatResponse.builder().errorCode(error.code()).build();
-    }
-
-    /** The response if a LeaveGroup request fails. */
-    static WireMessage leaveFailed(LeaveGroupRequest request, short version, ErrorCode error) {
-        return LeaveGroupResponse.builder().errorCode(error.code()).build();
     }
 }

@@ -10,7 +10,6 @@ import dev.seedlog.metadata.TopicImage;
 import dev.seedlog.request.RequestContext;
 import dev.seedlog.server.service.MachineReplies;
 import dev.seedlog.wire.ErrorCode;
-import dev.seedlog.wire.WireMessage;
 import dev.seedlog.wire.message.OffsetDeleteRequest;
 import dev.seedlog.wire.message.OffsetDeleteResponse;
 import java.util.ArrayList;
@@ -35,7 +34,7 @@ public final class OffsetDeleteHandler {
 
     void handle(RequestContext context, OffsetDeleteRequest request) {
         Reply<OffsetDeleteResponse> refusing = MachineReplies.of(context,
-                refusal -> OffsetDeleteResponse.builder().errorCode(refusal.error().code()).build());
+                refusal -> OffsetDeleteResponse.ofError(refusal.error()));
         if (request.groupId().isEmpty()) {
             refusing.refuse(Refusal.of(ErrorCode.INVALID_GROUP_ID));
             return;
@@ -86,10 +85,5 @@ public final class OffsetDeleteHandler {
         results.forEach((name, partitions) -> topics.add(OffsetDeleteResponse.OffsetDeleteResponseTopic.builder()
                 .name(name).partitions(partitions).build()));
         return topics;
-    }
-
-    /** The response if the whole request fails. */
-    static WireMessage failed(OffsetDeleteRequest request, short version, ErrorCode error) {
-        return OffsetDeleteResponse.builder().errorCode(error.code()).build();
     }
 }

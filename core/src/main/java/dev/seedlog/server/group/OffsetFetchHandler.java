@@ -203,7 +203,7 @@ public final class OffsetFetchHandler {
         if (version < FIRST_VERSION_WITH_ERROR) {
             return request.topics().isEmpty() ? null : ofOnlyGroup(refusedEach(onlyGroup(request), error));
         }
-        return version < FIRST_VERSION_OF_MANY ? OffsetFetchResponse.builder().errorCode(error.code()).build()
+        return version < FIRST_VERSION_OF_MANY ? OffsetFetchResponse.ofError(error)
                 : OffsetFetchResponse.builder().groups(request.groups().stream().map(group ->
                         OffsetFetchResponse.OffsetFetchResponseGroup.builder().groupId(group.groupId())
                                 .errorCode(error.code()).build()).toList()).build();

@@ -95,7 +95,7 @@ public final class DescribeLogDirsHandler {
     /** The response if the whole request fails. Before version 3, a client without permission gets an empty list. */
     static WireMessage failed(DescribeLogDirsRequest request, short version, ErrorCode error) {
         if (version >= FIRST_VERSION_WITH_ERROR) {
-            return DescribeLogDirsResponse.builder().errorCode(error.code()).build();
+            return DescribeLogDirsResponse.ofError(error);
         }
         return error == ErrorCode.CLUSTER_AUTHORIZATION_FAILED ? DescribeLogDirsResponse.builder().build() : null;
     }

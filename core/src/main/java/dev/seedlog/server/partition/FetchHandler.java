@@ -69,7 +69,7 @@ public final class FetchHandler {
         Principal principal = context.client().principal();
         ErrorCode refused = sessions.check(request, context.version(), principal);
         if (refused != ErrorCode.NONE) {
-            context.respond(FetchResponse.builder().errorCode(refused.code()).build());
+            context.respond(FetchResponse.ofError(refused));
             return;
         }
         FetchSession session = sessions.open(request, context.version(), context.client());
@@ -149,6 +149,6 @@ public final class FetchHandler {
 
     /** The response if the whole request fails. */
     public static WireMessage failed(FetchRequest request, short version, ErrorCode error) {
-        return version < FIRST_VERSION_WITH_ERROR ? null : FetchResponse.builder().errorCode(error.code()).build();
+        return version < FIRST_VERSION_WITH_ERROR ? null : FetchResponse.ofError(error);
     }
 }

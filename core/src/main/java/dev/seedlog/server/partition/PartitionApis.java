@@ -11,14 +11,20 @@ import dev.seedlog.server.pipeline.ShardOwnership;
 import dev.seedlog.server.quota.QuotaClass;
 import dev.seedlog.server.security.Permission;
 import dev.seedlog.server.service.BrokerShard;
+import dev.seedlog.server.service.TopicSplitter;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.message.AlterReplicaLogDirsRequest;
+import dev.seedlog.wire.message.AlterReplicaLogDirsResponse;
 import dev.seedlog.wire.message.DeleteRecordsRequest;
+import dev.seedlog.wire.message.DeleteRecordsResponse;
 import dev.seedlog.wire.message.DescribeLogDirsRequest;
 import dev.seedlog.wire.message.DescribeProducersRequest;
+import dev.seedlog.wire.message.DescribeProducersResponse;
 import dev.seedlog.wire.message.FetchRequest;
 import dev.seedlog.wire.message.ListOffsetsRequest;
+import dev.seedlog.wire.message.ListOffsetsResponse;
 import dev.seedlog.wire.message.OffsetForLeaderEpochRequest;
+import dev.seedlog.wire.message.OffsetForLeaderEpochResponse;
 import dev.seedlog.wire.message.ProduceRequest;
 
 /** The rows of the APIs that each shard handles for its partitions. */
@@ -43,19 +49,22 @@ final class PartitionApis {
                 .countsAs(QuotaClass.FETCH).exemptsFromQuotas(FetchReader::isFollower).failsWith(FetchHandler::failed)
                 .handledBy(fetch::handle);
         apis.serve(Api.LIST_OFFSETS, ListOffsetsRequest::read)
-                .ownedByShards(new ListOffsetsSplitter())
+                .ownedByShards(new TopicSplitter<>(ListOffsetsRequest.topicAccessors(),
+                        ListOffsetsResponse.topicAccessors()))
                 .needs(AclOperation.CLUSTER_ACTION, ResourceType.CLUSTER, each -> clusterIfReplica(each.replicaId()))
                 .needs(AclOperation.DESCRIBE, ResourceType.TOPIC).exceptNodes()
                 .exemptsFromQuotas(request -> request.replicaId() >= 0)
                 .failsWith(ListOffsetsHandler::failed)
                 .handledBy(new ListOffsetsHandler(partitions, appends.codecs(), appends.budget())::handle);
         apis.serve(Api.DELETE_RECORDS, DeleteRecordsRequest::read)
-                .ownedByShards(new DeleteRecordsSplitter())
+                .ownedByShards(new TopicSplitter<>(DeleteRecordsRequest.topicAccessors(),
+                        DeleteRecordsResponse.topicAccessors()))
                 .needs(AclOperation.DELETE, ResourceType.TOPIC)
                 .failsWith(DeleteRecordsHandler::failed)
                 .handledBy(new DeleteRecordsHandler(partitions, shard.env().timers())::handle);
         apis.serve(Api.OFFSET_FOR_LEADER_EPOCH, OffsetForLeaderEpochRequest::read)
-                .ownedByShards(new OffsetForLeaderEpochSplitter())
+                .ownedByShards(new TopicSplitter<>(OffsetForLeaderEpochRequest.topicAccessors(),
+                        OffsetForLeaderEpochResponse.topicAccessors()))
                 .needs(AclOperation.CLUSTER_ACTION, ResourceType.CLUSTER, each -> clusterIfReplica(each.replicaId()))
                 .needs(AclOperation.DESCRIBE, ResourceType.TOPIC).exceptNodes()
                 .exemptsFromQuotas(request -> request.replicaId() >= 0)
@@ -67,12 +76,14 @@ final class PartitionApis {
                 .failsWith(DescribeLogDirsHandler::failed)
                 .handledBy(new DescribeLogDirsHandler(shard.replicas(), shard.env().disk())::handle);
         apis.serve(Api.ALTER_REPLICA_LOG_DIRS, AlterReplicaLogDirsRequest::read)
-                .ownedByShards(new AlterReplicaLogDirsSplitter())
+                .ownedByShards(new TopicSplitter<>(new AlterReplicaLogDirsTopics(),
+                        AlterReplicaLogDirsResponse.topicAccessors()))
                 .needs(AclOperation.ALTER, ResourceType.CLUSTER)
                 .failsWith(AlterReplicaLogDirsHandler::failed)
                 .handledBy(new AlterReplicaLogDirsHandler(shard.replicas())::handle);
         apis.serve(Api.DESCRIBE_PRODUCERS, DescribeProducersRequest::read)
-                .ownedByShards(new DescribeProducersSplitter())
+                .ownedByShards(new TopicSplitter<>(DescribeProducersRequest.topicAccessors(),
+                        DescribeProducersResponse.topicAccessors()))
                 .needs(AclOperation.READ, ResourceType.TOPIC)
                 .failsWith(DescribeProducersHandler::failed)
                 .handledBy(new DescribeProducersHandler(partitions)::handle);

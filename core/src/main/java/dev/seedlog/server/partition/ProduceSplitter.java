@@ -1,7 +1,6 @@
 package dev.seedlog.server.partition;
 
 import dev.seedlog.base.BufferSlice;
-import dev.seedlog.base.Uuid;
 import dev.seedlog.server.service.TopicSplitter;
 import dev.seedlog.wire.Payload;
 import dev.seedlog.wire.message.ProduceRequest;
@@ -20,60 +19,8 @@ import java.util.function.UnaryOperator;
 final class ProduceSplitter extends TopicSplitter<ProduceRequest, TopicProduceData, PartitionProduceData,
         ProduceResponse, TopicProduceResponse, PartitionProduceResponse> {
 
-    @Override
-    protected List<TopicProduceData> topics(ProduceRequest request) {
-        return request.topicData();
-    }
-
-    @Override
-    protected String name(TopicProduceData topic) {
-        return topic.name();
-    }
-
-    @Override
-    protected Uuid id(TopicProduceData topic) {
-        return topic.topicId();
-    }
-
-    @Override
-    protected List<PartitionProduceData> partitions(TopicProduceData topic) {
-        return topic.partitionData();
-    }
-
-    @Override
-    protected int index(PartitionProduceData partition) {
-        return partition.index();
-    }
-
-    @Override
-    protected TopicProduceData with(TopicProduceData topic, List<PartitionProduceData> partitions) {
-        return topic.toBuilder().partitionData(partitions).build();
-    }
-
-    @Override
-    protected ProduceRequest withTopics(ProduceRequest request, List<TopicProduceData> topics) {
-        return request.toBuilder().topicData(topics).build();
-    }
-
-    @Override
-    protected List<TopicProduceResponse> responseTopics(ProduceResponse response) {
-        return response.responses();
-    }
-
-    @Override
-    protected List<PartitionProduceResponse> responsePartitions(TopicProduceResponse topic) {
-        return topic.partitionResponses();
-    }
-
-    @Override
-    protected TopicProduceResponse responseTopic(TopicProduceResponse topic,
-                                                 List<PartitionProduceResponse> partitions) {
-        return topic.toBuilder().partitionResponses(partitions).build();
-    }
-
-    @Override
-    protected ProduceResponse response(List<TopicProduceResponse> topics) {
-        return ProduceResponse.builder().responses(topics).build();
+    ProduceSplitter() {
+        super(ProduceRequest.topicAccessors(), ProduceResponse.topicAccessors());
     }
 
     @Override

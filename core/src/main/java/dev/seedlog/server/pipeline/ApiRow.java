@@ -7,6 +7,7 @@ import dev.seedlog.request.RequestReader;
 import dev.seedlog.server.quota.QuotaClass;
 import dev.seedlog.server.security.Permission;
 import dev.seedlog.wire.Api;
+import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.WireMessage;
 import java.util.ArrayList;
 import java.util.List;
@@ -134,6 +135,11 @@ public final class ApiRow<Q extends WireMessage> {
     public ApiRow<Q> failsWith(FailureResponse<Q> response) {
         failure = response;
         return this;
+    }
+
+    /** Sets the response for a failed request, if all versions of it have a top-level error code. */
+    public ApiRow<Q> failsWithErrorCode(Function<ErrorCode, WireMessage> response) {
+        return failsWith((request, version, error) -> response.apply(error));
     }
 
     /**

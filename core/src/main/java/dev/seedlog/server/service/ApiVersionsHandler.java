@@ -44,7 +44,7 @@ public final class ApiVersionsHandler {
         apis.serve(Api.API_VERSIONS, ApiVersionsRequest::read)
                 .ownedByAnyShard()
                 .needsNoPermission()
-                .failsWith((request, version, error) -> ApiVersionsResponse.builder().errorCode(error.code()).build())
+                .failsWithErrorCode(ApiVersionsResponse::ofError)
                 .handledBy(this::handle);
     }
 
@@ -52,7 +52,7 @@ public final class ApiVersionsHandler {
         boolean named = CLIENT_TEXT.matcher(request.clientSoftwareName()).matches()
                 && CLIENT_TEXT.matcher(request.clientSoftwareVersion()).matches();
         if (context.version() >= FIRST_VERSION_WITH_CLIENT && !named) {
-            context.respond(ApiVersionsResponse.builder().errorCode(ErrorCode.INVALID_REQUEST.code()).build());
+            context.respond(ApiVersionsResponse.ofError(ErrorCode.INVALID_REQUEST));
             return;
         }
         if (named) {

@@ -27,7 +27,7 @@ public final class SaslHandlers {
                 .ownedByAnyShard()
                 .needsNoPermission()
                 .countsAs(QuotaClass.EXEMPT)
-                .failsWith((request, version, error) -> handshakeFailure(error))
+                .failsWith((request, version, error) -> SaslHandshakeResponse.ofError(error))
                 .handledBy(SaslHandlers::handshake);
         apis.serve(Api.SASL_AUTHENTICATE, SaslAuthenticateRequest::read)
                 .ownedByAnyShard()
@@ -40,7 +40,7 @@ public final class SaslHandlers {
     private static void handshake(RequestContext context, SaslHandshakeRequest request) {
         SaslLogin login = context.connection().login();
         if (login == null) {
-            context.respond(handshakeFailure(ErrorCode.ILLEGAL_SASL_STATE));
+            context.respond(SaslHandshakeResponse.ofError(ErrorCode.ILLEGAL_SASL_STATE));
         } else {
             login.handshake(context, request);
         }
@@ -53,10 +53,6 @@ public final class SaslHandlers {
         } else {
             login.authenticate(context, request);
         }
-    }
-
-    private static SaslHandshakeResponse handshakeFailure(ErrorCode error) {
-        return SaslHandshakeResponse.builder().errorCode(error.code()).build();
     }
 
     private static SaslAuthenticateResponse authenticateFailure(ErrorCode error) {

@@ -1,9 +1,10 @@
 package dev.seedlog.server.service;
 
-import dev.seedlog.base.Uuid;
 import dev.seedlog.server.pipeline.Parts;
 import dev.seedlog.server.pipeline.ShardOwnership;
 import dev.seedlog.server.pipeline.Splitter;
+import dev.seedlog.wire.RequestTopics;
+import dev.seedlog.wire.ResponseTopics;
 import dev.seedlog.wire.WireMessage;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -19,33 +20,16 @@ import java.util.List;
  * @param <R> a topic in the response
  * @param <S> a partition in the response
  */
-public abstract class TopicSplitter<Q extends WireMessage, T, P, A extends WireMessage, R, S>
-        implements Splitter<Q, A> {
+public class TopicSplitter<Q extends WireMessage, T, P, A extends WireMessage, R, S> implements Splitter<Q, A> {
 
-    protected abstract List<T> topics(Q request);
+    private final RequestTopics<Q, T, P> inRequest;
+    private final ResponseTopics<A, R, S> inResponse;
 
-    protected abstract String name(T topic);
-
-    /** The topic id, in versions that have it. */
-    protected Uuid id(T topic) {
-        return Uuid.ZERO;
+    /** Creates the splitter of an API from the accessors of its messages. */
+    public TopicSplitter(RequestTopics<Q, T, P> inRequest, ResponseTopics<A, R, S> inResponse) {
+        this.inRequest = inRequest;
+        this.inResponse = inResponse;
     }
-
-    protected abstract List<P> partitions(T topic);
-
-    protected abstract int index(P partition);
-
-    protected abstract T with(T topic, List<P> partitions);
-
-    protected abstract Q withTopics(Q request, List<T> topics);
-
-    protected abstract List<R> responseTopics(A answer);
-
-    protected abstract List<S> responsePartitions(R topic);
-
-    protected abstract R responseTopic(R topic, List<S> partitions);
-
-    protected abstract A response(List<R> topics);
 
     /** Adds the fields outside of the partitions to the merged response. */
     protected A withShared(A joined, List<A> responses) {
@@ -66,21 +50,22 @@ public abstract class TopicSplitter<Q extends WireMessage, T, P, A extends WireM
         List<Q> parts = new ArrayList<>(shards.shards());
         for (int shard = 0; shard < shards.shards(); shard++) {
             List<T> topics = topicsOf(shard, request, owners);
-            parts.add(topics.isEmpty() ? null : withTopics(request, topics));
+            parts.add(topics.isEmpty() ? null : inRequest.withTopics(request, topics));
         }
         return Parts.several(parts, owners);
     }
 
     private int[] owners(Q request, ShardOwnership shards) {
         int count = 0;
-        for (T topic : topics(request)) {
-            count += partitions(topic).size();
+        for (T topic : inRequest.topics(request)) {
+            count += inRequest.partitions(topic).size();
         }
         int[] owners = new int[count];
         int next = 0;
-        for (T topic : topics(request)) {
-            for (P partition : partitions(topic)) {
-                owners[next++] = shards.ofPartition(id(topic), name(topic), index(partition));
+        for (T topic : inRequest.topics(request)) {
+            for (P partition : inRequest.partitions(topic)) {
+                owners[next++] = shards.ofPartition(inRequest.id(topic), inRequest.name(topic),
+                        inRequest.index(partition));
             }
         }
         return owners;
@@ -89,15 +74,15 @@ public abstract class TopicSplitter<Q extends WireMessage, T, P, A extends WireM
     private List<T> topicsOf(int shard, Q request, int[] owners) {
         List<T> topics = new ArrayList<>();
         int next = 0;
-        for (T topic : topics(request)) {
+        for (T topic : inRequest.topics(request)) {
             List<P> partitions = new ArrayList<>();
-            for (P partition : partitions(topic)) {
+            for (P partition : inRequest.partitions(topic)) {
                 if (owners[next++] == shard) {
                     partitions.add(partition);
                 }
             }
             if (!partitions.isEmpty()) {
-                topics.add(with(topic, partitions));
+                topics.add(inRequest.withPartitions(topic, partitions));
             }
         }
         return topics;
@@ -108,24 +93,24 @@ public abstract class TopicSplitter<Q extends WireMessage, T, P, A extends WireM
         List<Cursor> cursors = new ArrayList<>(Collections.nCopies(responses.size(), null));
         for (int shard = 0; shard < responses.size(); shard++) {
             if (responses.get(shard) != null) {
-                cursors.set(shard, new Cursor(responseTopics(responses.get(shard))));
+                cursors.set(shard, new Cursor(inResponse.topics(responses.get(shard))));
             }
         }
         List<R> topics = new ArrayList<>();
         int next = 0;
-        for (T topic : topics(request)) {
+        for (T topic : inRequest.topics(request)) {
             R like = null;
-            List<S> partitions = new ArrayList<>(partitions(topic).size());
-            for (int i = 0; i < partitions(topic).size(); i++) {
+            List<S> partitions = new ArrayList<>(inRequest.partitions(topic).size());
+            for (int i = 0; i < inRequest.partitions(topic).size(); i++) {
                 Cursor cursor = cursors.get(parts.owners()[next++]);
                 partitions.add(cursor.next());
                 like = cursor.topic;
             }
             if (like != null) {
-                topics.add(responseTopic(like, partitions));
+                topics.add(inResponse.withPartitions(like, partitions));
             }
         }
-        return withShared(response(topics), responses);
+        return withShared(inResponse.response(topics), responses);
     }
 
     /** Iterates over the partitions in a shard's response. */
@@ -143,7 +128,7 @@ public abstract class TopicSplitter<Q extends WireMessage, T, P, A extends WireM
         private S next() {
             while (nextPartition == partitions.size()) {
                 topic = topics.get(nextTopic++);
-                partitions = responsePartitions(topic);
+                partitions = inResponse.partitions(topic);
                 nextPartition = 0;
             }
             return partitions.get(nextPartition++);

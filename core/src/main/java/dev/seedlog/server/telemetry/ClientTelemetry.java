@@ -73,7 +73,7 @@ public final class ClientTelemetry {
         ErrorCode error = client.ask(nowMs());
         if (error != ErrorCode.NONE) {
             counts.add(error);
-            return GetTelemetrySubscriptionsResponse.builder().errorCode(error.code()).build();
+            return GetTelemetrySubscriptionsResponse.ofError(error);
         }
         if (client.subscription().metrics().isEmpty()) {
             // It no longer pushes, so its last values would stay.

@@ -33,14 +33,12 @@ public final class TelemetryService implements BrokerService {
         apis.serve(Api.GET_TELEMETRY_SUBSCRIPTIONS, GetTelemetrySubscriptionsRequest::read)
                 .ownedByAnyShard()
                 .needsNoPermission()
-                .failsWith((request, version, error) ->
-                        GetTelemetrySubscriptionsResponse.builder().errorCode(error.code()).build())
+                .failsWithErrorCode(GetTelemetrySubscriptionsResponse::ofError)
                 .handledBy((context, request) -> context.respond(telemetry.subscribe(context, request)));
         apis.serve(Api.PUSH_TELEMETRY, PushTelemetryRequest::read)
                 .ownedByAnyShard()
                 .needsNoPermission()
-                .failsWith((request, version, error) ->
-                        PushTelemetryResponse.builder().errorCode(error.code()).build())
+                .failsWithErrorCode(PushTelemetryResponse::ofError)
                 .handledBy((context, request) -> context.respond(PushTelemetryResponse.builder()
                         .errorCode(telemetry.push(context, request).code()).build()));
     }

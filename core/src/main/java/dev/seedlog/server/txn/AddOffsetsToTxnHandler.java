@@ -10,7 +10,6 @@ import dev.seedlog.request.RequestContext;
 import dev.seedlog.txn.TransactionMachine;
 import dev.seedlog.txn.TransactionRecord;
 import dev.seedlog.wire.ErrorCode;
-import dev.seedlog.wire.WireMessage;
 import dev.seedlog.wire.message.AddOffsetsToTxnRequest;
 import dev.seedlog.wire.message.AddOffsetsToTxnResponse;
 import java.util.List;
@@ -41,7 +40,7 @@ public final class AddOffsetsToTxnHandler {
         Reply<ErrorCode> reply = context.guard(new Reply<>() {
             @Override
             public void answer(ErrorCode error) {
-                context.respond(AddOffsetsToTxnResponse.builder().errorCode(error.code()).build());
+                context.respond(AddOffsetsToTxnResponse.ofError(error));
             }
 
             @Override
@@ -60,10 +59,5 @@ public final class AddOffsetsToTxnHandler {
             coordinators.submit(request.transactionalId(), machine -> machine.add(request.transactionalId(),
                     new Producer(request.producerId(), request.producerEpoch()), added), reply);
         }
-    }
-
-    /** The response if the request fails. */
-    static WireMessage failed(AddOffsetsToTxnRequest request, short version, ErrorCode error) {
-        return AddOffsetsToTxnResponse.builder().errorCode(error.code()).build();
     }
 }

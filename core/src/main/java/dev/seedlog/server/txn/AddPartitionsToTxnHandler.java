@@ -153,6 +153,6 @@ public final class AddPartitionsToTxnHandler {
         return version < FIRST_VERSION_OF_MANY
                 ? AddPartitionsToTxnResponse.builder()
                         .resultsByTopicV3AndBelow(results(request.v3AndBelowTopics(), partition -> error)).build()
-                : AddPartitionsToTxnResponse.builder().errorCode(error.code()).build();
+                : AddPartitionsToTxnResponse.ofError(error);
     }
 }

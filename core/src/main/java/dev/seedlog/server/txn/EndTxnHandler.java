@@ -8,7 +8,6 @@ import dev.seedlog.request.RequestContext;
 import dev.seedlog.txn.TransactionMachine;
 import dev.seedlog.txn.TransactionRecord;
 import dev.seedlog.wire.ErrorCode;
-import dev.seedlog.wire.WireMessage;
 import dev.seedlog.wire.message.EndTxnRequest;
 import dev.seedlog.wire.message.EndTxnResponse;
 
@@ -42,7 +41,7 @@ public final class EndTxnHandler {
 
             @Override
             public void refuse(Refusal refusal) {
-                context.respond(refused(
+                context.respond(EndTxnResponse.ofError(
                         TransactionErrors.known(refusal.error(), context.version() >= FIRST_VERSION_WITH_FENCED)));
             }
         });
@@ -53,14 +52,5 @@ public final class EndTxnHandler {
             coordinators.submit(request.transactionalId(), machine -> machine.end(request.transactionalId(), producer,
                     request.committed(), raisesEpoch), reply);
         }
-    }
-
-    private static EndTxnResponse refused(ErrorCode error) {
-        return EndTxnResponse.builder().errorCode(error.code()).build();
-    }
-
-    /** The response if the request fails. */
-    static WireMessage failed(EndTxnRequest request, short version, ErrorCode error) {
-        return refused(error);
     }
 }

@@ -68,7 +68,7 @@ public final class TransactionAdminHandlers {
         try {
             pattern = expression == null || expression.isEmpty() ? null : ClientPattern.compile(expression);
         } catch (IllegalArgumentException e) {
-            context.respond(listFailed(request, context.version(), ErrorCode.INVALID_REGULAR_EXPRESSION));
+            context.respond(ListTransactionsResponse.ofError(ErrorCode.INVALID_REGULAR_EXPRESSION));
             return;
         }
         List<String> unknown = request.stateFilters().stream().filter(name -> TransactionState.ofName(name) == null)
@@ -83,7 +83,7 @@ public final class TransactionAdminHandlers {
         });
         TransactionFilter filter = new TransactionFilter(request);
         coordinators.submitToAll(machine -> machine.list(filter), () -> context.guard(part(answers.next(refusal ->
-                ListTransactionsResponse.builder().errorCode(refusal.error().code()).build()))));
+                ListTransactionsResponse.ofError(refusal.error())))));
         answers.allAsked();
     }
 
@@ -122,10 +122,5 @@ public final class TransactionAdminHandlers {
     static WireMessage describeFailed(DescribeTransactionsRequest request, short version, ErrorCode error) {
         return DescribeTransactionsResponse.builder().transactionStates(request.transactionalIds().stream()
                 .map(transactionalId -> notDescribed(transactionalId, error)).toList()).build();
-    }
-
-    /** The response if a ListTransactions request fails. */
-    static WireMessage listFailed(ListTransactionsRequest request, short version, ErrorCode error) {
-        return ListTransactionsResponse.builder().errorCode(error.code()).build();
     }
 }

@@ -14,11 +14,14 @@ import dev.seedlog.txn.TransactionMachine;
 import dev.seedlog.txn.TransactionRecord;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.message.AddOffsetsToTxnRequest;
+import dev.seedlog.wire.message.AddOffsetsToTxnResponse;
 import dev.seedlog.wire.message.AddPartitionsToTxnRequest;
 import dev.seedlog.wire.message.DescribeTransactionsRequest;
 import dev.seedlog.wire.message.EndTxnRequest;
+import dev.seedlog.wire.message.EndTxnResponse;
 import dev.seedlog.wire.message.InitProducerIdRequest;
 import dev.seedlog.wire.message.ListTransactionsRequest;
+import dev.seedlog.wire.message.ListTransactionsResponse;
 import dev.seedlog.wire.message.WriteTxnMarkersRequest;
 
 /** The rows of producer ids and transactions. The shard of the transaction coordinator handles all but the markers. */
@@ -48,12 +51,12 @@ final class TransactionApis {
                 .ownedByShard((request, shards) -> shards.ofTransactionalId(request.transactionalId()))
                 .needs(AclOperation.WRITE, ResourceType.TRANSACTIONAL_ID, AddOffsetsToTxnRequest::transactionalId)
                 .needs(AclOperation.READ, ResourceType.GROUP, AddOffsetsToTxnRequest::groupId)
-                .failsWith(AddOffsetsToTxnHandler::failed)
+                .failsWithErrorCode(AddOffsetsToTxnResponse::ofError)
                 .handledBy(new AddOffsetsToTxnHandler(transactions, groups)::handle);
         apis.serve(Api.END_TXN, EndTxnRequest::read)
                 .ownedByShard((request, shards) -> shards.ofTransactionalId(request.transactionalId()))
                 .needs(AclOperation.WRITE, ResourceType.TRANSACTIONAL_ID, EndTxnRequest::transactionalId)
-                .failsWith(EndTxnHandler::failed).handledBy(new EndTxnHandler(transactions)::handle);
+                .failsWithErrorCode(EndTxnResponse::ofError).handledBy(new EndTxnHandler(transactions)::handle);
         apis.serve(Api.WRITE_TXN_MARKERS, WriteTxnMarkersRequest::read)
                 .ownedByShards(new WriteTxnMarkersSplitter())
                 .needs(AclOperation.ALTER, ResourceType.CLUSTER).exceptNodes()
@@ -72,7 +75,7 @@ final class TransactionApis {
         apis.serve(Api.LIST_TRANSACTIONS, ListTransactionsRequest::read).versions(0, 2)
                 .ownedByShards(new ListTransactionsSplitter())
                 .filteredBy(TransactionFilters.LIST)
-                .failsWith(TransactionAdminHandlers::listFailed).handledBy(admin::list);
+                .failsWithErrorCode(ListTransactionsResponse::ofError).handledBy(admin::list);
     }
 
     /** Any shard can allocate ids for producers without transactions. */

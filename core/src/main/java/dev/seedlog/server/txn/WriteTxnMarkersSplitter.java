@@ -3,6 +3,8 @@ package dev.seedlog.server.txn;
 import dev.seedlog.server.service.TopicSplitter;
 import dev.seedlog.server.txn.WriteTxnMarkersSplitter.MarkedTopic;
 import dev.seedlog.server.txn.WriteTxnMarkersSplitter.MarkedTopicResult;
+import dev.seedlog.wire.RequestTopics;
+import dev.seedlog.wire.ResponseTopics;
 import dev.seedlog.wire.message.WriteTxnMarkersRequest;
 import dev.seedlog.wire.message.WriteTxnMarkersRequest.WritableTxnMarker;
 import dev.seedlog.wire.message.WriteTxnMarkersRequest.WritableTxnMarkerTopic;
@@ -27,73 +29,86 @@ final class WriteTxnMarkersSplitter extends TopicSplitter<WriteTxnMarkersRequest
     record MarkedTopicResult(long producerId, WritableTxnMarkerTopicResult topic) {
     }
 
-    @Override
-    protected List<MarkedTopic> topics(WriteTxnMarkersRequest request) {
-        List<MarkedTopic> topics = new ArrayList<>();
-        for (WritableTxnMarker marker : request.markers()) {
-            marker.topics().forEach(topic -> topics.add(new MarkedTopic(marker, topic)));
+    WriteTxnMarkersSplitter() {
+        super(new InRequest(), new InResponse());
+    }
+
+    /** The topics of all markers of a request. */
+    private static final class InRequest implements RequestTopics<WriteTxnMarkersRequest, MarkedTopic, Integer> {
+
+        @Override
+        public List<MarkedTopic> topics(WriteTxnMarkersRequest request) {
+            List<MarkedTopic> topics = new ArrayList<>();
+            for (WritableTxnMarker marker : request.markers()) {
+                marker.topics().forEach(topic -> topics.add(new MarkedTopic(marker, topic)));
+            }
+            return topics;
         }
-        return topics;
-    }
 
-    @Override
-    protected String name(MarkedTopic topic) {
-        return topic.topic.name();
-    }
-
-    @Override
-    protected List<Integer> partitions(MarkedTopic topic) {
-        return topic.topic.partitionIndexes();
-    }
-
-    @Override
-    protected int index(Integer partition) {
-        return partition;
-    }
-
-    @Override
-    protected MarkedTopic with(MarkedTopic topic, List<Integer> partitions) {
-        return new MarkedTopic(topic.marker, topic.topic.toBuilder().partitionIndexes(partitions).build());
-    }
-
-    @Override
-    protected WriteTxnMarkersRequest withTopics(WriteTxnMarkersRequest request, List<MarkedTopic> topics) {
-        List<WritableTxnMarker> markers = new ArrayList<>();
-        for (MarkedTopic topic : topics) {
-            markers.add(topic.marker.toBuilder().topics(List.of(topic.topic)).build());
+        @Override
+        public String name(MarkedTopic topic) {
+            return topic.topic.name();
         }
-        return request.toBuilder().markers(markers).build();
-    }
 
-    @Override
-    protected List<MarkedTopicResult> responseTopics(WriteTxnMarkersResponse response) {
-        List<MarkedTopicResult> topics = new ArrayList<>();
-        for (WritableTxnMarkerResult marker : response.markers()) {
-            marker.topics().forEach(topic -> topics.add(new MarkedTopicResult(marker.producerId(), topic)));
+        @Override
+        public List<Integer> partitions(MarkedTopic topic) {
+            return topic.topic.partitionIndexes();
         }
-        return topics;
-    }
 
-    @Override
-    protected List<WritableTxnMarkerPartitionResult> responsePartitions(MarkedTopicResult topic) {
-        return topic.topic.partitions();
-    }
-
-    @Override
-    protected MarkedTopicResult responseTopic(MarkedTopicResult topic,
-                                              List<WritableTxnMarkerPartitionResult> partitions) {
-        return new MarkedTopicResult(topic.producerId, topic.topic.toBuilder().partitions(partitions).build());
-    }
-
-    @Override
-    protected WriteTxnMarkersResponse response(List<MarkedTopicResult> topics) {
-        Map<Long, List<WritableTxnMarkerTopicResult>> byProducer = new LinkedHashMap<>();
-        for (MarkedTopicResult topic : topics) {
-            byProducer.computeIfAbsent(topic.producerId, producerId -> new ArrayList<>()).add(topic.topic);
+        @Override
+        public int index(Integer partition) {
+            return partition;
         }
-        List<WritableTxnMarkerResult> markers = new ArrayList<>(byProducer.size());
-        byProducer.forEach((producerId, ofProducer) -> markers.add(
-                WritableTxnMarkerResult.builder().producerId(producerId).topics(ofProducer).build()));
-        return WriteTxnMarkersResponse.builder().markers(markers).build();
+
+        @Override
+        public MarkedTopic withPartitions(MarkedTopic topic, List<Integer> partitions) {
+            return new MarkedTopic(topic.marker, topic.topic.toBuilder().partitionIndexes(partitions).build());
+        }
+
+        @Override
+        public WriteTxnMarkersRequest withTopics(WriteTxnMarkersRequest request, List<MarkedTopic> topics) {
+            List<WritableTxnMarker> markers = new ArrayList<>();
+            for (MarkedTopic topic : topics) {
+                markers.add(topic.marker.toBuilder().topics(List.of(topic.topic)).build());
+            }
+            return request.toBuilder().markers(markers).build();
+        }
+    }
+
+    /** The topics of all producers of a response. */
+    private static final class InResponse
+            implements ResponseTopics<WriteTxnMarkersResponse, MarkedTopicResult, WritableTxnMarkerPartitionResult> {
+
+        @Override
+        public List<MarkedTopicResult> topics(WriteTxnMarkersResponse response) {
+            List<MarkedTopicResult> topics = new ArrayList<>();
+            for (WritableTxnMarkerResult marker : response.markers()) {
+                marker.topics().forEach(topic -> topics.add(new MarkedTopicResult(marker.producerId(), topic)));
+            }
+            return topics;
+        }
+
+        @Override
+        public List<WritableTxnMarkerPartitionResult> partitions(MarkedTopicResult topic) {
+            return topic.topic.partitions();
+        }
+
+        @Override
+        public MarkedTopicResult withPartitions(MarkedTopicResult topic,
+                                                List<WritableTxnMarkerPartitionResult> partitions) {
+            return new MarkedTopicResult(topic.producerId, topic.topic.toBuilder().partitions(partitions).build());
+        }
+
+        @Override
+        public WriteTxnMarkersResponse response(List<MarkedTopicResult> topics) {
+            Map<Long, List<WritableTxnMarkerTopicResult>> byProducer = new LinkedHashMap<>();
+            for (MarkedTopicResult topic : topics) {
+                byProducer.computeIfAbsent(topic.producerId, producerId -> new ArrayList<>()).add(topic.topic);
+            }
+            List<WritableTxnMarkerResult> markers = new ArrayList<>(byProducer.size());
+            byProducer.forEach((producerId, ofProducer) -> markers.add(
+                    WritableTxnMarkerResult.builder().producerId(producerId).topics(ofProducer).build()));
+            return WriteTxnMarkersResponse.builder().markers(markers).build();
+        }
     }
 }

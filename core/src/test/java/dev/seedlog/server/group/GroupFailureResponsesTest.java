@@ -6,14 +6,14 @@ import dev.seedlog.server.service.FailureResponses;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.message.DeleteGroupsRequest;
 import dev.seedlog.wire.message.DescribeGroupsRequest;
-import dev.seedlog.wire.message.HeartbeatRequest;
+import dev.seedlog.wire.message.HeartbeatResponse;
 import dev.seedlog.wire.message.JoinGroupRequest;
-import dev.seedlog.wire.message.LeaveGroupRequest;
-import dev.seedlog.wire.message.ListGroupsRequest;
+import dev.seedlog.wire.message.LeaveGroupResponse;
+import dev.seedlog.wire.message.ListGroupsResponse;
 import dev.seedlog.wire.message.OffsetCommitRequest;
-import dev.seedlog.wire.message.OffsetDeleteRequest;
+import dev.seedlog.wire.message.OffsetDeleteResponse;
 import dev.seedlog.wire.message.OffsetFetchRequest;
-import dev.seedlog.wire.message.SyncGroupRequest;
+import dev.seedlog.wire.message.SyncGroupResponse;
 import dev.seedlog.wire.message.TxnOffsetCommitRequest;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -24,11 +24,11 @@ class GroupFailureResponsesTest {
     void everyVersionWithAnErrorFieldReturnsTheError() {
         FailureResponses all = new FailureResponses();
         all.add(Api.JOIN_GROUP, GroupMembershipHandlers::joinFailed, JoinGroupRequest.builder().build());
-        all.add(Api.SYNC_GROUP, GroupMembershipHandlers::syncFailed, SyncGroupRequest.builder().build());
-        all.add(Api.HEARTBEAT, GroupMembershipHandlers::heartbeatFailed, HeartbeatRequest.builder().build());
-        all.add(Api.LEAVE_GROUP, GroupMembershipHandlers::leaveFailed, LeaveGroupRequest.builder().build());
-        all.add(Api.LIST_GROUPS, GroupAdminHandlers::listFailed, ListGroupsRequest.builder().build());
-        all.add(Api.OFFSET_DELETE, OffsetDeleteHandler::failed, OffsetDeleteRequest.builder().build());
+        all.addPlain(Api.SYNC_GROUP, SyncGroupResponse::ofError);
+        all.addPlain(Api.HEARTBEAT, HeartbeatResponse::ofError);
+        all.addPlain(Api.LEAVE_GROUP, LeaveGroupResponse::ofError);
+        all.addPlain(Api.LIST_GROUPS, ListGroupsResponse::ofError);
+        all.addPlain(Api.OFFSET_DELETE, OffsetDeleteResponse::ofError);
         all.add(Api.OFFSET_FETCH, OffsetFetchHandler::failed, OffsetFetchRequest.builder().groups(List.of(
                 OffsetFetchRequest.OffsetFetchRequestGroup.builder().groupId("g").build())).build());
         all.add(Api.DESCRIBE_GROUPS, GroupAdminHandlers::describeFailed,

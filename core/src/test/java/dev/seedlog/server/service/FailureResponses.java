@@ -22,6 +22,10 @@ public final class FailureResponses {
         failures.put(api, version -> failure.of(request, version, ErrorCode.UNKNOWN_SERVER_ERROR));
     }
 
+    public void addPlain(Api api, Function<ErrorCode, WireMessage> failure) {
+        failures.put(api, version -> failure.apply(ErrorCode.UNKNOWN_SERVER_ERROR));
+    }
+
     /** Whether an encoded response contains the error. */
     private static boolean says(byte[] answer, short code) {
         for (int i = 0; i + 1 < answer.length; i++) {

@@ -1,7 +1,7 @@
 package dev.seedlog.generator;
 
-/** Writes the method that passes all error codes of a response to the metrics. */
-final class ErrorCountEmitter {
+/** Writes the methods of a response that pass its error codes to the metrics, and that create a plain error. */
+final class ErrorEmitter {
 
     private static final String ERROR_CODE = "errorCode";
 
@@ -9,7 +9,7 @@ final class ErrorCountEmitter {
     private final StructDefinition struct;
     private final JavaText text;
 
-    ErrorCountEmitter(Emission emission, StructDefinition struct) {
+    ErrorEmitter(Emission emission, StructDefinition struct) {
         this.emission = emission;
         this.struct = struct;
         this.text = emission.text;
@@ -24,6 +24,18 @@ final class ErrorCountEmitter {
         text.line("@Override");
         text.line("public void countErrors(ErrorCounter counter) {");
         struct.fields().forEach(this::emitField);
+        text.line("}");
+        if (emission.isRoot(struct) && struct.fields().stream().anyMatch(ErrorEmitter::isErrorCode)) {
+            emitFactory();
+        }
+    }
+
+    private void emitFactory() {
+        text.use(Emission.WIRE + "ErrorCode");
+        text.blank();
+        text.line("/** A response with this top-level error, and defaults in all other fields. */");
+        text.line("public static " + struct.name() + " ofError(ErrorCode error) {");
+        text.line("return builder().errorCode(error.code()).build();");
         text.line("}");
     }
 

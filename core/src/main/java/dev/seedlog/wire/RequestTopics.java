@@ -1,0 +1,38 @@
+package dev.seedlog.wire;
+
+import dev.seedlog.base.Uuid;
+import java.util.List;
+
+/**
+ * Accesses the topics and partitions of a request, whatever its definition calls them. Generated requests with one list
+ * of topics return theirs from {@code topicAccessors()}.
+ *
+ * @param <Q> the request's type
+ * @param <T> a topic in the request
+ * @param <P> a partition in the request
+ */
+public interface RequestTopics<Q, T, P> {
+
+    /** The topics of a request, in its order. */
+    List<T> topics(Q request);
+
+    /** A copy of a request with other topics. */
+    Q withTopics(Q request, List<T> topics);
+
+    /** The name of a topic; null or empty in versions with topic ids. */
+    String name(T topic);
+
+    /** The id of a topic; zero in versions without topic ids. */
+    default Uuid id(T topic) {
+        return Uuid.ZERO;
+    }
+
+    /** The partitions of a topic, in the order of the request. */
+    List<P> partitions(T topic);
+
+    /** A copy of a topic with other partitions. */
+    T withPartitions(T topic, List<P> partitions);
+
+    /** The number of a partition in its topic. */
+    int index(P partition);
+}
