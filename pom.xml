@@ -17,7 +17,6 @@
   </licenses>
 
   <modules>
-    <module>ci/test-reporter</module>
     <module>core/generator</module>
     <module>core</module>
     <module>histories</module>
@@ -234,6 +233,7 @@
           <version>3.14.1</version>
           <configuration>
             <parameters>true</parameters>
+            <proc>none</proc>
             <showWarnings>true</showWarnings>
             <compilerArgs>
               <!-- Compiles string concatenation to StringBuilder calls, because invokedynamic slows down each start. -->
@@ -259,15 +259,7 @@
             <argLine>${test.jvm.flags}</argLine>
             <trimStackTrace>false</trimStackTrace>
             <redirectTestOutputToFile>true</redirectTestOutputToFile>
-            <statelessTestsetInfoReporter implementation="org.apache.maven.plugin.surefire.report.TestClassReporter"/>
           </configuration>
-          <dependencies>
-            <dependency>
-              <groupId>dev.seedlog</groupId>
-              <artifactId>seedlog-test-reporter</artifactId>
-              <version>${project.version}</version>
-            </dependency>
-          </dependencies>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -365,4 +357,31 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <!-- Warnings fail the build on the JDK of CI. A newer one has new warnings, which must not stop its users. -->
+      <id>lint</id>
+      <activation>
+        <jdk>[17,18)</jdk>
+      </activation>
+      <build>
+        <pluginManagement>
+          <plugins>
+            <plugin>
+              <groupId>org.apache.maven.plugins</groupId>
+              <artifactId>maven-compiler-plugin</artifactId>
+              <configuration>
+                <compilerArgs combine.children="append">
+                  <!-- "try" objects to resources that only mark a scope; the other two to the jars of libraries. -->
+                  <arg>-Xlint:all,-try,-classfile,-path</arg>
+                  <arg>-Werror</arg>
+                </compilerArgs>
+              </configuration>
+            </plugin>
+          </plugins>
+        </pluginManagement>
+      </build>
+    </profile>
+  </profiles>
 </project>

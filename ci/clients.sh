@@ -42,7 +42,7 @@ target=target/clients
 mkdir -p "$target"
 work=$(mktemp -d)
 passed=() failed=()
-node= runner=
+node='' runner=''
 
 clean_up() {
     [[ -z $runner ]] || kill "$runner" 2>/dev/null || true
@@ -132,7 +132,7 @@ class_path_of() {
         done
     fi
     if [[ ! $file -nt ci/clients/$1/pom.xml ]]; then
-        mvn -q -B -ntp -f "ci/clients/$1/pom.xml" dependency:build-classpath "-Dmdep.outputFile=$PWD/$file" \
+        ./mvnw -q -B -ntp -f "ci/clients/$1/pom.xml" dependency:build-classpath "-Dmdep.outputFile=$PWD/$file" \
             >"$work/mvn.log" 2>&1 || { cat "$work/mvn.log" >&2; fail "the class path of $1"; }
     fi
     class_path=$(<"$file")

@@ -22,7 +22,7 @@ trap clean_up EXIT
 
 # Starts a node in a directory, waits for its line, and stops it. Sets `elapsed_us`.
 start_once() {
-    local line= begin end ready=$work/ready
+    local line='' begin end ready=$work/ready
     rm -f "$ready"
     mkfifo "$ready"
     begin=${EPOCHREALTIME//[.,]/}

@@ -33,7 +33,7 @@ node_start "$work/node" "$first_port" "$port" --override log.retention.check.int
 bin/seedlog workload --bootstrap "localhost:$first_port" --history "$work/history.edn" --for "${seconds}s" \
     >"$work/node/client" 2>"$work/log" &
 clients=$!
-for moment in 1 2; do
+for _ in 1 2; do
     sleep $((seconds / 3))
     node_kill9 "$work/node"
     node_start_again "$work/node"

@@ -33,8 +33,8 @@ case_run() {
 # more.
 records_of() { echo $((1000000000 / $1 / scale)); }
 
-# The options of Kafka's tools for the current target.
-client_options() { [[ $target_label != *-tls ]] || echo --command-config "$work/tls/client.properties"; }
+# The configuration of Kafka's tools for the current target.
+client_config() { if [[ $target_label == *-tls ]]; then echo "$work/tls/client.properties"; else echo /dev/null; fi; }
 
 # The CPU time of the JDK's SSLEngine for the same bytes.
 measure_tls_engine() {
@@ -53,7 +53,7 @@ produce() {
     local topic=$1 size=$2 records=$3 warmup=$4
     shift 4
     client $TOOLS.ProducerPerformance --bootstrap-server "$bootstrap" --topic "$topic" --num-records "$records" \
-        --warmup-records "$warmup" --record-size "$size" --throughput -1 $(client_options) \
+        --warmup-records "$warmup" --record-size "$size" --throughput -1 --command-config "$(client_config)" \
         --command-property acks=all "$@" >"$work/tool" 2>"$work/tool.err" || { cat "$work/tool.err" >&2; target_fail "ProducerPerformance"; }
     tail -n 1 "$work/tool"
 }
@@ -95,7 +95,7 @@ figure_cpu() {
 
 consume() {
     client $TOOLS.ConsumerPerformance --bootstrap-server "$bootstrap" --topic "$1" --num-records "$2" --hide-header \
-        --timeout 60000 $(client_options) >"$work/tool" 2>"$work/tool.err" || { cat "$work/tool.err" >&2; fail "ConsumerPerformance"; }
+        --timeout 60000 --command-config "$(client_config)" >"$work/tool" 2>"$work/tool.err" || { cat "$work/tool.err" >&2; fail "ConsumerPerformance"; }
     tail -n 1 "$work/tool"
 }
 

@@ -17,7 +17,7 @@ bench_prepare() {
     shift
     mkdir -p target/bench "$classes"
     if [[ ! $tools -nt ci/clients/kafka-tools/pom.xml ]]; then
-        mvn -q -B -ntp -f ci/clients/kafka-tools/pom.xml dependency:build-classpath "-Dmdep.outputFile=$PWD/$tools" \
+        ./mvnw -q -B -ntp -f ci/clients/kafka-tools/pom.xml dependency:build-classpath "-Dmdep.outputFile=$PWD/$tools" \
             >"$classes/mvn.log" 2>&1 || { cat "$classes/mvn.log" >&2; fail "the class path of Kafka"; }
     fi
     NODE_KAFKA_CLASSPATH=$(<"$tools")

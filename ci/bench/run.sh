@@ -36,7 +36,7 @@ source ci/bench/targets.sh
 # shellcheck source=ci/bench/cases.sh
 source ci/bench/cases.sh
 
-rounds= scale=1 profile= nodes=1 together=
+rounds='' scale=1 profile='' nodes=1 together=''
 targets=()
 cases=()
 while (($# > 0)); do

@@ -44,7 +44,7 @@ target_command() {
     if [[ $target == *-tls ]]; then
         listeners+=,SSL://localhost:$tls_port
         settings+=("ssl.keystore.location=$work/tls/store" ssl.keystore.password=benchmark ssl.keystore.type=PKCS12
-            listener.security.protocol.map=PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT,SSL:SSL)
+            "listener.security.protocol.map=PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT,SSL:SSL")
     fi
     settings+=("listeners=$listeners")
     mkdir -p "$node"

@@ -64,9 +64,26 @@ summarize() {
 # verify FOLDER [MORE ARGUMENTS OF MAVEN]: the README's test command
 verify() {
     local status=0
-    (cd "$1" && mvn -B -ntp verify "${@:2}") || status=$?
+    (cd "$1" && ./mvnw -B -ntp verify "${@:2}") || status=$?
     summarize "$1" || status=1
+    ((status == 0)) || print_failed_logs "$1"
     return $status
+}
+
+# Prints the end of the logs of the first test classes that have failed below a folder.
+print_failed_logs() {
+    local report
+    find "$1" -path '*/target/surefire-reports/*.txt' ! -name '*-output.txt' -exec grep -l 'FAILURE!' {} + | sed -n 1,10p \
+        | while read -r report; do
+            headline "the log of $(basename "$report" .txt)"
+            tail -n 100 "${report%.txt}-output.txt" 2>/dev/null | cut -c1-500 || true
+        done || true
+}
+
+# Checks each shell script, together with the files that it sources.
+check_scripts() {
+    need shellcheck shellcheck
+    git grep -l '^#!/usr/bin/env bash' | xargs shellcheck --external-sources --check-sourced --severity=warning
 }
 
 # Installs the tools that are missing, prints their versions, and selects JDK 17.
@@ -80,7 +97,7 @@ prepare_tools() {
     export JAVA_HOME
     git --version
     # sed reads all of it; head would close the pipe early, and fail the line every now and then.
-    mvn --batch-mode --version | sed -n 1p
+    ./mvnw --batch-mode --version | sed -n 1p
     "$JAVA_HOME/bin/java" -version 2>&1 | sed -n 1p
     echo "commit $(git rev-parse HEAD 2>/dev/null || echo unknown), $(nproc) cores"
 }

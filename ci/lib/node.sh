@@ -63,14 +63,14 @@ node_start() {
 # with the folder FOLDER/controller
 node_start_apart() {
     local folder=$1 port=$2 controller_port=$3
-    local -a voters=(--override "controller.quorum.voters=100@localhost:$controller_port"
+    local -a quorum=(--override "controller.quorum.voters=100@localhost:$controller_port"
         --override controller.listener.names=CONTROLLER)
     shift 3
-    local -a controller=("$@" "${voters[@]}" --override node.id=100 --override process.roles=controller
+    local -a controller=("$@" "${quorum[@]}" --override node.id=100 --override process.roles=controller
         --override "listeners=CONTROLLER://localhost:$controller_port")
     [[ ${SEEDLOG_CI_TARGET:-seedlog} == kafka ]] || node_format "$folder/controller" "${controller[@]}"
     node_start "$folder/controller" "$port" "$controller_port" "${controller[@]}"
-    node_start "$folder" "$port" "$controller_port" "$@" "${voters[@]}" --override node.id=1 \
+    node_start "$folder" "$port" "$controller_port" "$@" "${quorum[@]}" --override node.id=1 \
         --override process.roles=broker --override "listeners=$(node_listeners "$port")"
 }
 
@@ -121,7 +121,7 @@ node_launch() {
 node_run_kafka() {
     local folder=$1 controller_port=$2 argument
     shift 2
-    local -a java=("${JAVA_HOME:+$JAVA_HOME/bin/}java" "${NODE_KAFKA_OPTIONS[@]}"
+    local -a jvm=("${JAVA_HOME:+$JAVA_HOME/bin/}java" "${NODE_KAFKA_OPTIONS[@]}"
         -Dorg.slf4j.simpleLogger.logFile=System.out -cp "${NODE_KAFKA_CLASSPATH:?}")
     if [[ ! -e $folder/server.properties ]]; then
         printf '%s\n' process.roles=broker,controller node.id=1 controller.listener.names=CONTROLLER \
@@ -131,10 +131,10 @@ node_run_kafka() {
         for argument in "$@"; do
             [[ $argument == --override ]] || echo "$argument" >>"$folder/server.properties"
         done
-        "${java[@]}" kafka.tools.StorageTool format --cluster-id 5L6g3nShT-eMCtK--X86sw \
+        "${jvm[@]}" kafka.tools.StorageTool format --cluster-id 5L6g3nShT-eMCtK--X86sw \
             --config "$folder/server.properties" >>"$folder/out" 2>>"$folder/err" || node_fail "$folder" "format"
     fi
-    "${java[@]}" kafka.Kafka "$folder/server.properties" "$@" >>"$folder/out" 2>>"$folder/err" </dev/null &
+    "${jvm[@]}" kafka.Kafka "$folder/server.properties" "$@" >>"$folder/out" 2>>"$folder/err" </dev/null &
     echo $! >"$folder/pid"
 }
 

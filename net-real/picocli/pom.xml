@@ -69,6 +69,9 @@
         <configuration>
           <!-- It is not ours to mend. -->
           <showWarnings>false</showWarnings>
+          <compilerArgs combine.self="override">
+            <arg>-XDstringConcat=inline</arg>
+          </compilerArgs>
         </configuration>
       </plugin>
     </plugins>

@@ -14,7 +14,7 @@ readonly MANY=500 PATIENCE=120
 mirror='' target=$folder/target
 trap 'kill -KILL $mirror 2>/dev/null || true; node_end_if_alive "$target"; rm -rf "$scratch"' EXIT
 
-tool() { "${java[@]}" "-Dorg.slf4j.simpleLogger.logFile=$folder/client" -cp "$TOOLS_CONSUMER" "org.apache.kafka.tools.$@"; }
+tool() { "${java[@]}" "-Dorg.slf4j.simpleLogger.logFile=$folder/client" -cp "$TOOLS_CONSUMER" "org.apache.kafka.tools.$1" "${@:2}"; }
 produce() { tool ConsoleProducer --bootstrap-server "$bootstrap" --topic orders --command-property acks=all; }
 consume() {
     tool consumer.ConsoleConsumer --bootstrap-server "$@" --from-beginning --isolation-level read_committed 2>>"$folder/client"

@@ -131,7 +131,7 @@ class PageCacheTrackerTest {
         assertFalse(readWarm(3).cold());
         assertEquals(2, disk.prefetches);
         world.turn();
-        int ahead = (int) (log.readWarm(3, Integer.MAX_VALUE, true, log.logEndOffset()).sizeBytes());
+        int ahead = log.readWarm(3, Integer.MAX_VALUE, true, log.logEndOffset()).sizeBytes();
         assertTrue(ahead > PageCacheTracker.AHEAD_BYTES, "a read continues in the next range: " + ahead);
     }
 

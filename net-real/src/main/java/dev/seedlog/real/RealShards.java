@@ -38,7 +38,7 @@ final class RealShards implements Shards {
     }
 
     /** The mailboxes of a node: {@code [from][to]}. */
-    @SuppressWarnings("unchecked")
+    @SuppressWarnings({"unchecked", "rawtypes"})
     static OneToOneConcurrentArrayQueue<Object>[][] mailboxes(int shards, int slots) {
         int capacity = Math.max(2, Math.multiplyExact(slots, 2));
         OneToOneConcurrentArrayQueue<Object>[][] queues = new OneToOneConcurrentArrayQueue[shards][shards];

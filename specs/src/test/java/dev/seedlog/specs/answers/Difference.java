@@ -51,7 +51,7 @@ record Difference(String field, String kafka, String seedlog) {
     private static Map<String, JsonNode> parts(JsonNode node) {
         Map<String, JsonNode> parts = new LinkedHashMap<>();
         if (node != null && node.isObject()) {
-            node.fields().forEachRemaining(field -> parts.put(field.getKey(), field.getValue()));
+            node.properties().forEach(field -> parts.put(field.getKey(), field.getValue()));
             return parts;
         }
         if (node == null || !node.isArray() || !node.isEmpty() && !node.get(0).isObject()) {

@@ -73,7 +73,7 @@ class ClientTelemetryTest extends BrokerTest {
                                   CompressionType compression, byte[] metrics, boolean terminating) {
         client.sendAs("app", Api.PUSH_TELEMETRY, 0, PushTelemetryRequest.builder()
                 .clientInstanceId(subscription.clientInstanceId()).subscriptionId(subscription.subscriptionId())
-                .compressionType((byte) compression.id).metrics(BufferSlice.of(metrics)).terminating(terminating)
+                .compressionType(compression.id).metrics(BufferSlice.of(metrics)).terminating(terminating)
                 .build());
         return ErrorCode.forCode(client.answer(Api.PUSH_TELEMETRY, 0, PushTelemetryResponse::read).errorCode());
     }

@@ -190,6 +190,7 @@ class KafkaTransactionsTest extends BrokerTest {
     /** The topic of offsets does not exist yet, because no client has requested the coordinator of a group. */
     @ParameterizedTest
     @ValueSource(ints = {0, 2})
+    @SuppressWarnings("removal") // Clients without a consumer of the group still use that constructor.
     void offsetsOfTheFirstGroupOfAClusterAreCommitted(int transactionVersion) throws Exception {
         useTransactionVersion(transactionVersion);
         try (KafkaProducer<String, String> producer = producer("first")) {

@@ -93,6 +93,7 @@ final class TreeArbitraries {
     }
 
     @SafeVarargs
+    @SuppressWarnings("varargs")
     private static <T> Arbitrary<Object> mostly(Arbitrary<T> ordinary, T... special) {
         return Arbitraries.frequencyOf(Tuple.of(3, ordinary), Tuple.of(1, Arbitraries.of(special))).asGeneric();
     }
