@@ -360,6 +360,16 @@
 
   <profiles>
     <profile>
+      <!-- For single tests after a small edit; see CONTRIBUTING.md. -->
+      <id>quick</id>
+      <properties>
+        <!-- In spite of its name, "false" compiles only the changed files, and "true" their whole module. -->
+        <maven.compiler.useIncrementalCompilation>false</maven.compiler.useIncrementalCompilation>
+        <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
+        <forkCount>1</forkCount>
+      </properties>
+    </profile>
+    <profile>
       <!-- Warnings fail the build on the JDK of CI. A newer one has new warnings, which must not stop its users. -->
       <id>lint</id>
       <activation>

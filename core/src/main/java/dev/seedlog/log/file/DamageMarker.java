@@ -11,7 +11,7 @@ import dev.seedlog.env.OpenMode;
  */
 public record DamageMarker(Kind kind, long offset) {
 
-    /** What is wrong. */
+    /** The defect. */
     public enum Kind {
         /** The segment has damaged bytes. */
         DAMAGED(".seedlog_damaged"),

@@ -31,7 +31,7 @@ public final class TurnBudget {
     private long deferrals;
     private boolean wasSliceLast;
 
-    /** What a task needs next. */
+    /** The next need of a task. */
     public enum Progress {
         /** Nothing: it has ended. */
         COMPLETE,

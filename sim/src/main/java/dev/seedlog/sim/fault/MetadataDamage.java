@@ -8,7 +8,7 @@ import dev.seedlog.sim.draw.SwarmConfig;
 import java.util.List;
 
 /**
- * Flips bits in the metadata log and its snapshots. Nobody restores the files: the node must find the damage and fetch
+ * Flips bits in the metadata log and its snapshots. The files are not restored: the node must find the damage and fetch
  * the log again.
  *
  * <p>The budget leaves a majority that can elect a leader. A broker without the controller role may be hit at any

@@ -32,7 +32,7 @@ class IncompleteReplicasTest {
     private Runnable restoreLog;
     private Runnable restoreDisk;
 
-    /** What the operator does to broker 1. */
+    /** The operator's mistakes on broker 1. */
     enum Mistake {
         EMPTIED_LOG, REMOVED_LOG, FIRST_SEGMENT, MIDDLE_SEGMENT, LAST_SEGMENT, RESTORED_LOG, RESTORED_DISK, NEW_DISK
     }
