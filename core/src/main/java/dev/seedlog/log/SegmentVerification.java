@@ -32,6 +32,9 @@ public final class SegmentVerification {
     private Boundary validBeforeLast;
     private String problem;
     private BatchSearch search;
+    /** The start and the declared end of the last batch whose checksum was wrong. */
+    private long corruptPosition;
+    private long corruptEndPosition;
 
     /** A position between two batches, with the end offset and the leader epoch of the one before it. */
     private record Boundary(int position, long offset, int epoch) {
@@ -141,17 +144,31 @@ public final class SegmentVerification {
             boolean contradictsLast = isInBounds(scan.batch()) && validBeforeLast != null;
             valid = contradictsLast ? validBeforeLast : valid;
         }
-        // The declared end is tried first, because a search could find a batch that is the value of a record.
-        if (!tryResumeAt(scan.nextPosition())) {
+        corruptPosition = position;
+        corruptEndPosition = scan.nextPosition();
+        if (!tryResumeAt(corruptEndPosition)) {
             search = new BatchSearch(scan, segment, position + 1);
         }
         return false;
     }
 
     private void resumeAt(long position) {
-        if (!tryResumeAt(position)) {
+        if (isInsideCorruptBatch(position) || !tryResumeAt(position)) {
             search = new BatchSearch(context.scan(), segment, (int) position + 1);
         }
+    }
+
+    /**
+     * Whether a batch that the search has found is part of the corrupt one: the value of a record, or a misdirected
+     * write. Resuming there would make the rest look like a torn end. The corrupt batch only ends before its declared
+     * end if its length is the damage, which its checksum shows.
+     */
+    private boolean isInsideCorruptBatch(long position) {
+        if (position >= corruptEndPosition) {
+            return false;
+        }
+        BatchScan scan = context.scan().start(segment.file(), corruptPosition, sizeBytes, BatchScan.SCAN_BYTES);
+        return scan.next() == BatchScan.Step.BATCH && !scan.isCrcValidUpTo(position);
     }
 
     /** Ends the damaged range at a position, if a valid batch, known damage or the end of the segment is there. */

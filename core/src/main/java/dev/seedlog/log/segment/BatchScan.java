@@ -108,15 +108,20 @@ public final class BatchScan {
 
     /** Whether the checksum of the current batch is valid. It stays the current one. */
     public boolean isCrcValid() {
+        return isCrcValidUpTo(nextPosition);
+    }
+
+    /** Whether the checksum would be valid if the current batch ended at this position. */
+    public boolean isCrcValidUpTo(long endPosition) {
         int stored = window.getInt((int) (position - windowAt) + RecordBatch.SIZE_UP_TO_MAGIC_BYTES,
                 ByteOrder.BIG_ENDIAN);
         crc.reset();
         long at = position + CRC_COVERS_FROM;
-        while (at < nextPosition) {
+        while (at < endPosition) {
             if (at >= windowAt + windowBytes) {
                 load(at, 1);
             }
-            int available = (int) Math.min(nextPosition - at, windowAt + windowBytes - at);
+            int available = (int) Math.min(endPosition - at, windowAt + windowBytes - at);
             crc.update(bytes, (int) (at - windowAt), available);
             at += available;
         }

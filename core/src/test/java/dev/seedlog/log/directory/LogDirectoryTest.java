@@ -1,5 +1,6 @@
 package dev.seedlog.log.directory;
 
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
@@ -22,7 +23,9 @@ import dev.seedlog.log.config.LogConfig;
 import dev.seedlog.log.file.CorruptFileException;
 import dev.seedlog.log.file.LogDirectoryOffline;
 import dev.seedlog.log.file.LogFileNames;
+import dev.seedlog.record.RecordBatch;
 import java.io.ByteArrayOutputStream;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
@@ -317,6 +320,23 @@ class LogDirectoryTest {
         assertEquals(20, loaded.logEndOffset());
         assertEquals(damaged.length, disk.content(LOG).length);
         assertNull(world.offline, "the other logs of the directory can be used");
+    }
+
+    /** Seed 20261227000656: recovery resumed inside the first batch, and truncated the rest of it as a torn end. */
+    @Test
+    void aBatchInsideADamagedOneDoesNotEndTheDamage() {
+        written(2, 500).requestForce();
+        world.turns(5);
+        world.directory.checkpoint(failure -> { });
+        world.turns(5);
+        disk.kill();
+        byte[] damaged = disk.content(LOG);
+        int second = RecordBatch.LENGTH_PREFIX_BYTES + ByteBuffer.wrap(damaged).getInt(Long.BYTES);
+        System.arraycopy(damaged, second, damaged, 100, damaged.length - second);
+        Arrays.fill(damaged, second, damaged.length, (byte) 0);
+        disk.put(LOG, damaged);
+        assertEquals(4, world.start().load().logEndOffset());
+        assertArrayEquals(damaged, disk.content(LOG));
     }
 
     @Test
