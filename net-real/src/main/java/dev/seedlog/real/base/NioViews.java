@@ -43,6 +43,13 @@ public final class NioViews {
         return views[place].limit(from + lengthBytes).position(from);
     }
 
+    /** Like {@link #of}, but a view of a large buffer is not kept: the caller may never use that buffer again. */
+    public ByteBuffer once(DirectBuffer buffer, int offset, int lengthBytes) {
+        ByteBuffer view = of(buffer, offset, lengthBytes);
+        forgetLarge(1);
+        return view;
+    }
+
     /** Drops views of large buffers, which would keep these alive. */
     public void forgetLarge(int places) {
         for (int i = 0; i < places; i++) {

@@ -255,7 +255,7 @@ class RealConnection implements Connection, SelectableConnection {
         boolean toTarget = targetLeft > 0;
         int from = toTarget ? targetOffset : buffers.slab().used();
         try {
-            read = toTarget ? channel.read(buffers.views().of(target, from, targetLeft))
+            read = toTarget ? channel.read(buffers.views().once(target, from, targetLeft))
                     : buffers.slab().read(channel, maxReadBytes);
         } catch (IOException e) {
             fail(NetworkErrors.ofTransfer(e));
@@ -278,7 +278,6 @@ class RealConnection implements Connection, SelectableConnection {
         targetLeft -= read;
         if (targetLeft == 0) {
             target = null;
-            buffers.views().forgetLarge(1);
         }
         handler.onBytes(received, from, read);
     }

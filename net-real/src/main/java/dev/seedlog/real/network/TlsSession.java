@@ -140,7 +140,13 @@ final class TlsSession implements SocketOutput {
             engine = context.serverEngine();
             engine.beginHandshake();
         }
-        int decrypted = engine == null ? 0 : decrypt(in, target, offset, lengthBytes, wanted);
+        int decrypted;
+        try {
+            decrypted = engine == null ? 0 : decrypt(in, target, offset, lengthBytes, wanted);
+        } finally {
+            // The shard's array must not keep the frame of a connection that is closed later.
+            buffers.decrypted()[0] = null;
+        }
         if (in.hasRemaining() && !ended) {
             kept = buffers.record().put(in);
         }
@@ -150,7 +156,7 @@ final class TlsSession implements SocketOutput {
     private int decrypt(ByteBuffer in, MutableDirectBuffer target, int offset, int lengthBytes, boolean wanted)
             throws SSLException {
         ByteBuffer[] plain = buffers.decrypted();
-        ByteBuffer first = lengthBytes == 0 ? NOTHING[0] : sockets.buffers().views().of(target, offset, lengthBytes);
+        ByteBuffer first = lengthBytes == 0 ? NOTHING[0] : sockets.buffers().views().once(target, offset, lengthBytes);
         int from = first.position();
         plain[0] = first;
         plain[1] = slab.room();
