@@ -21,11 +21,6 @@ public final class NioViews {
         return views;
     }
 
-    /** A view of a range at the first position. */
-    public ByteBuffer of(DirectBuffer buffer, int offset, int lengthBytes) {
-        return put(0, buffer, offset, lengthBytes);
-    }
-
     /** A view of a range at a position. */
     public ByteBuffer put(int place, DirectBuffer buffer, int offset, int lengthBytes) {
         ensure(place);
@@ -43,9 +38,9 @@ public final class NioViews {
         return views[place].limit(from + lengthBytes).position(from);
     }
 
-    /** Like {@link #of}, but a view of a large buffer is not kept: the caller may never use that buffer again. */
+    /** A view of a range at the first position. It is not kept if the buffer is large. */
     public ByteBuffer once(DirectBuffer buffer, int offset, int lengthBytes) {
-        ByteBuffer view = of(buffer, offset, lengthBytes);
+        ByteBuffer view = put(0, buffer, offset, lengthBytes);
         forgetLarge(1);
         return view;
     }

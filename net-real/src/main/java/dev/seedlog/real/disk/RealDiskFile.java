@@ -58,9 +58,7 @@ final class RealDiskFile implements DiskFile {
     @Override
     public int read(long position, MutableDirectBuffer target, int offset, int length) {
         requireOpen();
-        int read = file.read(views.of(target, offset, length), position);
-        views.forgetLarge(1);
-        return read;
+        return file.read(views.once(target, offset, length), position);
     }
 
     @Override

@@ -54,10 +54,7 @@ public final class RealFileRegion implements FileRegion {
             throw new IllegalArgumentException("bytes " + from + " to " + ((long) from + length)
                     + " are not within a region of " + sizeBytes);
         }
-        NioViews views = VIEWS.get();
-        int read = read(from, views.of(target, offset, length));
-        views.forgetLarge(1);
-        return read;
+        return read(from, VIEWS.get().once(target, offset, length));
     }
 
     /**

@@ -1,8 +1,8 @@
 package dev.seedlog.log.producer;
 
 import dev.seedlog.record.RecordBatch;
+import java.util.Map;
 import net.bytebuddy.asm.Advice;
-import org.agrona.collections.Long2ObjectHashMap;
 
 /** The planted bugs of the producer state. They are in its package because its fields are package-private. */
 public final class PlantedProducerBugs {
@@ -17,8 +17,8 @@ public final class PlantedProducerBugs {
 
         @Advice.OnMethodExit
         static void exit(@Advice.Argument(0) RecordBatch marker,
-                         @Advice.FieldValue("producers") Long2ObjectHashMap<ProducerEntry> producers,
-                         @Advice.FieldValue("prepared") Long2ObjectHashMap<ProducerEntry> prepared) {
+                         @Advice.FieldValue("producers") Map<Long, ProducerEntry> producers,
+                         @Advice.FieldValue("prepared") Map<Long, ProducerEntry> prepared) {
             ProducerEntry known = producers.get(marker.producerId());
             ProducerEntry changed = prepared.get(marker.producerId());
             if (known != null && changed != null) {

@@ -68,6 +68,11 @@ final class MutantWorld extends ClassLoader {
         return defineClass(name, bytes, 0, bytes.length);
     }
 
+    /** Throws if the bug does not fit its method any more. */
+    static void checkPlantable(Bug bug) {
+        new MutantWorld(bug).plant(bug.className());
+    }
+
     private byte[] plant(String name) {
         var type = TypePool.Default.of(classFiles).describe(name).resolve();
         String[] method = bug.method().split("/");
