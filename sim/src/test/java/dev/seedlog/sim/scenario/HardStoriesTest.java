@@ -336,8 +336,11 @@ class HardStoriesTest {
         try (var t = ScenarioSetup.seeded(14).brokers(2).controllers(1).with("replica.lag.time.max.ms", "10000")
                 .topic("orders", minIsr(1))) {
             var leader = t.leaderOf("orders-0");
-            var follower = t.followersOf("orders-0").get(0).isolateFrom(leader);
-            var producer = t.producer().send(10);
+            var producer = t.producer().send(1).expectAcked(1);
+            // The restart flushes the log. If all of it vanished, the report of that would outdate the proposal anyway.
+            var follower = t.followersOf("orders-0").get(0).stop().start().expectServing().expectInSync("orders-0")
+                    .isolateFrom(leader);
+            producer.send(9);
             t.expectIsr("orders-0", leader);
             producer.expectAcked(10);
             leader.slowLinkTo(t.controller(), 2_000);
