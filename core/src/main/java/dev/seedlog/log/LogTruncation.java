@@ -48,6 +48,8 @@ final class LogTruncation {
     private int waitingFor;
     private ProducerReplay replay;
     private Runnable step;
+    /** The damage that the pending truncation has met, or null. */
+    private CorruptFileException obstacle;
 
     /** Creates it without a truncation. {@code onTruncated} is called when one is durable. */
     LogTruncation(LogState log, FlushTracker flushes, LogAppender appender, Retention retention, Runnable onTruncated) {
@@ -62,6 +64,13 @@ final class LogTruncation {
 
     boolean isPending() {
         return stage != Stage.NONE;
+    }
+
+    /** See {@link PartitionLog#checkTruncation}. */
+    void check() {
+        if (obstacle != null && isPending()) {
+            throw obstacle;
+        }
     }
 
     /** See {@link PartitionLog#truncateTo}. */
@@ -121,6 +130,7 @@ final class LogTruncation {
     private void begin(boolean lowersFirst) {
         long generation = log.truncations;
         stepTimer.stop();
+        obstacle = null;
         stage = Stage.LOWERING;
         log.truncationDeferred = true;
         log.onTruncated();
@@ -220,6 +230,7 @@ final class LogTruncation {
     private void tryAgain(CorruptFileException damage, Runnable again) {
         LOGGER.error("Cannot truncate log {}: {}; retrying in 1 s", log.directory, damage.getMessage());
         log.damage.suspect(damage);
+        obstacle = damage;
         step = again;
         stepTimer.startIn(RETRY_NANOS);
     }

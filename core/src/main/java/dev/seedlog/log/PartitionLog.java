@@ -284,6 +284,15 @@ public final class PartitionLog {
         storage.closeCleanly(done);
     }
 
+    /**
+     * Reports damage that keeps a truncation from completing. A log without damaged ranges cannot skip it.
+     *
+     * @throws CorruptFileException if the pending truncation has met damage
+     */
+    public void checkTruncation() {
+        storage.truncation.check();
+    }
+
     /** Closes the files without a flush: the partition is deleted or its directory is offline. */
     public void close() {
         storage.close();

@@ -47,6 +47,7 @@ final class MetadataScrubber {
 
     private void step() {
         timer.startIn(PAUSE_NANOS);
+        log.checkTruncation();
         if (!isRepairable.getAsBoolean() || !log.isAppendable()) {
             return;
         }

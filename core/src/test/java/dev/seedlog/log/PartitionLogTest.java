@@ -13,6 +13,7 @@ import dev.seedlog.log.append.AppendOrigin;
 import dev.seedlog.log.append.AppendResult;
 import dev.seedlog.log.append.AppendStatus;
 import dev.seedlog.log.config.LogConfig;
+import dev.seedlog.log.file.CorruptFileException;
 import dev.seedlog.log.file.LogFileNames;
 import dev.seedlog.log.file.OffsetCheckpoint;
 import dev.seedlog.log.file.SmallFiles;
@@ -243,9 +244,11 @@ class PartitionLogTest {
         world.turns(10);
         assertFalse(log.isAppendable());
         assertNull(world.offline, "one log is damaged, not the directory");
+        assertThrows(CorruptFileException.class, log::checkTruncation);
         change(path, magicOfSecond, 2);
         world.nowMs += 10_000;
         world.turns(10);
+        log.checkTruncation();
         assertTrue(log.isAppendable());
         assertEquals(40, log.logEndOffset());
     }
