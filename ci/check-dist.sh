@@ -38,8 +38,8 @@ export SEEDLOG_CDS=off
 
 contents() { if [[ -e $1 ]]; then find "$1" -printf '%p %s %m\n' | sort; fi; }
 
-# refused STATUS DIRECTORY TEXT...: expects one error line that contains all the texts, and an unchanged directory
-refused() {
+# rejected STATUS DIRECTORY TEXT...: expects one error line that contains all the texts, and an unchanged directory
+rejected() {
     local status=$1 directory=$2 got=0 before text
     shift 2
     before=$(contents "$directory")
@@ -58,12 +58,12 @@ SEEDLOG_LOG_LEVEL=warn "$seedlog" start --dir "$work/used" --stop-when-ready \
 mkdir "$work/read-only"
 chmod 555 "$work/read-only"
 # A data directory that may not be written.
-refused 2 "$work/read-only" "$work/read-only" "cannot be written by this user"
+rejected 2 "$work/read-only" "$work/read-only" "cannot be written by this user"
 # A data directory that may not be created.
-refused 2 "$work/read-only/new" "$work/read-only/new" "cannot be created" AccessDenied
+rejected 2 "$work/read-only/new" "$work/read-only/new" "cannot be created" AccessDenied
 # A data directory whose files belong to another user.
 chmod 777 "$work/used"
 find "$work/used" -type f -exec chmod 400 {} +
 if [[ ${#other[@]} != 0 ]]; then
-    refused 5 "$work/used" "$work/used/" ACCESS_DENIED
+    rejected 5 "$work/used" "$work/used/" ACCESS_DENIED
 fi

@@ -16,7 +16,7 @@ TRANSACTION_CASES=(txn-1-1 txn-1-10 txn-10-1 txn-10-10 txn-100-1 txn-100-10 txn-
 TOOLS=org.apache.kafka.tools
 
 # Whether seedlog.fsync.acks=true can change the result of the case.
-case_makes_sense_forced() { [[ $1 != consume-* && $1 != *lz4 ]]; }
+case_makes_sense_flushed() { [[ $1 != consume-* && $1 != *lz4 ]]; }
 
 case_run() {
     case $1 in

@@ -12,10 +12,10 @@
 #                                          small differences. The table also has the range of the ratios
 #   ci/bench/run.sh --nodes 3              three nodes, three replicas, min.insync.replicas=2: one round of shorter
 #                                          cases; CPU time and memory are the sums of all nodes
-#   ci/bench/run.sh --targets 'A B'        kafka, seedlog, forced (Seedlog with seedlog.fsync.acks=true), authorized
+#   ci/bench/run.sh --targets 'A B'        kafka, seedlog, flushed (Seedlog with seedlog.fsync.acks=true), authorized
 #                                          (Seedlog with ACLs), kafka-tls and seedlog-tls (clients use TLS), or the path
 #                                          of another checkout's bin/seedlog. The ratios refer to the first one.
-#                                          The default is 'kafka seedlog forced', and 'kafka seedlog' for three
+#                                          The default is 'kafka seedlog flushed', and 'kafka seedlog' for three
 #                                          nodes. With TLS, the table also has the cost of the JDK's SSLEngine alone
 #   ci/bench/run.sh --profile DIR          records each Seedlog under load with JFR into that directory
 #
@@ -60,7 +60,7 @@ if ((nodes == 3)); then
     ((${#targets[@]} > 0)) || targets=(kafka seedlog)
 fi
 rounds=${rounds:-3}
-((${#targets[@]} > 0)) || targets=(kafka seedlog forced)
+((${#targets[@]} > 0)) || targets=(kafka seedlog flushed)
 if ((${#cases[@]} == 0)); then
     if ((scale > 1)); then cases=(produce-100); else cases=("${ALL_CASES[@]}"); fi
 fi
@@ -82,7 +82,7 @@ trap 'exit 130' INT TERM
 measure_cases() {
     local each
     for each in "${cases[@]}"; do
-        [[ $target_label != forced ]] || case_makes_sense_forced "$each" || continue
+        [[ $target_label != flushed ]] || case_makes_sense_flushed "$each" || continue
         echo "round $round, $target_label, $each" >&2
         case_run "$each"
     done

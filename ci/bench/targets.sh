@@ -24,7 +24,7 @@ create_tls_settings() {
 
 target_launcher() {
     case $1 in
-        seedlog | seedlog-tls | forced | authorized) echo bin/seedlog ;;
+        seedlog | seedlog-tls | flushed | authorized) echo bin/seedlog ;;
         *) [[ -x $1 ]] || fail "'$1' is no target and no launcher"; echo "$1" ;;
     esac
 }
@@ -57,7 +57,7 @@ target_command() {
         command=("$java" "${KAFKA_BROKER_OPTIONS[@]}" -cp "$NODE_KAFKA_CLASSPATH" kafka.Kafka "$node/server.properties")
         return
     fi
-    [[ $target != forced ]] || settings+=(seedlog.fsync.acks=true)
+    [[ $target != flushed ]] || settings+=(seedlog.fsync.acks=true)
     [[ $target != authorized ]] || settings+=(allow.everyone.if.no.acl.found=true
         authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer)
     command=("$(target_launcher "$target")" start --dir "$node/data")
@@ -75,7 +75,7 @@ target_cluster_command() {
     local target=$1 launcher=kafka id
     [[ $target == kafka ]] || launcher=$(target_launcher "$target")
     local -a settings=()
-    [[ $target != forced ]] || settings+=(seedlog.fsync.acks=true)
+    [[ $target != flushed ]] || settings+=(seedlog.fsync.acks=true)
     three_configure "$node" "$launcher" ${settings[@]+"${settings[@]}"}
     {
         declare -p java NODE_KAFKA_CLASSPATH KAFKA_BROKER_OPTIONS

@@ -118,7 +118,7 @@ public final class Curve {
     }
 
     /**
-     * Sends requests by one connection after the other, and reads their answers in that order.
+     * Sends requests by one connection after the other, and reads their responses in that order.
      *
      * @return whether the broker leads all partitions
      */
@@ -130,11 +130,11 @@ public final class Curve {
             socket.getOutputStream().write(request(sent++));
             waiting.add(socket);
             if (waiting.size() == IN_FLIGHT) {
-                led &= readAnswer(waiting.remove(0));
+                led &= readResponse(waiting.remove(0));
             }
         }
         for (Socket socket : waiting) {
-            led &= readAnswer(socket);
+            led &= readResponse(socket);
         }
         return led;
     }
@@ -156,12 +156,12 @@ public final class Curve {
         return frame.putInt(body.remaining()).put(body).array();
     }
 
-    private static boolean readAnswer(Socket socket) throws IOException {
+    private static boolean readResponse(Socket socket) throws IOException {
         var in = new DataInputStream(socket.getInputStream());
-        byte[] answer = in.readNBytes(in.readInt());
+        byte[] response = in.readNBytes(in.readInt());
         // The header: a correlation id and no tagged fields.
         int bodyAt = Integer.BYTES + 1;
-        var body = new ByteBufferAccessor(ByteBuffer.wrap(answer, bodyAt, answer.length - bodyAt));
+        var body = new ByteBufferAccessor(ByteBuffer.wrap(response, bodyAt, response.length - bodyAt));
         boolean led = true;
         for (var topic : new ProduceResponseData(body, VERSION).responses()) {
             for (var partition : topic.partitionResponses()) {

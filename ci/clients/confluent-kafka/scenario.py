@@ -69,7 +69,7 @@ def create_topics(admin):
     eventually(4, lambda: partitions(admin, "py-scratch"), "partitions of the topic that grew")
     admin.delete_topics(["py-scratch"])["py-scratch"].result()
     eventually([KEYED], lambda: list(admin.list_topics(timeout=10).topics), "topics after a deletion")
-    done("topics created, refused, grown, deleted")
+    done("topics created, rejected, grown, deleted")
 
 
 def partitions(admin, topic):

@@ -67,7 +67,7 @@ public final class JavaClient {
         Check.eventually(4, () -> partitions(admin, "java-scratch"), "partitions of the topic that grew");
         admin.deleteTopics(List.of("java-scratch")).all().get();
         Check.eventually(Set.of(KEYED), () -> admin.listTopics().names().get(), "topics after a deletion");
-        Check.done("topics created, refused, grown, deleted");
+        Check.done("topics created, rejected, grown, deleted");
     }
 
     /** A topic with the cluster's default replication factor. */

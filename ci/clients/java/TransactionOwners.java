@@ -31,7 +31,7 @@ final class TransactionOwners {
     void run() throws Exception {
         admin.createTopics(List.of(new NewTopic(TOPIC, Optional.of(1), Optional.empty()))).all().get();
         fence();
-        refuseLongTimeout();
+        rejectLongTimeout();
         commitForAnother();
     }
 
@@ -67,13 +67,13 @@ final class TransactionOwners {
         Check.done("a producer and an administrator fenced the producers before them");
     }
 
-    private void refuseLongTimeout() {
+    private void rejectLongTimeout() {
         try (var producer = producer("transactional.id", "java-long", "transaction.timeout.ms", "3600000")) {
             producer.initTransactions();
             throw new AssertionError("a transaction may last for an hour");
         } catch (KafkaException e) {
             // The client only has the message of the error.
-            Check.that(e.getMessage().contains("transaction.max.timeout.ms"), "refusal of a long timeout: " + e);
+            Check.that(e.getMessage().contains("transaction.max.timeout.ms"), "rejection of a long timeout: " + e);
         }
     }
 

@@ -33,16 +33,16 @@ as_lines=(--formatter-property print.partition=true --formatter-property print.o
 record() { printf 'n:%d\tkey-%d\t%d\n' "$1" $(($1 % KEYS)) "$1"; }
 
 create_topics() {
-    local refused
+    local rejected
     topics --create --topic tools-keyed --partitions 3 --replication-factor 1 --config segment.bytes=1048576 >/dev/null
     topics --create --topic tools-scratch --partitions 1 >/dev/null
-    refused=$(topics --create --topic tools-keyed --partitions 3 2>&1) && fail "a second creation succeeded: $refused"
-    contains "$refused" "already exists" "a second creation"
+    rejected=$(topics --create --topic tools-keyed --partitions 3 2>&1) && fail "a second creation succeeded: $rejected"
+    contains "$rejected" "already exists" "a second creation"
     topics --alter --topic tools-scratch --partitions 4
     contains "$(topics --describe --topic tools-scratch)" "PartitionCount: 4" "kafka-topics --describe"
     topics --delete --topic tools-scratch
     eventually tools-keyed "topics after a deletion" topics --list --exclude-internal
-    done_with "kafka-topics created, refused, grew, described, deleted, listed"
+    done_with "kafka-topics created, rejected, grew, described, deleted, listed"
 }
 
 compression() {
@@ -98,15 +98,15 @@ configure() {
 }
 
 configure_brokers() {
-    local refusal
+    local rejection
     configs --entity-type brokers --entity-default --alter --add-config log.retention.ms=86400002 >/dev/null
     configs --entity-type brokers --entity-name 1 --alter --add-config log.cleaner.threads=2 >/dev/null
     of_broker() { configs --entity-type brokers --entity-name 1 --describe --all; }
     has_both() { [[ $(of_broker) == *log.cleaner.threads=2*log.retention.ms=86400002* ]] && echo yes; }
     eventually yes "kafka-configs --describe of what is set for brokers" has_both
     contains "$(of_broker)" DYNAMIC_DEFAULT_BROKER_CONFIG:log.retention.ms=86400002 "where a broker's value comes from"
-    refusal=$(configs --entity-type brokers --entity-name 1 --alter --add-config log.dirs=/x 2>&1 || true)
-    contains "$refusal" "Cannot update these configs dynamically" "a setting that needs a restart"
+    rejection=$(configs --entity-type brokers --entity-name 1 --alter --add-config log.dirs=/x 2>&1 || true)
+    contains "$rejection" "Cannot update these configs dynamically" "a setting that needs a restart"
     configs --entity-type brokers --entity-default --alter --delete-config log.retention.ms >/dev/null
     configs --entity-type brokers --entity-name 1 --alter --delete-config log.cleaner.threads >/dev/null
     none_left() { [[ $(of_broker) != *=86400002* ]] && echo yes; }
@@ -115,7 +115,7 @@ configure_brokers() {
 }
 
 configure_quotas() {
-    local refusal
+    local rejection
     quotas() { configs --entity-type "$1" --entity-name "$2" "${@:3}"; }
     quotas users alice --alter --add-config producer_byte_rate=1048576,request_percentage=50 >/dev/null
     quotas clients perf --alter --add-config consumer_byte_rate=2097152 >/dev/null
@@ -123,8 +123,8 @@ configure_quotas() {
     configs --entity-type clients --entity-default --alter --add-config controller_mutation_rate=10 >/dev/null
     contains "$(quotas clients perf --describe)" consumer_byte_rate=2097152 "kafka-configs --describe of a client"
     contains "$(quotas ips 127.0.0.9 --describe)" connection_creation_rate=20 "kafka-configs --describe of an address"
-    refusal=$(quotas clients perf --alter --add-config producer_byte_rate=0 2>&1 || true)
-    contains "$refusal" "greater than 0" "a quota of 0"
+    rejection=$(quotas clients perf --alter --add-config producer_byte_rate=0 2>&1 || true)
+    contains "$rejection" "greater than 0" "a quota of 0"
     quotas users alice --alter --delete-config producer_byte_rate,request_percentage >/dev/null
     quotas clients perf --alter --delete-config consumer_byte_rate >/dev/null
     quotas ips 127.0.0.9 --alter --delete-config connection_creation_rate >/dev/null

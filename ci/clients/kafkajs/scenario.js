@@ -91,7 +91,7 @@ async function createTopics(admin) {
   await eventually(4, () => partitions('js-scratch'), 'partitions of the topic that grew')
   await admin.deleteTopics({ topics: ['js-scratch'] })
   await eventually([KEYED], () => admin.listTopics(), 'topics after a deletion')
-  done('topics created, refused, grown, deleted')
+  done('topics created, rejected, grown, deleted')
 }
 
 function sampleRecords() {
@@ -274,7 +274,7 @@ class Copier {
 const endOffsets = records => new Map(records.map(({ partition, offset }) => [partition, String(offset + 1)]))
 
 // Whether the broker has returned an error that a kill does not explain, such as INVALID_TXN_STATE.
-const isRefusal = error => error.cause ? isRefusal(error.cause) : error.name === 'KafkaJSProtocolError' && !error.retriable
+const isRejection = error => error.cause ? isRejection(error.cause) : error.name === 'KafkaJSProtocolError' && !error.retriable
 
 // Every fourth transaction is aborted and repeated. The node is killed during one of them.
 async function copyInTransactions(admin) {
@@ -295,7 +295,7 @@ async function copyInTransactions(admin) {
     if (error) {
       // kafkajs does not retry requests to the transaction coordinator, so the outcome of a commit can be unknown.
       // The group's offsets show it, once a new producer has ended the transaction.
-      if (begun < KILLED_TRANSACTION || isRefusal(error) || ++recoveries > MAX_RECOVERIES) throw error
+      if (begun < KILLED_TRANSACTION || isRejection(error) || ++recoveries > MAX_RECOVERIES) throw error
       await retried(() => copier.connect())
       const committed = await retried(() => committedOffsets(admin, COPIERS))
       copied = input.filter(({ partition, offset }) => offset < Number(committed.get(partition) ?? 0)).length

@@ -28,7 +28,7 @@ groups:
         for: 1m
         labels: {severity: critical}
         annotations:
-          summary: "{{ $labels.instance }} leads {{ $value }} partitions that refuse acks=all"
+          summary: "{{ $labels.instance }} leads {{ $value }} partitions that reject acks=all"
       - alert: SeedlogFailedRequests
         expr: increase(kafka_server_requestfailures_failedrequests_total[10m]) > 0
         labels: {severity: warning}

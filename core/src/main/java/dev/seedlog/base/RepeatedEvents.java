@@ -6,12 +6,12 @@ import java.util.function.Consumer;
 
 /**
  * Logs events that clients or retries can repeat without end. The same event is logged at most once a minute, with the
- * number of repetitions, and at most {@link #MOST_LINES} different ones.
+ * number of repetitions, and at most {@link #MAX_LINES} different ones.
  */
 public final class RepeatedEvents {
 
     /** The limit of different events in a minute. */
-    public static final int MOST_LINES = 1_000;
+    public static final int MAX_LINES = 1_000;
     private static final long PERIOD_NANOS = Nanos.ofSeconds(60);
 
     private final Consumer<String> log;
@@ -41,7 +41,7 @@ public final class RepeatedEvents {
         }
         if (repetitions.containsKey(event)) {
             repetitions.merge(event, 1, Integer::sum);
-        } else if (repetitions.size() < MOST_LINES) {
+        } else if (repetitions.size() < MAX_LINES) {
             repetitions.put(event, 0);
             log.accept(event + details);
         } else {

@@ -74,18 +74,18 @@ public final class TokenBucket {
     /** Whether it is as good as a new one. */
     public boolean isFull(long nowNanos) {
         pay(nowNanos);
-        return perSecond <= 0 ? nowNanos - takenAtNanos >= savingNanos : balance >= mostSaved();
+        return perSecond <= 0 ? nowNanos - takenAtNanos >= savingNanos : balance >= maxSaved();
     }
 
     private void pay(long nowNanos) {
         if (perSecond > 0) {
             double earned = (nowNanos - paidUntilNanos) / NANOS_PER_SECOND * perSecond;
-            balance = Math.min(mostSaved(), balance + earned);
+            balance = Math.min(maxSaved(), balance + earned);
             paidUntilNanos = nowNanos;
         }
     }
 
-    private double mostSaved() {
+    private double maxSaved() {
         return savingNanos / NANOS_PER_SECOND * perSecond;
     }
 }

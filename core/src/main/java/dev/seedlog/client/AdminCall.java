@@ -37,16 +37,16 @@ public interface AdminCall<T> {
      * @param message the broker's error message, or null
      * @param value the result; null if there is an error
      */
-    record Answer<T>(ErrorCode error, String message, T value) {
+    record Response<T>(ErrorCode error, String message, T value) {
 
         /** A response without a result. */
-        public static <T> Answer<T> failed(short errorCode, String message) {
-            return new Answer<>(ErrorCode.forCode(errorCode), message, null);
+        public static <T> Response<T> failed(short errorCode, String message) {
+            return new Response<>(ErrorCode.forCode(errorCode), message, null);
         }
 
         /** A response with a result. */
-        public static <T> Answer<T> of(T value) {
-            return new Answer<>(ErrorCode.NONE, null, value);
+        public static <T> Response<T> of(T value) {
+            return new Response<>(ErrorCode.NONE, null, value);
         }
     }
 
@@ -64,7 +64,7 @@ public interface AdminCall<T> {
      *
      * @throws dev.seedlog.wire.WireFormatException if it is malformed, or does not name the requested resource
      */
-    Answer<T> read(WireReader body, short version);
+    Response<T> read(WireReader body, short version);
 
     /** Whether the error is retriable, or means that another broker has to be asked. */
     default boolean retries(ErrorCode error) {

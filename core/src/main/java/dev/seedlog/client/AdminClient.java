@@ -137,19 +137,19 @@ public final class AdminClient {
 
         @Override
         public void onResponse(WireReader body, short version) {
-            AdminCall.Answer<T> answer = call.read(body, version);
+            AdminCall.Response<T> response = call.read(body, version);
             asking = false;
             if (over) {
                 return;
             }
-            ErrorCode error = answer.error();
+            ErrorCode error = response.error();
             if (error == ErrorCode.NONE) {
-                end(() -> listener.onDone(answer.value()));
+                end(() -> listener.onDone(response.value()));
                 return;
             }
             certain &= !unsure().contains(error);
             if (!call.retries(error) || once && !certain) {
-                end(() -> listener.onFailed(error, answer.message(), certain));
+                end(() -> listener.onFailed(error, response.message(), certain));
                 return;
             }
             if (call.target() instanceof AdminCall.CoordinatorOf of) {
@@ -178,8 +178,8 @@ public final class AdminClient {
         }
 
         private void expire() {
-            boolean answered = !asking && certain;
-            end(() -> listener.onFailed(ErrorCode.REQUEST_TIMED_OUT, null, answered));
+            boolean responded = !asking && certain;
+            end(() -> listener.onFailed(ErrorCode.REQUEST_TIMED_OUT, null, responded));
         }
 
         private void end(Runnable callback) {
@@ -209,7 +209,7 @@ public final class AdminClient {
         }
 
         @Override
-        public void onRefused(ErrorCode error) {
+        public void onRejected(ErrorCode error) {
             for (Open<?> call : List.copyOf(open)) {
                 if (call.call.target() instanceof AdminCall.CoordinatorOf of && of.groupId().equals(groupId)) {
                     call.end(() -> call.listener.onFailed(error, null, call.certain));

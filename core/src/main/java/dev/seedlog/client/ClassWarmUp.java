@@ -134,7 +134,7 @@ public final class ClassWarmUp implements NodeProgram {
         }
 
         @Override
-        public void onAnswer(SortedMap<TopicPartition, ErrorCode> results) {
+        public void onResponse(SortedMap<TopicPartition, ErrorCode> results) {
             end(results.get(PARTITION) == ErrorCode.NONE);
         }
 
@@ -174,7 +174,7 @@ public final class ClassWarmUp implements NodeProgram {
         }
 
         @Override
-        public void onRefused(ProducerBatch batch, ErrorCode why) {
+        public void onRejected(ProducerBatch batch, ErrorCode why) {
             end(false);
         }
 

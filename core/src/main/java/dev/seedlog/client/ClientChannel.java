@@ -60,7 +60,7 @@ public final class ClientChannel {
     private ChannelState state = ChannelState.WAITING;
     private RequestChannel channel;
     private long connections;
-    private boolean refusing;
+    private boolean rejecting;
     private long refusingSinceNanos;
 
     /** A channel that connects at once. */
@@ -130,8 +130,8 @@ public final class ClientChannel {
      *
      * @return false if nothing was sent
      */
-    public boolean sendUnanswered(Api api, WireMessage request) {
-        return ready() && version(api) >= 0 && taken(channel.sendUnanswered(api, version(api), request));
+    public boolean sendWithoutResponse(Api api, WireMessage request) {
+        return ready() && version(api) >= 0 && taken(channel.sendWithoutResponse(api, version(api), request));
     }
 
     /** Closes the current connection and connects again after the backoff. */
@@ -157,9 +157,9 @@ public final class ClientChannel {
     private boolean taken(boolean sent) {
         long now = env.clock().nanoTime();
         if (sent) {
-            refusing = false;
-        } else if (!refusing) {
-            refusing = true;
+            rejecting = false;
+        } else if (!rejecting) {
+            rejecting = true;
             refusingSinceNanos = now;
         } else if (now - refusingSinceNanos > settings.requestTimeoutNanos()) {
             reconnect();
@@ -170,7 +170,7 @@ public final class ClientChannel {
     private void connect() {
         become(ChannelState.CONNECTING);
         connections++;
-        refusing = false;
+        rejecting = false;
         observer.onConnecting(this);
         channel = new RequestChannel(env, buffers, to, settings.clientId(), ClientSettings.LARGEST_RESPONSE_BYTES,
                 new Ends());

@@ -47,7 +47,7 @@ public final class ClusterClient {
     private final Timer refresh;
     private final Timer maxAge;
     private int wrongs;
-    private long answeredAtNanos;
+    private long respondedAtNanos;
     private boolean wanted;
     private boolean asking;
 
@@ -63,7 +63,7 @@ public final class ClusterClient {
         this.settings = settings;
         this.observer = observer;
         this.buffers = new FrameBuffers(FRAME_MEMORY_BYTES, env.timers());
-        this.answeredAtNanos = env.clock().nanoTime();
+        this.respondedAtNanos = env.clock().nanoTime();
         this.backoff = new Backoff(env.random().fork("metadata backoff"), settings);
         this.refresh = env.timers().create("metadata", this::ask);
         this.maxAge = env.timers().create("metadata age", this::requestMetadata);
@@ -104,7 +104,7 @@ public final class ClusterClient {
         if (!wanted) {
             wanted = true;
             wrongs++;
-            if (env.clock().nanoTime() - answeredAtNanos >= settings.maxBackoffNanos()) {
+            if (env.clock().nanoTime() - respondedAtNanos >= settings.maxBackoffNanos()) {
                 // The metadata was correct for a while, so the backoff begins at its minimum.
                 backoff.succeeded();
             }
@@ -204,13 +204,13 @@ public final class ClusterClient {
         List<MetadataRequestTopic> asked = new ArrayList<>();
         topics.forEach(topic -> asked.add(MetadataRequestTopic.builder().name(topic).build()));
         MetadataRequest request = MetadataRequest.builder().topics(asked).allowAutoTopicCreation(false).build();
-        asking = channel.send(Api.METADATA, request, new Answer());
+        asking = channel.send(Api.METADATA, request, new Receiver());
     }
 
     private void learn(MetadataResponse response) {
         asking = false;
         wanted = false;
-        answeredAtNanos = env.clock().nanoTime();
+        respondedAtNanos = env.clock().nanoTime();
         if (view.update(response)) {
             backoff.succeeded();
         }
@@ -232,7 +232,7 @@ public final class ClusterClient {
     }
 
     /** Handles the Metadata response. */
-    private final class Answer implements ResponseHandler {
+    private final class Receiver implements ResponseHandler {
         @Override
         public void onResponse(WireReader body, short version) {
             learn(MetadataResponse.read(body, version));

@@ -8,7 +8,7 @@ import java.util.SortedMap;
 public interface CommitListener {
 
     /** The coordinator's error code for each partition; {@code NONE} if its offset is committed. */
-    void onAnswer(SortedMap<TopicPartition, ErrorCode> results);
+    void onResponse(SortedMap<TopicPartition, ErrorCode> results);
 
     /** No response will come. The offsets may be committed, now or later. */
     void onLost();

@@ -52,7 +52,7 @@ public final class ConfigCalls {
                 IncrementalAlterConfigsRequest.builder().resources(List.of(resource)).build(), (body, version) -> {
                     for (AlterConfigsResourceResponse result
                             : IncrementalAlterConfigsResponse.read(body, version).responses()) {
-                        return AdminCall.Answer.failed(result.errorCode(), result.errorMessage());
+                        return AdminCall.Response.failed(result.errorCode(), result.errorMessage());
                     }
                     throw nothing("IncrementalAlterConfigs", name);
                 });
@@ -66,13 +66,13 @@ public final class ConfigCalls {
                 .resources(List.of(resource)).build(), (body, version) -> {
                     for (DescribeConfigsResult result : DescribeConfigsResponse.read(body, version).results()) {
                         if (result.errorCode() != 0) {
-                            return AdminCall.Answer.failed(result.errorCode(), result.errorMessage());
+                            return AdminCall.Response.failed(result.errorCode(), result.errorMessage());
                         }
                         SortedMap<String, String> values = new TreeMap<>();
                         for (DescribeConfigsResourceResult config : result.configs()) {
                             values.put(config.name(), config.value());
                         }
-                        return AdminCall.Answer.of(values);
+                        return AdminCall.Response.of(values);
                     }
                     throw nothing("DescribeConfigs", topic);
                 });

@@ -49,7 +49,7 @@ final class CoordinatorLookup {
         void onProgress();
 
         /** The broker returned an error that is not retriable. */
-        void onRefused(ErrorCode error);
+        void onRejected(ErrorCode error);
     }
 
     /** A lookup of a group's coordinator. */
@@ -96,7 +96,7 @@ final class CoordinatorLookup {
         } else {
             request.key(key);
         }
-        asking = channel.send(Api.FIND_COORDINATOR, request.build(), new Answer());
+        asking = channel.send(Api.FIND_COORDINATOR, request.build(), new Receiver());
         if (!asking) {
             retry.startIn(retryBackoffNanos);
         }
@@ -109,12 +109,12 @@ final class CoordinatorLookup {
         } else if (error.isRetriable()) {
             retry.startIn(retryBackoffNanos);
         } else {
-            listener.onRefused(error);
+            listener.onRejected(error);
         }
     }
 
     /** Handles the FindCoordinator response. */
-    private final class Answer implements ResponseHandler {
+    private final class Receiver implements ResponseHandler {
         @Override
         public void onResponse(WireReader body, short version) {
             FindCoordinatorResponse response = FindCoordinatorResponse.read(body, version);

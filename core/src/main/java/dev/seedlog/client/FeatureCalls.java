@@ -36,10 +36,10 @@ public final class FeatureCalls {
             UpdateFeaturesResponse response = UpdateFeaturesResponse.read(body, version);
             for (UpdatableFeatureResult result : response.results()) {
                 if (result.errorCode() != 0) {
-                    return AdminCall.Answer.failed(result.errorCode(), result.errorMessage());
+                    return AdminCall.Response.failed(result.errorCode(), result.errorMessage());
                 }
             }
-            return AdminCall.Answer.failed(response.errorCode(), response.errorMessage());
+            return AdminCall.Response.failed(response.errorCode(), response.errorMessage());
         });
     }
 }

@@ -89,7 +89,7 @@ final class FetchSessionHandler {
     }
 
     /** Records a successful response. */
-    void answered(int sessionId) {
+    void responded(int sessionId) {
         if (!used || abandoned) {
             return;
         }

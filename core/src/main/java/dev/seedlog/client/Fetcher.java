@@ -203,12 +203,12 @@ public final class Fetcher {
             List<FetchState> fetched = new ArrayList<>();
             ready.forEach(state -> (state.positioned() ? fetched : lost).add(state));
             if (!asking && !lost.isEmpty()) {
-                asking = channel.send(Api.LIST_OFFSETS, requests.listOffsets(lost), new OffsetsAnswer(lost));
+                asking = channel.send(Api.LIST_OFFSETS, requests.listOffsets(lost), new OffsetsReceiver(lost));
                 retryUnless(asking);
             }
             if (!fetching && !fetched.isEmpty()) {
                 fetching = channel.send(Api.FETCH, requests.fetch(session, fetched, channel.version(Api.FETCH)),
-                        settings.maxWaitMs() * 1_000_000L, new FetchAnswer(fetched, new TreeSet<>(readyAsFollower)));
+                        settings.maxWaitMs() * 1_000_000L, new FetchReceiver(fetched, new TreeSet<>(readyAsFollower)));
                 if (fetching) {
                     session.sent(fetched, cluster.view());
                 }
@@ -231,7 +231,7 @@ public final class Fetcher {
                 scheduleRetry();
                 return;
             }
-            session.answered(response.sessionId());
+            session.responded(response.sessionId());
             for (FetchableTopicResponse topic : response.responses()) {
                 String name = topic.topicId().isZero() ? topic.topic() : cluster.view().topicName(topic.topicId());
                 for (PartitionData data : topic.partitions()) {
@@ -313,15 +313,15 @@ public final class Fetcher {
 
         private void take(ListOffsetsResponse response, List<FetchState> asked) {
             for (ListOffsetsTopicResponse topic : response.topics()) {
-                for (ListOffsetsPartitionResponse answer : topic.partitions()) {
-                    FetchState state = states.get(new TopicPartition(topic.name(), answer.partitionIndex()));
+                for (ListOffsetsPartitionResponse result : topic.partitions()) {
+                    FetchState state = states.get(new TopicPartition(topic.name(), result.partitionIndex()));
                     if (state == null || state.positioned() || !asked.contains(state)) {
                         // The partition was assigned again in the meantime, perhaps with the other reset policy.
                         continue;
                     }
-                    if (ErrorCode.forCode(answer.errorCode()) == ErrorCode.NONE && answer.offset() >= 0) {
-                        state.moveTo(answer.offset());
-                        listener.onPosition(state.partition(), channel, answer.offset());
+                    if (ErrorCode.forCode(result.errorCode()) == ErrorCode.NONE && result.offset() >= 0) {
+                        state.moveTo(result.offset());
+                        listener.onPosition(state.partition(), channel, result.offset());
                     } else {
                         cluster.requestMetadata();
                         pauseForRetry(state);
@@ -331,12 +331,12 @@ public final class Fetcher {
         }
 
         /** Handles the Fetch response. */
-        private final class FetchAnswer implements ResponseHandler {
+        private final class FetchReceiver implements ResponseHandler {
             private final List<FetchState> asked;
             /** The partitions that were requested from this broker as a preferred read replica. */
             private final Set<TopicPartition> askedAsFollower;
 
-            private FetchAnswer(List<FetchState> asked, Set<TopicPartition> askedAsFollower) {
+            private FetchReceiver(List<FetchState> asked, Set<TopicPartition> askedAsFollower) {
                 this.asked = asked;
                 this.askedAsFollower = askedAsFollower;
             }
@@ -360,10 +360,10 @@ public final class Fetcher {
         }
 
         /** Handles the ListOffsets response. */
-        private final class OffsetsAnswer implements ResponseHandler {
+        private final class OffsetsReceiver implements ResponseHandler {
             private final List<FetchState> asked;
 
-            private OffsetsAnswer(List<FetchState> asked) {
+            private OffsetsReceiver(List<FetchState> asked) {
                 this.asked = asked;
             }
 

@@ -64,8 +64,8 @@ public final class GroupCalls {
         return new SimpleCall<>(Api.DESCRIBE_GROUPS, new AdminCall.CoordinatorOf(groupId), version ->
                 DescribeGroupsRequest.builder().groups(List.of(groupId)).build(), (body, version) -> {
                     for (DescribedGroup group : DescribeGroupsResponse.read(body, version).groups()) {
-                        return group.errorCode() == 0 ? AdminCall.Answer.of(group(group))
-                                : AdminCall.Answer.failed(group.errorCode(), group.errorMessage());
+                        return group.errorCode() == 0 ? AdminCall.Response.of(group(group))
+                                : AdminCall.Response.failed(group.errorCode(), group.errorMessage());
                     }
                     throw nothing("DescribeGroups", groupId);
                 });
@@ -87,8 +87,8 @@ public final class GroupCalls {
         return new SimpleCall<>(Api.LIST_GROUPS, SimpleCall.ANY, version -> ListGroupsRequest.builder().build(),
                 (body, version) -> {
                     ListGroupsResponse response = ListGroupsResponse.read(body, version);
-                    return response.errorCode() != 0 ? AdminCall.Answer.failed(response.errorCode(), null)
-                            : AdminCall.Answer.of(response.groups().stream()
+                    return response.errorCode() != 0 ? AdminCall.Response.failed(response.errorCode(), null)
+                            : AdminCall.Response.of(response.groups().stream()
                                     .map(ListGroupsResponse.ListedGroup::groupId).sorted().toList());
                 });
     }
@@ -98,7 +98,7 @@ public final class GroupCalls {
         return new SimpleCall<>(Api.DELETE_GROUPS, new AdminCall.CoordinatorOf(groupId), version ->
                 DeleteGroupsRequest.builder().groupsNames(List.of(groupId)).build(), (body, version) -> {
                     for (DeletableGroupResult result : DeleteGroupsResponse.read(body, version).results()) {
-                        return AdminCall.Answer.failed(result.errorCode(), null);
+                        return AdminCall.Response.failed(result.errorCode(), null);
                     }
                     throw nothing("DeleteGroups", groupId);
                 });
@@ -112,11 +112,11 @@ public final class GroupCalls {
                 OffsetDeleteRequest.builder().groupId(groupId).topics(List.of(topic)).build(), (body, version) -> {
                     OffsetDeleteResponse response = OffsetDeleteResponse.read(body, version);
                     if (response.errorCode() != 0) {
-                        return AdminCall.Answer.failed(response.errorCode(), null);
+                        return AdminCall.Response.failed(response.errorCode(), null);
                     }
                     for (OffsetDeleteResponse.OffsetDeleteResponseTopic about : response.topics()) {
                         for (OffsetDeleteResponse.OffsetDeleteResponsePartition result : about.partitions()) {
-                            return AdminCall.Answer.failed(result.errorCode(), null);
+                            return AdminCall.Response.failed(result.errorCode(), null);
                         }
                     }
                     throw nothing("OffsetDelete", groupId);
@@ -132,7 +132,7 @@ public final class GroupCalls {
                 OffsetCommitRequest.builder().groupId(groupId).topics(List.of(topic)).build(), (body, version) -> {
                     for (OffsetCommitResponseTopic about : OffsetCommitResponse.read(body, version).topics()) {
                         for (OffsetCommitResponsePartition result : about.partitions()) {
-                            return AdminCall.Answer.failed(result.errorCode(), null);
+                            return AdminCall.Response.failed(result.errorCode(), null);
                         }
                     }
                     throw nothing("OffsetCommit", groupId);
@@ -152,12 +152,12 @@ public final class GroupCalls {
                 OffsetFetchRequest.builder().requireStable(true).groups(List.of(asked)).build(), (body, version) -> {
                     for (OffsetFetchResponseGroup group : OffsetFetchResponse.read(body, version).groups()) {
                         if (group.errorCode() != 0) {
-                            return AdminCall.Answer.failed(group.errorCode(), null);
+                            return AdminCall.Response.failed(group.errorCode(), null);
                         }
                         for (OffsetFetchResponseTopics about : group.topics()) {
                             for (OffsetFetchResponsePartitions result : about.partitions()) {
-                                return result.errorCode() != 0 ? AdminCall.Answer.failed(result.errorCode(), null)
-                                        : AdminCall.Answer.of(result.committedOffset());
+                                return result.errorCode() != 0 ? AdminCall.Response.failed(result.errorCode(), null)
+                                        : AdminCall.Response.of(result.committedOffset());
                             }
                         }
                     }

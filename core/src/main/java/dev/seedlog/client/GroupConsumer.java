@@ -196,8 +196,8 @@ public final class GroupConsumer {
         }
 
         @Override
-        public void onAnswer(SortedMap<TopicPartition, ErrorCode> results) {
-            listener.onAnswer(results);
+        public void onResponse(SortedMap<TopicPartition, ErrorCode> results) {
+            listener.onResponse(results);
             then.run();
         }
 
@@ -300,7 +300,7 @@ public final class GroupConsumer {
         }
 
         @Override
-        public void onRefused(ErrorCode error) {
+        public void onRejected(ErrorCode error) {
             listener.onStopped(error);
         }
     }

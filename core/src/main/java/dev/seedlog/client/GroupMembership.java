@@ -152,7 +152,7 @@ final class GroupMembership {
         if (channel != null && known) {
             become(MemberState.LEAVING);
             boolean sent = channel.send(Api.LEAVE_GROUP,
-                    requests.leave(generation, channel.version(Api.LEAVE_GROUP)), new LeaveAnswer());
+                    requests.leave(generation, channel.version(Api.LEAVE_GROUP)), new LeaveReceiver());
             if (sent) {
                 return;
             }
@@ -200,7 +200,7 @@ final class GroupMembership {
         become(MemberState.JOINING);
         heartbeat.stop();
         boolean sent = channel.send(Api.JOIN_GROUP, requests.join(generation, owner.onJoin()),
-                Nanos.ofMillis(settings.rebalanceTimeoutMs()), new JoinAnswer(round));
+                Nanos.ofMillis(settings.rebalanceTimeoutMs()), new JoinReceiver(round));
         if (!sent) {
             retryLater();
         }
@@ -235,7 +235,7 @@ final class GroupMembership {
         ClientChannel channel = lookup.channel();
         boolean sent = channel != null && channel.send(Api.SYNC_GROUP,
                 requests.sync(generation, protocolName, assignments, channel.version(Api.SYNC_GROUP)),
-                Nanos.ofMillis(settings.rebalanceTimeoutMs()), new SyncAnswer(round));
+                Nanos.ofMillis(settings.rebalanceTimeoutMs()), new SyncReceiver(round));
         if (!sent) {
             retryLater();
         }
@@ -286,7 +286,7 @@ final class GroupMembership {
         heartbeat.startIn(Nanos.ofMillis(settings.heartbeatIntervalMs()));
         ClientChannel channel = lookup.channel();
         if (!beating && channel != null) {
-            beating = channel.send(Api.HEARTBEAT, requests.heartbeat(generation), new HeartbeatAnswer(generation));
+            beating = channel.send(Api.HEARTBEAT, requests.heartbeat(generation), new HeartbeatReceiver(generation));
         }
     }
 
@@ -315,7 +315,7 @@ final class GroupMembership {
         }
 
         @Override
-        public void onRefused(ErrorCode error) {
+        public void onRejected(ErrorCode error) {
             if (state != MemberState.LEAVING && state != MemberState.STOPPED) {
                 stop(error);
             }
@@ -323,10 +323,10 @@ final class GroupMembership {
     }
 
     /** Handles the JoinGroup response. */
-    private final class JoinAnswer implements ResponseHandler {
+    private final class JoinReceiver implements ResponseHandler {
         private final long askedIn;
 
-        private JoinAnswer(long askedIn) {
+        private JoinReceiver(long askedIn) {
             this.askedIn = askedIn;
         }
 
@@ -348,10 +348,10 @@ final class GroupMembership {
     }
 
     /** Handles the SyncGroup response. */
-    private final class SyncAnswer implements ResponseHandler {
+    private final class SyncReceiver implements ResponseHandler {
         private final long askedIn;
 
-        private SyncAnswer(long askedIn) {
+        private SyncReceiver(long askedIn) {
             this.askedIn = askedIn;
         }
 
@@ -373,10 +373,10 @@ final class GroupMembership {
     }
 
     /** Handles the Heartbeat response. */
-    private final class HeartbeatAnswer implements ResponseHandler {
+    private final class HeartbeatReceiver implements ResponseHandler {
         private final GroupGeneration sentIn;
 
-        private HeartbeatAnswer(GroupGeneration sentIn) {
+        private HeartbeatReceiver(GroupGeneration sentIn) {
             this.sentIn = sentIn;
         }
 
@@ -397,7 +397,7 @@ final class GroupMembership {
     }
 
     /** Handles the LeaveGroup response. The member stops even after an error. */
-    private final class LeaveAnswer implements ResponseHandler {
+    private final class LeaveReceiver implements ResponseHandler {
         @Override
         public void onResponse(WireReader body, short version) {
             LeaveGroupResponse.read(body, version);

@@ -37,7 +37,7 @@ final class GroupOffsets {
         void onCommitted(TopicPartition partition, long offset);
 
         /** The committed offsets cannot be fetched, because of an error that is not retriable. */
-        void onRefused(ErrorCode error);
+        void onRejected(ErrorCode error);
     }
 
     GroupOffsets(ShardEnv env, ClusterClient cluster, GroupSettings settings, GroupMembership membership,
@@ -74,7 +74,7 @@ final class GroupOffsets {
         SortedSet<TopicPartition> asked = named(wanted, channel, Api.OFFSET_FETCH);
         if (!asked.isEmpty()) {
             asking = channel.send(Api.OFFSET_FETCH, requests.offsets(asked, cluster.view()::topicId,
-                    channel.version(Api.OFFSET_FETCH)), new OffsetsAnswer());
+                    channel.version(Api.OFFSET_FETCH)), new OffsetsReceiver());
         }
         if (!asking) {
             retry.startIn(backoffNanos);
@@ -94,7 +94,7 @@ final class GroupOffsets {
             return false;
         }
         return channel.send(Api.OFFSET_COMMIT, requests.commit(generation, offsets, cluster.view()),
-                new CommitAnswer(generation, listener));
+                new CommitReceiver(generation, listener));
     }
 
     /** The partitions whose topic ids are known, or all if the version uses names. */
@@ -120,7 +120,7 @@ final class GroupOffsets {
             default -> {
                 if (!error.isRetriable() && error != ErrorCode.UNKNOWN_SERVER_ERROR) {
                     stop();
-                    owner.onRefused(error);
+                    owner.onRejected(error);
                     return;
                 }
             }
@@ -138,7 +138,7 @@ final class GroupOffsets {
     }
 
     /** Handles the OffsetFetch response. */
-    private final class OffsetsAnswer implements ResponseHandler {
+    private final class OffsetsReceiver implements ResponseHandler {
         @Override
         public void onResponse(WireReader body, short version) {
             OffsetFetchResponse response = OffsetFetchResponse.read(body, version);
@@ -146,9 +146,9 @@ final class GroupOffsets {
             if (response.errorCode() != 0) {
                 takeFailure(ErrorCode.forCode(response.errorCode()));
             }
-            response.topics().forEach(topic -> topic.partitions().forEach(answer -> takeOffset(
-                    new TopicPartition(topic.name(), answer.partitionIndex()), ErrorCode.forCode(answer.errorCode()),
-                    answer.committedOffset(), answer.committedLeaderEpoch())));
+            response.topics().forEach(topic -> topic.partitions().forEach(result -> takeOffset(
+                    new TopicPartition(topic.name(), result.partitionIndex()), ErrorCode.forCode(result.errorCode()),
+                    result.committedOffset(), result.committedLeaderEpoch())));
             for (OffsetFetchResponse.OffsetFetchResponseGroup group : response.groups()) {
                 if (group.errorCode() != 0) {
                     takeFailure(ErrorCode.forCode(group.errorCode()));
@@ -156,10 +156,10 @@ final class GroupOffsets {
                 for (OffsetFetchResponse.OffsetFetchResponseTopics topic : group.topics()) {
                     String name = name(topic.name(), topic.topicId());
                     if (name != null) {
-                        topic.partitions().forEach(answer -> takeOffset(
-                                new TopicPartition(name, answer.partitionIndex()),
-                                ErrorCode.forCode(answer.errorCode()), answer.committedOffset(),
-                                answer.committedLeaderEpoch()));
+                        topic.partitions().forEach(result -> takeOffset(
+                                new TopicPartition(name, result.partitionIndex()),
+                                ErrorCode.forCode(result.errorCode()), result.committedOffset(),
+                                result.committedLeaderEpoch()));
                     }
                 }
             }
@@ -175,11 +175,11 @@ final class GroupOffsets {
     }
 
     /** Handles the OffsetCommit response. */
-    private final class CommitAnswer implements ResponseHandler {
+    private final class CommitReceiver implements ResponseHandler {
         private final GroupGeneration sentIn;
         private final CommitListener listener;
 
-        private CommitAnswer(GroupGeneration sentIn, CommitListener listener) {
+        private CommitReceiver(GroupGeneration sentIn, CommitListener listener) {
             this.sentIn = sentIn;
             this.listener = listener;
         }
@@ -191,12 +191,12 @@ final class GroupOffsets {
             for (OffsetCommitResponse.OffsetCommitResponseTopic topic : response.topics()) {
                 String name = name(topic.name(), topic.topicId());
                 if (name != null) {
-                    topic.partitions().forEach(answer -> results.put(new TopicPartition(name,
-                            answer.partitionIndex()), ErrorCode.forCode(answer.errorCode())));
+                    topic.partitions().forEach(result -> results.put(new TopicPartition(name,
+                            result.partitionIndex()), ErrorCode.forCode(result.errorCode())));
                 }
             }
             results.values().stream().filter(error -> error != ErrorCode.NONE).findFirst().ifPresent(this::react);
-            listener.onAnswer(results);
+            listener.onResponse(results);
         }
 
         private void react(ErrorCode error) {

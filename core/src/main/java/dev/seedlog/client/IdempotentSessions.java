@@ -40,7 +40,7 @@ final class IdempotentSessions implements ProducerSessions {
         if (!asking && !retry.armed() && channel != null) {
             InitProducerIdRequest request = InitProducerIdRequest.builder().transactionalId(null).producerId(-1)
                     .producerEpoch((short) -1).transactionTimeoutMs(TRANSACTION_TIMEOUT_MS).build();
-            asking = channel.send(Api.INIT_PRODUCER_ID, request, new Answer());
+            asking = channel.send(Api.INIT_PRODUCER_ID, request, new Receiver());
         }
     }
 
@@ -61,7 +61,7 @@ final class IdempotentSessions implements ProducerSessions {
     }
 
     /** Handles the InitProducerId response. */
-    private final class Answer implements ResponseHandler {
+    private final class Receiver implements ResponseHandler {
         @Override
         public void onResponse(WireReader body, short version) {
             InitProducerIdResponse response = InitProducerIdResponse.read(body, version);

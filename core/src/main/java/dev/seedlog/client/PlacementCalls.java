@@ -75,7 +75,7 @@ public final class PlacementCalls {
                     var response = AlterReplicaLogDirsResponse.read(body, version);
                     for (AlterReplicaLogDirsResponse.AlterReplicaLogDirTopicResult topic : response.results()) {
                         for (AlterReplicaLogDirsResponse.AlterReplicaLogDirPartitionResult each : topic.partitions()) {
-                            return AdminCall.Answer.failed(each.errorCode(), null);
+                            return AdminCall.Response.failed(each.errorCode(), null);
                         }
                     }
                     throw nothing("AlterReplicaLogDirs", partition);
@@ -91,11 +91,11 @@ public final class PlacementCalls {
                 (body, version) -> {
                     var response = AlterPartitionReassignmentsResponse.read(body, version);
                     if (response.errorCode() != 0) {
-                        return AdminCall.Answer.failed(response.errorCode(), response.errorMessage());
+                        return AdminCall.Response.failed(response.errorCode(), response.errorMessage());
                     }
                     for (ReassignableTopicResponse topic : response.responses()) {
                         for (ReassignablePartitionResponse result : topic.partitions()) {
-                            return AdminCall.Answer.failed(result.errorCode(), result.errorMessage());
+                            return AdminCall.Response.failed(result.errorCode(), result.errorMessage());
                         }
                     }
                     throw nothing("AlterPartitionReassignments", partition);
@@ -110,7 +110,7 @@ public final class PlacementCalls {
                 (body, version) -> {
                     var response = ListPartitionReassignmentsResponse.read(body, version);
                     if (response.errorCode() != 0) {
-                        return AdminCall.Answer.failed(response.errorCode(), response.errorMessage());
+                        return AdminCall.Response.failed(response.errorCode(), response.errorMessage());
                     }
                     SortedMap<TopicPartition, Moving> moving = new TreeMap<>();
                     for (OngoingTopicReassignment topic : response.topics()) {
@@ -119,7 +119,7 @@ public final class PlacementCalls {
                                     new Moving(each.replicas(), each.addingReplicas(), each.removingReplicas()));
                         }
                     }
-                    return AdminCall.Answer.of(moving);
+                    return AdminCall.Response.of(moving);
                 });
     }
 
@@ -143,11 +143,11 @@ public final class PlacementCalls {
         return new SimpleCall<>(Api.ELECT_LEADERS, SimpleCall.ANY, version -> request, (body, version) -> {
             ElectLeadersResponse response = ElectLeadersResponse.read(body, version);
             if (response.errorCode() != 0) {
-                return AdminCall.Answer.failed(response.errorCode(), ErrorCode.forCode(response.errorCode()).name());
+                return AdminCall.Response.failed(response.errorCode(), ErrorCode.forCode(response.errorCode()).name());
             }
             for (ReplicaElectionResult topic : response.replicaElectionResults()) {
                 for (PartitionResult result : topic.partitionResult()) {
-                    return AdminCall.Answer.failed(result.errorCode(), result.errorMessage());
+                    return AdminCall.Response.failed(result.errorCode(), result.errorMessage());
                 }
             }
             throw nothing("ElectLeaders", partition);

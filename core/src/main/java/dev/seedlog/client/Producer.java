@@ -205,7 +205,7 @@ public final class Producer {
         batch.built(session, BufferSlice.of(builder.build().toByteArray()));
     }
 
-    private void answered(ProducerBatch batch, ClientChannel channel, PartitionProduceResponse response,
+    private void responded(ProducerBatch batch, ClientChannel channel, PartitionProduceResponse response,
                           List<NodeEndpoint> endpoints) {
         PartitionQueue queue = queues.get(batch.partition());
         if (queue == null || !queue.contains(batch)) {
@@ -219,11 +219,11 @@ public final class Producer {
             listener.onAcked(batch, channel, error == ErrorCode.NONE ? response.baseOffset() : -1);
         } else {
             queue.failed();
-            refused(queue, batch, error, response.currentLeader(), endpoints);
+            rejected(queue, batch, error, response.currentLeader(), endpoints);
         }
     }
 
-    private void refused(PartitionQueue queue, ProducerBatch batch, ErrorCode error, LeaderIdAndEpoch leader,
+    private void rejected(PartitionQueue queue, ProducerBatch batch, ErrorCode error, LeaderIdAndEpoch leader,
                          List<NodeEndpoint> endpoints) {
         switch (error) {
             case OUT_OF_ORDER_SEQUENCE_NUMBER, INVALID_PRODUCER_EPOCH, UNKNOWN_PRODUCER_ID -> {
@@ -269,7 +269,7 @@ public final class Producer {
         if (batch.mayBeAppended()) {
             listener.onUnknown(batch);
         } else {
-            listener.onRefused(batch, error);
+            listener.onRejected(batch, error);
         }
         if (settings.idempotent() && batch.built()) {
             // The batch's sequence numbers may be missing in the log.
@@ -311,7 +311,7 @@ public final class Producer {
                 if (batch.mayBeAppended()) {
                     listener.onUnknown(batch);
                 } else {
-                    listener.onRefused(batch, ErrorCode.OPERATION_NOT_ATTEMPTED);
+                    listener.onRejected(batch, ErrorCode.OPERATION_NOT_ATTEMPTED);
                 }
             }
         }
@@ -343,7 +343,7 @@ public final class Producer {
                 }
             }
             ProduceRequest request = request();
-            boolean taken = settings.acks() == 0 ? channel.sendUnanswered(Api.PRODUCE, request)
+            boolean taken = settings.acks() == 0 ? channel.sendWithoutResponse(Api.PRODUCE, request)
                     : channel.send(Api.PRODUCE, version, request, this);
             if (taken) {
                 for (ProducerBatch batch : batches) {
@@ -381,10 +381,10 @@ public final class Producer {
         public void onResponse(WireReader body, short version) {
             ProduceResponse response = ProduceResponse.read(body, version);
             for (ProducerBatch batch : List.copyOf(batches)) {
-                PartitionProduceResponse answer = find(response, batch);
-                if (answer != null && isLatest(batch)) {
+                PartitionProduceResponse result = find(response, batch);
+                if (result != null && isLatest(batch)) {
                     batches.remove(batch);
-                    answered(batch, channel, answer, response.nodeEndpoints());
+                    responded(batch, channel, result, response.nodeEndpoints());
                 }
             }
             // Partitions that the response does not contain have no result.
@@ -413,9 +413,9 @@ public final class Producer {
             for (TopicProduceResponse topic : response.responses()) {
                 boolean same = batch.topicId().isZero() ? batch.partition().topic().equals(topic.name())
                         : batch.topicId().equals(topic.topicId());
-                for (PartitionProduceResponse answer : topic.partitionResponses()) {
-                    if (same && answer.index() == batch.partition().partition()) {
-                        return answer;
+                for (PartitionProduceResponse result : topic.partitionResponses()) {
+                    if (same && result.index() == batch.partition().partition()) {
+                        return result;
                     }
                 }
             }

@@ -18,5 +18,5 @@ public interface ProducerListener {
     void onUnknown(ProducerBatch batch);
 
     /** The batch failed, and was certainly not appended. */
-    void onRefused(ProducerBatch batch, ErrorCode why);
+    void onRejected(ProducerBatch batch, ErrorCode why);
 }

@@ -56,14 +56,14 @@ public final class QuorumCalls {
         return new SimpleCall<>(Api.DESCRIBE_QUORUM, SimpleCall.ANY, version -> request, (body, version) -> {
             DescribeQuorumResponse response = DescribeQuorumResponse.read(body, version);
             if (response.errorCode() != 0) {
-                return AdminCall.Answer.failed(response.errorCode(), response.errorMessage());
+                return AdminCall.Response.failed(response.errorCode(), response.errorMessage());
             }
             if (response.topics().size() != 1 || response.topics().get(0).partitions().size() != 1) {
                 throw new WireFormatException("DescribeQuorumResponse", 0, "not exactly one partition");
             }
             DescribeQuorumResponse.PartitionData quorum = response.topics().get(0).partitions().get(0);
-            return quorum.errorCode() != 0 ? AdminCall.Answer.failed(quorum.errorCode(), quorum.errorMessage())
-                    : AdminCall.Answer.of(new Quorum(quorum.leaderId(), quorum.leaderEpoch(),
+            return quorum.errorCode() != 0 ? AdminCall.Response.failed(quorum.errorCode(), quorum.errorMessage())
+                    : AdminCall.Response.of(new Quorum(quorum.leaderId(), quorum.leaderEpoch(),
                             replicas(quorum.currentVoters()), replicas(quorum.observers())));
         });
     }
@@ -89,7 +89,7 @@ public final class QuorumCalls {
                         .host(address.host()).port(address.port()).build())).ackWhenCommitted(true).build();
         return new SimpleCall<>(Api.ADD_RAFT_VOTER, SimpleCall.ANY, version -> request, (body, version) -> {
             AddRaftVoterResponse response = AddRaftVoterResponse.read(body, version);
-            return AdminCall.Answer.failed(response.errorCode(), response.errorMessage());
+            return AdminCall.Response.failed(response.errorCode(), response.errorMessage());
         });
     }
 
@@ -98,7 +98,7 @@ public final class QuorumCalls {
                 .voterDirectoryId(directoryId).build();
         return new SimpleCall<>(Api.REMOVE_RAFT_VOTER, SimpleCall.ANY, version -> request, (body, version) -> {
             RemoveRaftVoterResponse response = RemoveRaftVoterResponse.read(body, version);
-            return AdminCall.Answer.failed(response.errorCode(), response.errorMessage());
+            return AdminCall.Response.failed(response.errorCode(), response.errorMessage());
         });
     }
 }

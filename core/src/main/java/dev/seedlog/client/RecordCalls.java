@@ -54,8 +54,8 @@ public final class RecordCalls {
                 (body, version) -> {
                     for (DeleteRecordsTopicResult about : DeleteRecordsResponse.read(body, version).topics()) {
                         for (DeleteRecordsPartitionResult result : about.partitions()) {
-                            return result.errorCode() == 0 ? AdminCall.Answer.of(result.lowWatermark())
-                                    : AdminCall.Answer.failed(result.errorCode(), null);
+                            return result.errorCode() == 0 ? AdminCall.Response.of(result.lowWatermark())
+                                    : AdminCall.Response.failed(result.errorCode(), null);
                         }
                     }
                     throw nothing("DeleteRecords", partition);
@@ -76,8 +76,8 @@ public final class RecordCalls {
                 (body, version) -> {
                     for (ListOffsetsTopicResponse about : ListOffsetsResponse.read(body, version).topics()) {
                         for (ListOffsetsPartitionResponse result : about.partitions()) {
-                            return result.errorCode() == 0 ? AdminCall.Answer.of(result.offset())
-                                    : AdminCall.Answer.failed(result.errorCode(), null);
+                            return result.errorCode() == 0 ? AdminCall.Response.of(result.offset())
+                                    : AdminCall.Response.failed(result.errorCode(), null);
                         }
                     }
                     throw nothing("ListOffsets", partition);
@@ -98,8 +98,8 @@ public final class RecordCalls {
                     for (var about : OffsetForLeaderEpochResponse.read(body, version).topics()) {
                         for (var end : about.partitions()) {
                             return end.errorCode() == 0
-                                    ? AdminCall.Answer.of(new EpochEnd(end.leaderEpoch(), end.endOffset()))
-                                    : AdminCall.Answer.failed(end.errorCode(), null);
+                                    ? AdminCall.Response.of(new EpochEnd(end.leaderEpoch(), end.endOffset()))
+                                    : AdminCall.Response.failed(end.errorCode(), null);
                         }
                     }
                     throw nothing("OffsetForLeaderEpoch", partition);

@@ -15,7 +15,7 @@ import java.util.function.IntFunction;
  * @param reader reads the response
  * @param more errors that are retriable besides those of {@link AdminCall}
  */
-public record SimpleCall<T>(Api api, AdminCall.Target target, IntFunction<WireMessage> requests, AnswerReader<T> reader,
+public record SimpleCall<T>(Api api, AdminCall.Target target, IntFunction<WireMessage> requests, ResponseReader<T> reader,
                      Set<ErrorCode> more) implements AdminCall<T> {
 
     /** Any broker. */
@@ -27,14 +27,14 @@ public record SimpleCall<T>(Api api, AdminCall.Target target, IntFunction<WireMe
      * @param <T> the type of the result
      */
     @FunctionalInterface
-    public interface AnswerReader<T> {
+    public interface ResponseReader<T> {
 
         /** Reads the result or the error. */
-        AdminCall.Answer<T> read(WireReader body, short version);
+        AdminCall.Response<T> read(WireReader body, short version);
     }
 
     /** A call with the errors of {@link AdminCall} only. */
-    public SimpleCall(Api api, AdminCall.Target target, IntFunction<WireMessage> requests, AnswerReader<T> reader) {
+    public SimpleCall(Api api, AdminCall.Target target, IntFunction<WireMessage> requests, ResponseReader<T> reader) {
         this(api, target, requests, reader, EnumSet.noneOf(ErrorCode.class));
     }
 
@@ -44,7 +44,7 @@ public record SimpleCall<T>(Api api, AdminCall.Target target, IntFunction<WireMe
     }
 
     @Override
-    public Answer<T> read(WireReader body, short version) {
+    public Response<T> read(WireReader body, short version) {
         return reader.read(body, version);
     }
 

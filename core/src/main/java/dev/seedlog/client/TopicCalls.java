@@ -45,8 +45,8 @@ public final class TopicCalls {
         return new SimpleCall<>(Api.CREATE_TOPICS, SimpleCall.ANY, version -> CreateTopicsRequest.builder()
                 .topics(List.of(created)).timeoutMs(TIMEOUT_MS).build(), (body, version) -> {
                     for (CreatableTopicResult result : CreateTopicsResponse.read(body, version).topics()) {
-                        return result.errorCode() == 0 ? AdminCall.Answer.of(result.topicId())
-                                : AdminCall.Answer.failed(result.errorCode(), result.errorMessage());
+                        return result.errorCode() == 0 ? AdminCall.Response.of(result.topicId())
+                                : AdminCall.Response.failed(result.errorCode(), result.errorMessage());
                     }
                     throw nothing("CreateTopics", topic);
                 });
@@ -69,7 +69,7 @@ public final class TopicCalls {
                     : request.topicNames(List.of(name)).build();
         }, (body, version) -> {
             for (DeletableTopicResult result : DeleteTopicsResponse.read(body, version).responses()) {
-                return AdminCall.Answer.failed(result.errorCode(), result.errorMessage());
+                return AdminCall.Response.failed(result.errorCode(), result.errorMessage());
             }
             throw nothing("DeleteTopics", deleted.toString());
         });
@@ -86,7 +86,7 @@ public final class TopicCalls {
         return new SimpleCall<>(Api.CREATE_PARTITIONS, SimpleCall.ANY, version -> CreatePartitionsRequest.builder()
                 .topics(List.of(grown)).timeoutMs(TIMEOUT_MS).build(), (body, version) -> {
                     for (CreatePartitionsTopicResult result : CreatePartitionsResponse.read(body, version).results()) {
-                        return AdminCall.Answer.failed(result.errorCode(), result.errorMessage());
+                        return AdminCall.Response.failed(result.errorCode(), result.errorMessage());
                     }
                     throw nothing("CreatePartitions", topic);
                 });

@@ -26,7 +26,7 @@ final class TransactionOffsets {
     private final SortedMap<TopicPartition, Long> pending = new TreeMap<>();
     private ConsumerGroupMetadata group;
     private CoordinatorLookup lookup;
-    private Answer awaited;
+    private Receiver awaited;
     /** Whether a request of this transaction got no response, because its connection was lost. */
     private boolean isUncertain;
 
@@ -37,7 +37,7 @@ final class TransactionOffsets {
         void advance();
 
         /** The group coordinator rejected the offsets. */
-        void onOffsetsRefused(ErrorCode why);
+        void onOffsetsRejected(ErrorCode why);
     }
 
     TransactionOffsets(ShardEnv env, ClusterClient cluster, TransactionRequests requests, long retryBackoffNanos,
@@ -77,10 +77,10 @@ final class TransactionOffsets {
             return;
         }
         short version = protocol.version(Api.TXN_OFFSET_COMMIT, channel);
-        Answer answer = new Answer(new TreeMap<>(pending));
+        Receiver response = new Receiver(new TreeMap<>(pending));
         if (channel.send(Api.TXN_OFFSET_COMMIT, version,
-                requests.commitOffsets(session, group, answer.sent, cluster.view(), version), answer)) {
-            awaited = answer;
+                requests.commitOffsets(session, group, response.sent, cluster.view(), version), response)) {
+            awaited = response;
         } else {
             retry.startIn(retryBackoffNanos);
         }
@@ -103,10 +103,10 @@ final class TransactionOffsets {
         }
     }
 
-    private void take(Answer answer, ErrorCode error) {
+    private void take(Receiver response, ErrorCode error) {
         switch (error) {
             case NONE -> {
-                pending.entrySet().removeAll(answer.sent.entrySet());
+                pending.entrySet().removeAll(response.sent.entrySet());
                 owner.advance();
                 return;
             }
@@ -114,7 +114,7 @@ final class TransactionOffsets {
             default -> {
                 if (!error.isRetriable()) {
                     clear();
-                    owner.onOffsetsRefused(error);
+                    owner.onOffsetsRejected(error);
                     return;
                 }
             }
@@ -130,17 +130,17 @@ final class TransactionOffsets {
         }
 
         @Override
-        public void onRefused(ErrorCode error) {
+        public void onRejected(ErrorCode error) {
             clear();
-            owner.onOffsetsRefused(error);
+            owner.onOffsetsRejected(error);
         }
     }
 
     /** Handles a TxnOffsetCommit response. Responses of earlier transactions are ignored. */
-    private final class Answer implements ResponseHandler {
+    private final class Receiver implements ResponseHandler {
         private final SortedMap<TopicPartition, Long> sent;
 
-        private Answer(SortedMap<TopicPartition, Long> sent) {
+        private Receiver(SortedMap<TopicPartition, Long> sent) {
             this.sent = sent;
         }
 

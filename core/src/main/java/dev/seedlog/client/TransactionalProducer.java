@@ -180,8 +180,8 @@ public final class TransactionalProducer {
     /** Sends AddPartitionsToTxn or AddOffsetsToTxn if protocol V1 requires it. */
     private boolean addMissing() {
         if (!missing.isEmpty()) {
-            PartitionsAdded answer = new PartitionsAdded(new TreeSet<>(missing));
-            ask(Api.ADD_PARTITIONS_TO_TXN, version -> requests.addPartitions(session, answer.partitions), answer);
+            PartitionsAdded response = new PartitionsAdded(new TreeSet<>(missing));
+            ask(Api.ADD_PARTITIONS_TO_TXN, version -> requests.addPartitions(session, response.partitions), response);
             return true;
         }
         if (offsets.pendingGroup() != null && !isGroupAdded()) {
@@ -201,13 +201,13 @@ public final class TransactionalProducer {
         }
     }
 
-    private void ask(Api api, Request request, Answer answer) {
+    private void ask(Api api, Request request, Receiver response) {
         ClientChannel channel = coordinator.channel();
         if (channel == null) {
             return;
         }
         short version = protocol.version(api, channel);
-        asking = channel.send(api, version, request.build(version), answer);
+        asking = channel.send(api, version, request.build(version), response);
         if (asking) {
             opened |= state != TransactionState.INITIALIZING;
         } else {
@@ -273,7 +273,7 @@ public final class TransactionalProducer {
         }
 
         @Override
-        public void onRefused(ErrorCode error) {
+        public void onRejected(ErrorCode error) {
             stop(error);
         }
     }
@@ -286,7 +286,7 @@ public final class TransactionalProducer {
         }
 
         @Override
-        public void onOffsetsRefused(ErrorCode why) {
+        public void onOffsetsRejected(ErrorCode why) {
             fail(why);
         }
     }
@@ -324,8 +324,8 @@ public final class TransactionalProducer {
         }
 
         @Override
-        public void onRefused(ProducerBatch batch, ErrorCode why) {
-            application.onRefused(batch, why);
+        public void onRejected(ProducerBatch batch, ErrorCode why) {
+            application.onRejected(batch, why);
             fail(why);
         }
     }
@@ -367,7 +367,7 @@ public final class TransactionalProducer {
     }
 
     /** Handles a response of the transaction coordinator. */
-    private abstract class Answer implements ResponseHandler {
+    private abstract class Receiver implements ResponseHandler {
 
         /** Decodes the response and returns its error. */
         abstract ErrorCode read(WireReader body, short version);
@@ -376,7 +376,7 @@ public final class TransactionalProducer {
         abstract void done();
 
         /** The request failed with an error that is not retriable. */
-        void refused(ErrorCode error) {
+        void rejected(ErrorCode error) {
             stop(error);
         }
 
@@ -395,7 +395,7 @@ public final class TransactionalProducer {
                 }
                 step.startIn(settings.retryBackoffNanos());
             } else {
-                refused(error);
+                rejected(error);
             }
             advance();
         }
@@ -411,7 +411,7 @@ public final class TransactionalProducer {
     }
 
     /** Handles an InitProducerId response. */
-    private final class Initialized extends Answer {
+    private final class Initialized extends Receiver {
         private ProducerSession next;
 
         @Override
@@ -430,9 +430,9 @@ public final class TransactionalProducer {
     }
 
     /** Handles errors of AddPartitionsToTxn and AddOffsetsToTxn. */
-    private abstract class Added extends Answer {
+    private abstract class Added extends Receiver {
         @Override
-        void refused(ErrorCode error) {
+        void rejected(ErrorCode error) {
             switch (error) {
                 case TRANSACTION_ABORTABLE, TOPIC_AUTHORIZATION_FAILED, GROUP_AUTHORIZATION_FAILED -> fail(error);
                 default -> stop(error);
@@ -490,7 +490,7 @@ public final class TransactionalProducer {
     }
 
     /** Handles an EndTxn response. With protocol V2 it contains the next session. */
-    private final class Ended extends Answer {
+    private final class Ended extends Receiver {
         private ProducerSession next;
 
         @Override
@@ -507,7 +507,7 @@ public final class TransactionalProducer {
         }
 
         @Override
-        void refused(ErrorCode error) {
+        void rejected(ErrorCode error) {
             boolean neverOpened = protocol == TransactionProtocol.V1 && added.isEmpty() && addedGroup == null;
             if (state == TransactionState.COMMITTING && error == ErrorCode.TRANSACTION_ABORTABLE) {
                 fail(error);

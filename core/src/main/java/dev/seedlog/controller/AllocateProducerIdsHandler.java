@@ -1,7 +1,7 @@
 package dev.seedlog.controller;
 
 import dev.seedlog.machine.Decision;
-import dev.seedlog.machine.RefusedException;
+import dev.seedlog.machine.RejectedException;
 import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.MetadataRecord;
 import dev.seedlog.wire.Api;
@@ -19,7 +19,7 @@ public final class AllocateProducerIdsHandler {
             new SimpleCall<>(Api.ALLOCATE_PRODUCER_IDS, AllocateProducerIdsRequest::read,
                     AllocateProducerIdsResponse::read,
                     (call, request) -> decide(call.controller().image(), request),
-                    refusal -> AllocateProducerIdsResponse.ofError(refusal.error()),
+                    rejection -> AllocateProducerIdsResponse.ofError(rejection.error()),
                     AllocateProducerIdsResponse::errorCode);
 
     /** The size of a block. */
@@ -33,7 +33,7 @@ public final class AllocateProducerIdsHandler {
         BrokerEpochs.require(image.cluster(), request.brokerId(), request.brokerEpoch());
         long first = Math.max(0, image.nextProducerId());
         if (first > Long.MAX_VALUE - BLOCK_SIZE) {
-            throw new RefusedException(ErrorCode.UNKNOWN_SERVER_ERROR, "All producer ids are allocated.");
+            throw new RejectedException(ErrorCode.UNKNOWN_SERVER_ERROR, "All producer ids are allocated.");
         }
         ProducerIdsRecord record = ProducerIdsRecord.builder().brokerId(request.brokerId())
                 .brokerEpoch(request.brokerEpoch()).nextProducerId(first + BLOCK_SIZE).build();

@@ -1,8 +1,8 @@
 package dev.seedlog.controller;
 
 import dev.seedlog.machine.Decision;
-import dev.seedlog.machine.Refusal;
-import dev.seedlog.machine.RefusedException;
+import dev.seedlog.machine.Rejection;
+import dev.seedlog.machine.RejectedException;
 import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.MetadataRecord;
 import dev.seedlog.metadata.QuotaEntity;
@@ -42,18 +42,18 @@ public final class AlterClientQuotasHandler {
     Decision<MetadataRecord, AlterClientQuotasResponse> decide(AlterClientQuotasRequest request) {
         Map<QuotaEntity, Integer> timesAsked = new TreeMap<>();
         request.entries().forEach(entry -> timesAsked.merge(entityOf(entry), 1, Integer::sum));
-        TreeSet<QuotaEntity> answered = new TreeSet<>();
+        TreeSet<QuotaEntity> responded = new TreeSet<>();
         List<AlterClientQuotasResponse.EntryData> results = new ArrayList<>();
         for (AlterClientQuotasRequest.EntryData entry : request.entries()) {
             QuotaEntity entity = entityOf(entry);
-            if (answered.add(entity)) {
+            if (responded.add(entity)) {
                 results.add(result(entry, timesAsked.get(entity) > 1
-                        ? new Refusal(ErrorCode.INVALID_REQUEST, "Duplicate entity: " + entity + ".")
-                        : alterOrRefuse(entity, entry.ops())));
+                        ? new Rejection(ErrorCode.INVALID_REQUEST, "Duplicate entity: " + entity + ".")
+                        : alterOrReject(entity, entry.ops())));
             }
         }
-        AlterClientQuotasResponse answer = AlterClientQuotasResponse.builder().entries(results).build();
-        return request.validateOnly() ? Decision.read(answer) : Decision.atomic(records, answer);
+        AlterClientQuotasResponse response = AlterClientQuotasResponse.builder().entries(results).build();
+        return request.validateOnly() ? Decision.read(response) : Decision.atomic(records, response);
     }
 
     /** If a type is there twice, the last name counts, as in Kafka. */
@@ -66,7 +66,7 @@ public final class AlterClientQuotasHandler {
         return new QuotaEntity(new ArrayList<>(byType.values()));
     }
 
-    private Refusal alterOrRefuse(QuotaEntity entity, List<OpData> operations) {
+    private Rejection alterOrReject(QuotaEntity entity, List<OpData> operations) {
         try {
             requireValid(entity);
             List<MetadataRecord> ofEntity = new ArrayList<>();
@@ -78,9 +78,9 @@ public final class AlterClientQuotasHandler {
                 alter(entity, operation, ofEntity);
             }
             records.addAll(ofEntity);
-            return Refusal.of(ErrorCode.NONE);
-        } catch (RefusedException e) {
-            return e.refusal();
+            return Rejection.of(ErrorCode.NONE);
+        } catch (RejectedException e) {
+            return e.rejection();
         }
     }
 
@@ -148,14 +148,14 @@ public final class AlterClientQuotasHandler {
         }
     }
 
-    private static RefusedException invalid(String message) {
-        return new RefusedException(ErrorCode.INVALID_REQUEST, message);
+    private static RejectedException invalid(String message) {
+        return new RejectedException(ErrorCode.INVALID_REQUEST, message);
     }
 
     private static AlterClientQuotasResponse.EntryData result(AlterClientQuotasRequest.EntryData entry,
-                                                              Refusal refusal) {
-        return AlterClientQuotasResponse.EntryData.builder().errorCode(refusal.error().code())
-                .errorMessage(refusal.message())
+                                                              Rejection rejection) {
+        return AlterClientQuotasResponse.EntryData.builder().errorCode(rejection.error().code())
+                .errorMessage(rejection.message())
                 .entity(entry.entity().stream().map(part -> AlterClientQuotasResponse.EntityData.builder()
                         .entityType(part.entityType()).entityName(part.entityName()).build()).toList())
                 .build();
@@ -174,11 +174,11 @@ public final class AlterClientQuotasHandler {
         }
 
         @Override
-        public AlterClientQuotasResponse refused(AlterClientQuotasRequest request, short version, Refusal refusal) {
+        public AlterClientQuotasResponse rejected(AlterClientQuotasRequest request, short version, Rejection rejection) {
             List<AlterClientQuotasResponse.EntryData> entries = new ArrayList<>();
             for (AlterClientQuotasRequest.EntryData entry : request.entries()) {
-                entries.add(AlterClientQuotasResponse.EntryData.builder().errorCode(refusal.error().code())
-                        .errorMessage(refusal.message())
+                entries.add(AlterClientQuotasResponse.EntryData.builder().errorCode(rejection.error().code())
+                        .errorMessage(rejection.message())
                         .entity(entry.entity().stream().map(part -> AlterClientQuotasResponse.EntityData.builder()
                                 .entityType(part.entityType()).entityName(part.entityName()).build()).toList())
                         .build());

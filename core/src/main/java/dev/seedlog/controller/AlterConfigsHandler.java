@@ -1,8 +1,8 @@
 package dev.seedlog.controller;
 
 import dev.seedlog.machine.Decision;
-import dev.seedlog.machine.Refusal;
-import dev.seedlog.machine.RefusedException;
+import dev.seedlog.machine.Rejection;
+import dev.seedlog.machine.RejectedException;
 import dev.seedlog.metadata.ConfigResource;
 import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.MetadataRecord;
@@ -42,7 +42,7 @@ public final class AlterConfigsHandler {
     private final ConfigSchema schema;
     private final RecordList records = new RecordList();
     private final Map<ConfigResource, Integer> timesAsked = new TreeMap<>();
-    private final Map<ConfigResource, Refusal> results = new TreeMap<>();
+    private final Map<ConfigResource, Rejection> results = new TreeMap<>();
 
     AlterConfigsHandler(MetadataImage image, ConfigSchema schema) {
         this.image = image;
@@ -60,13 +60,13 @@ public final class AlterConfigsHandler {
         }
         List<IncrementalAlterConfigsResponse.AlterConfigsResourceResponse> responses = new ArrayList<>();
         for (ConfigResource resource : asked) {
-            Refusal result = results.get(resource);
+            Rejection result = results.get(resource);
             responses.add(IncrementalAlterConfigsResponse.AlterConfigsResourceResponse.builder()
                     .resourceType(resource.type()).resourceName(resource.name())
                     .errorCode(result.error().code()).errorMessage(result.message()).build());
         }
-        IncrementalAlterConfigsResponse answer = IncrementalAlterConfigsResponse.builder().responses(responses).build();
-        return request.validateOnly() ? Decision.read(answer) : Decision.atomic(withClearedElr(), answer);
+        IncrementalAlterConfigsResponse response = IncrementalAlterConfigsResponse.builder().responses(responses).build();
+        return request.validateOnly() ? Decision.read(response) : Decision.atomic(withClearedElr(), response);
     }
 
     Decision<MetadataRecord, AlterConfigsResponse> decide(AlterConfigsRequest request) {
@@ -80,13 +80,13 @@ public final class AlterConfigsHandler {
         }
         List<AlterConfigsResponse.AlterConfigsResourceResponse> responses = new ArrayList<>();
         for (ConfigResource resource : asked) {
-            Refusal result = results.get(resource);
+            Rejection result = results.get(resource);
             responses.add(AlterConfigsResponse.AlterConfigsResourceResponse.builder()
                     .resourceType(resource.type()).resourceName(resource.name())
                     .errorCode(result.error().code()).errorMessage(result.message()).build());
         }
-        AlterConfigsResponse answer = AlterConfigsResponse.builder().responses(responses).build();
-        return request.validateOnly() ? Decision.read(answer) : Decision.atomic(withClearedElr(), answer);
+        AlterConfigsResponse response = AlterConfigsResponse.builder().responses(responses).build();
+        return request.validateOnly() ? Decision.read(response) : Decision.atomic(withClearedElr(), response);
     }
 
     /** The requested values of a resource; null deletes. */
@@ -104,7 +104,7 @@ public final class AlterConfigsHandler {
     private void alter(ConfigResource resource, Wanted wanted) {
         try {
             if (timesAsked.get(resource) > 1) {
-                throw new RefusedException(ErrorCode.INVALID_REQUEST, "Duplicate resource.");
+                throw new RejectedException(ErrorCode.INVALID_REQUEST, "Duplicate resource.");
             }
             requireAlterable(resource);
             Map<String, String> changes = wanted.changes();
@@ -119,13 +119,13 @@ public final class AlterConfigsHandler {
                 }
             });
             records.addAll(ofResource);
-            results.put(resource, Refusal.of(ErrorCode.NONE));
-        } catch (RefusedException e) {
-            if (e.refusal().error() == ErrorCode.POLICY_VIOLATION) {
+            results.put(resource, Rejection.of(ErrorCode.NONE));
+        } catch (RejectedException e) {
+            if (e.rejection().error() == ErrorCode.POLICY_VIOLATION) {
                 // The limit applies to the whole request, not to this resource.
                 throw e;
             }
-            results.put(resource, e.refusal());
+            results.put(resource, e.rejection());
         }
     }
 
@@ -133,24 +133,24 @@ public final class AlterConfigsHandler {
         switch (resource.type()) {
             case ConfigResource.TOPIC -> {
                 if (image.topics().topic(resource.name()) == null) {
-                    throw new RefusedException(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION,
+                    throw new RejectedException(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION,
                             "There is no topic '" + resource.name() + "'.");
                 }
             }
             case ConfigResource.BROKER -> requireNode(resource.name());
             case ConfigResource.GROUP -> {
                 if (resource.name().isEmpty()) {
-                    throw new RefusedException(ErrorCode.INVALID_REQUEST, "A group must be named.");
+                    throw new RejectedException(ErrorCode.INVALID_REQUEST, "A group must be named.");
                 }
             }
             case ConfigResource.CLIENT_METRICS -> {
                 if (resource.name().isEmpty()) {
-                    throw new RefusedException(ErrorCode.INVALID_REQUEST, "A subscription must be named.");
+                    throw new RejectedException(ErrorCode.INVALID_REQUEST, "A subscription must be named.");
                 }
             }
-            case ConfigResource.BROKER_LOGGER -> throw new RefusedException(ErrorCode.INVALID_REQUEST,
+            case ConfigResource.BROKER_LOGGER -> throw new RejectedException(ErrorCode.INVALID_REQUEST,
                     "Log levels are altered at their broker.");
-            default -> throw new RefusedException(ErrorCode.UNSUPPORTED_VERSION,
+            default -> throw new RejectedException(ErrorCode.UNSUPPORTED_VERSION,
                     "Unknown resource type " + resource.type() + ".");
         }
     }
@@ -163,13 +163,13 @@ public final class AlterConfigsHandler {
         try {
             id = Integer.parseInt(name);
         } catch (NumberFormatException e) {
-            throw new RefusedException(ErrorCode.INVALID_REQUEST, "Broker '" + name + "' is not a number.");
+            throw new RejectedException(ErrorCode.INVALID_REQUEST, "Broker '" + name + "' is not a number.");
         }
         if (id < 0) {
-            throw new RefusedException(ErrorCode.INVALID_REQUEST, "Broker " + name + " is negative.");
+            throw new RejectedException(ErrorCode.INVALID_REQUEST, "Broker " + name + " is negative.");
         }
         if (image.cluster().broker(id) == null && image.cluster().controllers().get(id) == null) {
-            throw new RefusedException(ErrorCode.BROKER_ID_NOT_REGISTERED, "There is no node " + id + ".");
+            throw new RejectedException(ErrorCode.BROKER_ID_NOT_REGISTERED, "There is no node " + id + ".");
         }
     }
 
@@ -178,15 +178,15 @@ public final class AlterConfigsHandler {
         for (AlterableConfig config : configs) {
             ConfigOperation operation = ConfigOperation.ofCode(config.configOperation());
             if (operation == null) {
-                throw new RefusedException(ErrorCode.INVALID_REQUEST,
+                throw new RejectedException(ErrorCode.INVALID_REQUEST,
                         "Unknown operation " + config.configOperation() + " for " + config.name() + ".");
             }
             if (operation != ConfigOperation.DELETE && config.value() == null) {
-                throw new RefusedException(ErrorCode.INVALID_REQUEST,
+                throw new RejectedException(ErrorCode.INVALID_REQUEST,
                         operation + " of " + config.name() + " needs a value.");
             }
             if (changes.containsKey(config.name())) {
-                throw new RefusedException(ErrorCode.INVALID_REQUEST, config.name() + " is there more than once.");
+                throw new RejectedException(ErrorCode.INVALID_REQUEST, config.name() + " is there more than once.");
             }
             changes.put(config.name(), changed(resource, config, operation));
         }
@@ -199,7 +199,7 @@ public final class AlterConfigsHandler {
             case DELETE -> null;
             case APPEND, SUBTRACT -> {
                 if (!schema.isList(resource.type(), config.name())) {
-                    throw new RefusedException(ErrorCode.INVALID_CONFIG,
+                    throw new RejectedException(ErrorCode.INVALID_CONFIG,
                             "Can't " + operation + " to " + config.name() + ": it is not a list.");
                 }
                 Set<String> parts = parts(resource, config.name());
@@ -239,7 +239,7 @@ public final class AlterConfigsHandler {
         }
         for (AlterConfigsRequest.AlterableConfig config : configs) {
             if (config.value() == null) {
-                throw new RefusedException(ErrorCode.INVALID_REQUEST, config.name() + " needs a value.");
+                throw new RejectedException(ErrorCode.INVALID_REQUEST, config.name() + " needs a value.");
             }
             changes.put(config.name(), config.value());
         }
@@ -267,11 +267,11 @@ public final class AlterConfigsHandler {
             return;
         }
         if (resource.name().isEmpty() && value == null) {
-            throw new RefusedException(ErrorCode.INVALID_CONFIG, MIN_IN_SYNC_REPLICAS
+            throw new RejectedException(ErrorCode.INVALID_CONFIG, MIN_IN_SYNC_REPLICAS
                     + " cannot be removed from the cluster while eligible leader replicas are enabled.");
         }
         if (!resource.name().isEmpty() && value != null) {
-            throw new RefusedException(ErrorCode.INVALID_CONFIG, MIN_IN_SYNC_REPLICAS
+            throw new RejectedException(ErrorCode.INVALID_CONFIG, MIN_IN_SYNC_REPLICAS
                     + " cannot be set for one broker while eligible leader replicas are enabled.");
         }
     }
@@ -303,12 +303,12 @@ public final class AlterConfigsHandler {
         }
 
         @Override
-        public AlterConfigsResponse refused(AlterConfigsRequest request, short version, Refusal refusal) {
+        public AlterConfigsResponse rejected(AlterConfigsRequest request, short version, Rejection rejection) {
             List<AlterConfigsResponse.AlterConfigsResourceResponse> responses = new ArrayList<>();
             for (AlterConfigsRequest.AlterConfigsResource resource : request.resources()) {
                 responses.add(AlterConfigsResponse.AlterConfigsResourceResponse.builder()
                         .resourceType(resource.resourceType()).resourceName(resource.resourceName())
-                        .errorCode(refusal.error().code()).errorMessage(refusal.message()).build());
+                        .errorCode(rejection.error().code()).errorMessage(rejection.message()).build());
             }
             return AlterConfigsResponse.builder().responses(responses).build();
         }
@@ -334,13 +334,13 @@ public final class AlterConfigsHandler {
         }
 
         @Override
-        public IncrementalAlterConfigsResponse refused(IncrementalAlterConfigsRequest request, short version,
-                                                       Refusal refusal) {
+        public IncrementalAlterConfigsResponse rejected(IncrementalAlterConfigsRequest request, short version,
+                                                       Rejection rejection) {
             List<IncrementalAlterConfigsResponse.AlterConfigsResourceResponse> responses = new ArrayList<>();
             for (IncrementalAlterConfigsRequest.AlterConfigsResource resource : request.resources()) {
                 responses.add(IncrementalAlterConfigsResponse.AlterConfigsResourceResponse.builder()
                         .resourceType(resource.resourceType()).resourceName(resource.resourceName())
-                        .errorCode(refusal.error().code()).errorMessage(refusal.message()).build());
+                        .errorCode(rejection.error().code()).errorMessage(rejection.message()).build());
             }
             return IncrementalAlterConfigsResponse.builder().responses(responses).build();
         }

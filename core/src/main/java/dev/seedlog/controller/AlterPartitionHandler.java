@@ -36,7 +36,7 @@ public final class AlterPartitionHandler {
                     (call, request) ->
                             new AlterPartitionHandler(call.controller().image(), call.controller().schema())
                                     .decide(request),
-                    refusal -> AlterPartitionResponse.ofError(refusal.error()),
+                    rejection -> AlterPartitionResponse.ofError(rejection.error()),
                     AlterPartitionResponse::errorCode);
 
     private static final long ANY_EPOCH = -1;
@@ -73,16 +73,16 @@ public final class AlterPartitionHandler {
         int id = asked.partitionIndex();
         TopicImage topic = image.topics().topic(topicId);
         if (topic == null) {
-            return refused(id, ErrorCode.UNKNOWN_TOPIC_ID);
+            return rejected(id, ErrorCode.UNKNOWN_TOPIC_ID);
         }
         PartitionImage partition = topic.partition(id);
         if (partition == null) {
-            return refused(id, ErrorCode.UNKNOWN_TOPIC_OR_PARTITION);
+            return rejected(id, ErrorCode.UNKNOWN_TOPIC_OR_PARTITION);
         }
         List<BrokerState> members = members(asked);
         ErrorCode problem = problem(broker, partition, asked, members);
         if (problem != ErrorCode.NONE) {
-            return refused(id, problem);
+            return rejected(id, problem);
         }
         if (members.isEmpty()) {
             return resign(broker, topic, id);
@@ -103,7 +103,7 @@ public final class AlterPartitionHandler {
         }
         if (after.leader() != broker) {
             // A reassignment is complete, and its leader no longer has a replica.
-            return refused(id, ErrorCode.NEW_LEADER_ELECTED);
+            return rejected(id, ErrorCode.NEW_LEADER_ELECTED);
         }
         return accepted(id, after);
     }
@@ -111,7 +111,7 @@ public final class AlterPartitionHandler {
     private PartitionData resign(int broker, TopicImage topic, int id) {
         MetadataRecord record = changes.resigned(topic, id, broker);
         if (record == null) {
-            return refused(id, ErrorCode.ELIGIBLE_LEADERS_NOT_AVAILABLE);
+            return rejected(id, ErrorCode.ELIGIBLE_LEADERS_NOT_AVAILABLE);
         }
         records.add(record);
         return accepted(id, topic.partition(id).changedBy((PartitionChangeRecord) record.value()));
@@ -183,7 +183,7 @@ public final class AlterPartitionHandler {
         return ids.contains(partition.leader());
     }
 
-    private static PartitionData refused(int partition, ErrorCode error) {
+    private static PartitionData rejected(int partition, ErrorCode error) {
         return PartitionData.builder().partitionIndex(partition).errorCode(error.code()).build();
     }
 }

@@ -1,8 +1,8 @@
 package dev.seedlog.controller;
 
 import dev.seedlog.machine.Decision;
-import dev.seedlog.machine.Refusal;
-import dev.seedlog.machine.RefusedException;
+import dev.seedlog.machine.Rejection;
+import dev.seedlog.machine.RejectedException;
 import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.MetadataRecord;
 import dev.seedlog.metadata.PartitionImage;
@@ -46,8 +46,8 @@ public final class AlterPartitionReassignmentsHandler {
                     ListPartitionReassignmentsResponse::read,
                     (call, request) -> new AlterPartitionReassignmentsHandler(call.controller().image(),
                             call.controller().schema()).list(request),
-                    refusal -> ListPartitionReassignmentsResponse.builder().errorCode(refusal.error().code())
-                            .errorMessage(refusal.message()).build(),
+                    rejection -> ListPartitionReassignmentsResponse.builder().errorCode(rejection.error().code())
+                            .errorMessage(rejection.message()).build(),
                     ListPartitionReassignmentsResponse::errorCode);
 
     private final MetadataImage image;
@@ -64,7 +64,7 @@ public final class AlterPartitionReassignmentsHandler {
         for (ReassignableTopic asked : request.topics()) {
             List<ReassignablePartitionResponse> partitions = new ArrayList<>();
             for (ReassignablePartition partition : asked.partitions()) {
-                Refusal result = reassign(asked.name(), partition, request.allowReplicationFactorChange());
+                Rejection result = reassign(asked.name(), partition, request.allowReplicationFactorChange());
                 partitions.add(ReassignablePartitionResponse.builder().partitionIndex(partition.partitionIndex())
                         .errorCode(result.error().code()).errorMessage(result.message()).build());
             }
@@ -74,12 +74,12 @@ public final class AlterPartitionReassignmentsHandler {
                 .allowReplicationFactorChange(request.allowReplicationFactorChange()).responses(topics).build());
     }
 
-    private Refusal reassign(String name, ReassignablePartition asked, boolean mayChangeFactor) {
+    private Rejection reassign(String name, ReassignablePartition asked, boolean mayChangeFactor) {
         try {
             TopicImage topic = image.topics().topic(name);
             PartitionImage partition = topic == null ? null : topic.partition(asked.partitionIndex());
             if (partition == null) {
-                throw new RefusedException(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION,
+                throw new RejectedException(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION,
                         "There is no partition " + name + "-" + asked.partitionIndex() + ".");
             }
             MetadataRecord record = asked.replicas() == null ? cancel(topic, partition, asked.partitionIndex())
@@ -87,13 +87,13 @@ public final class AlterPartitionReassignmentsHandler {
             if (record != null) {
                 records.add(record);
             }
-            return Refusal.of(ErrorCode.NONE);
-        } catch (RefusedException e) {
-            if (e.refusal().error() == ErrorCode.POLICY_VIOLATION) {
+            return Rejection.of(ErrorCode.NONE);
+        } catch (RejectedException e) {
+            if (e.rejection().error() == ErrorCode.POLICY_VIOLATION) {
                 // The limit applies to the whole request, not to this partition.
                 throw e;
             }
-            return e.refusal();
+            return e.rejection();
         }
     }
 
@@ -102,7 +102,7 @@ public final class AlterPartitionReassignmentsHandler {
         NewPartitions.requireValid(image.cluster(), asked.replicas(), 0);
         int factor = without(partition.replicas(), partition.assignment().removing()).size();
         if (!mayChangeFactor && asked.replicas().size() != factor) {
-            throw new RefusedException(ErrorCode.INVALID_REPLICATION_FACTOR, "The replication factor would change from "
+            throw new RejectedException(ErrorCode.INVALID_REPLICATION_FACTOR, "The replication factor would change from "
                     + factor + " to " + asked.replicas().size() + ".");
         }
         List<Integer> removing = sorted(without(partition.replicas(), asked.replicas()));
@@ -121,7 +121,7 @@ public final class AlterPartitionReassignmentsHandler {
     private MetadataRecord cancel(TopicImage topic, PartitionImage partition, int id) {
         List<Integer> adding = partition.assignment().adding();
         if (!isMoving(partition)) {
-            throw new RefusedException(ErrorCode.NO_REASSIGNMENT_IN_PROGRESS, "No reassignment is in progress.");
+            throw new RejectedException(ErrorCode.NO_REASSIGNMENT_IN_PROGRESS, "No reassignment is in progress.");
         }
         List<Integer> replicas = without(partition.replicas(), adding);
         List<Integer> isr = without(partition.isr(), adding);
@@ -130,7 +130,7 @@ public final class AlterPartitionReassignmentsHandler {
         IntPredicate mayLead = changes.inOnlineDirectory(partition, image.cluster()::isActive);
         if (isr.isEmpty() && eligible.stream().noneMatch(mayLead::test)) {
             if (!unclean || replicas.isEmpty()) {
-                throw new RefusedException(ErrorCode.INVALID_REPLICA_ASSIGNMENT, "The reassignment of " + topic.name()
+                throw new RejectedException(ErrorCode.INVALID_REPLICA_ASSIGNMENT, "The reassignment of " + topic.name()
                         + "-" + id + " cannot be cancelled without an unclean leader election.");
             }
             isr = eligible.isEmpty() ? List.of(replicas.get(0)) : isr;
@@ -206,21 +206,21 @@ public final class AlterPartitionReassignmentsHandler {
         }
 
         @Override
-        public AlterPartitionReassignmentsResponse refused(AlterPartitionReassignmentsRequest request, short version,
-                                                           Refusal refusal) {
+        public AlterPartitionReassignmentsResponse rejected(AlterPartitionReassignmentsRequest request, short version,
+                                                           Rejection rejection) {
             List<ReassignableTopicResponse> topics = new ArrayList<>();
             for (ReassignableTopic topic : request.topics()) {
                 List<ReassignablePartitionResponse> partitions = new ArrayList<>();
                 for (ReassignablePartition partition : topic.partitions()) {
                     partitions.add(ReassignablePartitionResponse.builder()
-                            .partitionIndex(partition.partitionIndex()).errorCode(refusal.error().code())
-                            .errorMessage(refusal.message()).build());
+                            .partitionIndex(partition.partitionIndex()).errorCode(rejection.error().code())
+                            .errorMessage(rejection.message()).build());
                 }
                 topics.add(ReassignableTopicResponse.builder().name(topic.name())
                         .partitions(partitions).build());
             }
-            return AlterPartitionReassignmentsResponse.builder().errorCode(refusal.error().code())
-                    .errorMessage(refusal.message()).responses(topics).build();
+            return AlterPartitionReassignmentsResponse.builder().errorCode(rejection.error().code())
+                    .errorMessage(rejection.message()).responses(topics).build();
         }
 
         @Override

@@ -2,7 +2,7 @@ package dev.seedlog.controller;
 
 import dev.seedlog.base.BufferSlice;
 import dev.seedlog.machine.Decision;
-import dev.seedlog.machine.Refusal;
+import dev.seedlog.machine.Rejection;
 import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.MetadataRecord;
 import dev.seedlog.metadata.ScramUser;
@@ -37,11 +37,11 @@ public final class AlterUserScramCredentialsHandler {
     public static final ControllerCall<AlterUserScramCredentialsRequest, AlterUserScramCredentialsResponse> CALL =
             new Call();
 
-    private static final Refusal DONE = new Refusal(ErrorCode.NONE, null);
+    private static final Rejection DONE = new Rejection(ErrorCode.NONE, null);
 
     private final MetadataImage image;
     private final Map<ScramUser, WireMessage> changes = new LinkedHashMap<>();
-    private final Map<String, Refusal> results = new LinkedHashMap<>();
+    private final Map<String, Rejection> results = new LinkedHashMap<>();
 
     AlterUserScramCredentialsHandler(MetadataImage image) {
         this.image = image;
@@ -50,9 +50,9 @@ public final class AlterUserScramCredentialsHandler {
     Decision<MetadataRecord, AlterUserScramCredentialsResponse> decide(AlterUserScramCredentialsRequest request) {
         for (ScramCredentialDeletion deletion : request.deletions()) {
             ScramUser user = new ScramUser(deletion.mechanism(), deletion.name());
-            Refusal problem = problem(user);
+            Rejection problem = problem(user);
             if (problem == DONE && !image.security().scram().containsKey(user)) {
-                problem = new Refusal(ErrorCode.RESOURCE_NOT_FOUND,
+                problem = new Rejection(ErrorCode.RESOURCE_NOT_FOUND,
                         "Attempt to delete a user credential that does not exist");
             }
             change(user, problem, RemoveUserScramCredentialRecord.builder().name(deletion.name())
@@ -60,7 +60,7 @@ public final class AlterUserScramCredentialsHandler {
         }
         for (ScramCredentialUpsertion upsertion : request.upsertions()) {
             ScramUser user = new ScramUser(upsertion.mechanism(), upsertion.name());
-            Refusal problem = problem(user);
+            Rejection problem = problem(user);
             if (problem == DONE) {
                 problem = problem(upsertion);
             }
@@ -75,9 +75,9 @@ public final class AlterUserScramCredentialsHandler {
         return Decision.atomic(records.list(), AlterUserScramCredentialsResponse.builder().results(results()).build());
     }
 
-    private void change(ScramUser user, Refusal problem, WireMessage record) {
+    private void change(ScramUser user, Rejection problem, WireMessage record) {
         if (changes.containsKey(user)) {
-            results.put(user.name(), new Refusal(ErrorCode.DUPLICATE_RESOURCE,
+            results.put(user.name(), new Rejection(ErrorCode.DUPLICATE_RESOURCE,
                     "A user credential cannot be altered twice in the same request"));
             return;
         }
@@ -87,25 +87,25 @@ public final class AlterUserScramCredentialsHandler {
         }
     }
 
-    private Refusal problem(ScramUser user) {
+    private Rejection problem(ScramUser user) {
         if (user.name().isEmpty()) {
-            return new Refusal(ErrorCode.UNACCEPTABLE_CREDENTIAL, "Username must not be empty");
+            return new Rejection(ErrorCode.UNACCEPTABLE_CREDENTIAL, "Username must not be empty");
         }
         if (ScramHash.forId(user.mechanism()) == null) {
-            return new Refusal(ErrorCode.UNSUPPORTED_SASL_MECHANISM, "Unknown SCRAM mechanism");
+            return new Rejection(ErrorCode.UNSUPPORTED_SASL_MECHANISM, "Unknown SCRAM mechanism");
         }
         if (!image.metadataVersion().hasScram()) {
-            return new Refusal(ErrorCode.UNSUPPORTED_VERSION, "The current metadata.version does not support SCRAM");
+            return new Rejection(ErrorCode.UNSUPPORTED_VERSION, "The current metadata.version does not support SCRAM");
         }
         return DONE;
     }
 
-    private static Refusal problem(ScramCredentialUpsertion upsertion) {
-        if (upsertion.iterations() < ScramHash.LEAST_ITERATIONS) {
-            return new Refusal(ErrorCode.UNACCEPTABLE_CREDENTIAL, "Too few iterations");
+    private static Rejection problem(ScramCredentialUpsertion upsertion) {
+        if (upsertion.iterations() < ScramHash.MIN_ITERATIONS) {
+            return new Rejection(ErrorCode.UNACCEPTABLE_CREDENTIAL, "Too few iterations");
         }
-        if (upsertion.iterations() > ScramHash.MOST_ITERATIONS) {
-            return new Refusal(ErrorCode.UNACCEPTABLE_CREDENTIAL, "Too many iterations");
+        if (upsertion.iterations() > ScramHash.MAX_ITERATIONS) {
+            return new Rejection(ErrorCode.UNACCEPTABLE_CREDENTIAL, "Too many iterations");
         }
         return DONE;
     }
@@ -149,14 +149,14 @@ public final class AlterUserScramCredentialsHandler {
         }
 
         @Override
-        public AlterUserScramCredentialsResponse refused(AlterUserScramCredentialsRequest request, short version,
-                                                         Refusal refusal) {
+        public AlterUserScramCredentialsResponse rejected(AlterUserScramCredentialsRequest request, short version,
+                                                         Rejection rejection) {
             Set<String> users = new LinkedHashSet<>();
             request.deletions().forEach(deletion -> users.add(deletion.name()));
             request.upsertions().forEach(upsertion -> users.add(upsertion.name()));
             List<AlterUserScramCredentialsResult> results = new ArrayList<>();
             users.forEach(user -> results.add(AlterUserScramCredentialsResult.builder().user(user)
-                    .errorCode(refusal.error().code()).errorMessage(refusal.message()).build()));
+                    .errorCode(rejection.error().code()).errorMessage(rejection.message()).build()));
             return AlterUserScramCredentialsResponse.builder().results(results).build();
         }
 

@@ -2,7 +2,7 @@ package dev.seedlog.controller;
 
 import dev.seedlog.base.Uuid;
 import dev.seedlog.machine.Decision;
-import dev.seedlog.machine.RefusedException;
+import dev.seedlog.machine.RejectedException;
 import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.MetadataRecord;
 import dev.seedlog.metadata.PartitionImage;
@@ -33,7 +33,7 @@ public final class AssignReplicasToDirsHandler {
                     (call, request) -> new AssignReplicasToDirsHandler(call.controller().image(),
                             call.controller().schema(), call.controller().sessions(), call.at().nowNanos())
                             .decide(request),
-                    refusal -> AssignReplicasToDirsResponse.ofError(refusal.error()),
+                    rejection -> AssignReplicasToDirsResponse.ofError(rejection.error()),
                     AssignReplicasToDirsResponse::errorCode);
 
     private final MetadataImage image;
@@ -51,7 +51,7 @@ public final class AssignReplicasToDirsHandler {
 
     Decision<MetadataRecord, AssignReplicasToDirsResponse> decide(AssignReplicasToDirsRequest request) {
         if (!image.metadataVersion().hasDirectories()) {
-            throw new RefusedException(ErrorCode.UNSUPPORTED_VERSION,
+            throw new RejectedException(ErrorCode.UNSUPPORTED_VERSION,
                     "The cluster's metadata.version has no directories.");
         }
         BrokerEpochs.require(image.cluster(), request.brokerId(), request.brokerEpoch());

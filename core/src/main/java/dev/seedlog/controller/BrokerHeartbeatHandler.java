@@ -29,7 +29,7 @@ public final class BrokerHeartbeatHandler {
                     (call, request) -> new BrokerHeartbeatHandler(call.controller().image(),
                             call.controller().schema(), call.controller().sessions())
                             .decide(request, call.controller().registrationOffset(request.brokerId()), call.at()),
-                    refusal -> BrokerHeartbeatResponse.ofError(refusal.error()),
+                    rejection -> BrokerHeartbeatResponse.ofError(rejection.error()),
                     BrokerHeartbeatResponse::errorCode);
 
     private static final int FENCE = 1;
@@ -81,13 +81,13 @@ public final class BrokerHeartbeatHandler {
         if (!records.isEmpty()) {
             session.changedBefore(at.nextOffset() + records.size());
         }
-        BrokerHeartbeatResponse answer = BrokerHeartbeatResponse.builder()
+        BrokerHeartbeatResponse response = BrokerHeartbeatResponse.builder()
                 .isCaughtUp(caughtUp)
                 .isFenced(next == BrokerState.FENCED || next == BrokerState.SHUTDOWN_NOW)
                 .shouldShutDown(next == BrokerState.SHUTDOWN_NOW)
                 .build();
         boolean settled = records.isEmpty() && session.isSettled(at.highWatermark());
-        return settled ? Decision.immediate(answer) : Decision.splittable(records, answer);
+        return settled ? Decision.immediate(response) : Decision.splittable(records, response);
     }
 
     /**

@@ -3,7 +3,7 @@ package dev.seedlog.controller;
 import dev.seedlog.base.Uuid;
 import dev.seedlog.machine.Decision;
 import dev.seedlog.machine.DecisionPoint;
-import dev.seedlog.machine.RefusedException;
+import dev.seedlog.machine.RejectedException;
 import dev.seedlog.metadata.BrokerImage;
 import dev.seedlog.metadata.DirectoryEpochs;
 import dev.seedlog.metadata.DirectoryHistory;
@@ -38,7 +38,7 @@ public final class BrokerRegistrationHandler {
                     (call, request) -> new BrokerRegistrationHandler(call.controller().image(),
                             call.controller().settings(), call.controller().schema(), call.controller().sessions())
                             .decide(request, call.at()),
-                    refusal -> BrokerRegistrationResponse.ofError(refusal.error()),
+                    rejection -> BrokerRegistrationResponse.ofError(rejection.error()),
                     BrokerRegistrationResponse::errorCode);
 
     private static final short FIRST_METADATA_VERSION = 1;
@@ -58,18 +58,18 @@ public final class BrokerRegistrationHandler {
 
     Decision<MetadataRecord, BrokerRegistrationResponse> decide(BrokerRegistrationRequest request, DecisionPoint at) {
         if (!settings.clusterId().equals(request.clusterId())) {
-            throw new RefusedException(ErrorCode.INCONSISTENT_CLUSTER_ID, "The broker belongs to cluster "
+            throw new RejectedException(ErrorCode.INCONSISTENT_CLUSTER_ID, "The broker belongs to cluster "
                     + request.clusterId() + ", this is " + settings.clusterId() + ".");
         }
         BrokerImage existing = image.cluster().broker(request.brokerId());
         boolean sameProcess = existing != null && existing.incarnationId().equals(request.incarnationId());
         if (existing != null && !sameProcess && sessions.isAlive(existing, at.nowNanos())
                 && !hasItsDirectories(request, existing)) {
-            throw new RefusedException(ErrorCode.DUPLICATE_BROKER_REGISTRATION,
+            throw new RejectedException(ErrorCode.DUPLICATE_BROKER_REGISTRATION,
                     "Another broker is registered with id " + request.brokerId() + ", and alive.");
         }
         if (request.isMigratingZkBroker()) {
-            throw new RefusedException(ErrorCode.BROKER_ID_NOT_REGISTERED,
+            throw new RejectedException(ErrorCode.BROKER_ID_NOT_REGISTERED,
                     "Brokers that migrate from ZooKeeper cannot register.");
         }
         requireDirectories(request);
@@ -117,7 +117,7 @@ public final class BrokerRegistrationHandler {
             return false;
         }
         if (existing.epoch() != request.previousBrokerEpoch()) {
-            throw new RefusedException(ErrorCode.STALE_BROKER_EPOCH, "Broker " + request.brokerId()
+            throw new RejectedException(ErrorCode.STALE_BROKER_EPOCH, "Broker " + request.brokerId()
                     + " was registered with epoch " + existing.epoch() + " since it had epoch "
                     + request.previousBrokerEpoch() + ".");
         }
@@ -145,23 +145,23 @@ public final class BrokerRegistrationHandler {
             return;
         }
         if (request.logDirs().isEmpty()) {
-            throw new RefusedException(ErrorCode.INVALID_REGISTRATION, "The broker has no log directory.");
+            throw new RejectedException(ErrorCode.INVALID_REGISTRATION, "The broker has no log directory.");
         }
         TreeSet<Uuid> seen = new TreeSet<>();
         for (Uuid directory : request.logDirs()) {
             if (DirectoryIds.isReserved(directory)) {
-                throw new RefusedException(ErrorCode.INVALID_REGISTRATION,
+                throw new RejectedException(ErrorCode.INVALID_REGISTRATION,
                         "Directory id " + directory + " is reserved.");
             }
             if (!seen.add(directory)) {
-                throw new RefusedException(ErrorCode.INVALID_REGISTRATION,
+                throw new RejectedException(ErrorCode.INVALID_REGISTRATION,
                         "Directory id " + directory + " is there more than once.");
             }
         }
         for (BrokerImage broker : image.cluster().brokers().values()) {
             for (Uuid directory : broker.logDirs()) {
                 if (broker.id() != request.brokerId() && seen.contains(directory)) {
-                    throw new RefusedException(ErrorCode.INVALID_REGISTRATION,
+                    throw new RejectedException(ErrorCode.INVALID_REGISTRATION,
                             "Directory " + directory + " is registered by broker " + broker.id() + ".");
                 }
             }
@@ -201,7 +201,7 @@ public final class BrokerRegistrationHandler {
             finalized = FIRST_METADATA_VERSION;
         }
         if (!range.contains(finalized)) {
-            throw new RefusedException(ErrorCode.UNSUPPORTED_VERSION, "Broker " + broker + " supports " + feature + " "
+            throw new RejectedException(ErrorCode.UNSUPPORTED_VERSION, "Broker " + broker + " supports " + feature + " "
                     + range + ", but the cluster has finalized " + finalized + ".");
         }
     }
@@ -211,7 +211,7 @@ public final class BrokerRegistrationHandler {
         TreeSet<String> names = new TreeSet<>();
         for (BrokerRegistrationRequest.Listener listener : request.listeners()) {
             if (!names.add(listener.name())) {
-                throw new RefusedException(ErrorCode.INVALID_REGISTRATION,
+                throw new RejectedException(ErrorCode.INVALID_REGISTRATION,
                         "Listener " + listener.name() + " is there more than once.");
             }
             endpoints.add(BrokerEndpoint.builder().name(listener.name()).host(listener.host()).port(listener.port())

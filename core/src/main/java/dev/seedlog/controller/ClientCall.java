@@ -1,7 +1,7 @@
 package dev.seedlog.controller;
 
 import dev.seedlog.machine.Decision;
-import dev.seedlog.machine.Refusal;
+import dev.seedlog.machine.Rejection;
 import dev.seedlog.metadata.MetadataRecord;
 import dev.seedlog.request.RequestContext;
 import dev.seedlog.wire.WireMessage;
@@ -35,8 +35,8 @@ public final class ClientCall<Q extends WireMessage, A extends WireMessage> exte
     }
 
     @Override
-    public A refused(Q request, short version, Refusal refusal) {
-        return call.refused(request, version, refusal);
+    public A rejected(Q request, short version, Rejection rejection) {
+        return call.rejected(request, version, rejection);
     }
 
     @Override

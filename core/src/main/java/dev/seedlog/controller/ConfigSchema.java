@@ -15,7 +15,7 @@ public interface ConfigSchema {
      * @param resource a topic, broker, group or client metrics subscription
      * @param after the new values
      * @param before the current values
-     * @throws dev.seedlog.machine.RefusedException if a key or a value is invalid
+     * @throws dev.seedlog.machine.RejectedException if a key or a value is invalid
      */
     void validate(ConfigResource resource, TreePMap<String, String> after, TreePMap<String, String> before);
 

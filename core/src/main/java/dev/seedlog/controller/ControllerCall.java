@@ -1,7 +1,7 @@
 package dev.seedlog.controller;
 
 import dev.seedlog.machine.Decision;
-import dev.seedlog.machine.Refusal;
+import dev.seedlog.machine.Rejection;
 import dev.seedlog.metadata.MetadataRecord;
 import dev.seedlog.request.RequestContext;
 import dev.seedlog.request.RequestReader;
@@ -53,16 +53,16 @@ public abstract class ControllerCall<Q extends WireMessage, A extends WireMessag
     /**
      * Decides a request on the active controller without changing its state.
      *
-     * @throws dev.seedlog.machine.RefusedException if the whole request is rejected
+     * @throws dev.seedlog.machine.RejectedException if the whole request is rejected
      */
     protected abstract Decision<MetadataRecord, A> decide(CallContext call, Q request);
 
     /** The response for a request that was rejected. */
-    public abstract A refused(Q request, short version, Refusal refusal);
+    public abstract A rejected(Q request, short version, Rejection rejection);
 
     /** The response for a request that failed. */
     public final A failed(Q request, short version, ErrorCode error) {
-        return refused(request, version, new Refusal(error, error.message()));
+        return rejected(request, version, new Rejection(error, error.message()));
     }
 
     /** The error code in a response; if each part has its own, the first one. */

@@ -2,7 +2,7 @@ package dev.seedlog.controller;
 
 import dev.seedlog.env.RandomSource;
 import dev.seedlog.machine.Decision;
-import dev.seedlog.machine.Refusal;
+import dev.seedlog.machine.Rejection;
 import dev.seedlog.metadata.AclFilter;
 import dev.seedlog.metadata.AclResource;
 import dev.seedlog.metadata.AclsImage;
@@ -52,8 +52,8 @@ public final class CreateAclsHandler {
                         .patternType(wanted.resourcePatternType()).principal(wanted.principal()).host(wanted.host())
                         .operation(wanted.operation()).permissionType(wanted.permissionType()).build());
             }
-            Refusal result = problem == null ? Refusal.of(ErrorCode.NONE)
-                    : new Refusal(ErrorCode.INVALID_REQUEST, problem);
+            Rejection result = problem == null ? Rejection.of(ErrorCode.NONE)
+                    : new Rejection(ErrorCode.INVALID_REQUEST, problem);
             results.add(AclCreationResult.builder().errorCode(result.error().code()).errorMessage(result.message())
                     .build());
         }
@@ -105,10 +105,10 @@ public final class CreateAclsHandler {
         }
 
         @Override
-        public CreateAclsResponse refused(CreateAclsRequest request, short version, Refusal refusal) {
+        public CreateAclsResponse rejected(CreateAclsRequest request, short version, Rejection rejection) {
             return CreateAclsResponse.builder().results(Collections.nCopies(request.creations().size(),
-                    AclCreationResult.builder().errorCode(refusal.error().code())
-                            .errorMessage(refusal.message()).build())).build();
+                    AclCreationResult.builder().errorCode(rejection.error().code())
+                            .errorMessage(rejection.message()).build())).build();
         }
 
         @Override

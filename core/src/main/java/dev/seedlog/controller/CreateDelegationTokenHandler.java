@@ -3,8 +3,8 @@ package dev.seedlog.controller;
 import dev.seedlog.base.BufferSlice;
 import dev.seedlog.env.RandomSource;
 import dev.seedlog.machine.Decision;
-import dev.seedlog.machine.Refusal;
-import dev.seedlog.machine.RefusedException;
+import dev.seedlog.machine.Rejection;
+import dev.seedlog.machine.RejectedException;
 import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.MetadataRecord;
 import dev.seedlog.wire.Api;
@@ -33,7 +33,7 @@ public final class CreateDelegationTokenHandler {
                     (call, request) -> new CreateDelegationTokenHandler(call.controller().image(),
                             call.controller().delegationTokens(), call.controller().random())
                             .decide(request, call.version(), call.user(), call.at().epochMillis()),
-                    refusal -> CreateDelegationTokenResponse.builder().errorCode(refusal.error().code())
+                    rejection -> CreateDelegationTokenResponse.builder().errorCode(rejection.error().code())
                             .issueTimestampMs(NO_TIME).expiryTimestampMs(NO_TIME).maxTimestampMs(NO_TIME).build(),
                     CreateDelegationTokenResponse::errorCode);
 
@@ -56,7 +56,7 @@ public final class CreateDelegationTokenHandler {
         String ownerType = isForClient ? USER : request.ownerPrincipalType();
         String owner = isForClient ? client : request.ownerPrincipalName();
         if (ownerType == null) {
-            throw new RefusedException(Refusal.of(ErrorCode.INVALID_PRINCIPAL_TYPE));
+            throw new RejectedException(Rejection.of(ErrorCode.INVALID_PRINCIPAL_TYPE));
         }
         long longestMs = tokens.settings().maxLifetimeMs();
         long maxTimestamp = DelegationTokens.after(nowMillis,
@@ -79,7 +79,7 @@ public final class CreateDelegationTokenHandler {
         List<String> renewers = new ArrayList<>(request.renewers().size());
         for (CreatableRenewers renewer : request.renewers()) {
             if (!renewer.principalType().equals(USER)) {
-                throw new RefusedException(Refusal.of(ErrorCode.INVALID_PRINCIPAL_TYPE));
+                throw new RejectedException(Rejection.of(ErrorCode.INVALID_PRINCIPAL_TYPE));
             }
             renewers.add(USER + ":" + renewer.principalName());
         }

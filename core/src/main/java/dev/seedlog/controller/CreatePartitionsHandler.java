@@ -2,8 +2,8 @@ package dev.seedlog.controller;
 
 import dev.seedlog.env.RandomSource;
 import dev.seedlog.machine.Decision;
-import dev.seedlog.machine.Refusal;
-import dev.seedlog.machine.RefusedException;
+import dev.seedlog.machine.Rejection;
+import dev.seedlog.machine.RejectedException;
 import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.MetadataRecord;
 import dev.seedlog.metadata.ReplicaAssignment;
@@ -50,41 +50,41 @@ public final class CreatePartitionsHandler {
         }
         List<CreatePartitionsTopicResult> results = new ArrayList<>();
         for (String name : duplicates) {
-            results.add(result(name, new Refusal(ErrorCode.INVALID_REQUEST, "Duplicate topic name.")));
+            results.add(result(name, new Rejection(ErrorCode.INVALID_REQUEST, "Duplicate topic name.")));
         }
         for (CreatePartitionsTopic topic : request.topics()) {
             if (!duplicates.contains(topic.name())) {
-                results.add(growOrRefuse(topic));
+                results.add(growOrReject(topic));
             }
         }
-        CreatePartitionsResponse answer = CreatePartitionsResponse.builder().results(results).build();
-        return request.validateOnly() ? Decision.read(answer) : Decision.atomic(records.list(), answer);
+        CreatePartitionsResponse response = CreatePartitionsResponse.builder().results(results).build();
+        return request.validateOnly() ? Decision.read(response) : Decision.atomic(records.list(), response);
     }
 
-    private CreatePartitionsTopicResult growOrRefuse(CreatePartitionsTopic topic) {
+    private CreatePartitionsTopicResult growOrReject(CreatePartitionsTopic topic) {
         try {
             records.addAll(grow(topic));
-            return result(topic.name(), Refusal.of(ErrorCode.NONE));
-        } catch (RefusedException e) {
-            if (e.refusal().error() == ErrorCode.POLICY_VIOLATION) {
+            return result(topic.name(), Rejection.of(ErrorCode.NONE));
+        } catch (RejectedException e) {
+            if (e.rejection().error() == ErrorCode.POLICY_VIOLATION) {
                 // The limit applies to the whole request, not to this topic.
                 throw e;
             }
-            return result(topic.name(), e.refusal());
+            return result(topic.name(), e.rejection());
         }
     }
 
     private RecordList grow(CreatePartitionsTopic asked) {
         TopicImage topic = image.topics().topic(asked.name());
         if (topic == null) {
-            throw new RefusedException(Refusal.of(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION));
+            throw new RejectedException(Rejection.of(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION));
         }
         int before = topic.partitionCount();
         if (asked.count() == before) {
-            throw new RefusedException(ErrorCode.INVALID_PARTITIONS, "Topic already has " + before + " partition(s).");
+            throw new RejectedException(ErrorCode.INVALID_PARTITIONS, "Topic already has " + before + " partition(s).");
         }
         if (asked.count() < before) {
-            throw new RefusedException(ErrorCode.INVALID_PARTITIONS, "Topic " + topic.name() + " has " + before
+            throw new RejectedException(ErrorCode.INVALID_PARTITIONS, "Topic " + topic.name() + " has " + before
                     + " partition(s), so " + asked.count() + " would not be more.");
         }
         records.reserve(asked.count() - before);
@@ -109,7 +109,7 @@ public final class CreatePartitionsHandler {
     private List<IntList> assigned(TopicImage topic, CreatePartitionsTopic asked) {
         int more = asked.count() - topic.partitionCount();
         if (asked.assignments().size() != more) {
-            throw new RefusedException(ErrorCode.INVALID_REPLICA_ASSIGNMENT,
+            throw new RejectedException(ErrorCode.INVALID_REPLICA_ASSIGNMENT,
                     more + " partition(s) are to be added, but " + asked.assignments().size() + " are assigned.");
         }
         List<IntList> placed = new ArrayList<>();
@@ -126,9 +126,9 @@ public final class CreatePartitionsHandler {
         return assignment.replicas().size() - assignment.removing().size();
     }
 
-    private static CreatePartitionsTopicResult result(String name, Refusal refusal) {
-        return CreatePartitionsTopicResult.builder().name(name).errorCode(refusal.error().code())
-                .errorMessage(refusal.message()).build();
+    private static CreatePartitionsTopicResult result(String name, Rejection rejection) {
+        return CreatePartitionsTopicResult.builder().name(name).errorCode(rejection.error().code())
+                .errorMessage(rejection.message()).build();
     }
 
     private static final class Call
@@ -147,11 +147,11 @@ public final class CreatePartitionsHandler {
         }
 
         @Override
-        public CreatePartitionsResponse refused(CreatePartitionsRequest request, short version, Refusal refusal) {
+        public CreatePartitionsResponse rejected(CreatePartitionsRequest request, short version, Rejection rejection) {
             List<CreatePartitionsTopicResult> results = new ArrayList<>();
             for (CreatePartitionsTopic topic : request.topics()) {
                 results.add(CreatePartitionsTopicResult.builder().name(topic.name())
-                        .errorCode(refusal.error().code()).errorMessage(refusal.message()).build());
+                        .errorCode(rejection.error().code()).errorMessage(rejection.message()).build());
             }
             return CreatePartitionsResponse.builder().results(results).build();
         }

@@ -3,8 +3,8 @@ package dev.seedlog.controller;
 import dev.seedlog.base.Uuid;
 import dev.seedlog.env.RandomSource;
 import dev.seedlog.machine.Decision;
-import dev.seedlog.machine.Refusal;
-import dev.seedlog.machine.RefusedException;
+import dev.seedlog.machine.Rejection;
+import dev.seedlog.machine.RejectedException;
 import dev.seedlog.metadata.ConfigResource;
 import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.MetadataRecord;
@@ -68,17 +68,17 @@ public final class CreateTopicsHandler {
         List<CreatableTopicResult> results = new ArrayList<>();
         for (CreatableTopic topic : request.topics()) {
             if (!duplicates.contains(topic.name())) {
-                results.add(createOrRefuse(topic));
+                results.add(createOrReject(topic));
             }
         }
         for (String name : duplicates) {
-            results.add(refused(name, new Refusal(ErrorCode.INVALID_REQUEST, "Duplicate topic name.")));
+            results.add(rejected(name, new Rejection(ErrorCode.INVALID_REQUEST, "Duplicate topic name.")));
         }
-        CreateTopicsResponse answer = CreateTopicsResponse.builder().topics(results).build();
-        return request.validateOnly() ? Decision.read(answer) : Decision.atomic(records.list(), answer);
+        CreateTopicsResponse response = CreateTopicsResponse.builder().topics(results).build();
+        return request.validateOnly() ? Decision.read(response) : Decision.atomic(records.list(), response);
     }
 
-    private CreatableTopicResult createOrRefuse(CreatableTopic topic) {
+    private CreatableTopicResult createOrReject(CreatableTopic topic) {
         try {
             requireNewName(topic.name());
             TreePMap<String, String> configs = configs(topic);
@@ -86,29 +86,29 @@ public final class CreateTopicsHandler {
                     topic.assignments().isEmpty() ? placed(topic) : assigned(topic);
             quota.record(partitions.size());
             return create(topic.name(), configs, partitions);
-        } catch (RefusedException e) {
-            if (e.refusal().error() == ErrorCode.POLICY_VIOLATION) {
+        } catch (RejectedException e) {
+            if (e.rejection().error() == ErrorCode.POLICY_VIOLATION) {
                 // The limit applies to the whole request, not to this topic.
                 throw e;
             }
-            return refused(topic.name(), e.refusal());
+            return rejected(topic.name(), e.rejection());
         }
     }
 
     private void requireNewName(String name) {
         if (name.equals(TopicNames.CLUSTER_METADATA)) {
-            throw new RefusedException(ErrorCode.INVALID_REQUEST, "Topic " + name + " cannot be created.");
+            throw new RejectedException(ErrorCode.INVALID_REQUEST, "Topic " + name + " cannot be created.");
         }
         if (image.topics().topic(name) != null) {
-            throw new RefusedException(ErrorCode.TOPIC_ALREADY_EXISTS, "Topic '" + name + "' already exists.");
+            throw new RejectedException(ErrorCode.TOPIC_ALREADY_EXISTS, "Topic '" + name + "' already exists.");
         }
         String problem = TopicNames.problem(name);
         if (problem != null) {
-            throw new RefusedException(ErrorCode.INVALID_TOPIC_EXCEPTION, problem);
+            throw new RejectedException(ErrorCode.INVALID_TOPIC_EXCEPTION, problem);
         }
         String colliding = TopicNames.colliding(image.topics(), name);
         if (colliding != null) {
-            throw new RefusedException(ErrorCode.INVALID_TOPIC_EXCEPTION,
+            throw new RejectedException(ErrorCode.INVALID_TOPIC_EXCEPTION,
                     "Topic '" + name + "' collides with existing topic: " + colliding);
         }
     }
@@ -124,7 +124,7 @@ public final class CreateTopicsHandler {
             }
         }
         if (!withoutValue.isEmpty()) {
-            throw new RefusedException(ErrorCode.INVALID_CONFIG,
+            throw new RejectedException(ErrorCode.INVALID_CONFIG,
                     "Topic configs without a value: " + String.join(",", withoutValue));
         }
         schema.validate(ConfigResource.topic(topic.name()), configs, TreePMap.empty());
@@ -133,11 +133,11 @@ public final class CreateTopicsHandler {
 
     private Map<Integer, PartitionImage> placed(CreatableTopic topic) {
         if (topic.replicationFactor() < BY_DEFAULT || topic.replicationFactor() == 0) {
-            throw new RefusedException(ErrorCode.INVALID_REPLICATION_FACTOR, "Replication factor "
+            throw new RejectedException(ErrorCode.INVALID_REPLICATION_FACTOR, "Replication factor "
                     + topic.replicationFactor() + " must be larger than 0, or -1 for the default.");
         }
         if (topic.numPartitions() < BY_DEFAULT || topic.numPartitions() == 0) {
-            throw new RefusedException(ErrorCode.INVALID_PARTITIONS, "The number of partitions, "
+            throw new RejectedException(ErrorCode.INVALID_PARTITIONS, "The number of partitions, "
                     + topic.numPartitions() + ", must be larger than 0, or -1 for the default.");
         }
         int count = topic.numPartitions() == BY_DEFAULT ? settings.defaultPartitions() : topic.numPartitions();
@@ -155,11 +155,11 @@ public final class CreateTopicsHandler {
 
     private Map<Integer, PartitionImage> assigned(CreatableTopic topic) {
         if (topic.replicationFactor() != BY_DEFAULT) {
-            throw new RefusedException(ErrorCode.INVALID_REQUEST,
+            throw new RejectedException(ErrorCode.INVALID_REQUEST,
                     "With a manual partition assignment the replication factor must be -1.");
         }
         if (topic.numPartitions() != BY_DEFAULT) {
-            throw new RefusedException(ErrorCode.INVALID_REQUEST,
+            throw new RejectedException(ErrorCode.INVALID_REQUEST,
                     "With a manual partition assignment the number of partitions must be -1.");
         }
         records.reserve(topic.assignments().size());
@@ -168,7 +168,7 @@ public final class CreateTopicsHandler {
         for (CreatableReplicaAssignment assignment : topic.assignments()) {
             int id = assignment.partitionIndex();
             if (partitions.containsKey(id)) {
-                throw new RefusedException(ErrorCode.INVALID_REPLICA_ASSIGNMENT,
+                throw new RejectedException(ErrorCode.INVALID_REPLICA_ASSIGNMENT,
                         "Partition " + id + " has more than one manual assignment.");
             }
             NewPartitions.requireValid(image.cluster(), assignment.brokerIds(), factor);
@@ -178,7 +178,7 @@ public final class CreateTopicsHandler {
         }
         for (int id = 0; id < partitions.size(); id++) {
             if (!partitions.containsKey(id)) {
-                throw new RefusedException(ErrorCode.INVALID_REPLICA_ASSIGNMENT,
+                throw new RejectedException(ErrorCode.INVALID_REPLICA_ASSIGNMENT,
                         "The manual assignment must have partitions from 0 on without a gap, but has no " + id + ".");
             }
         }
@@ -212,9 +212,9 @@ public final class CreateTopicsHandler {
         return id;
     }
 
-    private static CreatableTopicResult refused(String name, Refusal refusal) {
-        return CreatableTopicResult.builder().name(name).errorCode(refusal.error().code())
-                .errorMessage(refusal.message()).build();
+    private static CreatableTopicResult rejected(String name, Rejection rejection) {
+        return CreatableTopicResult.builder().name(name).errorCode(rejection.error().code())
+                .errorMessage(rejection.message()).build();
     }
 
     private static final class Call extends ControllerCall<CreateTopicsRequest, CreateTopicsResponse> {
@@ -231,11 +231,11 @@ public final class CreateTopicsHandler {
         }
 
         @Override
-        public CreateTopicsResponse refused(CreateTopicsRequest request, short version, Refusal refusal) {
+        public CreateTopicsResponse rejected(CreateTopicsRequest request, short version, Rejection rejection) {
             Map<String, CreatableTopicResult> byName = new LinkedHashMap<>();
             for (CreatableTopic topic : request.topics()) {
                 byName.put(topic.name(), CreatableTopicResult.builder().name(topic.name())
-                        .errorCode(refusal.error().code()).errorMessage(refusal.message()).build());
+                        .errorCode(rejection.error().code()).errorMessage(rejection.message()).build());
             }
             return CreateTopicsResponse.builder().topics(new ArrayList<>(byName.values())).build();
         }

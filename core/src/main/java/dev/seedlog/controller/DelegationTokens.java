@@ -3,8 +3,8 @@ package dev.seedlog.controller;
 import dev.seedlog.machine.Decision;
 import dev.seedlog.machine.DecisionBuilder;
 import dev.seedlog.machine.DecisionPoint;
-import dev.seedlog.machine.Refusal;
-import dev.seedlog.machine.RefusedException;
+import dev.seedlog.machine.Rejection;
+import dev.seedlog.machine.RejectedException;
 import dev.seedlog.machine.ReplicatedMachine;
 import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.MetadataRecord;
@@ -52,7 +52,7 @@ final class DelegationTokens {
                 return token;
             }
         }
-        throw new RefusedException(Refusal.of(ErrorCode.DELEGATION_TOKEN_NOT_FOUND));
+        throw new RejectedException(Rejection.of(ErrorCode.DELEGATION_TOKEN_NOT_FOUND));
     }
 
     /** Rejects the request of a client that neither owns nor may renew a token. */
@@ -68,7 +68,7 @@ final class DelegationTokens {
 
     private static void require(boolean met, ErrorCode error) {
         if (!met) {
-            throw new RefusedException(Refusal.of(error));
+            throw new RejectedException(Rejection.of(error));
         }
     }
 

@@ -2,7 +2,7 @@ package dev.seedlog.controller;
 
 import dev.seedlog.base.Uuid;
 import dev.seedlog.machine.Decision;
-import dev.seedlog.machine.Refusal;
+import dev.seedlog.machine.Rejection;
 import dev.seedlog.metadata.AclFilter;
 import dev.seedlog.metadata.AclsImage;
 import dev.seedlog.metadata.MetadataRecord;
@@ -77,10 +77,10 @@ public final class DeleteAclsHandler {
         }
 
         @Override
-        public DeleteAclsResponse refused(DeleteAclsRequest request, short version, Refusal refusal) {
+        public DeleteAclsResponse rejected(DeleteAclsRequest request, short version, Rejection rejection) {
             return DeleteAclsResponse.builder().filterResults(Collections.nCopies(request.filters().size(),
-                    DeleteAclsFilterResult.builder().errorCode(refusal.error().code())
-                            .errorMessage(refusal.message()).build())).build();
+                    DeleteAclsFilterResult.builder().errorCode(rejection.error().code())
+                            .errorMessage(rejection.message()).build())).build();
         }
 
         @Override

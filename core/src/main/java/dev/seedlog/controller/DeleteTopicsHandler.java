@@ -2,8 +2,8 @@ package dev.seedlog.controller;
 
 import dev.seedlog.base.Uuid;
 import dev.seedlog.machine.Decision;
-import dev.seedlog.machine.Refusal;
-import dev.seedlog.machine.RefusedException;
+import dev.seedlog.machine.Rejection;
+import dev.seedlog.machine.RejectedException;
 import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.MetadataRecord;
 import dev.seedlog.metadata.TopicImage;
@@ -52,7 +52,7 @@ public final class DeleteTopicsHandler {
     /** Decides on a request of this version. */
     Decision<MetadataRecord, DeleteTopicsResponse> decide(DeleteTopicsRequest request, short version) {
         if (!settings.deleteTopicEnable()) {
-            throw new RefusedException(version < 3 ? ErrorCode.INVALID_REQUEST : ErrorCode.TOPIC_DELETION_DISABLED,
+            throw new RejectedException(version < 3 ? ErrorCode.INVALID_REQUEST : ErrorCode.TOPIC_DELETION_DISABLED,
                     "Topic deletion is disabled.");
         }
         List<DeleteTopicState> asked = new ArrayList<>(request.topics());
@@ -126,8 +126,8 @@ public final class DeleteTopicsHandler {
     private void remove(TopicImage topic) {
         try {
             quota.record(topic.partitionCount());
-        } catch (RefusedException e) {
-            add(topic.name(), topic.id(), e.refusal().error(), e.refusal().message());
+        } catch (RejectedException e) {
+            add(topic.name(), topic.id(), e.rejection().error(), e.rejection().message());
             return;
         }
         records.add(RemoveTopicRecord.builder().topicId(topic.id()).build());
@@ -154,11 +154,11 @@ public final class DeleteTopicsHandler {
         }
 
         @Override
-        public DeleteTopicsResponse refused(DeleteTopicsRequest request, short version, Refusal refusal) {
+        public DeleteTopicsResponse rejected(DeleteTopicsRequest request, short version, Rejection rejection) {
             List<DeletableTopicResult> results = new ArrayList<>();
             for (DeleteTopicState topic : byState(request, version).topics()) {
                 results.add(DeletableTopicResult.builder().name(topic.name())
-                        .topicId(topic.topicId()).errorCode(refusal.error().code()).errorMessage(refusal.message())
+                        .topicId(topic.topicId()).errorCode(rejection.error().code()).errorMessage(rejection.message())
                         .build());
             }
             return DeleteTopicsResponse.builder().responses(results).build();

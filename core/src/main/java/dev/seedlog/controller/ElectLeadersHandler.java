@@ -1,8 +1,8 @@
 package dev.seedlog.controller;
 
 import dev.seedlog.machine.Decision;
-import dev.seedlog.machine.Refusal;
-import dev.seedlog.machine.RefusedException;
+import dev.seedlog.machine.Rejection;
+import dev.seedlog.machine.RejectedException;
 import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.MetadataRecord;
 import dev.seedlog.metadata.PartitionImage;
@@ -40,7 +40,7 @@ public final class ElectLeadersHandler {
     Decision<MetadataRecord, ElectLeadersResponse> decide(ElectLeadersRequest request) {
         byte type = request.electionType();
         if (type != PREFERRED && type != UNCLEAN) {
-            throw new RefusedException(ErrorCode.INVALID_REQUEST, "Unknown election type " + type);
+            throw new RejectedException(ErrorCode.INVALID_REQUEST, "Unknown election type " + type);
         }
         List<ReplicaElectionResult> results = new ArrayList<>();
         if (request.topicPartitions() == null) {
@@ -114,20 +114,20 @@ public final class ElectLeadersHandler {
         }
 
         @Override
-        public ElectLeadersResponse refused(ElectLeadersRequest request, short version, Refusal refusal) {
+        public ElectLeadersResponse rejected(ElectLeadersRequest request, short version, Rejection rejection) {
             List<ReplicaElectionResult> results = new ArrayList<>();
             if (request.topicPartitions() != null) {
                 for (TopicPartitions topic : request.topicPartitions()) {
                     List<PartitionResult> partitions = new ArrayList<>();
                     for (int partition : topic.partitions()) {
                         partitions.add(PartitionResult.builder().partitionId(partition)
-                                .errorCode(refusal.error().code()).errorMessage(refusal.message()).build());
+                                .errorCode(rejection.error().code()).errorMessage(rejection.message()).build());
                     }
                     results.add(ReplicaElectionResult.builder().topic(topic.topic())
                             .partitionResult(partitions).build());
                 }
             }
-            return ElectLeadersResponse.builder().errorCode(version == 0 ? 0 : refusal.error().code())
+            return ElectLeadersResponse.builder().errorCode(version == 0 ? 0 : rejection.error().code())
                     .replicaElectionResults(results).build();
         }
 

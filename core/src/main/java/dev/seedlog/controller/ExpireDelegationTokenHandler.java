@@ -28,7 +28,7 @@ public final class ExpireDelegationTokenHandler {
                     (call, request) -> new ExpireDelegationTokenHandler(call.controller().image(),
                             call.controller().delegationTokens())
                             .decide(request, "User:" + call.user(), call.at().epochMillis()),
-                    refusal -> ExpireDelegationTokenResponse.builder().errorCode(refusal.error().code())
+                    rejection -> ExpireDelegationTokenResponse.builder().errorCode(rejection.error().code())
                             .expiryTimestampMs(NO_TIME).build(),
                     ExpireDelegationTokenResponse::errorCode);
 

@@ -47,7 +47,7 @@ public final class MetadataBudget {
     /**
      * Admits the records of a decision. A record that shrinks an account makes no room for another one.
      *
-     * @throws dev.seedlog.machine.RefusedException if an account would grow beyond its limit
+     * @throws dev.seedlog.machine.RejectedException if an account would grow beyond its limit
      */
     void admit(MetadataImage image, MetadataUsage usage, List<MetadataRecord> records) {
         if (createsOnlyInternalTopics(records)) {

@@ -2,7 +2,7 @@ package dev.seedlog.controller;
 
 import dev.seedlog.base.TokenBucket;
 import dev.seedlog.machine.Decision;
-import dev.seedlog.machine.RefusedException;
+import dev.seedlog.machine.RejectedException;
 import dev.seedlog.metadata.MetadataRecord;
 import dev.seedlog.metric.RecentRate;
 import dev.seedlog.wire.ErrorCode;
@@ -36,12 +36,12 @@ final class MutationQuota {
     /**
      * Rejects a change before costly work for it. Changes are accepted as long as nothing is owed, whatever their size.
      *
-     * @throws RefusedException if the client is above its rate
+     * @throws RejectedException if the client is above its rate
      */
     void requireWithinRate() {
         if (bucket != null && strict && owedNanos() > 0) {
             exceeded = true;
-            throw new RefusedException(ErrorCode.THROTTLING_QUOTA_EXCEEDED,
+            throw new RejectedException(ErrorCode.THROTTLING_QUOTA_EXCEEDED,
                     "The client creates and deletes partitions faster than its quota allows.");
         }
     }
@@ -49,7 +49,7 @@ final class MutationQuota {
     /**
      * Counts created or deleted partitions.
      *
-     * @throws RefusedException if the client is above its rate
+     * @throws RejectedException if the client is above its rate
      */
     void record(int count) {
         if (bucket != null) {
@@ -71,8 +71,8 @@ final class MutationQuota {
         });
         int throttleMs = strict && !exceeded ? 0 : TokenBucket.toMillis(owedNanos());
         return new Decision<>(decision.kind(), decision.records(), changes, decision.commitActions(),
-                decision.deferredAnswers(), decision.isDeferred(),
-                (A) decision.answer().withThrottleTimeMs(throttleMs));
+                decision.deferredResponses(), decision.isDeferred(),
+                (A) decision.response().withThrottleTimeMs(throttleMs));
     }
 
     private long owedNanos() {

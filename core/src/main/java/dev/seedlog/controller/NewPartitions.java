@@ -1,7 +1,7 @@
 package dev.seedlog.controller;
 
 import dev.seedlog.base.Uuid;
-import dev.seedlog.machine.RefusedException;
+import dev.seedlog.machine.RejectedException;
 import dev.seedlog.metadata.BrokerImage;
 import dev.seedlog.metadata.ClusterImage;
 import dev.seedlog.metadata.DirectoryIds;
@@ -36,7 +36,7 @@ final class NewPartitions {
             directories.add(directory(image, broker));
         }
         if (live == 0) {
-            throw new RefusedException(ifNoneLive, "All brokers of partition " + partitionId + ", " + replicas
+            throw new RejectedException(ifNoneLive, "All brokers of partition " + partitionId + ", " + replicas
                     + ", are fenced or in controlled shutdown.");
         }
         IntList liveReplicas = IntList.of(Arrays.copyOf(isr, live));
@@ -56,7 +56,7 @@ final class NewPartitions {
      * Validates a manual assignment.
      *
      * @param replicationFactor the number of replicas of the other partitions; 0 for the first partition
-     * @throws RefusedException with INVALID_REPLICA_ASSIGNMENT
+     * @throws RejectedException with INVALID_REPLICA_ASSIGNMENT
      */
     static void requireValid(ClusterImage cluster, IntList brokers, int replicationFactor) {
         if (brokers.isEmpty()) {
@@ -78,7 +78,7 @@ final class NewPartitions {
         }
     }
 
-    private static RefusedException invalid(String message) {
-        return new RefusedException(ErrorCode.INVALID_REPLICA_ASSIGNMENT, message);
+    private static RejectedException invalid(String message) {
+        return new RejectedException(ErrorCode.INVALID_REPLICA_ASSIGNMENT, message);
     }
 }

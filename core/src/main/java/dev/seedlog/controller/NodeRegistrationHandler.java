@@ -1,7 +1,7 @@
 package dev.seedlog.controller;
 
 import dev.seedlog.machine.Decision;
-import dev.seedlog.machine.RefusedException;
+import dev.seedlog.machine.RejectedException;
 import dev.seedlog.metadata.BrokerImage;
 import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.MetadataRecord;
@@ -26,16 +26,16 @@ public final class NodeRegistrationHandler {
             new SimpleCall<>(Api.CONTROLLER_REGISTRATION, ControllerRegistrationRequest::read,
                     ControllerRegistrationResponse::read,
                     (call, request) -> register(call.controller().image(), request),
-                    refusal -> ControllerRegistrationResponse.builder().errorCode(refusal.error().code())
-                            .errorMessage(refusal.message()).build(),
+                    rejection -> ControllerRegistrationResponse.builder().errorCode(rejection.error().code())
+                            .errorMessage(rejection.message()).build(),
                     ControllerRegistrationResponse::errorCode);
     /** UnregisterBroker as nodes send it to the active controller. */
     public static final ControllerCall<UnregisterBrokerRequest, UnregisterBrokerResponse> UNREGISTER_CALL =
             new SimpleCall<>(Api.UNREGISTER_BROKER, UnregisterBrokerRequest::read, UnregisterBrokerResponse::read,
                     (call, request) ->
                             unregister(call.controller().image(), call.controller().schema(), request),
-                    refusal -> UnregisterBrokerResponse.builder().errorCode(refusal.error().code())
-                            .errorMessage(refusal.message()).build(),
+                    rejection -> UnregisterBrokerResponse.builder().errorCode(rejection.error().code())
+                            .errorMessage(rejection.message()).build(),
                     UnregisterBrokerResponse::errorCode);
 
     private NodeRegistrationHandler() {
@@ -44,7 +44,7 @@ public final class NodeRegistrationHandler {
     static Decision<MetadataRecord, ControllerRegistrationResponse> register(MetadataImage image,
                                                                             ControllerRegistrationRequest request) {
         if (!image.metadataVersion().hasControllerRegistration()) {
-            throw new RefusedException(ErrorCode.UNSUPPORTED_VERSION,
+            throw new RejectedException(ErrorCode.UNSUPPORTED_VERSION,
                     "Controllers do not register at metadata version " + image.metadataVersion() + ".");
         }
         List<ControllerEndpoint> endpoints = new ArrayList<>();
@@ -68,7 +68,7 @@ public final class NodeRegistrationHandler {
                                                                         UnregisterBrokerRequest request) {
         BrokerImage broker = image.cluster().broker(request.brokerId());
         if (broker == null) {
-            throw new RefusedException(ErrorCode.BROKER_ID_NOT_REGISTERED,
+            throw new RejectedException(ErrorCode.BROKER_ID_NOT_REGISTERED,
                     "Broker " + request.brokerId() + " is not registered.");
         }
         RecordList records = new RecordList();

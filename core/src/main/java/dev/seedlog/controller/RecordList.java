@@ -1,6 +1,6 @@
 package dev.seedlog.controller;
 
-import dev.seedlog.machine.RefusedException;
+import dev.seedlog.machine.RejectedException;
 import dev.seedlog.metadata.MetadataRecord;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.WireMessage;
@@ -32,7 +32,7 @@ final class RecordList {
     /** Rejects the request if {@code more} further records would exceed the limit. */
     void reserve(int more) {
         if (more > MAX_RECORDS - records.size()) {
-            throw new RefusedException(ErrorCode.POLICY_VIOLATION, "The request needs more than " + MAX_RECORDS
+            throw new RejectedException(ErrorCode.POLICY_VIOLATION, "The request needs more than " + MAX_RECORDS
                     + " metadata records, which is more than one operation may write.");
         }
     }

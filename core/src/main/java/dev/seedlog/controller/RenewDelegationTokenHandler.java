@@ -23,7 +23,7 @@ public final class RenewDelegationTokenHandler {
                     (call, request) -> new RenewDelegationTokenHandler(call.controller().image(),
                             call.controller().delegationTokens())
                             .decide(request, "User:" + call.user(), call.at().epochMillis()),
-                    refusal -> RenewDelegationTokenResponse.builder().errorCode(refusal.error().code())
+                    rejection -> RenewDelegationTokenResponse.builder().errorCode(rejection.error().code())
                             .expiryTimestampMs(NO_TIME).build(),
                     RenewDelegationTokenResponse::errorCode);
 

@@ -1,7 +1,7 @@
 package dev.seedlog.controller;
 
 import dev.seedlog.env.RandomSource;
-import dev.seedlog.machine.RefusedException;
+import dev.seedlog.machine.RejectedException;
 import dev.seedlog.metadata.ClusterImage;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.IntList;
@@ -55,7 +55,7 @@ final class ReplicaPlacer {
      * Places partitions.
      *
      * @return the brokers of each partition, leader first
-     * @throws RefusedException with INVALID_REPLICATION_FACTOR if there are not enough brokers
+     * @throws RejectedException with INVALID_REPLICATION_FACTOR if there are not enough brokers
      */
     static List<IntList> place(ClusterImage cluster, int partitions, int replicationFactor, RandomSource random) {
         ReplicaPlacer placer = new ReplicaPlacer(random, UsableBroker.of(cluster));
@@ -70,15 +70,15 @@ final class ReplicaPlacer {
 
     private void requireEnoughBrokers(int replicationFactor) {
         if (replicationFactor <= 0) {
-            throw new RefusedException(ErrorCode.INVALID_REPLICATION_FACTOR,
+            throw new RejectedException(ErrorCode.INVALID_REPLICATION_FACTOR,
                     "Replication factor " + replicationFactor + " is not positive.");
         }
         if (liveCount == 0) {
-            throw new RefusedException(ErrorCode.INVALID_REPLICATION_FACTOR, "Unable to replicate the partition "
+            throw new RejectedException(ErrorCode.INVALID_REPLICATION_FACTOR, "Unable to replicate the partition "
                     + replicationFactor + " time(s): all brokers are fenced.");
         }
         if (replicationFactor > brokerCount) {
-            throw new RefusedException(ErrorCode.INVALID_REPLICATION_FACTOR, "Unable to replicate the partition "
+            throw new RejectedException(ErrorCode.INVALID_REPLICATION_FACTOR, "Unable to replicate the partition "
                     + replicationFactor + " time(s): only " + brokerCount + " broker(s) are registered.");
         }
     }

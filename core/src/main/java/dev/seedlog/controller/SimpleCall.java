@@ -1,7 +1,7 @@
 package dev.seedlog.controller;
 
 import dev.seedlog.machine.Decision;
-import dev.seedlog.machine.Refusal;
+import dev.seedlog.machine.Rejection;
 import dev.seedlog.metadata.MetadataRecord;
 import dev.seedlog.request.RequestReader;
 import dev.seedlog.wire.Api;
@@ -13,15 +13,15 @@ import java.util.function.Function;
 final class SimpleCall<Q extends WireMessage, A extends WireMessage> extends ControllerCall<Q, A> {
 
     private final BiFunction<CallContext, Q, Decision<MetadataRecord, A>> decide;
-    private final Function<Refusal, A> refused;
+    private final Function<Rejection, A> rejected;
     private final Function<A, Short> error;
 
     SimpleCall(Api api, RequestReader<Q> requests, RequestReader<A> responses,
-               BiFunction<CallContext, Q, Decision<MetadataRecord, A>> decide, Function<Refusal, A> refused,
+               BiFunction<CallContext, Q, Decision<MetadataRecord, A>> decide, Function<Rejection, A> rejected,
                Function<A, Short> error) {
         super(api, requests, responses);
         this.decide = decide;
-        this.refused = refused;
+        this.rejected = rejected;
         this.error = error;
     }
 
@@ -31,8 +31,8 @@ final class SimpleCall<Q extends WireMessage, A extends WireMessage> extends Con
     }
 
     @Override
-    public A refused(Q request, short version, Refusal refusal) {
-        return refused.apply(refusal);
+    public A rejected(Q request, short version, Rejection rejection) {
+        return rejected.apply(rejection);
     }
 
     @Override

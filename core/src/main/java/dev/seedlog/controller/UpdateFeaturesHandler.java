@@ -1,7 +1,7 @@
 package dev.seedlog.controller;
 
 import dev.seedlog.machine.Decision;
-import dev.seedlog.machine.RefusedException;
+import dev.seedlog.machine.RejectedException;
 import dev.seedlog.metadata.BrokerImage;
 import dev.seedlog.metadata.ConfigResource;
 import dev.seedlog.metadata.ControllerImage;
@@ -42,8 +42,8 @@ public final class UpdateFeaturesHandler {
                     (call, request) -> new UpdateFeaturesHandler(call.controller().image(),
                             call.controller().supported(), call.controller().settings().minInSyncReplicas())
                             .decide(request, call.version()),
-                    refusal -> UpdateFeaturesResponse.builder().errorCode(refusal.error().code())
-                            .errorMessage(refusal.message()).build(),
+                    rejection -> UpdateFeaturesResponse.builder().errorCode(rejection.error().code())
+                            .errorMessage(rejection.message()).build(),
                     UpdateFeaturesResponse::errorCode);
 
     private static final Logger LOG = LoggerFactory.getLogger(UpdateFeaturesHandler.class);
@@ -94,9 +94,9 @@ public final class UpdateFeaturesHandler {
             results.add(UpdatableFeatureResult.builder().feature(update.feature())
                     .errorMessage(ErrorCode.NONE.name()).build());
         }
-        UpdateFeaturesResponse answer = UpdateFeaturesResponse.builder().errorMessage(null)
+        UpdateFeaturesResponse response = UpdateFeaturesResponse.builder().errorMessage(null)
                 .results(version < 2 ? results : List.of()).build();
-        return request.validateOnly() ? Decision.read(answer) : Decision.atomic(records, answer);
+        return request.validateOnly() ? Decision.read(response) : Decision.atomic(records, response);
     }
 
     private boolean isLeftOut(FeatureUpdateKey update) {
@@ -119,27 +119,27 @@ public final class UpdateFeaturesHandler {
         short level = update.maxVersionLevel();
         short present = image.features().level(update.feature());
         if (kind == null) {
-            throw refused(update, "type " + update.upgradeType() + " of an update is not known");
+            throw rejected(update, "type " + update.upgradeType() + " of an update is not known");
         }
         if (level < 0) {
-            throw refused(update, "levels are not negative");
+            throw rejected(update, "levels are not negative");
         }
         if (update.feature().equals(SupportedFeatures.KRAFT)) {
-            throw refused(update, "it is the quorum's, and cannot be changed");
+            throw rejected(update, "it is the quorum's, and cannot be changed");
         }
         checkSupport(update);
         if (level < present && kind == Kind.UPGRADE) {
-            throw refused(update, "that is less than " + present + ", and a downgrade was not asked for");
+            throw rejected(update, "that is less than " + present + ", and a downgrade was not asked for");
         }
         if (level > present && kind != Kind.UPGRADE) {
-            throw refused(update, "that is more than " + present + ", and a downgrade was asked for");
+            throw rejected(update, "that is more than " + present + ", and a downgrade was asked for");
         }
         if (update.feature().equals(MetadataVersion.FEATURE) && level < present) {
             checkNothingIsLost(update);
         }
         if (update.feature().equals(SupportedFeatures.ELIGIBLE_LEADER_REPLICAS) && level > 0
                 && !metadataVersion(updates).hasEligibleLeaderReplicas()) {
-            throw refused(update, "it needs a later " + MetadataVersion.FEATURE);
+            throw rejected(update, "it needs a later " + MetadataVersion.FEATURE);
         }
     }
 
@@ -162,7 +162,7 @@ public final class UpdateFeaturesHandler {
 
     private static void checkSupport(FeatureUpdateKey update, String who, VersionRange range) {
         if (!range.contains(update.maxVersionLevel())) {
-            throw refused(update, who + " has levels " + range);
+            throw rejected(update, who + " has levels " + range);
         }
     }
 
@@ -170,7 +170,7 @@ public final class UpdateFeaturesHandler {
     private void checkNothingIsLost(FeatureUpdateKey update) {
         for (int level = update.maxVersionLevel() + 1; level <= image.metadataVersion().level(); level++) {
             if (MetadataVersion.ofLevel(level).changesRecords()) {
-                throw refused(update, MetadataVersion.ofLevel(level) + " has brought records that it does not have");
+                throw rejected(update, MetadataVersion.ofLevel(level) + " has brought records that it does not have");
             }
         }
     }
@@ -199,8 +199,8 @@ public final class UpdateFeaturesHandler {
                 .name(MIN_IN_SYNC_REPLICAS).value(value).build());
     }
 
-    private static RefusedException refused(FeatureUpdateKey update, String why) {
-        return new RefusedException(ErrorCode.INVALID_UPDATE_VERSION, "No feature is changed: " + update.feature()
+    private static RejectedException rejected(FeatureUpdateKey update, String why) {
+        return new RejectedException(ErrorCode.INVALID_UPDATE_VERSION, "No feature is changed: " + update.feature()
                 + " cannot be set to " + update.maxVersionLevel() + ", " + why + ".");
     }
 }

@@ -5,7 +5,7 @@ import dev.seedlog.metric.MetricName;
 import dev.seedlog.metric.MetricReport;
 import dev.seedlog.metric.MetricValue;
 
-/** The coordinators of a shard by stage, and the times that they took to load. */
+/** The coordinators of a shard by state, and the times that they took to load. */
 final class CoordinatorCounts {
 
     private long loading;

@@ -5,7 +5,7 @@ import dev.seedlog.env.Clock;
 import dev.seedlog.machine.MachineLog;
 import dev.seedlog.machine.Producer;
 import dev.seedlog.machine.RecordCodec;
-import dev.seedlog.machine.Refusal;
+import dev.seedlog.machine.Rejection;
 import dev.seedlog.metric.CommitTimes;
 import dev.seedlog.record.BatchBuilder;
 import dev.seedlog.record.Compression;
@@ -22,10 +22,10 @@ import org.agrona.ExpandableArrayBuffer;
 final class CoordinatorLog<T> implements MachineLog<T> {
 
     /** The largest size of a record without key and value. */
-    private static final int MOST_OVERHEAD_BYTES = 40;
+    private static final int MAX_OVERHEAD_BYTES = 40;
 
-    private static final Refusal NOT_AVAILABLE = Refusal.of(ErrorCode.COORDINATOR_NOT_AVAILABLE);
-    private static final Refusal NOT_COORDINATOR = Refusal.of(ErrorCode.NOT_COORDINATOR);
+    private static final Rejection NOT_AVAILABLE = Rejection.of(ErrorCode.COORDINATOR_NOT_AVAILABLE);
+    private static final Rejection NOT_COORDINATOR = Rejection.of(ErrorCode.NOT_COORDINATOR);
 
     private final PartitionLeader leader;
     private final RecordCodec<T> codec;
@@ -63,7 +63,7 @@ final class CoordinatorLog<T> implements MachineLog<T> {
     }
 
     @Override
-    public Refusal admit() {
+    public Rejection admit() {
         if (leader.isEpochEnded() || !leader.log().isAppendable()) {
             return NOT_COORDINATOR;
         }
@@ -75,13 +75,13 @@ final class CoordinatorLog<T> implements MachineLog<T> {
         WireWriter measuring = WireWriter.measuring();
         codec.writeKey(record, measuring);
         codec.writeValue(record, measuring);
-        return measuring.sizeBytes() + MOST_OVERHEAD_BYTES;
+        return measuring.sizeBytes() + MAX_OVERHEAD_BYTES;
     }
 
     @Override
     public int maxBatchBytes() {
-        int mostBytes = Math.min(leader.settings().rules().maxBatchBytes(), leader.log().config().segmentBytes());
-        return Math.max(0, mostBytes - RecordBatch.HEADER_SIZE_BYTES);
+        int maxBytes = Math.min(leader.settings().rules().maxBatchBytes(), leader.log().config().segmentBytes());
+        return Math.max(0, maxBytes - RecordBatch.HEADER_SIZE_BYTES);
     }
 
     @Override

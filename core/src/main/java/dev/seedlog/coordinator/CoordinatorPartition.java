@@ -7,11 +7,11 @@ import dev.seedlog.machine.Command;
 import dev.seedlog.machine.CoordinatorMachine;
 import dev.seedlog.machine.Decision;
 import dev.seedlog.machine.MachineHost;
-import dev.seedlog.machine.MachineRefusals;
-import dev.seedlog.machine.MachineStage;
+import dev.seedlog.machine.MachineRejections;
+import dev.seedlog.machine.MachineState;
 import dev.seedlog.machine.Producer;
 import dev.seedlog.machine.RecordCodec;
-import dev.seedlog.machine.Refusal;
+import dev.seedlog.machine.Rejection;
 import dev.seedlog.machine.Reply;
 import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metric.CommitTimes;
@@ -36,7 +36,7 @@ final class CoordinatorPartition<T, M extends CoordinatorMachine<T>> {
     private static final Logger LOG = LoggerFactory.getLogger(CoordinatorPartition.class);
 
     /** The limit of responses that wait for a commit. Further requests get COORDINATOR_NOT_AVAILABLE. */
-    private static final int MAX_PENDING_ANSWERS = 10_000;
+    private static final int MAX_PENDING_RESPONSES = 10_000;
     private static final long RETRY_NANOS = 200_000_000;
     /** The interval of attempts to load a corrupt log, which the operator may replace by a copy. */
     private static final long RELOAD_NANOS = 10_000_000_000L;
@@ -70,8 +70,8 @@ final class CoordinatorPartition<T, M extends CoordinatorMachine<T>> {
         this.tools = tools;
         this.buffer = buffer;
         log = new CoordinatorLog<>(leader, codec, tools, commitTimes);
-        host = new MachineHost<>(machine, log, MachineRefusals.COORDINATOR, tools.clock(), tools.timers(),
-                tools.faults(), tools.failures(), MAX_PENDING_ANSWERS);
+        host = new MachineHost<>(machine, log, MachineRejections.COORDINATOR, tools.clock(), tools.timers(),
+                tools.faults(), tools.failures(), MAX_PENDING_RESPONSES);
         loading = tools.timers().create("coordinator-load", this::advance);
         deletionRetry = tools.timers().create("coordinator-deletion", this::deleteTopics);
         // Topics may have been deleted while there was no coordinator. Their names are unknown, but the image is
@@ -87,9 +87,9 @@ final class CoordinatorPartition<T, M extends CoordinatorMachine<T>> {
 
     /** Adds this coordinator to a report. */
     void addTo(CoordinatorCounts counts) {
-        if (load.stage() == LoadStage.FAILED) {
+        if (load.state() == LoadState.FAILED) {
             counts.addFailed();
-        } else if (host.stage() == MachineStage.ACTIVE) {
+        } else if (host.state() == MachineState.ACTIVE) {
             counts.addActive(loadNanos);
         } else {
             counts.addLoading();
@@ -117,22 +117,22 @@ final class CoordinatorPartition<T, M extends CoordinatorMachine<T>> {
         boolean canCommit = leader.hasMinInsyncReplicas();
         submit(reading -> at -> {
             Decision<T, A> read = command.apply(reading).decide(at);
-            return canCommit ? Decision.atomic(confirmation(noOp), read.answer()) : read;
+            return canCommit ? Decision.atomic(confirmation(noOp), read.response()) : read;
         }, new Reply<>() {
             @Override
-            public void answer(A answer) {
+            public void respond(A response) {
                 if (canCommit) {
-                    reply.answer(answer);
+                    reply.respond(response);
                 } else {
-                    afterLeadershipCheck(reply, () -> reply.answer(answer));
+                    afterLeadershipCheck(reply, () -> reply.respond(response));
                 }
             }
 
             @Override
-            public void refuse(Refusal refusal) {
+            public void reject(Rejection rejection) {
                 // Consumers of all versions look for the coordinator again after this error.
-                reply.refuse(refusal.error() == ErrorCode.COORDINATOR_NOT_AVAILABLE
-                        ? MachineRefusals.COORDINATOR.notLeader() : refusal);
+                reply.reject(rejection.error() == ErrorCode.COORDINATOR_NOT_AVAILABLE
+                        ? MachineRejections.COORDINATOR.notLeader() : rejection);
             }
 
             @Override
@@ -152,7 +152,7 @@ final class CoordinatorPartition<T, M extends CoordinatorMachine<T>> {
             if (problem == ErrorCode.NONE) {
                 respond.run();
             } else {
-                reply.refuse(MachineRefusals.COORDINATOR.notLeader());
+                reply.reject(MachineRejections.COORDINATOR.notLeader());
             }
         });
     }
@@ -160,7 +160,7 @@ final class CoordinatorPartition<T, M extends CoordinatorMachine<T>> {
     /** Like {@link #submit}, for records in a producer's transaction. A newer producer epoch fences the older one. */
     <A> void submitInTransaction(Producer producer, Function<M, Command<T, A>> command, Reply<A> reply) {
         if (leader.log().producers().isFenced(producer.id(), producer.epoch())) {
-            reply.refuse(Refusal.of(ErrorCode.INVALID_PRODUCER_EPOCH));
+            reply.reject(Rejection.of(ErrorCode.INVALID_PRODUCER_EPOCH));
         } else {
             submit(command, reply);
         }
@@ -171,14 +171,14 @@ final class CoordinatorPartition<T, M extends CoordinatorMachine<T>> {
      * later requests see them (KAFKA-17507).
      */
     void endTransaction(TransactionMarker marker, Reply<ErrorCode> reply) {
-        Refusal refusal = host.stage() == MachineStage.ACTIVE ? log.admit() : MachineRefusals.COORDINATOR.loading();
-        if (refusal != null) {
-            reply.refuse(refusal);
+        Rejection rejection = host.state() == MachineState.ACTIVE ? log.admit() : MachineRejections.COORDINATOR.loading();
+        if (rejection != null) {
+            reply.reject(rejection);
             return;
         }
         AppendOutcome outcome = leader.endTransaction(marker);
         if (!outcome.accepted()) {
-            reply.refuse(Refusal.of(outcome.error()));
+            reply.reject(Rejection.of(outcome.error()));
             return;
         }
         try {
@@ -210,7 +210,7 @@ final class CoordinatorPartition<T, M extends CoordinatorMachine<T>> {
     }
 
     private void advance() {
-        if (load.stage() == LoadStage.FAILED) {
+        if (load.state() == LoadState.FAILED) {
             begin();
         }
         switch (load.advance()) {
@@ -240,24 +240,24 @@ final class CoordinatorPartition<T, M extends CoordinatorMachine<T>> {
 
     /** Retries a failed deletion, so that a new topic of the same name does not inherit the old state. */
     private void deleteTopics() {
-        if (isDeleting || deletions.isEmpty() || host.stage() != MachineStage.ACTIVE) {
+        if (isDeleting || deletions.isEmpty() || host.state() != MachineState.ACTIVE) {
             return;
         }
         isDeleting = true;
         SortedSet<String> topics = deletions.get(0);
         submit(deciding -> at -> deciding.topicsDeleted(topics, metadata.get(), at), new Reply<Void>() {
             @Override
-            public void answer(Void nothing) {
+            public void respond(Void nothing) {
                 isDeleting = false;
                 deletions.remove(topics);
                 deleteTopics();
             }
 
             @Override
-            public void refuse(Refusal refusal) {
+            public void reject(Rejection rejection) {
                 isDeleting = false;
                 LOG.debug("Partition {}: could not delete the state of deleted topics: {}", leader.log().partition(),
-                        refusal.error());
+                        rejection.error());
                 if (!deletions.isEmpty()) {
                     deletionRetry.startIn(RETRY_NANOS);
                 }
@@ -277,16 +277,16 @@ final class CoordinatorPartition<T, M extends CoordinatorMachine<T>> {
         }
 
         @Override
-        public void answer(A answer) {
-            reply.answer(answer);
+        public void respond(A response) {
+            reply.respond(response);
         }
 
         @Override
-        public void refuse(Refusal refusal) {
-            switch (refusal.error()) {
+        public void reject(Rejection rejection) {
+            switch (rejection.error()) {
                 case PRODUCER_FENCED, INVALID_PRODUCER_ID_MAPPING, INVALID_TXN_STATE, FENCED_INSTANCE_ID ->
-                        afterLeadershipCheck(reply, () -> reply.refuse(refusal));
-                default -> reply.refuse(refusal);
+                        afterLeadershipCheck(reply, () -> reply.reject(rejection));
+                default -> reply.reject(rejection);
             }
         }
 

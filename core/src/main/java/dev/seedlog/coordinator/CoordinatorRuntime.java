@@ -3,7 +3,7 @@ package dev.seedlog.coordinator;
 import dev.seedlog.base.Uuid;
 import dev.seedlog.machine.Command;
 import dev.seedlog.machine.CoordinatorMachine;
-import dev.seedlog.machine.MachineRefusals;
+import dev.seedlog.machine.MachineRejections;
 import dev.seedlog.machine.Producer;
 import dev.seedlog.machine.RecordCodec;
 import dev.seedlog.machine.Reply;
@@ -91,7 +91,7 @@ public final class CoordinatorRuntime<T, M extends CoordinatorMachine<T>> implem
     public <A> void submit(String key, Function<M, Command<T, A>> command, Reply<A> reply) {
         CoordinatorPartition<T, M> partition = led.get(partitionFor(key));
         if (partition == null) {
-            reply.refuse(MachineRefusals.COORDINATOR.notLeader());
+            reply.reject(MachineRejections.COORDINATOR.notLeader());
         } else {
             partition.submit(command, reply);
         }
@@ -106,7 +106,7 @@ public final class CoordinatorRuntime<T, M extends CoordinatorMachine<T>> implem
     public <A> void submitLatestRead(String key, Function<M, Command<T, A>> command, T noOp, Reply<A> reply) {
         CoordinatorPartition<T, M> partition = led.get(partitionFor(key));
         if (partition == null) {
-            reply.refuse(MachineRefusals.COORDINATOR.notLeader());
+            reply.reject(MachineRejections.COORDINATOR.notLeader());
         } else {
             partition.submitLatestRead(command, noOp, reply);
         }
@@ -117,7 +117,7 @@ public final class CoordinatorRuntime<T, M extends CoordinatorMachine<T>> implem
                                         Function<M, Command<T, A>> command, Reply<A> reply) {
         CoordinatorPartition<T, M> partition = led.get(partitionFor(key));
         if (partition == null) {
-            reply.refuse(MachineRefusals.COORDINATOR.notLeader());
+            reply.reject(MachineRejections.COORDINATOR.notLeader());
         } else {
             partition.submitInTransaction(producer, command, reply);
         }
@@ -127,7 +127,7 @@ public final class CoordinatorRuntime<T, M extends CoordinatorMachine<T>> implem
     public void endTransaction(int partition, TransactionMarker marker, Reply<ErrorCode> reply) {
         CoordinatorPartition<T, M> found = led.get(partition);
         if (found == null) {
-            reply.refuse(MachineRefusals.COORDINATOR.notLeader());
+            reply.reject(MachineRejections.COORDINATOR.notLeader());
         } else {
             found.endTransaction(marker, reply);
         }
@@ -149,7 +149,7 @@ public final class CoordinatorRuntime<T, M extends CoordinatorMachine<T>> implem
     }
 
     /**
-     * Reports the coordinators of this shard: their stages, and how long the current ones took to load.
+     * Reports the coordinators of this shard: their states, and how long the current ones took to load.
      *
      * @param type such as {@code group-coordinator-metrics}
      */

@@ -47,7 +47,7 @@ final class LogLoad<T> {
     private final RecordReader records;
     private final BatchCursor cursor = new BatchCursor();
     private final LoadBuffer buffer;
-    private LoadStage stage = LoadStage.READING;
+    private LoadState state = LoadState.READING;
     private long position;
     private long replayedEndOffset;
     /** The offset of the last read, and whether its buffer has unprocessed batches. */
@@ -67,8 +67,8 @@ final class LogLoad<T> {
         this.position = log.logStartOffset();
     }
 
-    LoadStage stage() {
-        return stage;
+    LoadState state() {
+        return state;
     }
 
     /** The offset after the last replayed record. */
@@ -77,13 +77,13 @@ final class LogLoad<T> {
     }
 
     /** Reads the next part. */
-    LoadStage advance() {
-        Invariant.check(stage == LoadStage.READING, "coordinator-load-once", "read in stage " + stage);
+    LoadState advance() {
+        Invariant.check(state == LoadState.READING, "coordinator-load-once", "read in state " + state);
         try {
             step();
             // Appends that an earlier leader epoch has queued are written at the end of the turn.
             if (position >= log.queuedEndOffset()) {
-                become(LoadStage.LOADED);
+                become(LoadState.LOADED);
             }
         } catch (BadBatchException | WireFormatException | UnsupportedVersionException | CorruptFileException
                 | DiskException | LogDirectoryOffline e) {
@@ -91,9 +91,9 @@ final class LogLoad<T> {
                     log.partition(), position, e.getMessage());
             log.damage().suspect(position, 0);
             buffer.release(this);
-            become(LoadStage.FAILED);
+            become(LoadState.FAILED);
         }
-        return stage;
+        return state;
     }
 
     /** Cancels the load. */
@@ -207,8 +207,8 @@ final class LogLoad<T> {
         }
     }
 
-    private void become(LoadStage next) {
-        Invariant.check(stage.canBecome(next), "coordinator-load-stage", stage + " cannot become " + next);
-        stage = next;
+    private void become(LoadState next) {
+        Invariant.check(state.canBecome(next), "coordinator-load-state", state + " cannot become " + next);
+        state = next;
     }
 }

@@ -37,7 +37,7 @@ public interface Disk {
     void delete(String path);
 
     /** Flushes a directory: makes the earlier creations, renames and deletions in it durable. */
-    void forceDirectory(String directory, DiskDone done);
+    void flushDirectory(String directory, DiskDone done);
 
     /** The free bytes on the directory's file system. */
     long usableBytes(String directory);

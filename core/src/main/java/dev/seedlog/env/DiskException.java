@@ -21,7 +21,7 @@ public final class DiskException extends RuntimeException {
          * A flush failed. The written bytes may be readable for a while and then revert: the operating system marks
          * pages as clean even if it could not write them.
          */
-        FORCE_FAILED
+        FLUSH_FAILED
     }
 
     private final Kind kind;

@@ -32,7 +32,7 @@ public interface DiskFile {
     long truncationGeneration();
 
     /** Flushes the written bytes. The result arrives in a later turn. */
-    void force(ForceDone done);
+    void flush(FlushDone done);
 
     /**
      * A reference-counted range of the file. The caller holds the first reference.

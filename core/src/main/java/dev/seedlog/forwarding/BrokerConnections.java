@@ -4,7 +4,7 @@ import dev.seedlog.base.HostPort;
 import dev.seedlog.base.Nanos;
 import dev.seedlog.env.CloseReason;
 import dev.seedlog.env.ShardEnv;
-import dev.seedlog.machine.Refusal;
+import dev.seedlog.machine.Rejection;
 import dev.seedlog.machine.Reply;
 import dev.seedlog.metadata.BrokerImage;
 import dev.seedlog.metadata.MetadataView;
@@ -58,7 +58,7 @@ public final class BrokerConnections implements BrokerRequests {
                                              RequestReader<A> responses, long timeoutMs, Reply<A> reply) {
         HostPort address = closed ? null : addressOf(brokerId);
         if (address == null) {
-            reply.refuse(Refusal.of(ErrorCode.BROKER_NOT_AVAILABLE));
+            reply.reject(Rejection.of(ErrorCode.BROKER_NOT_AVAILABLE));
             return;
         }
         PendingResponse<A> pending = new PendingResponse<>(api, responses, reply);
@@ -133,12 +133,12 @@ public final class BrokerConnections implements BrokerRequests {
         public void onResponse(WireReader body, short version) {
             A response = responses.read(body, version);
             body.requireEnd(api.toString());
-            reply.answer(response);
+            reply.respond(response);
         }
 
         @Override
         public void onLost(CloseReason why) {
-            reply.refuse(Refusal.of(ErrorCode.NETWORK_EXCEPTION));
+            reply.reject(Rejection.of(ErrorCode.NETWORK_EXCEPTION));
         }
     }
 }

@@ -36,7 +36,7 @@ final class ChannelMetrics {
      * @param queueNanos the time until it was sent for the last time
      * @param remoteNanos the time from then on
      */
-    void answered(long queueNanos, long remoteNanos) {
+    void responded(long queueNanos, long remoteNanos) {
         queueTimes.record(queueNanos / NANOS_PER_MICRO);
         remoteTimes.record(remoteNanos / NANOS_PER_MICRO);
     }

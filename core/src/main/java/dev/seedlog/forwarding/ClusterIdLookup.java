@@ -99,7 +99,7 @@ public final class ClusterIdLookup {
         channel = new RequestChannel(env, buffers, to, clientId, LARGEST_RESPONSE_BYTES, new Ends());
         DescribeClusterRequest request = DescribeClusterRequest.builder().endpointType(CONTROLLERS).build();
         if (!channel.send(Api.DESCRIBE_CLUSTER, Api.DESCRIBE_CLUSTER.highestVersion(), request, ATTEMPT_NANOS,
-                new Answer())) {
+                new Receiver())) {
             channel.close(CloseReason.DONE);
             askLater();
         }
@@ -129,23 +129,23 @@ public final class ClusterIdLookup {
     }
 
     /** Handles the response. */
-    private final class Answer implements ResponseHandler {
+    private final class Receiver implements ResponseHandler {
         @Override
         public void onResponse(WireReader body, short version) {
-            DescribeClusterResponse answer = DescribeClusterResponse.read(body, version);
+            DescribeClusterResponse response = DescribeClusterResponse.read(body, version);
             body.requireEnd(Api.DESCRIBE_CLUSTER.toString());
             if (ended) {
                 return;
             }
             problems.remove(asking);
-            if (answer.errorCode() != ErrorCode.NONE.code() || answer.endpointType() != CONTROLLERS) {
-                problems.put(asking, "no controller: " + ErrorCode.forCode(answer.errorCode()));
-                LOG.warn("{}: the controller returned an error: {}", clientId, ErrorCode.forCode(answer.errorCode()));
+            if (response.errorCode() != ErrorCode.NONE.code() || response.endpointType() != CONTROLLERS) {
+                problems.put(asking, "no controller: " + ErrorCode.forCode(response.errorCode()));
+                LOG.warn("{}: the controller returned an error: {}", clientId, ErrorCode.forCode(response.errorCode()));
                 channel.close(CloseReason.DONE);
                 return;
             }
             stop();
-            onFound.accept(answer.clusterId());
+            onFound.accept(response.clusterId());
         }
 
         @Override

@@ -6,7 +6,7 @@ import dev.seedlog.controller.ControllerCall;
 import dev.seedlog.env.CloseReason;
 import dev.seedlog.env.ShardEnv;
 import dev.seedlog.env.Timer;
-import dev.seedlog.machine.Refusal;
+import dev.seedlog.machine.Rejection;
 import dev.seedlog.machine.Reply;
 import dev.seedlog.metadata.AclsImage;
 import dev.seedlog.metadata.MetadataImage;
@@ -43,8 +43,8 @@ public final class ControllerChannel implements ControllerGateway {
 
     private static final Logger LOG = LoggerFactory.getLogger(ControllerChannel.class);
     private static final int LARGEST_RESPONSE_BYTES = 100 * 1024 * 1024;
-    private static final int MOST_WAITING = 10_000;
-    private static final int MOST_IN_FLIGHT = 64;
+    private static final int MAX_WAITING = 10_000;
+    private static final int MAX_IN_FLIGHT = 64;
     private static final int MAX_LOST_CONNECTIONS = 8;
     private static final long NANOS_PER_MS = 1_000_000L;
     private static final long LONGEST_TIMEOUT_MS = 1_000_000_000L;
@@ -98,9 +98,9 @@ public final class ControllerChannel implements ControllerGateway {
     public <Q extends WireMessage, A extends WireMessage> void submit(ControllerCall<Q, A> call, short version,
                                                                       Q request, long timeoutMs, Reply<A> reply) {
         if (closed) {
-            reply.refuse(Refusal.of(ErrorCode.NOT_CONTROLLER));
-        } else if (unanswered() >= MOST_WAITING) {
-            reply.refuse(new Refusal(ErrorCode.REQUEST_TIMED_OUT, "Too many requests wait for the controller."));
+            reply.reject(Rejection.of(ErrorCode.NOT_CONTROLLER));
+        } else if (unanswered() >= MAX_WAITING) {
+            reply.reject(new Rejection(ErrorCode.REQUEST_TIMED_OUT, "Too many requests wait for the controller."));
         } else {
             long deadline = env.clock().nanoTime()
                     + Math.min(Math.max(0, timeoutMs), LONGEST_TIMEOUT_MS) * NANOS_PER_MS;
@@ -118,7 +118,7 @@ public final class ControllerChannel implements ControllerGateway {
     private void drop(long number) {
         Pending<?, ?> request = waiting.containsKey(number) ? waiting.remove(number) : asked.get(number);
         if (request != null) {
-            request.refuse(Refusal.of(ErrorCode.REQUEST_TIMED_OUT));
+            request.reject(Rejection.of(ErrorCode.REQUEST_TIMED_OUT));
             // The caller may be in the middle of a response.
             timer.startIn(0);
         }
@@ -145,7 +145,7 @@ public final class ControllerChannel implements ControllerGateway {
         timer.stop();
         disconnect();
         while (!waiting.isEmpty()) {
-            waiting.pollFirstEntry().getValue().refuse(Refusal.of(ErrorCode.NOT_CONTROLLER));
+            waiting.pollFirstEntry().getValue().reject(Rejection.of(ErrorCode.NOT_CONTROLLER));
         }
     }
 
@@ -190,7 +190,7 @@ public final class ControllerChannel implements ControllerGateway {
             backOff();
             return false;
         }
-        if (asked.size() >= MOST_IN_FLIGHT) {
+        if (asked.size() >= MAX_IN_FLIGHT) {
             return false;
         }
         if (connection == null) {
@@ -232,7 +232,7 @@ public final class ControllerChannel implements ControllerGateway {
                 if (requests == waiting) {
                     metrics.expired(now - request.submittedNanos);
                 }
-                request.refuse(Refusal.of(ErrorCode.REQUEST_TIMED_OUT));
+                request.reject(Rejection.of(ErrorCode.REQUEST_TIMED_OUT));
             } else {
                 earliestDeadlineNanos = Math.min(earliestDeadlineNanos, request.deadlineNanos);
             }
@@ -254,7 +254,7 @@ public final class ControllerChannel implements ControllerGateway {
             return;
         }
         long next = earliestDeadlineNanos;
-        if (!waiting.isEmpty() && asked.size() < MOST_IN_FLIGHT) {
+        if (!waiting.isEmpty() && asked.size() < MAX_IN_FLIGHT) {
             next = Math.min(next, retryAtNanos);
         }
         timer.startIn(Math.max(0, next - env.clock().nanoTime()));
@@ -335,7 +335,7 @@ public final class ControllerChannel implements ControllerGateway {
             MetadataImage image = location.image();
             if (call.client() != null
                     && (acls != image.security().acls() || !topicIds.equals(image.topics().idByName()))) {
-                refuse(new Refusal(ErrorCode.NOT_CONTROLLER, "ACLs or topics have changed while the request waited"
+                reject(new Rejection(ErrorCode.NOT_CONTROLLER, "ACLs or topics have changed while the request waited"
                         + " for a controller. Send it again."));
                 return;
             }
@@ -363,7 +363,7 @@ public final class ControllerChannel implements ControllerGateway {
                 } else {
                     call.client().fail(e);
                 }
-                refuse(Refusal.of(ErrorCode.UNKNOWN_SERVER_ERROR));
+                reject(Rejection.of(ErrorCode.UNKNOWN_SERVER_ERROR));
                 return true;
             }
         }
@@ -378,20 +378,20 @@ public final class ControllerChannel implements ControllerGateway {
         }
 
         @Override
-        public void refuse(Refusal refusal) {
-            if (!closed && refusal.error() == ErrorCode.NOT_CONTROLLER && asked.containsKey(number)) {
+        public void reject(Rejection rejection) {
+            if (!closed && rejection.error() == ErrorCode.NOT_CONTROLLER && asked.containsKey(number)) {
                 askAgain();
             } else if (!isDone()) {
-                end().refuse(refusal);
+                end().reject(rejection);
             }
         }
 
         @Override
-        public void answer(A response) {
+        public void respond(A response) {
             if (!isDone()) {
-                metrics.answered(sentNanos - submittedNanos, env.clock().nanoTime() - sentNanos);
+                metrics.responded(sentNanos - submittedNanos, env.clock().nanoTime() - sentNanos);
                 retryNanos = FIRST_RETRY_NANOS;
-                end().answer(response);
+                end().respond(response);
             }
         }
 
@@ -410,7 +410,7 @@ public final class ControllerChannel implements ControllerGateway {
         }
 
         @Override
-        public void onResponse(WireReader body, short answered) {
+        public void onResponse(WireReader body, short responded) {
             if (isDone()) {
                 pump();
                 return;
@@ -419,16 +419,16 @@ public final class ControllerChannel implements ControllerGateway {
             if (call.client() == null) {
                 response = read(body);
             } else {
-                EnvelopeResponse envelope = EnvelopeResponse.read(body, answered);
+                EnvelopeResponse envelope = EnvelopeResponse.read(body, responded);
                 if (envelope.responseData() == null) {
-                    refuse(Refusal.of(ErrorCode.forCode(envelope.errorCode())));
+                    reject(Rejection.of(ErrorCode.forCode(envelope.errorCode())));
                     pump();
                     return;
                 }
                 response = read(Envelope.bodyOf(envelope.responseData(), call.api(), version));
             }
             if (response == null) {
-                refuse(Refusal.of(ErrorCode.UNKNOWN_SERVER_ERROR));
+                reject(Rejection.of(ErrorCode.UNKNOWN_SERVER_ERROR));
                 pump();
                 return;
             }
@@ -436,7 +436,7 @@ public final class ControllerChannel implements ControllerGateway {
                 askAgain();
                 return;
             }
-            answer(response);
+            respond(response);
             pump();
         }
 
@@ -459,12 +459,12 @@ public final class ControllerChannel implements ControllerGateway {
         @Override
         public void onLost(CloseReason why) {
             if (closed) {
-                refuse(Refusal.of(ErrorCode.NOT_CONTROLLER));
+                reject(Rejection.of(ErrorCode.NOT_CONTROLLER));
                 return;
             }
             lostConnections += wasEstablished && why != CloseReason.DONE ? 1 : 0;
             if (lostConnections >= MAX_LOST_CONNECTIONS && !isDone() && call.client() != null) {
-                refuse(new Refusal(ErrorCode.REQUEST_TIMED_OUT, "The connection to the controller was lost "
+                reject(new Rejection(ErrorCode.REQUEST_TIMED_OUT, "The connection to the controller was lost "
                         + lostConnections + " times. The request or its response may be too large for it."));
             } else {
                 askAgain();

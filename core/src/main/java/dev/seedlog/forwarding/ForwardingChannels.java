@@ -16,7 +16,7 @@ import java.util.function.IntFunction;
 final class ForwardingChannels implements ControllerGateway {
 
     /** The limit of channels. Further requests share them. */
-    static final int MOST_CHANNELS = 8;
+    static final int MAX_CHANNELS = 8;
 
     private final IntFunction<ControllerChannel> factory;
     private final List<ControllerChannel> channels = new ArrayList<>();
@@ -39,17 +39,17 @@ final class ForwardingChannels implements ControllerGateway {
     }
 
     private ControllerChannel leastBusy() {
-        ControllerChannel least = channels.get(0);
+        ControllerChannel min = channels.get(0);
         for (ControllerChannel channel : channels) {
-            if (channel.unanswered() < least.unanswered()) {
-                least = channel;
+            if (channel.unanswered() < min.unanswered()) {
+                min = channel;
             }
         }
-        if (!closed && least.unanswered() > 0 && channels.size() < MOST_CHANNELS) {
-            least = factory.apply(channels.size());
-            channels.add(least);
+        if (!closed && min.unanswered() > 0 && channels.size() < MAX_CHANNELS) {
+            min = factory.apply(channels.size());
+            channels.add(min);
         }
-        return least;
+        return min;
     }
 
     /** The number of pending requests. */

@@ -3,7 +3,7 @@ package dev.seedlog.forwarding;
 import dev.seedlog.controller.CallContext;
 import dev.seedlog.controller.ControllerCall;
 import dev.seedlog.machine.Decision;
-import dev.seedlog.machine.Refusal;
+import dev.seedlog.machine.Rejection;
 import dev.seedlog.metadata.MetadataRecord;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.ErrorCode;
@@ -32,19 +32,19 @@ public final class QuorumCalls {
         @Override
         protected Decision<MetadataRecord, DescribeQuorumResponse> decide(CallContext call,
                                                                           DescribeQuorumRequest request) {
-            return Decision.immediate(refused(request, call.version(),
-                    Refusal.of(ErrorCode.NOT_LEADER_OR_FOLLOWER)));
+            return Decision.immediate(rejected(request, call.version(),
+                    Rejection.of(ErrorCode.NOT_LEADER_OR_FOLLOWER)));
         }
 
         @Override
-        public DescribeQuorumResponse refused(DescribeQuorumRequest request, short version, Refusal refusal) {
+        public DescribeQuorumResponse rejected(DescribeQuorumRequest request, short version, Rejection rejection) {
             List<DescribeQuorumResponse.TopicData> topics = new ArrayList<>();
             for (DescribeQuorumRequest.TopicData topic : request.topics()) {
                 List<DescribeQuorumResponse.PartitionData> partitions = new ArrayList<>();
                 for (DescribeQuorumRequest.PartitionData partition : topic.partitions()) {
                     partitions.add(DescribeQuorumResponse.PartitionData.builder()
-                            .partitionIndex(partition.partitionIndex()).errorCode(refusal.error().code())
-                            .errorMessage(refusal.message()).build());
+                            .partitionIndex(partition.partitionIndex()).errorCode(rejection.error().code())
+                            .errorMessage(rejection.message()).build());
                 }
                 topics.add(DescribeQuorumResponse.TopicData.builder().topicName(topic.topicName())
                         .partitions(partitions).build());

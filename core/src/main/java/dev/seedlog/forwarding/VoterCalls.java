@@ -3,7 +3,7 @@ package dev.seedlog.forwarding;
 import dev.seedlog.controller.CallContext;
 import dev.seedlog.controller.ControllerCall;
 import dev.seedlog.machine.Decision;
-import dev.seedlog.machine.Refusal;
+import dev.seedlog.machine.Rejection;
 import dev.seedlog.metadata.MetadataRecord;
 import dev.seedlog.request.RequestReader;
 import dev.seedlog.wire.Api;
@@ -21,14 +21,14 @@ public final class VoterCalls {
     /** Adds a voter. */
     public static final ControllerCall<AddRaftVoterRequest, AddRaftVoterResponse> ADD =
             new VoterCall<>(Api.ADD_RAFT_VOTER, AddRaftVoterRequest::read, AddRaftVoterResponse::read,
-                    refusal -> AddRaftVoterResponse.builder().errorCode(refusal.error().code())
-                            .errorMessage(refusal.message()).build(),
+                    rejection -> AddRaftVoterResponse.builder().errorCode(rejection.error().code())
+                            .errorMessage(rejection.message()).build(),
                     AddRaftVoterResponse::errorCode);
     /** Removes a voter. */
     public static final ControllerCall<RemoveRaftVoterRequest, RemoveRaftVoterResponse> REMOVE =
             new VoterCall<>(Api.REMOVE_RAFT_VOTER, RemoveRaftVoterRequest::read, RemoveRaftVoterResponse::read,
-                    refusal -> RemoveRaftVoterResponse.builder().errorCode(refusal.error().code())
-                            .errorMessage(refusal.message()).build(),
+                    rejection -> RemoveRaftVoterResponse.builder().errorCode(rejection.error().code())
+                            .errorMessage(rejection.message()).build(),
                     RemoveRaftVoterResponse::errorCode);
 
     private VoterCalls() {
@@ -37,25 +37,25 @@ public final class VoterCalls {
     /** A request that is only forwarded to the leader of the quorum. The leader itself does not send it. */
     private static final class VoterCall<Q extends WireMessage, A extends WireMessage> extends ControllerCall<Q, A> {
 
-        private final Function<Refusal, A> refused;
+        private final Function<Rejection, A> rejected;
         private final Function<A, Short> error;
 
-        private VoterCall(Api api, RequestReader<Q> requests, RequestReader<A> responses, Function<Refusal, A> refused,
+        private VoterCall(Api api, RequestReader<Q> requests, RequestReader<A> responses, Function<Rejection, A> rejected,
                           Function<A, Short> error) {
             super(api, requests, responses);
-            this.refused = refused;
+            this.rejected = rejected;
             this.error = error;
         }
 
         /** This node became the leader while the request waited. The client retries and gets a response. */
         @Override
         protected Decision<MetadataRecord, A> decide(CallContext call, Q request) {
-            return Decision.immediate(refused.apply(Refusal.of(ErrorCode.NOT_LEADER_OR_FOLLOWER)));
+            return Decision.immediate(rejected.apply(Rejection.of(ErrorCode.NOT_LEADER_OR_FOLLOWER)));
         }
 
         @Override
-        public A refused(Q request, short version, Refusal refusal) {
-            return refused.apply(refusal);
+        public A rejected(Q request, short version, Rejection rejection) {
+            return rejected.apply(rejection);
         }
 
         @Override

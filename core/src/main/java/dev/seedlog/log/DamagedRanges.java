@@ -246,7 +246,7 @@ public final class DamagedRanges {
             wanted.forEach(marker -> marker.put(context.disk(), directory.get()));
             former.stream().filter(marker -> !wanted.contains(marker))
                     .forEach(marker -> marker.remove(context.disk(), directory.get()));
-            context.disk().forceDirectory(directory.get(), this::onMarkersFlushed);
+            context.disk().flushDirectory(directory.get(), this::onMarkersFlushed);
         } catch (DiskException e) {
             onMarkersFlushed(e);
         }

@@ -26,15 +26,15 @@ import java.util.List;
  */
 final class FlushTracker {
 
-    /** The state of the flush round. IDLE and FORCING lead to each other; FORCING leads to FAILED. */
-    enum Stage {
+    /** The state of the flush round. IDLE and FLUSHING lead to each other; FLUSHING leads to FAILED. */
+    enum State {
         /** No round runs. */
         IDLE,
         /** A round runs. */
-        FORCING,
+        FLUSHING,
         /** A flush failed: the directory is offline, and nothing is flushed any more. */
         FAILED,
-        /** The log is closed: the results of running operations are ignored. Reached from every stage. */
+        /** The log is closed: the results of running operations are ignored. Reached from every state. */
         STOPPED
     }
 
@@ -48,14 +48,14 @@ final class FlushTracker {
     private final List<ProducerSnapshot> snapshots = new ArrayList<>(0);
     private final List<FileReplacement> replacements = new ArrayList<>(0);
     private final Timer flushTimer;
-    private Stage stage = Stage.IDLE;
+    private State state = State.IDLE;
     private boolean again;
     private boolean held;
     private boolean directoryChanged;
     private boolean parentChanged;
     private boolean identityChanged;
     private boolean namesUncertain;
-    private long unforcedRecords;
+    private long unflushedRecords;
     private int pendingRolls;
     private int roundOperations;
     private long roundStartNanos;
@@ -180,7 +180,7 @@ final class FlushTracker {
 
     /** The leader epochs were read from the checkpoint, which is therefore up to date. */
     private void onEpochsLoaded() {
-        writtenEpochs = forcedEpochs();
+        writtenEpochs = flushedEpochs();
     }
 
     /** Takes a producer snapshot; it is written when the records below {@code offset} are flushed. */
@@ -216,10 +216,10 @@ final class FlushTracker {
 
     /** Records were written: flushes them now or later, by {@code flush.messages} and {@code flush.ms}. */
     void onWritten(long records) {
-        unforcedRecords += records;
+        unflushedRecords += records;
         LogConfig config = log.config;
-        if (config.forcesAcknowledged() || unforcedRecords >= config.flushMessages()
-                || log.context.faults().at("log.force")) {
+        if (config.flushesAcknowledged() || unflushedRecords >= config.flushMessages()
+                || log.context.faults().at("log.flush")) {
             request();
         } else if (config.flushMs() != Long.MAX_VALUE && !flushTimer.armed()) {
             flushTimer.startIn(config.flushMs() > Long.MAX_VALUE / 1_000_000 ? Long.MAX_VALUE
@@ -239,10 +239,10 @@ final class FlushTracker {
     void request() {
         if (held) {
             again = true;
-        } else if (stage == Stage.FORCING) {
+        } else if (state == State.FLUSHING) {
             again = true;
-            log.context.probes().hit("log.force.shared");
-        } else if (stage == Stage.IDLE && log.context.health().isOnline()) {
+            log.context.probes().hit("log.flush.shared");
+        } else if (state == State.IDLE && log.context.health().isOnline()) {
             begin();
         }
     }
@@ -262,7 +262,7 @@ final class FlushTracker {
 
     /** Whether no flush is running, and no snapshot or leader epochs are being written. */
     boolean isAtRest() {
-        return stage == Stage.IDLE && metadataOperations == 0;
+        return state == State.IDLE && metadataOperations == 0;
     }
 
     private boolean isDurable() {
@@ -273,12 +273,12 @@ final class FlushTracker {
     private void begin() {
         flushTimer.stop();
         again = false;
-        unforcedRecords = 0;
+        unflushedRecords = 0;
         if (isDurable()) {
             writeMetadata();
             return;
         }
-        stage = Stage.FORCING;
+        state = State.FLUSHING;
         roundStartNanos = log.context.clock().nanoTime();
         roundEndOffset = log.logEndOffset;
         roundBaseOffset = log.segments.active().baseOffset();
@@ -287,11 +287,11 @@ final class FlushTracker {
         roundOperations = 1;
         Disk disk = log.context.disk();
         try {
-            for (DiskFile file : filesToForce()) {
+            for (DiskFile file : filesToFlush()) {
                 roundOperations++;
-                file.force((generation, end, failure) -> onOperation(failure));
+                file.flush((generation, end, failure) -> onOperation(failure));
             }
-            forceNewNames(disk);
+            flushNewNames(disk);
         } catch (DiskException e) {
             fail(e);
         }
@@ -299,7 +299,7 @@ final class FlushTracker {
     }
 
     /** The files with unflushed content. An empty file has only its name, which the directory holds. */
-    private List<DiskFile> filesToForce() {
+    private List<DiskFile> filesToFlush() {
         List<DiskFile> files = new ArrayList<>(1);
         Segment active = log.segments.active();
         for (Segment segment : sealed) {
@@ -307,21 +307,21 @@ final class FlushTracker {
                 files.add(segment.file());
                 segment.addIndexFiles(files);
             } else {
-                segment.addUnforced(files);
+                segment.addUnflushed(files);
             }
         }
-        if (!sealed.contains(active) && (filesUncertain || !active.isForced())) {
+        if (!sealed.contains(active) && (filesUncertain || !active.isFlushed())) {
             files.add(active.file());
         }
         return files;
     }
 
-    private void forceNewNames(Disk disk) {
+    private void flushNewNames(Disk disk) {
         if (identityChanged) {
             DiskFile metadata = PartitionMetadata.open(disk, log.directory);
             identityChanged = false;
             roundOperations++;
-            metadata.force((generation, end, failure) -> {
+            metadata.flush((generation, end, failure) -> {
                 metadata.close();
                 onOperation(failure);
             });
@@ -329,45 +329,45 @@ final class FlushTracker {
         if (directoryChanged) {
             directoryChanged = false;
             roundOperations++;
-            disk.forceDirectory(log.directory, this::onOperation);
+            disk.flushDirectory(log.directory, this::onOperation);
         }
         if (parentChanged) {
             parentChanged = false;
             roundOperations++;
-            disk.forceDirectory(log.context.health().directory(), this::onOperation);
+            disk.flushDirectory(log.context.health().directory(), this::onOperation);
         }
     }
 
     private void onOperation(DiskException failure) {
-        if (stage == Stage.STOPPED) {
+        if (state == State.STOPPED) {
             return;
         }
         if (failure != null) {
             fail(failure);
         }
-        if (--roundOperations == 0 && stage == Stage.FORCING) {
-            onForced();
+        if (--roundOperations == 0 && state == State.FLUSHING) {
+            onFlushed();
         }
     }
 
     private void fail(DiskException failure) {
-        stage = Stage.FAILED;
-        log.context.health().fail("forcing " + log.directory, failure);
+        state = State.FAILED;
+        log.context.health().fail("flushing " + log.directory, failure);
     }
 
-    private void onForced() {
-        stage = Stage.IDLE;
+    private void onFlushed() {
+        state = State.IDLE;
         log.context.flushes().record(log.context.clock().nanoTime() - roundStartNanos);
         namesUncertain = false;
         // The round flushed records that a truncation has removed since: another round is needed.
         boolean counts = roundTruncations == log.truncations;
         if (!counts) {
-            log.context.probes().hit("log.force.outdated");
+            log.context.probes().hit("log.flush.outdated");
         } else {
             filesUncertain = false;
             sealed.removeAll(roundSealed);
             manifest.onFlushed(roundBaseOffset);
-            Invariant.check(roundEndOffset <= log.logEndOffset, "log-forced-end", log.partition,
+            Invariant.check(roundEndOffset <= log.logEndOffset, "log-flushed-end", log.partition,
                     "flushed up to offset %d, but the log ends at %d", roundEndOffset, log.logEndOffset);
             boolean moved = roundEndOffset > log.flushedEndOffset;
             log.flushedEndOffset = Math.max(log.flushedEndOffset, roundEndOffset);
@@ -375,7 +375,7 @@ final class FlushTracker {
                 onFlushed.run();
             }
         }
-        if ((again || !counts) && !held && stage == Stage.IDLE) {
+        if ((again || !counts) && !held && state == State.IDLE) {
             begin();
         }
         writeMetadata();
@@ -383,7 +383,7 @@ final class FlushTracker {
 
     /** Writes the snapshots and leader epochs of flushed records; then the recovery point follows. */
     private void writeMetadata() {
-        if (metadataOperations > 0 || stage == Stage.STOPPED || !log.context.health().isOnline()) {
+        if (metadataOperations > 0 || state == State.STOPPED || !log.context.health().isOnline()) {
             return;
         }
         metadataEndOffset = log.flushedEndOffset;
@@ -399,7 +399,7 @@ final class FlushTracker {
                         path.substring(log.directory.length() + 1), snapshot.bytes(), this::onMetadata));
                 log.snapshots.add(snapshot.offset());
             }
-            if (!forcedEpochs().equals(writtenEpochs)) {
+            if (!flushedEpochs().equals(writtenEpochs)) {
                 metadataOperations++;
                 epochsFile.write(this::onMetadata);
             }
@@ -414,12 +414,12 @@ final class FlushTracker {
     }
 
     private byte[] encodeEpochs() {
-        writtenEpochs = forcedEpochs();
+        writtenEpochs = flushedEpochs();
         return LeaderEpochs.encode(writtenEpochs);
     }
 
     /** The leader epochs of flushed records. An epoch without one is of no use when the log is loaded. */
-    private List<EpochEntry> forcedEpochs() {
+    private List<EpochEntry> flushedEpochs() {
         return log.epochs.below(log.flushedEndOffset);
     }
 
@@ -436,7 +436,7 @@ final class FlushTracker {
     }
 
     private void onMetadata(DiskException failure) {
-        if (stage == Stage.STOPPED) {
+        if (state == State.STOPPED) {
             return;
         }
         if (failure != null) {
@@ -467,7 +467,7 @@ final class FlushTracker {
 
     /** Calls {@code closed} once the whole log is flushed: at once if it never had a record. */
     void close(Runnable closed) {
-        if (log.logEndOffset == 0 && stage == Stage.IDLE) {
+        if (log.logEndOffset == 0 && state == State.IDLE) {
             // Recovery loads this log as empty, whatever a power failure leaves of it.
             closed.run();
             return;
@@ -478,7 +478,7 @@ final class FlushTracker {
     }
 
     private void checkClosed() {
-        if (onClosed != null && stage == Stage.IDLE) {
+        if (onClosed != null && state == State.IDLE) {
             if (!isDurable() || log.recoveryPoint < log.logEndOffset) {
                 begin();
                 return;
@@ -491,7 +491,7 @@ final class FlushTracker {
 
     /** The log is closed and may be deleted: the results of running operations are ignored. */
     void stop() {
-        stage = Stage.STOPPED;
+        state = State.STOPPED;
         endRolls();
         flushTimer.stop();
         epochsFile.abandon();

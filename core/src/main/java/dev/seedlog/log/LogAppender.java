@@ -52,7 +52,7 @@ final class LogAppender {
         }
         checkWhole(offset + lengthBytes, batches);
         if (lengthBytes > log.config.segmentBytes()) {
-            return AppendResult.refused(AppendStatus.RECORD_LIST_TOO_LARGE);
+            return AppendResult.rejected(AppendStatus.RECORD_LIST_TOO_LARGE);
         }
         rollIfNeeded(lengthBytes, timestampMs, queuedEndOffset, next - 1);
         return assignOffsets(buffer, offset, lengthBytes, leaderEpoch, origin);
@@ -68,7 +68,7 @@ final class LogAppender {
             if (status != AppendStatus.APPENDED) {
                 Invariant.check(next == queuedEndOffset, "log-one-producer-batch", log.partition,
                         "a batch at offset %d is rejected, but the append began at %d", next, queuedEndOffset);
-                return refused(status);
+                return rejected(status);
             }
             mutableBatch.wrap(buffer, batch.bufferOffset()).baseOffset(next);
             mutableBatch.partitionLeaderEpoch(leaderEpoch);
@@ -80,13 +80,13 @@ final class LogAppender {
         return new AppendResult(AppendStatus.APPENDED, base, next - 1, timestampMs);
     }
 
-    private AppendResult refused(AppendStatus status) {
+    private AppendResult rejected(AppendStatus status) {
         if (status == AppendStatus.DUPLICATE) {
             log.context.probes().hit("log.producer.duplicate");
             return log.producers.duplicate();
         }
-        log.context.probes().hit("log.producer.refused");
-        return AppendResult.refused(status);
+        log.context.probes().hit("log.producer.rejected");
+        return AppendResult.rejected(status);
     }
 
     AppendResult appendAsFollower(DirectBuffer buffer, int offset, int lengthBytes) {
@@ -98,7 +98,7 @@ final class LogAppender {
         for (cursor.wrap(buffer, offset, lengthBytes); cursor.next() == BatchCursor.Step.BATCH; batches++) {
             RecordBatch batch = cursor.batch();
             if (batch.baseOffset() < next || batch.partitionLeaderEpoch() < epoch || batch.lastOffsetDelta() < 0) {
-                return AppendResult.refused(AppendStatus.UNEXPECTED_OFFSET);
+                return AppendResult.rejected(AppendStatus.UNEXPECTED_OFFSET);
             }
             base = base < 0 ? batch.baseOffset() : base;
             next = batch.nextOffset();

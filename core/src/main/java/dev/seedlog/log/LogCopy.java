@@ -43,7 +43,7 @@ public final class LogCopy {
         this.copy = copy;
         this.target = copy.state();
         // Acknowledgements only wait for flushes of the log, not of the copy.
-        copy.updateConfig(log.config().withForcesAcknowledged(false));
+        copy.updateConfig(log.config().withFlushesAcknowledged(false));
     }
 
     /** The copy. After {@link #replace}, it has the log's former files. */
@@ -235,12 +235,12 @@ public final class LogCopy {
     }
 
     /** Flushes the target log directory, so that the names in it are durable. */
-    public void forceNames(DiskDone done) {
+    public void flushNames(DiskDone done) {
         String directory = target.context.health().directory();
         try {
-            target.context.disk().forceDirectory(directory, done);
+            target.context.disk().flushDirectory(directory, done);
         } catch (DiskException e) {
-            throw target.context.health().fail("forcing " + directory, e);
+            throw target.context.health().fail("flushing " + directory, e);
         }
     }
 
@@ -257,8 +257,8 @@ public final class LogCopy {
         if (!quiet || lag() != 0 || !hasDurableStart()) {
             return false;
         }
-        if (copy.forcedEndOffset() < log.forcedEndOffset()) {
-            copy.requestForce();
+        if (copy.flushedEndOffset() < log.flushedEndOffset()) {
+            copy.requestFlush();
             return false;
         }
         copy.flushes().hold();
@@ -268,7 +268,7 @@ public final class LogCopy {
         log.exchangeFiles(copy, target.context.health().directory() + "/" + log.partition());
         target.context.probes().hit("log.moved");
         log.flushes().release();
-        log.requestForce();
+        log.requestFlush();
         return true;
     }
 

@@ -58,12 +58,12 @@ final class LogReader {
         if (scan.batch().baseOffset() >= bound) {
             return LogRead.NOTHING;
         }
-        int mostBytes = number == first ? Math.min(maxBytes, Math.max(warmEnd - position, firstBytes)) : maxBytes;
-        if (mostBytes < firstBytes && !minOneBatch) {
+        int limitBytes = number == first ? Math.min(maxBytes, Math.max(warmEnd - position, firstBytes)) : maxBytes;
+        if (limitBytes < firstBytes && !minOneBatch) {
             // Kafka's consumer fails if it gets only a part of a batch.
             return LogRead.TOO_LARGE;
         }
-        int wanted = log.context.faults().at("log.read.one-batch") ? firstBytes : Math.max(mostBytes, firstBytes);
+        int wanted = log.context.faults().at("log.read.one-batch") ? firstBytes : Math.max(limitBytes, firstBytes);
         int undamagedEnd = log.segments.get(number).damage().positionOfFirstFrom(scan.batch().nextOffset(),
                 Integer.MAX_VALUE);
         int length = Math.min(wanted, Math.min(undamagedEnd, endPosition(number, position, bound)) - position);

@@ -206,7 +206,7 @@ final class LogState {
      * flushed end: a replica that catches up has committed records that a power cut may still take.
      */
     long checkpointedHighWatermark() {
-        boolean flushesFirst = config.forcesAcknowledged() || partition.isMetadata();
+        boolean flushesFirst = config.flushesAcknowledged() || partition.isMetadata();
         return flushesFirst ? Math.min(highWatermark, flushedEndOffset) : highWatermark;
     }
 

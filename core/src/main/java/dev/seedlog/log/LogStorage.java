@@ -25,7 +25,7 @@ final class LogStorage {
 
     LogStorage(LogState state, TurnWrites turnWrites) {
         this.state = state;
-        this.flushes = new FlushTracker(state, () -> listener.onForced(log));
+        this.flushes = new FlushTracker(state, () -> listener.onFlushed(log));
         this.appender = new LogAppender(state, flushes, turnWrites, () -> listener.onWritten(log));
         this.deletes = new DelayedDeletes(state);
         this.retention = new Retention(state, flushes, appender, deletes, () -> !isAppendable());

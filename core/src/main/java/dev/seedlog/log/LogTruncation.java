@@ -22,14 +22,14 @@ import org.slf4j.LoggerFactory;
  */
 final class LogTruncation {
 
-    /** The steps of a truncation. Another truncation leads from any stage to LOWERING again. */
-    enum Stage {
+    /** The steps of a truncation. Another truncation leads from any state to LOWERING again. */
+    enum State {
         /** The log can be appended to. */
         NONE,
-        /** The segments are unchanged; checkpoints, the manifest or a copy are being written. Then FORCING. */
+        /** The segments are unchanged; checkpoints, the manifest or a copy are being written. Then FLUSHING. */
         LOWERING,
         /** The files are truncated; flushes, producer state and cleaner checkpoint are pending. Then NONE. */
-        FORCING
+        FLUSHING
     }
 
     private static final Logger LOGGER = LoggerFactory.getLogger(LogTruncation.class);
@@ -42,7 +42,7 @@ final class LogTruncation {
     private final TruncatedRecords truncated;
     private final Runnable onTruncated;
     private final Timer stepTimer;
-    private Stage stage = Stage.NONE;
+    private State state = State.NONE;
     /** Whether the pending truncation removes all segments. */
     private boolean full;
     private int waitingFor;
@@ -63,7 +63,7 @@ final class LogTruncation {
     }
 
     boolean isPending() {
-        return stage != Stage.NONE;
+        return state != State.NONE;
     }
 
     /** See {@link PartitionLog#checkTruncation}. */
@@ -108,7 +108,7 @@ final class LogTruncation {
         long checkpointedEnd = Math.max(log.recoveryPoint, log.highWatermark);
         boolean lowersFirst = isPending() || endOffset < checkpointedEnd || startOffset != log.logStartOffset;
         // The files of a pending full truncation are still there, and do not belong to the log.
-        full = removesAll || full && stage == Stage.LOWERING;
+        full = removesAll || full && state == State.LOWERING;
         log.truncations++;
         LOGGER.info("Partition {}: truncated from offset {} to {}, high watermark {}", log.partition,
                 log.logEndOffset, endOffset, log.highWatermark);
@@ -131,7 +131,7 @@ final class LogTruncation {
         long generation = log.truncations;
         stepTimer.stop();
         obstacle = null;
-        stage = Stage.LOWERING;
+        state = State.LOWERING;
         log.truncationDeferred = true;
         log.onTruncated();
         if (!lowersFirst) {
@@ -181,17 +181,17 @@ final class LogTruncation {
                 next.run();
             } catch (DiskException e) {
                 // The truncation stays pending, so nothing is appended any more.
-                stage = Stage.LOWERING;
+                state = State.LOWERING;
                 log.context.health().fail("truncating " + log.directory, e);
             } catch (CorruptFileException e) {
-                stage = Stage.LOWERING;
+                state = State.LOWERING;
                 tryAgain(e, () -> proceed(generation, null, next));
             }
         }
     }
 
     private void cut(long generation) {
-        stage = Stage.FORCING;
+        state = State.FLUSHING;
         waitingFor = 3;
         TruncationMarker.put(log.context.disk(), log.directory);
         truncated.renameSegments(continuedSegment()).forEach(flushes::onRemoved);
@@ -201,8 +201,8 @@ final class LogTruncation {
             truncateFiles();
         }
         log.truncationDeferred = false;
-        log.segments.active().file().force((truncation, end, failure) -> onDone(generation, failure));
-        log.context.disk().forceDirectory(log.directory, failure -> onDone(generation, failure));
+        log.segments.active().file().flush((truncation, end, failure) -> onDone(generation, failure));
+        log.context.disk().flushDirectory(log.directory, failure -> onDone(generation, failure));
         beginReplay();
     }
 
@@ -271,7 +271,7 @@ final class LogTruncation {
             log.context.health().fail("truncating " + log.directory, failure);
             return;
         }
-        if (generation != log.truncations || stage != Stage.FORCING) {
+        if (generation != log.truncations || state != State.FLUSHING) {
             return;
         }
         Invariant.check(waitingFor > 0, "log-truncation-steps", log.partition, "no step of a truncation ends twice");
@@ -295,7 +295,7 @@ final class LogTruncation {
             // The directory's listener knows. The truncation stays pending, so nothing is appended any more.
             return;
         }
-        stage = Stage.NONE;
+        state = State.NONE;
         log.damage.refresh();
         onTruncated.run();
     }

@@ -20,7 +20,7 @@ final class PageCacheTracker {
     /** The size of a prefetch: enough for several fetches. */
     static final int AHEAD_BYTES = 4 * 1024 * 1024;
     /** The most ranges of a log: two for each concurrent reader; further readers wait. */
-    static final int MOST_RANGES = 16;
+    static final int MAX_RANGES = 16;
     /** The time that prefetched bytes are assumed to stay in the page cache. */
     private static final long WARM_NANOS = 30_000_000_000L;
 
@@ -109,7 +109,7 @@ final class PageCacheTracker {
     }
 
     private void prefetch(Segment segment, int position) {
-        if (ranges.size() == MOST_RANGES && !dropOldest()) {
+        if (ranges.size() == MAX_RANGES && !dropOldest()) {
             return;
         }
         log.context.probes().hit("log.read.prefetched");

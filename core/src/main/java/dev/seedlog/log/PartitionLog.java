@@ -41,8 +41,8 @@ public final class PartitionLog {
         default void onWritten(PartitionLog log) {
         }
 
-        /** {@link PartitionLog#forcedEndOffset()} has advanced. Called in the disk phase of a turn. */
-        default void onForced(PartitionLog log) {
+        /** {@link PartitionLog#flushedEndOffset()} has advanced. Called in the disk phase of a turn. */
+        default void onFlushed(PartitionLog log) {
         }
 
         /** Prefetched bytes can be read now. Called in the disk phase of a turn. */
@@ -135,7 +135,7 @@ public final class PartitionLog {
     private void checkAppendable() {
         log.context.health().check();
         Invariant.check(!log.closed, "log-open", log.partition, "nothing is appended to a closed log");
-        Invariant.check(isAppendable(), "log-truncation-forced", log.partition,
+        Invariant.check(isAppendable(), "log-truncation-flushed", log.partition,
                 "nothing is appended before a truncation is durable");
     }
 
@@ -272,7 +272,7 @@ public final class PartitionLog {
     }
 
     /** Flushes the log as it is now, and then notifies the listener. Requests during a flush share the next one. */
-    public void requestForce() {
+    public void requestFlush() {
         storage.flushes.request();
     }
 
@@ -352,7 +352,7 @@ public final class PartitionLog {
     }
 
     /** Records below this offset survive a power failure. */
-    public long forcedEndOffset() {
+    public long flushedEndOffset() {
         return log.flushedEndOffset;
     }
 

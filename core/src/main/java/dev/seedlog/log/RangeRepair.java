@@ -112,19 +112,19 @@ public final class RangeRepair {
         DiskFile copy = log.context.disk().open(copyPath, OpenMode.CREATE_NEW);
         try {
             copy.write(0, new BufferSlice[] {new BufferSlice(damaged, 0, range.sizeBytes())}, 1);
-            copy.force((generation, end, failure) -> proceed(failure, this::flushDirectory));
+            copy.flush((generation, end, failure) -> proceed(failure, this::flushDirectory));
         } finally {
             copy.close();
         }
     }
 
     private void flushDirectory() {
-        log.context.disk().forceDirectory(log.directory, failure -> proceed(failure, this::write));
+        log.context.disk().flushDirectory(log.directory, failure -> proceed(failure, this::write));
     }
 
     private void write() {
         segment.file().write(range.startPosition(), new BufferSlice[] {BufferSlice.of(batches)}, 1);
-        segment.file().force((generation, end, failure) -> proceed(failure, this::complete));
+        segment.file().flush((generation, end, failure) -> proceed(failure, this::complete));
     }
 
     private void complete() {

@@ -143,19 +143,19 @@ final class TruncatedRecords {
                     return;
                 }
                 if (copy != null) {
-                    force(copy.file());
+                    flush(copy.file());
                 }
                 int first = Math.max(0, log.segments.floor(Math.max(fromOffset, flushedEndOffset)));
-                log.segments.all().subList(first, log.segments.size()).forEach(segment -> force(segment.file()));
-                log.context.disk().forceDirectory(log.directory, this::onOperation);
+                log.segments.all().subList(first, log.segments.size()).forEach(segment -> flush(segment.file()));
+                log.context.disk().flushDirectory(log.directory, this::onOperation);
             } catch (DiskException e) {
                 onOperation(e);
             }
         }
 
-        private void force(DiskFile file) {
+        private void flush(DiskFile file) {
             operations++;
-            file.force((generation, end, failure) -> onOperation(failure));
+            file.flush((generation, end, failure) -> onOperation(failure));
         }
 
         private void onOperation(DiskException failure) {

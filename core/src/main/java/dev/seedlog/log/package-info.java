@@ -14,6 +14,6 @@
  * <p>Only this package sees the state of a log. Recovery returns a {@link dev.seedlog.log.RecoveredState}, and
  * compaction works through a {@link dev.seedlog.log.CompactableLog}.
  *
- * <p>No call blocks on the disk's flushes. Work that takes several steps is a stage and an {@code advance()} method.
+ * <p>No call blocks on the disk's flushes. Work that takes several steps is a state and an {@code advance()} method.
  */
 package dev.seedlog.log;

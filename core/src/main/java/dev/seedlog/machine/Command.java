@@ -7,7 +7,7 @@ public interface Command<T, A> {
     /**
      * Decides on the current state without changing it.
      *
-     * @throws RefusedException if the whole command is rejected
+     * @throws RejectedException if the whole command is rejected
      */
     Decision<T, A> decide(DecisionPoint at);
 

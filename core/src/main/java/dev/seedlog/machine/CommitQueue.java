@@ -11,13 +11,13 @@ import java.util.TreeSet;
  */
 public final class CommitQueue {
 
-    private static final Comparator<PendingAnswer<?>> BY_DEADLINE = Comparator
-            .<PendingAnswer<?>>comparingLong(PendingAnswer::deadlineNanos).thenComparingLong(PendingAnswer::sequence);
+    private static final Comparator<PendingResponse<?>> BY_DEADLINE = Comparator
+            .<PendingResponse<?>>comparingLong(PendingResponse::deadlineNanos).thenComparingLong(PendingResponse::sequence);
 
     private final int capacity;
-    private final ArrayDeque<PendingAnswer<?>> inOrder = new ArrayDeque<>();
+    private final ArrayDeque<PendingResponse<?>> inOrder = new ArrayDeque<>();
     private final ArrayDeque<CommitAction> actions = new ArrayDeque<>();
-    private final TreeSet<PendingAnswer<?>> byDeadline = new TreeSet<>(BY_DEADLINE);
+    private final TreeSet<PendingResponse<?>> byDeadline = new TreeSet<>(BY_DEADLINE);
     private long sequence;
     private long lastCommitOffset;
     private long highWatermark;
@@ -46,16 +46,16 @@ public final class CommitQueue {
      * @param commitOffset the high watermark to wait for
      * @param deadlineNanos the timeout on the monotonic clock
      */
-    public <A> void hold(long commitOffset, long deadlineNanos, A answer, Reply<A> reply) {
-        add(new PendingAnswer<>(commitOffset, deadlineNanos, sequence++, answer, null, reply));
+    public <A> void hold(long commitOffset, long deadlineNanos, A response, Reply<A> reply) {
+        add(new PendingResponse<>(commitOffset, deadlineNanos, sequence++, response, null, reply));
     }
 
     /** Adds an error that was decided on state that may not be committed yet. */
-    public <A> void holdRefusal(long commitOffset, long deadlineNanos, Refusal refusal, Reply<A> reply) {
-        add(new PendingAnswer<>(commitOffset, deadlineNanos, sequence++, null, refusal, reply));
+    public <A> void holdRejection(long commitOffset, long deadlineNanos, Rejection rejection, Reply<A> reply) {
+        add(new PendingResponse<>(commitOffset, deadlineNanos, sequence++, null, rejection, reply));
     }
 
-    private void add(PendingAnswer<?> pending) {
+    private void add(PendingResponse<?> pending) {
         Invariant.check(pending.commitOffset() >= lastCommitOffset, "machine-commit-order",
                 "a response waits for offset %d, but the one before it for %d",
                 pending.commitOffset(), lastCommitOffset);
@@ -85,7 +85,7 @@ public final class CommitQueue {
             actions.poll().action().run();
         }
         while (!inOrder.isEmpty() && (inOrder.peek().isDone() || inOrder.peek().commitOffset() <= highWatermark)) {
-            PendingAnswer<?> pending = inOrder.poll();
+            PendingResponse<?> pending = inOrder.poll();
             if (!pending.isDone()) {
                 byDeadline.remove(pending);
                 pending.complete();
@@ -94,9 +94,9 @@ public final class CommitQueue {
     }
 
     /** Fails the responses that have timed out. Their decisions remain valid. */
-    public void expire(long nowNanos, Refusal timedOut) {
+    public void expire(long nowNanos, Rejection timedOut) {
         while (!byDeadline.isEmpty() && byDeadline.first().deadlineNanos() <= nowNanos) {
-            byDeadline.pollFirst().refuse(timedOut);
+            byDeadline.pollFirst().reject(timedOut);
         }
     }
 
@@ -106,13 +106,13 @@ public final class CommitQueue {
     }
 
     /** Fails all responses at the end of the leader epoch. */
-    public void abort(Refusal why) {
+    public void abort(Rejection why) {
         actions.clear();
         while (!inOrder.isEmpty()) {
-            PendingAnswer<?> pending = inOrder.poll();
+            PendingResponse<?> pending = inOrder.poll();
             if (!pending.isDone()) {
                 byDeadline.remove(pending);
-                pending.refuse(why);
+                pending.reject(why);
             }
         }
         lastCommitOffset = 0;

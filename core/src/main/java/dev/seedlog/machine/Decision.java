@@ -10,12 +10,12 @@ import java.util.List;
  * @param changes changes of volatile state, which is not in the log; run before the records are applied
  * @param commitActions actions to run when the records are committed, in order; dropped if the leadership is lost
  *     before
- * @param deferredAnswers responses to earlier requests that were deferred, in order
- * @param isDeferred whether a later decision responds to the command's request; {@code answer} is null then
- * @param answer the response to the command's request; may be null
+ * @param deferredResponses responses to earlier requests that were deferred, in order
+ * @param isDeferred whether a later decision responds to the command's request; {@code response} is null then
+ * @param response the response to the command's request; may be null
  */
 public record Decision<T, A>(Kind kind, List<T> records, List<Runnable> changes, List<Runnable> commitActions,
-                             List<DeferredAnswer> deferredAnswers, boolean isDeferred, A answer) {
+                             List<DeferredResponse> deferredResponses, boolean isDeferred, A response) {
 
     /** The ways to execute a decision. */
     public enum Kind {
@@ -33,33 +33,33 @@ public record Decision<T, A>(Kind kind, List<T> records, List<Runnable> changes,
      * The response to a deferred request.
      *
      * @param request the {@link DecisionPoint#request()} of the request
-     * @param answer null with an error
-     * @param refusal null without an error
+     * @param response null with an error
+     * @param rejection null without an error
      */
-    public record DeferredAnswer(long request, Object answer, Refusal refusal) {
+    public record DeferredResponse(long request, Object response, Rejection rejection) {
     }
 
     /** A decision whose records must be in one batch. Without records it is a read. */
-    public static <T, A> Decision<T, A> atomic(List<T> records, A answer) {
-        return of(records.isEmpty() ? Kind.READ : Kind.ATOMIC, records, answer);
+    public static <T, A> Decision<T, A> atomic(List<T> records, A response) {
+        return of(records.isEmpty() ? Kind.READ : Kind.ATOMIC, records, response);
     }
 
     /** A decision whose records may be in several batches. Without records it is a read. */
-    public static <T, A> Decision<T, A> splittable(List<T> records, A answer) {
-        return of(records.isEmpty() ? Kind.READ : Kind.SPLITTABLE, records, answer);
+    public static <T, A> Decision<T, A> splittable(List<T> records, A response) {
+        return of(records.isEmpty() ? Kind.READ : Kind.SPLITTABLE, records, response);
     }
 
     /** A response that was read from the state. */
-    public static <T, A> Decision<T, A> read(A answer) {
-        return of(Kind.READ, List.of(), answer);
+    public static <T, A> Decision<T, A> read(A response) {
+        return of(Kind.READ, List.of(), response);
     }
 
     /** A response that waits for nothing. */
-    public static <T, A> Decision<T, A> immediate(A answer) {
-        return of(Kind.IMMEDIATE, List.of(), answer);
+    public static <T, A> Decision<T, A> immediate(A response) {
+        return of(Kind.IMMEDIATE, List.of(), response);
     }
 
-    private static <T, A> Decision<T, A> of(Kind kind, List<T> records, A answer) {
-        return new Decision<>(kind, List.copyOf(records), List.of(), List.of(), List.of(), false, answer);
+    private static <T, A> Decision<T, A> of(Kind kind, List<T> records, A response) {
+        return new Decision<>(kind, List.copyOf(records), List.of(), List.of(), List.of(), false, response);
     }
 }

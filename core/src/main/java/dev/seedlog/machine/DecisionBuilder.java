@@ -15,7 +15,7 @@ public final class DecisionBuilder<T> {
     private final List<T> records = new ArrayList<>();
     private final List<Runnable> changes = new ArrayList<>();
     private final List<Runnable> commitActions = new ArrayList<>();
-    private final List<Decision.DeferredAnswer> answers = new ArrayList<>();
+    private final List<Decision.DeferredResponse> responses = new ArrayList<>();
 
     /** An empty decision. */
     public DecisionBuilder(DecisionPoint at) {
@@ -55,18 +55,18 @@ public final class DecisionBuilder<T> {
     }
 
     /** Responds to a deferred request. The type must match its reply. */
-    public void answer(long request, Object answer) {
-        answers.add(new Decision.DeferredAnswer(request, answer, null));
+    public void respond(long request, Object response) {
+        responses.add(new Decision.DeferredResponse(request, response, null));
     }
 
     /** Rejects a deferred request. */
-    public void refuse(long request, ErrorCode error) {
-        answers.add(new Decision.DeferredAnswer(request, null, Refusal.of(error)));
+    public void reject(long request, ErrorCode error) {
+        responses.add(new Decision.DeferredResponse(request, null, Rejection.of(error)));
     }
 
     /** Builds a decision with all records in one batch. Without records, the responses are sent at once. */
-    public <A> Decision<T, A> atomic(A answer) {
-        return build(records.isEmpty() ? Decision.Kind.IMMEDIATE : Decision.Kind.ATOMIC, false, answer);
+    public <A> Decision<T, A> atomic(A response) {
+        return build(records.isEmpty() ? Decision.Kind.IMMEDIATE : Decision.Kind.ATOMIC, false, response);
     }
 
     /** Like {@link #atomic}, but a later decision responds to the command's request. */
@@ -75,13 +75,13 @@ public final class DecisionBuilder<T> {
     }
 
     /** Builds a decision with as many batches as needed. Without records it is a read. */
-    public <A> Decision<T, A> splittable(A answer) {
-        return build(records.isEmpty() ? Decision.Kind.READ : Decision.Kind.SPLITTABLE, false, answer);
+    public <A> Decision<T, A> splittable(A response) {
+        return build(records.isEmpty() ? Decision.Kind.READ : Decision.Kind.SPLITTABLE, false, response);
     }
 
     /** Builds a decision without records. The response waits until the state that it was read from is committed. */
-    public <A> Decision<T, A> read(A answer) {
-        return build(Decision.Kind.READ, false, answer);
+    public <A> Decision<T, A> read(A response) {
+        return build(Decision.Kind.READ, false, response);
     }
 
     /** Like {@link #splittable}, for a timer. Without records, deferred responses are sent at once. */
@@ -89,8 +89,8 @@ public final class DecisionBuilder<T> {
         return build(records.isEmpty() ? Decision.Kind.IMMEDIATE : Decision.Kind.SPLITTABLE, false, null);
     }
 
-    private <A> Decision<T, A> build(Decision.Kind kind, boolean isDeferred, A answer) {
+    private <A> Decision<T, A> build(Decision.Kind kind, boolean isDeferred, A response) {
         return new Decision<>(kind, List.copyOf(records), List.copyOf(changes), List.copyOf(commitActions),
-                List.copyOf(answers), isDeferred, answer);
+                List.copyOf(responses), isDeferred, response);
     }
 }

@@ -20,45 +20,45 @@ final class DeferredReplies {
      * @param own the reply of the command itself; null without a client or if it is deferred
      * @return one reply for all of them, {@code own} last; null if there are none
      */
-    <A> Reply<A> take(List<Decision.DeferredAnswer> answers, Reply<A> own) {
-        if (answers.isEmpty()) {
+    <A> Reply<A> take(List<Decision.DeferredResponse> responses, Reply<A> own) {
+        if (responses.isEmpty()) {
             return own;
         }
-        List<Reply<?>> replies = new ArrayList<>(answers.size());
-        answers.forEach(answer -> replies.add(byRequest.remove(answer.request())));
+        List<Reply<?>> replies = new ArrayList<>(responses.size());
+        responses.forEach(response -> replies.add(byRequest.remove(response.request())));
         return new Reply<>() {
             @Override
-            public void answer(A answer) {
-                for (int i = 0; i < answers.size(); i++) {
-                    deliver(answers.get(i), replies.get(i));
+            public void respond(A response) {
+                for (int i = 0; i < responses.size(); i++) {
+                    deliver(responses.get(i), replies.get(i));
                 }
                 if (own != null) {
-                    own.answer(answer);
+                    own.respond(response);
                 }
             }
 
             @Override
-            public void refuse(Refusal refusal) {
-                replies.forEach(reply -> reply.refuse(refusal));
+            public void reject(Rejection rejection) {
+                replies.forEach(reply -> reply.reject(rejection));
                 if (own != null) {
-                    own.refuse(refusal);
+                    own.reject(rejection);
                 }
             }
         };
     }
 
     @SuppressWarnings("unchecked")
-    private static void deliver(Decision.DeferredAnswer answer, Reply<?> reply) {
-        if (answer.refusal() != null) {
-            reply.refuse(answer.refusal());
+    private static void deliver(Decision.DeferredResponse response, Reply<?> reply) {
+        if (response.rejection() != null) {
+            reply.reject(response.rejection());
         } else {
-            ((Reply<Object>) reply).answer(answer.answer());
+            ((Reply<Object>) reply).respond(response.response());
         }
     }
 
-    void refuseAll(Refusal why) {
+    void rejectAll(Rejection why) {
         List<Reply<?>> all = List.copyOf(byRequest.values());
         byRequest.clear();
-        all.forEach(reply -> reply.refuse(why));
+        all.forEach(reply -> reply.reject(why));
     }
 }

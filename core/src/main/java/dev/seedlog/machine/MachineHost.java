@@ -31,14 +31,14 @@ public final class MachineHost<T> {
 
     private final ReplicatedMachine<T> machine;
     private final MachineLog<T> log;
-    private final MachineRefusals refusals;
+    private final MachineRejections rejections;
     private final Clock clock;
     private final Faults faults;
     private final RequestFailures failures;
     private final CommitQueue queue;
     private final DeferredReplies deferred = new DeferredReplies();
     private final Timer timer;
-    private MachineStage stage = MachineStage.IDLE;
+    private MachineState state = MachineState.IDLE;
     private int epoch;
     private long loadedEndOffset;
     private long armedForNanos = ReplicatedMachine.NEVER;
@@ -55,11 +55,11 @@ public final class MachineHost<T> {
      *
      * @param queueCapacity the limit of responses that wait for a commit
      */
-    public MachineHost(ReplicatedMachine<T> machine, MachineLog<T> log, MachineRefusals refusals, Clock clock,
+    public MachineHost(ReplicatedMachine<T> machine, MachineLog<T> log, MachineRejections rejections, Clock clock,
                        Timers timers, Faults faults, RequestFailures failures, int queueCapacity) {
         this.machine = machine;
         this.log = log;
-        this.refusals = refusals;
+        this.rejections = rejections;
         this.clock = clock;
         this.faults = faults;
         this.failures = failures;
@@ -67,9 +67,9 @@ public final class MachineHost<T> {
         this.timer = timers.create("machine", this::onTimer);
     }
 
-    /** The current stage. */
-    public MachineStage stage() {
-        return stage;
+    /** The current state. */
+    public MachineState state() {
+        return state;
     }
 
     /** The leader epoch; meaningless while idle. */
@@ -78,34 +78,34 @@ public final class MachineHost<T> {
     }
 
     /** The number of responses that wait for a commit. */
-    public int pendingAnswers() {
+    public int pendingResponses() {
         return queue.size();
     }
 
     /** This node became the leader. {@link #replay} follows for each record of the log, then {@link #loaded}. */
     public void begin(int leaderEpoch) {
-        become(MachineStage.LOADING);
+        become(MachineState.LOADING);
         epoch = leaderEpoch;
         machine.reset();
     }
 
     /** Applies a record from the log. */
     public void replay(T record, long offset) {
-        Invariant.check(stage == MachineStage.LOADING, "machine-replay-stage", "replay in stage " + stage);
+        Invariant.check(state == MachineState.LOADING, "machine-replay-state", "replay in state " + state);
         machine.apply(record, offset);
     }
 
     /** The whole log was replayed. Commands are accepted when all of it is committed. */
     public void loaded() {
         loadedEndOffset = log.endOffset();
-        become(MachineStage.CATCHING_UP);
+        become(MachineState.CATCHING_UP);
         highWatermarkMoved();
     }
 
     /** The high watermark has advanced. */
     public void highWatermarkMoved() {
-        if (stage == MachineStage.CATCHING_UP && log.highWatermark() >= loadedEndOffset) {
-            become(MachineStage.ACTIVE);
+        if (state == MachineState.CATCHING_UP && log.highWatermark() >= loadedEndOffset) {
+            become(MachineState.ACTIVE);
             if (carryOut(batched(machine.activate(point(DecisionPoint.NO_REQUEST)))) != null) {
                 end();
             }
@@ -115,17 +115,17 @@ public final class MachineHost<T> {
 
     /** The leadership or the log directory is lost: rejects all waiting requests and drops the state. */
     public void end() {
-        if (stage == MachineStage.IDLE) {
+        if (state == MachineState.IDLE) {
             return;
         }
-        become(MachineStage.IDLE);
+        become(MachineState.IDLE);
         timer.stop();
         armedForNanos = ReplicatedMachine.NEVER;
         retryAtNanos = Long.MIN_VALUE;
         graceGiven = false;
         machine.reset();
-        deferred.refuseAll(refusals.notLeader());
-        queue.abort(refusals.notLeader());
+        deferred.rejectAll(rejections.notLeader());
+        queue.abort(rejections.notLeader());
     }
 
     /**
@@ -135,12 +135,12 @@ public final class MachineHost<T> {
      * @param reply receives the response, at once or when it is committed
      */
     public <A> void submit(Command<T, A> command, long deadlineNanos, Reply<A> reply) {
-        if (stage != MachineStage.ACTIVE) {
-            reply.refuse(stage == MachineStage.IDLE ? refusals.notLeader() : refusals.loading());
+        if (state != MachineState.ACTIVE) {
+            reply.reject(state == MachineState.IDLE ? rejections.notLeader() : rejections.loading());
             return;
         }
         if (queue.isFull() || faults.at("machine.queue.full")) {
-            reply.refuse(refusals.full());
+            reply.reject(rejections.full());
             return;
         }
         long request = ++lastRequest;
@@ -151,14 +151,14 @@ public final class MachineHost<T> {
                 machine.admit(decision);
             }
             decided = batched(decision);
-        } catch (RefusedException e) {
+        } catch (RejectedException e) {
             // The reason may be uncommitted state, so the error waits for its commit.
-            queue.holdRefusal(log.endOffset(), deadlineNanos, e.refusal(), reply);
+            queue.holdRejection(log.endOffset(), deadlineNanos, e.rejection(), reply);
             releaseCommitted();
             return;
         } catch (RuntimeException | StackOverflowError e) {
             failures.contain("A command", machine.getClass().getSimpleName(), e);
-            reply.refuse(Refusal.of(ErrorCode.UNKNOWN_SERVER_ERROR));
+            reply.reject(Rejection.of(ErrorCode.UNKNOWN_SERVER_ERROR));
             return;
         }
         try {
@@ -171,14 +171,14 @@ public final class MachineHost<T> {
 
     /** Executes the decision of a command. */
     private <A> void carryOut(long request, Batched<T, A> decided, long deadlineNanos, Reply<A> reply) {
-        Refusal refusal = append(decided);
-        if (refusal != null) {
-            reply.refuse(refusal);
+        Rejection rejection = append(decided);
+        if (rejection != null) {
+            reply.reject(rejection);
         } else if (decided.decision().isDeferred()) {
             deferred.add(request, reply);
-            answer(decided.decision(), deadlineNanos, null);
+            respond(decided.decision(), deadlineNanos, null);
         } else {
-            answer(decided.decision(), deadlineNanos, reply);
+            respond(decided.decision(), deadlineNanos, reply);
         }
     }
 
@@ -187,33 +187,33 @@ public final class MachineHost<T> {
      *
      * @return the error, or null
      */
-    private Refusal carryOut(Batched<T, ?> decided) {
-        Refusal refusal = queue.isFull() ? refusals.full() : append(decided);
-        if (refusal == null) {
-            answer(decided.decision(), ReplicatedMachine.NEVER, null);
+    private Rejection carryOut(Batched<T, ?> decided) {
+        Rejection rejection = queue.isFull() ? rejections.full() : append(decided);
+        if (rejection == null) {
+            respond(decided.decision(), ReplicatedMachine.NEVER, null);
         }
-        return refusal;
+        return rejection;
     }
 
     /** Sends the responses whose records are committed, and sets the timer for the others. */
     private void releaseCommitted() {
-        if (stage == MachineStage.ACTIVE) {
+        if (state == MachineState.ACTIVE) {
             queue.committed(log.highWatermark());
             arm();
         }
     }
 
     /** Sends the response of the command, unless it is deferred, and those of deferred requests. */
-    private <A> void answer(Decision<T, A> decision, long deadlineNanos, Reply<A> own) {
+    private <A> void respond(Decision<T, A> decision, long deadlineNanos, Reply<A> own) {
         decision.commitActions().forEach(action -> queue.whenCommitted(log.endOffset(), action));
-        Reply<A> reply = deferred.take(decision.deferredAnswers(), own);
+        Reply<A> reply = deferred.take(decision.deferredResponses(), own);
         if (reply == null) {
             return;
         }
         if (decision.kind() == Decision.Kind.IMMEDIATE) {
-            reply.answer(decision.answer());
+            reply.respond(decision.response());
         } else {
-            queue.hold(log.endOffset(), deadlineNanos, decision.answer(), reply);
+            queue.hold(log.endOffset(), deadlineNanos, decision.response(), reply);
         }
     }
 
@@ -222,25 +222,25 @@ public final class MachineHost<T> {
      *
      * @return the error, or null; after an error nothing has changed
      */
-    private Refusal append(Batched<T, ?> decided) {
+    private Rejection append(Batched<T, ?> decided) {
         Decision<T, ?> decision = decided.decision();
         if (decision.records().isEmpty()) {
             decision.changes().forEach(Runnable::run);
             return null;
         }
-        Refusal refusal = log.admit();
-        if (refusal != null) {
-            return refusal;
+        Rejection rejection = log.admit();
+        if (rejection != null) {
+            return rejection;
         }
         List<List<T>> batches = decided.batches();
         if (batches == null || batches.size() > 1 && decision.kind() == Decision.Kind.ATOMIC) {
-            return refusals.tooLarge();
+            return rejections.tooLarge();
         }
         long offset = log.endOffset();
         for (List<T> batch : batches) {
             if (log.append(epoch, batch) == MachineLog.LOST) {
                 end();
-                return refusals.notLeader();
+                return rejections.notLeader();
             }
         }
         decision.changes().forEach(Runnable::run);
@@ -292,7 +292,7 @@ public final class MachineHost<T> {
     }
 
     private void onTimer() {
-        if (stage != MachineStage.ACTIVE) {
+        if (state != MachineState.ACTIVE) {
             return;
         }
         long now = clock.nanoTime();
@@ -305,7 +305,7 @@ public final class MachineHost<T> {
         }
         graceGiven = false;
         armedForNanos = ReplicatedMachine.NEVER;
-        queue.expire(now, refusals.timedOut());
+        queue.expire(now, rejections.timedOut());
         if (machine.nextDeadlineNanos() <= now && retryAtNanos <= now) {
             Batched<T, ?> decided = decideDeadline();
             if (decided == null || carryOut(decided) != null) {
@@ -347,8 +347,8 @@ public final class MachineHost<T> {
                 request);
     }
 
-    private void become(MachineStage next) {
-        Invariant.check(stage.canBecome(next), "machine-stage", stage + " cannot become " + next);
-        stage = next;
+    private void become(MachineState next) {
+        Invariant.check(state.canBecome(next), "machine-state", state + " cannot become " + next);
+        state = next;
     }
 }

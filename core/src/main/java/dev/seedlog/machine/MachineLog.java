@@ -17,7 +17,7 @@ public interface MachineLog<T> {
      *
      * @return the error, or null
      */
-    Refusal admit();
+    Rejection admit();
 
     /** The largest possible size of a record in a batch. */
     int sizeBytes(T record);

@@ -29,14 +29,14 @@ public record Producer(long id, short epoch) {
     /**
      * Checks that a request comes from this producer.
      *
-     * @throws RefusedException with INVALID_PRODUCER_ID_MAPPING or PRODUCER_FENCED if it does not
+     * @throws RejectedException with INVALID_PRODUCER_ID_MAPPING or PRODUCER_FENCED if it does not
      */
     public void require(Producer requesting) {
         if (id != requesting.id) {
-            throw new RefusedException(ErrorCode.INVALID_PRODUCER_ID_MAPPING, null);
+            throw new RejectedException(ErrorCode.INVALID_PRODUCER_ID_MAPPING, null);
         }
         if (epoch != requesting.epoch) {
-            throw new RefusedException(ErrorCode.PRODUCER_FENCED, null);
+            throw new RejectedException(ErrorCode.PRODUCER_FENCED, null);
         }
     }
 

@@ -16,7 +16,7 @@ public interface ReplicatedMachine<T> {
      * Checks a command's decision against the {@link StateBudget} of the machine, before anything is appended.
      * Decisions of timers are not checked.
      *
-     * @throws RefusedException if the state would grow beyond its limit
+     * @throws RejectedException if the state would grow beyond its limit
      */
     void admit(Decision<T, ?> decision);
 

@@ -4,10 +4,10 @@ package dev.seedlog.machine;
 public interface Reply<A> {
 
     /** The decision is committed. */
-    void answer(A answer);
+    void respond(A response);
 
     /** The command failed, or its result is unknown; see the error code. */
-    void refuse(Refusal refusal);
+    void reject(Rejection rejection);
 
     /** Adds an action to run if the client disconnects, after which the response is not needed. */
     default void whenAbandoned(Runnable action) {

@@ -48,7 +48,7 @@ public final class StateBudget {
     /**
      * Admits growth of an account. No growth is always admitted, also above the limit.
      *
-     * @throws RefusedException with POLICY_VIOLATION if it would exceed the limit
+     * @throws RejectedException with POLICY_VIOLATION if it would exceed the limit
      */
     public void admit(long used, long growth) {
         admit(used, growth, max.getAsLong());
@@ -66,7 +66,7 @@ public final class StateBudget {
             String details = ": " + used + " of " + limit + " are used, and the request needs " + growth
                     + " more. Delete what is no longer needed, or raise " + key + ".";
             warnings.add(clock.nanoTime(), "Rejected a request that exceeds the budget " + resource, details);
-            throw new RefusedException(ErrorCode.POLICY_VIOLATION,
+            throw new RejectedException(ErrorCode.POLICY_VIOLATION,
                     "The request exceeds the budget " + resource + details);
         }
     }

@@ -43,15 +43,15 @@ public record FeaturesImage(TreePMap<String, Short> finalized) {
      * @throws UnsupportedFeatureException with all those that are not
      */
     public void checkSupported(SupportedFeatures supported) {
-        List<String> refused = new ArrayList<>();
+        List<String> rejected = new ArrayList<>();
         for (Map.Entry<String, Short> feature : finalized.entrySet()) {
             if (!supported.range(feature.getKey()).contains(feature.getValue())) {
-                refused.add(supported.describe(feature.getKey(), feature.getValue()));
+                rejected.add(supported.describe(feature.getKey(), feature.getValue()));
             }
         }
-        if (!refused.isEmpty()) {
+        if (!rejected.isEmpty()) {
             throw new UnsupportedFeatureException("the cluster has finalized features that this version does not have: "
-                    + String.join("; ", refused));
+                    + String.join("; ", rejected));
         }
     }
 

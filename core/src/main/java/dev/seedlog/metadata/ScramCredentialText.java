@@ -64,10 +64,10 @@ public final class ScramCredentialText {
                     + " salt");
         }
         int iterations = Integer.parseInt(values.getOrDefault("iterations",
-                Integer.toString(ScramHash.LEAST_ITERATIONS)));
-        if (iterations < ScramHash.LEAST_ITERATIONS || iterations > ScramHash.MOST_ITERATIONS) {
-            throw new IllegalArgumentException("a credential must have " + ScramHash.LEAST_ITERATIONS + " to "
-                    + ScramHash.MOST_ITERATIONS + " iterations, not " + iterations);
+                Integer.toString(ScramHash.MIN_ITERATIONS)));
+        if (iterations < ScramHash.MIN_ITERATIONS || iterations > ScramHash.MAX_ITERATIONS) {
+            throw new IllegalArgumentException("a credential must have " + ScramHash.MIN_ITERATIONS + " to "
+                    + ScramHash.MAX_ITERATIONS + " iterations, not " + iterations);
         }
         byte[] salt = values.containsKey("salt") ? Base64.getDecoder().decode(values.get("salt"))
                 : SaslCredentials.nonce(random).getBytes(StandardCharsets.US_ASCII);

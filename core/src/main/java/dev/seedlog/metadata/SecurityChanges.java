@@ -11,7 +11,7 @@ import org.pcollections.TreePMap;
 final class SecurityChanges {
 
     /** The limit of lines for each kind of object, because one request can change thousands. */
-    static final int MOST_LINES = 50;
+    static final int MAX_LINES = 50;
     private static final byte ALLOW = 3;
 
     private SecurityChanges() {
@@ -38,7 +38,7 @@ final class SecurityChanges {
         for (K key : changed) {
             V was = before.get(key);
             V is = after.get(key);
-            if (lines == MOST_LINES) {
+            if (lines == MAX_LINES) {
                 listener.accept(kind + ": up to " + (changed.size() - lines) + " more changes at once");
                 return;
             }

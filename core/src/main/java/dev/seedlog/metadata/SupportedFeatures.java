@@ -22,7 +22,7 @@ public record SupportedFeatures(TreePMap<String, VersionRange> ranges) {
     /** Streams groups (KIP-1071). */
     public static final String STREAMS = "streams.version";
 
-    /** The features that this version of the code supports. A node refuses to start if its directory has others. */
+    /** The features that this version of the code supports. A node rejects to start if its directory has others. */
     public static final SupportedFeatures CURRENT = none()
             .with(MetadataVersion.FEATURE, MetadataVersion.LOWEST.level(), MetadataVersion.LATEST.level())
             .with(KRAFT, 0, 1)

@@ -9,7 +9,7 @@ import dev.seedlog.env.RandomSource;
 import dev.seedlog.env.ShardEnv;
 import dev.seedlog.env.Timer;
 import dev.seedlog.forwarding.ControllerGateway;
-import dev.seedlog.machine.Refusal;
+import dev.seedlog.machine.Rejection;
 import dev.seedlog.machine.Reply;
 import dev.seedlog.metadata.BrokerImage;
 import dev.seedlog.metadata.DirectoryEpochs;
@@ -31,8 +31,8 @@ import org.slf4j.LoggerFactory;
  */
 public final class BrokerLifecycle {
 
-    /** The stages, in order. SHUTTING_DOWN may follow any other. */
-    public enum Stage {
+    /** The states, in order. SHUTTING_DOWN may follow any other. */
+    public enum State {
         /** No request was sent yet. */
         NEW,
         /** The registration is pending. */
@@ -77,7 +77,7 @@ public final class BrokerLifecycle {
     private final int brokerId;
     private final Supplier<BrokerRegistration> registration;
     private final RepeatedEvents rejections = new RepeatedEvents(LOG::warn);
-    private Stage stage = Stage.NEW;
+    private State state = State.NEW;
     private long brokerEpoch = -1;
     private boolean ready;
     private boolean awaiting;
@@ -116,7 +116,7 @@ public final class BrokerLifecycle {
 
     /** Registers, then sends heartbeats. */
     public void start() {
-        become(Stage.REGISTERING);
+        become(State.REGISTERING);
         registrationTimeout.startIn(timing.registrationTimeoutMs() * NANOS_PER_MS);
         communicate();
     }
@@ -132,7 +132,7 @@ public final class BrokerLifecycle {
      * dead.
      */
     public void sendHeartbeatNow() {
-        if (stage == Stage.FENCED || stage == Stage.RUNNING) {
+        if (state == State.FENCED || state == State.RUNNING) {
             speakNow();
         }
     }
@@ -156,14 +156,14 @@ public final class BrokerLifecycle {
     public void onMetadata(MetadataImage image) {
         BrokerImage self = image.cluster().broker(brokerId);
         boolean known = self != null && self.incarnationId().equals(incarnationId);
-        if (known && self.epoch() > brokerEpoch && stage != Stage.STOPPED) {
+        if (known && self.epoch() > brokerEpoch && state != State.STOPPED) {
             registered(self.epoch());
         }
         if (self != null && !known) {
             noteOtherProcess(self);
         }
         directoriesUnknown = known && image.metadataVersion().hasDirectories() && self.logDirs().isEmpty();
-        if (directoriesUnknown && stage == Stage.RUNNING) {
+        if (directoriesUnknown && state == State.RUNNING) {
             speakNow();
         }
     }
@@ -182,12 +182,12 @@ public final class BrokerLifecycle {
      * Starts a controlled shutdown. {@link Listener#onShutdownReady()} is called when other brokers have taken over.
      */
     public void beginShutdown() {
-        if (stage == Stage.SHUTTING_DOWN || stage == Stage.STOPPED) {
+        if (state == State.SHUTTING_DOWN || state == State.STOPPED) {
             return;
         }
-        boolean registered = stage == Stage.FENCED || stage == Stage.RUNNING;
+        boolean registered = state == State.FENCED || state == State.RUNNING;
         registrationTimeout.stop();
-        become(Stage.SHUTTING_DOWN);
+        become(State.SHUTTING_DOWN);
         if (registered) {
             speakNow();
         } else {
@@ -199,12 +199,12 @@ public final class BrokerLifecycle {
     public void stop() {
         timer.stop();
         registrationTimeout.stop();
-        stage = Stage.STOPPED;
+        state = State.STOPPED;
     }
 
-    /** The current stage. */
-    public Stage stage() {
-        return stage;
+    /** The current state. */
+    public State state() {
+        return state;
     }
 
     /** The broker epoch; -1 before the registration. */
@@ -219,7 +219,7 @@ public final class BrokerLifecycle {
 
     /** The reason why the broker is not unfenced yet. */
     public String waitingFor() {
-        String what = switch (stage) {
+        String what = switch (state) {
             case NEW -> "the log directories to note that broker " + brokerId + " is about to register";
             case REGISTERING -> "the active controller to register broker " + brokerId
                     + ", until initial.broker.registration.timeout.ms=" + timing.registrationTimeoutMs() + " is over";
@@ -227,26 +227,26 @@ public final class BrokerLifecycle {
                     + ", which it does when the broker has read the metadata up to its registration"
                     : "the node's shards to follow the metadata";
         };
-        return lastProblem == null ? what : what + "; the last answer was " + lastProblem;
+        return lastProblem == null ? what : what + "; the last response was " + lastProblem;
     }
 
     private void speakNow() {
         if (awaiting) {
             urgent = true;
-        } else if (stage != Stage.NEW && stage != Stage.STOPPED) {
+        } else if (state != State.NEW && state != State.STOPPED) {
             timer.startIn(0);
         }
     }
 
     private void communicate() {
-        if (stage == Stage.STOPPED || awaiting) {
+        if (state == State.STOPPED || awaiting) {
             return;
         }
         awaiting = true;
         urgent = false;
-        if (stage == Stage.REGISTERING || stage == Stage.RUNNING && directoriesUnknown || isReplacedByDeadProcess()) {
+        if (state == State.REGISTERING || state == State.RUNNING && directoriesUnknown || isReplacedByDeadProcess()) {
             controller.submit(BrokerRegistrationHandler.CALL, registration.get().request(incarnationId),
-                    timing.sessionTimeoutMs() / 2, new Answer<BrokerRegistrationResponse>() {
+                    timing.sessionTimeoutMs() / 2, new Receiver<BrokerRegistrationResponse>() {
                         @Override
                         void take(BrokerRegistrationResponse response) {
                             onRegistration(response);
@@ -255,10 +255,10 @@ public final class BrokerLifecycle {
         } else {
             BrokerHeartbeatRequest request = BrokerHeartbeatRequest.builder().brokerId(brokerId)
                     .brokerEpoch(brokerEpoch).currentMetadataOffset(appliedOffset.getAsLong()).wantFence(!ready)
-                    .wantShutDown(stage == Stage.SHUTTING_DOWN).offlineLogDirs(offlineDirectories)
+                    .wantShutDown(state == State.SHUTTING_DOWN).offlineLogDirs(offlineDirectories)
                     .unknownTaggedFields(directoryEpochs.toFields()).build();
             controller.submit(BrokerHeartbeatHandler.CALL, request, timing.sessionTimeoutMs() / 2,
-                    new Answer<BrokerHeartbeatResponse>() {
+                    new Receiver<BrokerHeartbeatResponse>() {
                         @Override
                         void take(BrokerHeartbeatResponse response) {
                             onHeartbeat(response);
@@ -297,8 +297,8 @@ public final class BrokerLifecycle {
                     + " replaced its own", brokerId, brokerEpoch, epoch);
         }
         brokerEpoch = epoch;
-        if (stage == Stage.REGISTERING) {
-            become(Stage.FENCED);
+        if (state == State.REGISTERING) {
+            become(State.FENCED);
         }
     }
 
@@ -311,7 +311,7 @@ public final class BrokerLifecycle {
             return;
         }
         retryMs = FIRST_RETRY_MS;
-        if (stage == Stage.SHUTTING_DOWN) {
+        if (state == State.SHUTTING_DOWN) {
             if (response.shouldShutDown()) {
                 shutdownReady();
             } else {
@@ -319,15 +319,15 @@ public final class BrokerLifecycle {
             }
             return;
         }
-        boolean unfenced = stage == Stage.FENCED && ready && !response.isFenced();
+        boolean unfenced = state == State.FENCED && ready && !response.isFenced();
         if (unfenced) {
-            become(Stage.RUNNING);
+            become(State.RUNNING);
         }
         // Before the broker is unfenced, heartbeats are frequent, so that each step follows soon.
-        boolean soon = urgent || stage == Stage.FENCED && ready;
+        boolean soon = urgent || state == State.FENCED && ready;
         timer.startIn(urgent ? 0 : (soon ? Math.min(UNFENCE_INTERVAL_MS, timing.heartbeatIntervalMs())
                 : timing.heartbeatIntervalMs()) * NANOS_PER_MS);
-        if (stage == Stage.RUNNING && !urgent && env.faults().at("broker.heartbeat.late")) {
+        if (state == State.RUNNING && !urgent && env.faults().at("broker.heartbeat.late")) {
             timer.startIn(2 * timing.sessionTimeoutMs() * NANOS_PER_MS);
         }
         if (unfenced) {
@@ -353,29 +353,29 @@ public final class BrokerLifecycle {
                 + timing.registrationTimeoutMs() + " ms (initial.broker.registration.timeout.ms)");
     }
 
-    private void become(Stage next) {
-        Invariant.check(next.ordinal() > stage.ordinal(), "broker-lifecycle-stage", "stage went back from " + stage);
-        stage = next;
+    private void become(State next) {
+        Invariant.check(next.ordinal() > state.ordinal(), "broker-lifecycle-state", "state went back from " + state);
+        state = next;
     }
 
     /** Handles a response, unless the broker has stopped. */
-    private abstract class Answer<A> implements Reply<A> {
+    private abstract class Receiver<A> implements Reply<A> {
 
-        abstract void take(A answer);
+        abstract void take(A response);
 
         @Override
-        public final void answer(A answer) {
+        public final void respond(A response) {
             awaiting = false;
-            if (stage != Stage.STOPPED) {
-                take(answer);
+            if (state != State.STOPPED) {
+                take(response);
             }
         }
 
         @Override
-        public final void refuse(Refusal refusal) {
+        public final void reject(Rejection rejection) {
             awaiting = false;
-            if (stage != Stage.STOPPED) {
-                retry(refusal.error() + (refusal.message() == null ? "" : ", " + refusal.message()));
+            if (state != State.STOPPED) {
+                retry(rejection.error() + (rejection.message() == null ? "" : ", " + rejection.message()));
             }
         }
     }

@@ -127,20 +127,20 @@ public record BrokerRegistration(int brokerId, String clusterId, List<BrokerRegi
      * its earlier owner, and the process may crash in between.
      *
      * @param registered the current registration in the metadata, or null
-     * @param acksForced whether all acknowledged records are flushed from now on
+     * @param acksFlushed whether all acknowledged records are flushed from now on
      * @param done called when the broker may register
      */
     public void beginRun(List<LogDirectory> directories, BrokerImage registered, Uuid incarnationId,
-                         boolean acksForced, Runnable done) {
+                         boolean acksFlushed, Runnable done) {
         Uuid since = hasLostNothing() ? registered.incarnationId() : null;
         List<LogDirectory> online = directories.stream().filter(each -> each.health().isOnline()).toList();
         Predicate<LogDirectory> kept = each -> registered != null
                 && registered.hasOnlineDirectory(each.directoryId());
-        beginRun(online.stream().filter(kept).toList(), incarnationId, since, acksForced,
-                () -> beginRun(online.stream().filter(kept.negate()).toList(), incarnationId, since, acksForced, done));
+        beginRun(online.stream().filter(kept).toList(), incarnationId, since, acksFlushed,
+                () -> beginRun(online.stream().filter(kept.negate()).toList(), incarnationId, since, acksFlushed, done));
     }
 
-    private static void beginRun(List<LogDirectory> directories, Uuid incarnationId, Uuid since, boolean acksForced,
+    private static void beginRun(List<LogDirectory> directories, Uuid incarnationId, Uuid since, boolean acksFlushed,
                                  Runnable done) {
         if (directories.isEmpty()) {
             done.run();
@@ -148,7 +148,7 @@ public record BrokerRegistration(int brokerId, String clusterId, List<BrokerRegi
         }
         int[] left = {directories.size()};
         for (LogDirectory directory : directories) {
-            directory.beginRun(incarnationId, since, acksForced, () -> {
+            directory.beginRun(incarnationId, since, acksFlushed, () -> {
                 if (--left[0] == 0) {
                     done.run();
                 }

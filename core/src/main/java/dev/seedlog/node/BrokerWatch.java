@@ -14,7 +14,7 @@ import org.agrona.DirectBuffer;
 /**
  * Detects a dead broker with an idle connection from a controller to the broker's listener. If the process is killed,
  * its connections are closed and new ones are refused. Both together are the sign of a dead process ({@link
- * WatchStage}).
+ * WatchState}).
  */
 final class BrokerWatch {
 
@@ -32,7 +32,7 @@ final class BrokerWatch {
     private final HostPort address;
     private final LongConsumer onGone;
     private final Timer timer;
-    private WatchStage stage = WatchStage.UNREACHED;
+    private WatchState state = WatchState.UNREACHED;
     private Connection connection;
     private long retryNanos = FIRST_RETRY_NANOS;
     private long nextLookNanos = SECOND_LOOK_NANOS;
@@ -53,15 +53,15 @@ final class BrokerWatch {
         connect();
     }
 
-    /** The current stage. */
-    WatchStage stage() {
-        return stage;
+    /** The current state. */
+    WatchState state() {
+        return state;
     }
 
     /** Connects again at once if the process seemed to be dead, because that may have changed. */
     void lookAgain() {
         nextLookNanos = SECOND_LOOK_NANOS;
-        if (stage == WatchStage.GONE && timer.armed()) {
+        if (state == WatchState.GONE && timer.armed()) {
             timer.startIn(0);
         }
     }
@@ -78,38 +78,38 @@ final class BrokerWatch {
     }
 
     private void onConnected() {
-        become(WatchStage.WATCHING);
+        become(WatchState.WATCHING);
         connectedAtNanos = env.clock().nanoTime();
     }
 
     private void onClosed(CloseReason why) {
         long now = env.clock().nanoTime();
         boolean refused = why == CloseReason.REFUSED;
-        if (stage == WatchStage.WATCHING && (why == CloseReason.RESET || why == CloseReason.PEER_CLOSED)) {
-            become(WatchStage.ENDED);
+        if (state == WatchState.WATCHING && (why == CloseReason.RESET || why == CloseReason.PEER_CLOSED)) {
+            become(WatchState.ENDED);
             endedAtNanos = now;
             boolean brief = now - connectedAtNanos < BRIEF_NANOS;
             retryNanos = brief ? Math.min(2 * retryNanos, LAST_RETRY_NANOS) : FIRST_RETRY_NANOS;
             timer.startIn(brief ? retryNanos / 2 : 0);
-        } else if (stage == WatchStage.ENDED && refused) {
-            become(WatchStage.REFUSED);
+        } else if (state == WatchState.ENDED && refused) {
+            become(WatchState.REFUSED);
             nextLookNanos = SECOND_LOOK_NANOS;
             timer.startIn(nextLookNanos);
-        } else if (refused && (stage == WatchStage.REFUSED || stage == WatchStage.GONE)) {
-            become(WatchStage.GONE);
+        } else if (refused && (state == WatchState.REFUSED || state == WatchState.GONE)) {
+            become(WatchState.GONE);
             timer.startIn(nextLookNanos);
             nextLookNanos = Math.min(2 * nextLookNanos, LONGEST_LOOK_NANOS);
             onGone.accept(endedAtNanos);
         } else {
-            become(WatchStage.UNREACHED);
+            become(WatchState.UNREACHED);
             timer.startIn(retryNanos);
             retryNanos = Math.min(2 * retryNanos, LAST_RETRY_NANOS);
         }
     }
 
-    private void become(WatchStage next) {
-        Invariant.check(stage.canBecome(next), "broker-watch-stage", stage + " cannot become " + next);
-        stage = next;
+    private void become(WatchState next) {
+        Invariant.check(state.canBecome(next), "broker-watch-state", state + " cannot become " + next);
+        state = next;
     }
 
     /** A connection or an attempt to open one. */

@@ -6,7 +6,7 @@ import dev.seedlog.env.RandomSource;
 import dev.seedlog.env.ShardEnv;
 import dev.seedlog.env.Timer;
 import dev.seedlog.forwarding.ControllerGateway;
-import dev.seedlog.machine.Refusal;
+import dev.seedlog.machine.Rejection;
 import dev.seedlog.machine.Reply;
 import dev.seedlog.metadata.ControllerImage;
 import dev.seedlog.metadata.MetadataImage;
@@ -73,7 +73,7 @@ public final class ControllerRegistration {
             return;
         }
         asking = true;
-        active.submit(NodeRegistrationHandler.REGISTER_CALL, request, TIMEOUT_MS, new Answer());
+        active.submit(NodeRegistrationHandler.REGISTER_CALL, request, TIMEOUT_MS, new Receiver());
     }
 
     /** Stops retrying. */
@@ -91,22 +91,22 @@ public final class ControllerRegistration {
     }
 
     /** Handles the response. The committed metadata contains the result as well. */
-    private final class Answer implements Reply<ControllerRegistrationResponse> {
+    private final class Receiver implements Reply<ControllerRegistrationResponse> {
         @Override
-        public void answer(ControllerRegistrationResponse answer) {
+        public void respond(ControllerRegistrationResponse response) {
             asking = false;
-            if (answer.errorCode() == ErrorCode.NONE.code()) {
+            if (response.errorCode() == ErrorCode.NONE.code()) {
                 retryNanos = FIRST_RETRY_NANOS;
                 retry.startIn(LAST_RETRY_NANOS);
             } else {
-                failed(ErrorCode.forCode(answer.errorCode()));
+                failed(ErrorCode.forCode(response.errorCode()));
             }
         }
 
         @Override
-        public void refuse(Refusal refusal) {
+        public void reject(Rejection rejection) {
             asking = false;
-            failed(refusal.error());
+            failed(rejection.error());
         }
     }
 }

@@ -12,7 +12,7 @@ import dev.seedlog.env.LogLevels;
 import dev.seedlog.env.RequestFailures;
 import dev.seedlog.env.ShardEnv;
 import dev.seedlog.forwarding.ControllerChannels;
-import dev.seedlog.machine.Refusal;
+import dev.seedlog.machine.Rejection;
 import dev.seedlog.machine.Reply;
 import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.MetadataRecord;
@@ -162,7 +162,7 @@ final class ControllerRole {
         controller.submit(active -> active.fenceEarly(brokerId, epoch, sinceNanos),
                 config.config().getInt(BrokerConfigKeys.BROKER_SESSION_TIMEOUT_MS), new Reply<Boolean>() {
                     @Override
-                    public void answer(Boolean fenced) {
+                    public void respond(Boolean fenced) {
                         if (fenced) {
                             LOG.info("Broker {}: fenced before its session expired, because its process is gone",
                                     brokerId);
@@ -171,7 +171,7 @@ final class ControllerRole {
                     }
 
                     @Override
-                    public void refuse(Refusal refusal) {
+                    public void reject(Rejection rejection) {
                         // The watch reports the broker again.
                     }
                 });

@@ -35,7 +35,7 @@ final class DirectoryEpochTimer {
     }
 
     private static List<LogDirectory> open(List<LogDirectory> directories) {
-        return directories.stream().filter(each -> each.stage() == LogDirectory.Stage.OPEN).toList();
+        return directories.stream().filter(each -> each.state() == LogDirectory.State.OPEN).toList();
     }
 
     /** Starts after the registration. Before it, a restored directory could catch up with its stored epoch. */

@@ -11,7 +11,7 @@ import java.util.List;
  *
  * @param clusterId the id of the cluster
  * @param standalone whether this controller founds the quorum as its only voter; others are added later
- * @param ignoreFormatted whether formatted directories are left as they are; otherwise they are refused
+ * @param ignoreFormatted whether formatted directories are left as they are; otherwise they are rejected
  * @param features the first feature levels of the cluster; equal for all of its controllers
  * @param credentials the first credentials of SCRAM; equal for all of its controllers
  */

@@ -9,7 +9,7 @@ import dev.seedlog.controller.ControllerCall;
 import dev.seedlog.env.Network;
 import dev.seedlog.env.NetworkException;
 import dev.seedlog.forwarding.ControllerGateway;
-import dev.seedlog.machine.Refusal;
+import dev.seedlog.machine.Rejection;
 import dev.seedlog.machine.Reply;
 import dev.seedlog.metadata.ConfigResource;
 import dev.seedlog.metadata.ConfigsImage;
@@ -57,7 +57,7 @@ final class ListenerChangeGate implements ControllerGateway {
                         .forEach(each -> check(replaced(each.configs())));
             }
         } catch (ConfigException | NetworkException e) {
-            reply.refuse(new Refusal(ErrorCode.INVALID_CONFIG, e.getMessage()));
+            reply.reject(new Rejection(ErrorCode.INVALID_CONFIG, e.getMessage()));
             return;
         }
         controller.submit(call, version, request, timeoutMs, reply);

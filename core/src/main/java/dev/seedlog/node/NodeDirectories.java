@@ -216,11 +216,11 @@ final class NodeDirectories implements LogDirectory.Listener {
     String waitingFor() {
         List<String> waiting = new ArrayList<>();
         for (LogDirectory directory : all) {
-            if (directory.health().isOnline() && directory.stage() != LogDirectory.Stage.OPEN) {
+            if (directory.health().isOnline() && directory.state() != LogDirectory.State.OPEN) {
                 waiting.add(directory.path());
             }
         }
-        return "the disk to force what opening a log directory writes: " + String.join(", ", waiting);
+        return "the disk to flush what opening a log directory writes: " + String.join(", ", waiting);
     }
 
     /** The directory with this path. */

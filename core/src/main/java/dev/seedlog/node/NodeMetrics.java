@@ -21,8 +21,8 @@ final class NodeMetrics {
     private NodeMetrics() {
     }
 
-    static void report(BootStage stage, NodeDirectories directories, Disk disk, MetricReport report) {
-        report.gauge(MetricName.of(SERVER, "KafkaServer", "BrokerState"), stateOf(stage));
+    static void report(BootState state, NodeDirectories directories, Disk disk, MetricReport report) {
+        report.gauge(MetricName.of(SERVER, "KafkaServer", "BrokerState"), stateOf(state));
         if (directories.clusterId() != null) {
             report.text(MetricName.of(SERVER, "KafkaServer", "ClusterId"), directories.clusterId());
         }
@@ -64,8 +64,8 @@ final class NodeMetrics {
     }
 
     /** Kafka's numbers: starting, in recovery, running, shutting down. */
-    private static int stateOf(BootStage stage) {
-        return switch (stage) {
+    private static int stateOf(BootState state) {
+        return switch (state) {
             case NEW -> 0;
             case JOINING, OPENING_DIRECTORIES, LOADING_METADATA, REGISTERING, UNFENCING -> 1;
             case RECOVERING_LOGS -> 2;

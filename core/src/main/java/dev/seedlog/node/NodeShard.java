@@ -32,7 +32,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The first shard of a node. It owns the log directories and the metadata, and has a {@link ControllerRole}, a {@link
- * BrokerRole} or both. It starts them step by step ({@link BootStage}) and stops them in the opposite order.
+ * BrokerRole} or both. It starts them step by step ({@link BootState}) and stops them in the opposite order.
  */
 final class NodeShard implements ShardProgram, NodeDirectories.Listener {
 
@@ -45,7 +45,7 @@ final class NodeShard implements ShardProgram, NodeDirectories.Listener {
     private final NodeControl control;
     private final NodeDirectories directories;
     private final NodeListeners listeners;
-    private final ShardMailbox post;
+    private final ShardMailbox mailbox;
     private final WorkerShards others;
     private final NodeParts parts;
     private final NodeQuorum metadata;
@@ -53,7 +53,7 @@ final class NodeShard implements ShardProgram, NodeDirectories.Listener {
     private final NodeTls tls;
     private final NodeFailure failure;
     private final Timer handOverLimit;
-    private BootStage stage = BootStage.NEW;
+    private BootState state = BootState.NEW;
     /** The end of the directories; null while they are in use. */
     private Closing closing;
     private boolean handedOver;
@@ -69,12 +69,12 @@ final class NodeShard implements ShardProgram, NodeDirectories.Listener {
         this.control = control;
         this.directories = new NodeDirectories(env, config, this);
         this.listeners = new NodeListeners(config, env.network());
-        this.post = new ShardMailbox(env.shards(), this::onMessage);
+        this.mailbox = new ShardMailbox(env.shards(), this::onMessage);
         ConnectionRates admission = new ConnectionRates(env, QuotaWindows.ofClients(config.config()),
                 new ConnectionCounts(env.network(),
                         NodeListeners.limits(config, config.config()),
                         NodeLimits.of(env, config).connections(ProcessRole.BROKER)));
-        this.others = new WorkerShards(post, directories, admission);
+        this.others = new WorkerShards(mailbox, directories, admission);
         this.parts = new NodeParts(config, env, NodeLimits.codecs(env, instances), directories, listeners, admission,
                 others, control.logLevels());
         this.metadata = new NodeQuorum(parts, observer, this::onMetadata, this::fail);
@@ -98,7 +98,7 @@ final class NodeShard implements ShardProgram, NodeDirectories.Listener {
                 directories.found();
                 openDirectories();
             } else {
-                become(BootStage.JOINING);
+                become(BootState.JOINING);
                 joining = new ClusterIdLookup(metadata.toControllers(),
                         MetadataBootstrap.otherControllers(config), config.nodeId(), this::join);
                 joining.start();
@@ -107,14 +107,14 @@ final class NodeShard implements ShardProgram, NodeDirectories.Listener {
     }
 
     private void join(String clusterId) {
-        if (stage == BootStage.JOINING) {
+        if (state == BootState.JOINING) {
             directories.join(clusterId);
             failure.guard(this::openDirectories);
         }
     }
 
     private void openDirectories() {
-        become(BootStage.OPENING_DIRECTORIES);
+        become(BootState.OPENING_DIRECTORIES);
         LOG.info("Node {} of cluster {}: {}, log directories {}", config.nodeId(), directories.clusterId(),
                 config.roles(), config.logDirs());
         directories.open();
@@ -122,10 +122,10 @@ final class NodeShard implements ShardProgram, NodeDirectories.Listener {
 
     @Override
     public void onAllOpen() {
-        if (stage != BootStage.OPENING_DIRECTORIES || failure.hasFailed()) {
+        if (state != BootState.OPENING_DIRECTORIES || failure.hasFailed()) {
             return;
         }
-        become(BootStage.LOADING_METADATA);
+        become(BootState.LOADING_METADATA);
         failure.guard(() -> {
             if (config.has(ProcessRole.CONTROLLER)) {
                 ControllerRole role = new ControllerRole(parts);
@@ -140,7 +140,7 @@ final class NodeShard implements ShardProgram, NodeDirectories.Listener {
     private void onMetadata(MetadataImage image, MetadataDelta delta) {
         tls.onMetadata(image.configs());
         controller.ifPresent(role -> role.onMetadata(image));
-        if (stage == BootStage.LOADING_METADATA) {
+        if (state == BootState.LOADING_METADATA) {
             metadataLoaded();
         } else {
             broker.ifPresent(role -> onMetadata(role, image, delta));
@@ -151,7 +151,7 @@ final class NodeShard implements ShardProgram, NodeDirectories.Listener {
         if (config.has(ProcessRole.BROKER)) {
             failure.guard(this::recoverLogs);
         } else {
-            become(BootStage.SERVING);
+            become(BootState.SERVING);
             LOG.info("Serves the quorum at {}", listeners.advertised());
             control.ready(listeners.bootstrap());
         }
@@ -159,7 +159,7 @@ final class NodeShard implements ShardProgram, NodeDirectories.Listener {
 
     private void recoverLogs() {
         tls.startBroker();
-        become(BootStage.RECOVERING_LOGS);
+        become(BootState.RECOVERING_LOGS);
         BrokerRole role = new BrokerRole(parts, metadata.quorum(), metadata.channels(),
                 () -> failure.guard(this::register));
         broker = Optional.of(role);
@@ -167,22 +167,22 @@ final class NodeShard implements ShardProgram, NodeDirectories.Listener {
     }
 
     private void register() {
-        if (stage == BootStage.RECOVERING_LOGS) {
-            become(BootStage.REGISTERING);
+        if (state == BootState.RECOVERING_LOGS) {
+            become(BootState.REGISTERING);
             broker.orElseThrow().register(new Lifecycle(), observer);
         }
     }
 
     private void onMetadata(BrokerRole role, MetadataImage image, MetadataDelta delta) {
-        if (stage != BootStage.REGISTERING) {
+        if (state != BootState.REGISTERING) {
             role.onMetadata(image, delta);
         } else if (role.acceptsRegistration()) {
-            become(BootStage.UNFENCING);
+            become(BootState.UNFENCING);
             role.follow();
             return;
         }
-        if (stage == BootStage.UNFENCING && image.cluster().isActive(config.nodeId())) {
-            become(BootStage.SERVING);
+        if (state == BootState.UNFENCING && image.cluster().isActive(config.nodeId())) {
+            become(BootState.SERVING);
             LOG.info("Serves clients at {}", listeners.advertised());
             role.serve();
             control.ready(listeners.bootstrap());
@@ -208,7 +208,7 @@ final class NodeShard implements ShardProgram, NodeDirectories.Listener {
 
     @Override
     public void onMail(int fromShard, ShardMessage message) {
-        post.onMail(fromShard, message);
+        mailbox.onMail(fromShard, message);
     }
 
     private void onMessage(int from, ShardMessage message) {
@@ -228,7 +228,7 @@ final class NodeShard implements ShardProgram, NodeDirectories.Listener {
             joining.endTurn();
         }
         broker.ifPresent(BrokerRole::sendResponses);
-        post.endTurn();
+        mailbox.endTurn();
         broker.ifPresent(BrokerRole::mailLeft);
     }
 
@@ -237,7 +237,7 @@ final class NodeShard implements ShardProgram, NodeDirectories.Listener {
         broker.ifPresent(role -> role.report(report));
         controller.ifPresent(role -> role.report(report));
         metadata.report(report);
-        NodeMetrics.report(stage, directories, env.disk(), report);
+        NodeMetrics.report(state, directories, env.disk(), report);
     }
 
     @Override
@@ -248,10 +248,10 @@ final class NodeShard implements ShardProgram, NodeDirectories.Listener {
 
     @Override
     public void stop() {
-        if (stage.ordinal() >= BootStage.STOPPING.ordinal() || failure.hasFailed()) {
+        if (state.ordinal() >= BootState.STOPPING.ordinal() || failure.hasFailed()) {
             return;
         }
-        become(BootStage.STOPPING);
+        become(BootState.STOPPING);
         if (broker.isPresent() && broker.get().beginShutdown()) {
             // The node stops even if the controller does not respond.
             handOverLimit.startIn(Nanos.ofMillis(config.config().getLong(BrokerConfigKeys.BROKER_SESSION_TIMEOUT_MS)));
@@ -281,7 +281,7 @@ final class NodeShard implements ShardProgram, NodeDirectories.Listener {
     private void closeDirectories() {
         List<LogDirectory> open = new ArrayList<>();
         for (LogDirectory directory : directories.all()) {
-            if (directory.stage() == LogDirectory.Stage.OPEN) {
+            if (directory.state() == LogDirectory.State.OPEN) {
                 open.add(directory);
             }
         }
@@ -298,16 +298,16 @@ final class NodeShard implements ShardProgram, NodeDirectories.Listener {
         failure.fail(why);
     }
 
-    private void become(BootStage next) {
-        Invariant.check(stage.canBecome(next), "broker-boot-stage", "boot stage changed from " + stage + " to " + next);
-        LOG.debug("Boot stage {}", next);
-        stage = next;
-        startup.onStage(next);
+    private void become(BootState next) {
+        Invariant.check(state.canBecome(next), "broker-boot-state", "boot state changed from " + state + " to " + next);
+        LOG.debug("Boot state {}", next);
+        state = next;
+        startup.onState(next);
     }
 
-    /** The reason why the current stage is not complete. */
+    /** The reason why the current state is not complete. */
     private String waitingFor() {
-        return switch (stage) {
+        return switch (state) {
             case JOINING -> joining.waitingFor();
             case OPENING_DIRECTORIES -> directories.waitingFor();
             case LOADING_METADATA -> metadata.waitingFor();
@@ -354,7 +354,7 @@ final class NodeShard implements ShardProgram, NodeDirectories.Listener {
 
         private void endIfAllClosed() {
             if (started && open == 0) {
-                become(BootStage.STOPPED);
+                become(BootState.STOPPED);
                 LOG.info("Stopped cleanly");
                 parts.codecs().close();
                 control.stopped();

@@ -9,24 +9,24 @@ import org.agrona.collections.Long2ObjectHashMap;
 /** Asks the first shard whether to accept a connection, because the limits apply to the whole node. */
 final class RemoteAdmission implements ConnectionAdmission {
 
-    private final ShardMailbox post;
+    private final ShardMailbox mailbox;
     private final Long2ObjectHashMap<Consumer<Decision>> asked = new Long2ObjectHashMap<>();
     private long lastNumber;
 
-    RemoteAdmission(ShardMailbox post) {
-        this.post = post;
+    RemoteAdmission(ShardMailbox mailbox) {
+        this.mailbox = mailbox;
     }
 
     @Override
     public Decision ask(String listener, String address, Consumer<Decision> later) {
         asked.put(++lastNumber, later);
-        post.send(ApiRouting.FIRST_SHARD, new ShardControlMessage.Arrived(lastNumber, listener, address));
+        mailbox.send(ApiRouting.FIRST_SHARD, new ShardControlMessage.Arrived(lastNumber, listener, address));
         return Decision.LATER;
     }
 
     @Override
     public void left(String listener, String address) {
-        post.send(ApiRouting.FIRST_SHARD, new ShardControlMessage.Left(listener, address));
+        mailbox.send(ApiRouting.FIRST_SHARD, new ShardControlMessage.Left(listener, address));
     }
 
     /** The first shard has decided. */

@@ -1,6 +1,6 @@
 package dev.seedlog.node;
 
-import dev.seedlog.machine.Refusal;
+import dev.seedlog.machine.Rejection;
 import dev.seedlog.machine.Reply;
 import dev.seedlog.server.shard.ApiRouting;
 import dev.seedlog.server.shard.ShardMailbox;
@@ -21,21 +21,21 @@ final class RemoteReplicaRequests implements ShardControllerRequests {
     /** A pending reply with the type of its response. */
     private record Asked<A>(Reply<A> reply, Function<WireMessage, A> type) {
 
-        void take(WireMessage answer, Refusal refusal) {
-            if (answer == null) {
-                reply.refuse(refusal);
+        void take(WireMessage response, Rejection rejection) {
+            if (response == null) {
+                reply.reject(rejection);
             } else {
-                reply.answer(type.apply(answer));
+                reply.respond(type.apply(response));
             }
         }
     }
 
-    private final ShardMailbox post;
+    private final ShardMailbox mailbox;
     private final Map<Long, Asked<?>> asked = new TreeMap<>();
     private long lastNumber;
 
-    RemoteReplicaRequests(ShardMailbox post) {
-        this.post = post;
+    RemoteReplicaRequests(ShardMailbox mailbox) {
+        this.mailbox = mailbox;
     }
 
     @Override
@@ -55,10 +55,10 @@ final class RemoteReplicaRequests implements ShardControllerRequests {
 
     private void ask(WireMessage request, Asked<?> waiting) {
         asked.put(++lastNumber, waiting);
-        post.send(ApiRouting.FIRST_SHARD, new ShardControlMessage.AskController(lastNumber, request));
+        mailbox.send(ApiRouting.FIRST_SHARD, new ShardControlMessage.AskController(lastNumber, request));
     }
 
     void onMail(ShardControlMessage.ControllerResponse said) {
-        asked.remove(said.number()).take(said.answer(), said.refusal());
+        asked.remove(said.number()).take(said.response(), said.rejection());
     }
 }

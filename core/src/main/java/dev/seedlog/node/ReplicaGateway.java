@@ -4,7 +4,7 @@ import dev.seedlog.controller.AllocateProducerIdsHandler;
 import dev.seedlog.controller.AlterPartitionHandler;
 import dev.seedlog.controller.AssignReplicasToDirsHandler;
 import dev.seedlog.forwarding.ControllerGateway;
-import dev.seedlog.machine.Refusal;
+import dev.seedlog.machine.Rejection;
 import dev.seedlog.machine.Reply;
 import dev.seedlog.server.shard.ShardMailbox;
 import dev.seedlog.wire.Api;
@@ -22,11 +22,11 @@ final class ReplicaGateway implements ShardControllerRequests {
     private static final long TIMEOUT_MS = 30_000;
 
     private final ControllerGateway controller;
-    private final ShardMailbox post;
+    private final ShardMailbox mailbox;
 
-    ReplicaGateway(ControllerGateway controller, ShardMailbox post) {
+    ReplicaGateway(ControllerGateway controller, ShardMailbox mailbox) {
         this.controller = controller;
-        this.post = post;
+        this.mailbox = mailbox;
     }
 
     @Override
@@ -68,13 +68,13 @@ final class ReplicaGateway implements ShardControllerRequests {
         }
 
         @Override
-        public void answer(A answer) {
-            post.send(to, new ShardControlMessage.ControllerResponse(number, answer, null));
+        public void respond(A response) {
+            mailbox.send(to, new ShardControlMessage.ControllerResponse(number, response, null));
         }
 
         @Override
-        public void refuse(Refusal refusal) {
-            post.send(to, new ShardControlMessage.ControllerResponse(number, null, refusal));
+        public void reject(Rejection rejection) {
+            mailbox.send(to, new ShardControlMessage.ControllerResponse(number, null, rejection));
         }
     }
 }

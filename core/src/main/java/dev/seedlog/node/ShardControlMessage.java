@@ -8,7 +8,7 @@ import dev.seedlog.env.ShardMessage;
 import dev.seedlog.log.directory.FoundLogs;
 import dev.seedlog.log.directory.LogReport;
 import dev.seedlog.log.file.LogDirectoryOffline;
-import dev.seedlog.machine.Refusal;
+import dev.seedlog.machine.Rejection;
 import dev.seedlog.metadata.MetadataDelta;
 import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.server.admission.ConnectionAdmission;
@@ -67,10 +67,10 @@ sealed interface ShardControlMessage extends ShardMessage {
     /**
      * To a worker: the controller's response.
      *
-     * @param answer the response, or null
-     * @param refusal the error, or null
+     * @param response the response, or null
+     * @param rejection the error, or null
      */
-    record ControllerResponse(long number, WireMessage answer, Refusal refusal) implements ShardControlMessage {
+    record ControllerResponse(long number, WireMessage response, Rejection rejection) implements ShardControlMessage {
     }
 
     /** To the first shard: the metadata change is applied. */

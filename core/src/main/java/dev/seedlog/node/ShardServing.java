@@ -51,8 +51,8 @@ final class ShardServing {
 
     /** Creates the services that every shard has. */
     ShardServing(ShardEnv env, NodeConfig config, DataPlane data, MetadataView metadata, FeatureFacts features,
-                 ShardMailbox post) {
-        shard = new ServiceHost(env, config, data, metadata, post);
+                 ShardMailbox mailbox) {
+        shard = new ServiceHost(env, config, data, metadata, mailbox);
         GroupService groups = new GroupService(shard);
         add(new PartitionService(shard));
         add(groups);

@@ -17,18 +17,18 @@ import org.agrona.collections.Long2ObjectHashMap;
 /** The log directories on a worker shard. The first shard owns them and writes their checkpoints. */
 final class SharedDirectories {
 
-    private final ShardMailbox post;
+    private final ShardMailbox mailbox;
     private final List<DirectoryShare> all = new ArrayList<>();
     private final Long2ObjectHashMap<DiskDone> waiting = new Long2ObjectHashMap<>();
     private long lastNumber;
 
     /** Creates the worker's view of the directories. */
-    SharedDirectories(ShardEnv env, ShardMailbox post, List<ShardControlMessage.Directory> directories,
-                      int mostOpenFiles, DirectoryShare.Listener listener) {
-        this.post = post;
+    SharedDirectories(ShardEnv env, ShardMailbox mailbox, List<ShardControlMessage.Directory> directories,
+                      int maxOpenFiles, DirectoryShare.Listener listener) {
+        this.mailbox = mailbox;
         for (ShardControlMessage.Directory directory : directories) {
             Uuid id = directory.id() == null ? Uuid.ZERO : directory.id();
-            DirectoryShare share = new DirectoryShare(env, directory.path(), id, directory.logs(), mostOpenFiles,
+            DirectoryShare share = new DirectoryShare(env, directory.path(), id, directory.logs(), maxOpenFiles,
                     new Owner(directory.path()), listener);
             all.add(share);
             if (directory.offline() != null) {
@@ -109,7 +109,7 @@ final class SharedDirectories {
         }
 
         private void send(ShardControlMessage mail) {
-            post.send(ApiRouting.FIRST_SHARD, mail);
+            mailbox.send(ApiRouting.FIRST_SHARD, mail);
         }
     }
 }

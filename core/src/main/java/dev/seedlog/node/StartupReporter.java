@@ -9,7 +9,7 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Logs why a node is not ready: 5 seconds after a stage began, then each minute until the next stage. */
+/** Logs why a node is not ready: 5 seconds after a state began, then each minute until the next state. */
 final class StartupReporter {
 
     private static final Logger LOG = LoggerFactory.getLogger(StartupReporter.class);
@@ -25,7 +25,7 @@ final class StartupReporter {
     /**
      * Creates an inactive reporter.
      *
-     * @param waitingFor the reason why the current stage is not complete, and the remedy
+     * @param waitingFor the reason why the current state is not complete, and the remedy
      * @param observer receives each report
      */
     StartupReporter(Clock clock, Timers timers, Supplier<String> waitingFor, Consumer<String> observer) {
@@ -35,9 +35,9 @@ final class StartupReporter {
         this.observer = observer;
     }
 
-    /** The start has reached another stage. */
-    void onStage(BootStage stage) {
-        if (stage.ordinal() < BootStage.SERVING.ordinal()) {
+    /** The start has reached another state. */
+    void onState(BootState state) {
+        if (state.ordinal() < BootState.SERVING.ordinal()) {
             beganNanos = clock.nanoTime();
             timer.startIn(FIRST_NANOS);
         } else {

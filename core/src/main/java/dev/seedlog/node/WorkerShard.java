@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * A shard of a node other than the first. It has partitions, coordinators and clients, and follows the messages of the
- * first shard ({@link WorkerStage}).
+ * first shard ({@link WorkerState}).
  */
 final class WorkerShard implements ShardProgram {
 
@@ -29,10 +29,10 @@ final class WorkerShard implements ShardProgram {
     private final ShardEnv env;
     private final NodeControl control;
     private final Codecs codecs;
-    private final ShardMailbox post;
+    private final ShardMailbox mailbox;
     private final RemoteAdmission admission;
     private final RemoteReplicaRequests controller;
-    private WorkerStage stage = WorkerStage.NEW;
+    private WorkerState state = WorkerState.NEW;
     private MetadataImage image = MetadataImage.EMPTY;
     private long metadataOffset = -1;
     private SharedDirectories directories;
@@ -45,9 +45,9 @@ final class WorkerShard implements ShardProgram {
         this.env = env;
         this.control = control;
         this.codecs = NodeLimits.codecs(env, instances);
-        this.post = new ShardMailbox(env.shards(), this::onMessage);
-        this.admission = new RemoteAdmission(post);
-        this.controller = new RemoteReplicaRequests(post);
+        this.mailbox = new ShardMailbox(env.shards(), this::onMessage);
+        this.admission = new RemoteAdmission(mailbox);
+        this.controller = new RemoteReplicaRequests(mailbox);
     }
 
     @Override
@@ -57,7 +57,7 @@ final class WorkerShard implements ShardProgram {
 
     @Override
     public void onMail(int fromShard, ShardMessage message) {
-        post.onMail(fromShard, message);
+        mailbox.onMail(fromShard, message);
     }
 
     private void onMessage(int from, ShardMessage message) {
@@ -75,10 +75,10 @@ final class WorkerShard implements ShardProgram {
         } else if (mail instanceof ShardControlMessage.FlushResponses) {
             flushResponses();
         } else if (mail instanceof ShardControlMessage.Flush) {
-            post.send(from, new ShardControlMessage.Flushed());
+            mailbox.send(from, new ShardControlMessage.Flushed());
         } else if (mail instanceof ShardControlMessage.Flushed) {
             oneFlushed();
-        } else if (stage == WorkerStage.CLOSING && !(mail instanceof ShardControlMessage.Checkpointed)
+        } else if (state == WorkerState.CLOSING && !(mail instanceof ShardControlMessage.Checkpointed)
                 && !(mail instanceof ShardControlMessage.Offline)) {
             return;
         } else if (mail instanceof ShardControlMessage.Load load) {
@@ -92,7 +92,7 @@ final class WorkerShard implements ShardProgram {
             serving.onMetadata(changed.delta());
             tellFirst(new ShardControlMessage.Applied(changed.number()));
         } else if (mail instanceof ShardControlMessage.Serve) {
-            become(WorkerStage.SERVING);
+            become(WorkerState.SERVING);
             serving.clients().serve();
         } else if (mail instanceof ShardControlMessage.Admitted admitted) {
             admission.onMail(admitted);
@@ -104,10 +104,10 @@ final class WorkerShard implements ShardProgram {
     }
 
     private void load(ShardControlMessage.Load load) {
-        become(WorkerStage.LOADING);
+        become(WorkerState.LOADING);
         image = load.image();
         metadataOffset = load.offset();
-        directories = new SharedDirectories(env, post, load.directories(),
+        directories = new SharedDirectories(env, mailbox, load.directories(),
                 NodeLimits.of(env, config).openLogFiles(env.shards().count()), (share, reason) -> {
             if (data != null) {
                 data.replicas().directoryOffline(share);
@@ -119,18 +119,18 @@ final class WorkerShard implements ShardProgram {
     }
 
     private void loaded() {
-        if (stage == WorkerStage.LOADING) {
-            become(WorkerStage.LOADED);
+        if (state == WorkerState.LOADING) {
+            become(WorkerState.LOADED);
             tellFirst(new ShardControlMessage.Loaded());
         }
     }
 
     private void follow(ShardControlMessage.Follow follow) {
-        become(WorkerStage.FOLLOWING);
+        become(WorkerState.FOLLOWING);
         image = follow.image();
         metadataOffset = follow.offset();
         FeatureFacts features = new FeatureFacts(() -> metadataOffset, follow::kraftVersion);
-        serving = new ShardServing(env, config, data, () -> image, features, post);
+        serving = new ShardServing(env, config, data, () -> image, features, mailbox);
         serving.begin(follow.offers(), admission);
         shareListeners(follow);
         data.start(image);
@@ -148,8 +148,8 @@ final class WorkerShard implements ShardProgram {
 
     /** Waits until other shards have sent the responses that they got from this one. */
     private void flushResponses() {
-        unflushed = post.count() - 1;
-        post.sendToOthers(new ShardControlMessage.Flush());
+        unflushed = mailbox.count() - 1;
+        mailbox.sendToOthers(new ShardControlMessage.Flush());
     }
 
     private void oneFlushed() {
@@ -159,7 +159,7 @@ final class WorkerShard implements ShardProgram {
     }
 
     private void close() {
-        become(WorkerStage.CLOSING);
+        become(WorkerState.CLOSING);
         if (serving != null) {
             serving.close();
         }
@@ -172,14 +172,14 @@ final class WorkerShard implements ShardProgram {
     }
 
     private void closed() {
-        become(WorkerStage.CLOSED);
+        become(WorkerState.CLOSED);
         tellFirst(new ShardControlMessage.Closed());
         codecs.close();
         control.stopped();
     }
 
     private void tellFirst(ShardControlMessage mail) {
-        post.send(ApiRouting.FIRST_SHARD, mail);
+        mailbox.send(ApiRouting.FIRST_SHARD, mail);
     }
 
     @Override
@@ -190,7 +190,7 @@ final class WorkerShard implements ShardProgram {
         if (serving != null) {
             serving.endTurn();
         }
-        post.endTurn();
+        mailbox.endTurn();
         if (serving != null) {
             serving.mailLeft();
         }
@@ -214,9 +214,9 @@ final class WorkerShard implements ShardProgram {
         // Waits for the first shard, which moves the leaderships first.
     }
 
-    private void become(WorkerStage next) {
-        Invariant.check(stage.canBecome(next), "broker-shard-stage",
-                "shard stage changed from " + stage + " to " + next);
-        stage = next;
+    private void become(WorkerState next) {
+        Invariant.check(state.canBecome(next), "broker-shard-state",
+                "shard state changed from " + state + " to " + next);
+        state = next;
     }
 }

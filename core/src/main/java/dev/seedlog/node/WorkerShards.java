@@ -25,7 +25,7 @@ import java.util.function.Consumer;
 /** Controls the other shards of a node. A step is complete when all of them have done it. */
 final class WorkerShards {
 
-    private final ShardMailbox post;
+    private final ShardMailbox mailbox;
     private final NodeDirectories directories;
     private final ConnectionAdmission admission;
     private final MetadataGate gate;
@@ -35,23 +35,23 @@ final class WorkerShards {
     private boolean closing;
     private boolean failing;
 
-    WorkerShards(ShardMailbox post, NodeDirectories directories, ConnectionAdmission admission) {
-        this.post = post;
+    WorkerShards(ShardMailbox mailbox, NodeDirectories directories, ConnectionAdmission admission) {
+        this.mailbox = mailbox;
         this.directories = directories;
         this.admission = admission;
-        this.gate = new MetadataGate(post.count());
+        this.gate = new MetadataGate(mailbox.count());
     }
 
     /** Lets them recover their logs. */
     void load(MetadataImage image, long offset, Runnable done) {
         begin(done);
-        for (int shard = 1; shard < post.count(); shard++) {
-            PartitionOwners owners = new PartitionOwners(shard, post.count());
+        for (int shard = 1; shard < mailbox.count(); shard++) {
+            PartitionOwners owners = new PartitionOwners(shard, mailbox.count());
             List<ShardControlMessage.Directory> shares = new ArrayList<>();
             for (LogDirectory directory : directories.data()) {
                 shares.add(shareOf(directory, owners));
             }
-            post.send(shard, new ShardControlMessage.Load(image, offset, shares));
+            mailbox.send(shard, new ShardControlMessage.Load(image, offset, shares));
         }
         endIfAllDid();
     }
@@ -79,7 +79,7 @@ final class WorkerShards {
                 Runnable done) {
         begin(done);
         following = true;
-        post.sendToOthers(new ShardControlMessage.Follow(quorum.image(), quorum.appliedOffset(), quorum.kraftVersion(),
+        mailbox.sendToOthers(new ShardControlMessage.Follow(quorum.image(), quorum.appliedOffset(), quorum.kraftVersion(),
                 new LinkedHashMap<>(listeners), offers));
         endIfAllDid();
     }
@@ -87,13 +87,13 @@ final class WorkerShards {
     /** Sends them a metadata change. */
     void onMetadata(MetadataImage image, MetadataDelta delta, long offset) {
         if (following) {
-            post.sendToOthers(new ShardControlMessage.Changed(image, delta, offset, gate.changed()));
+            mailbox.sendToOthers(new ShardControlMessage.Changed(image, delta, offset, gate.changed()));
         }
     }
 
     /** Sends messages to the other shards. */
     ShardMailbox mailbox() {
-        return post;
+        return mailbox;
     }
 
     /** Delays responses about new metadata until all shards have applied it. */
@@ -103,12 +103,12 @@ final class WorkerShards {
 
     /** Lets them serve clients. */
     void serve() {
-        post.sendToOthers(new ShardControlMessage.Serve());
+        mailbox.sendToOthers(new ShardControlMessage.Serve());
     }
 
     /** Reports an offline directory. */
     void directoryOffline(String path, LogDirectoryOffline reason) {
-        post.sendToOthers(new ShardControlMessage.Offline(path, reason));
+        mailbox.sendToOthers(new ShardControlMessage.Offline(path, reason));
     }
 
     /** Closes their connections and logs, even during another step. */
@@ -117,7 +117,7 @@ final class WorkerShards {
         following = false;
         closing = true;
         gate.open();
-        post.sendToOthers(new ShardControlMessage.Close());
+        mailbox.sendToOthers(new ShardControlMessage.Close());
         endIfAllDid();
     }
 
@@ -131,12 +131,12 @@ final class WorkerShards {
         following = false;
         failing = true;
         gate.open();
-        post.sendToOthers(new ShardControlMessage.FlushResponses());
+        mailbox.sendToOthers(new ShardControlMessage.FlushResponses());
         endIfAllDid();
     }
 
     private void begin(Runnable done) {
-        waitingFor = post.count() - 1;
+        waitingFor = mailbox.count() - 1;
         whenAllDid = done;
     }
 
@@ -165,7 +165,7 @@ final class WorkerShards {
         } else if (mail instanceof ShardControlMessage.ResponsesFlushed) {
             oneDid(true);
         } else if (mail instanceof ShardControlMessage.Flush) {
-            post.send(from, new ShardControlMessage.Flushed());
+            mailbox.send(from, new ShardControlMessage.Flushed());
         } else if (mail instanceof ShardControlMessage.Applied applied) {
             gate.seen(from, applied.number());
         } else if (mail instanceof ShardControlMessage.Arrived client) {
@@ -179,7 +179,7 @@ final class WorkerShards {
 
     private void admit(int from, ShardControlMessage.Arrived client) {
         Consumer<ConnectionAdmission.Decision> reply = decision ->
-                post.send(from, new ShardControlMessage.Admitted(client.number(), decision));
+                mailbox.send(from, new ShardControlMessage.Admitted(client.number(), decision));
         ConnectionAdmission.Decision decision = admission.ask(client.listener(), client.address(), reply);
         if (decision != ConnectionAdmission.Decision.LATER) {
             reply.accept(decision);
@@ -212,13 +212,13 @@ final class WorkerShards {
     /** Replies when the directory's write is durable or has failed. */
     private void whenDurable(int from, long number, LogDirectory directory, Consumer<DiskDone> write) {
         try {
-            write.accept(failure -> post.send(from, new ShardControlMessage.Checkpointed(number, failure)));
+            write.accept(failure -> mailbox.send(from, new ShardControlMessage.Checkpointed(number, failure)));
         } catch (LogDirectoryOffline e) {
-            post.send(from, new ShardControlMessage.Checkpointed(number,
+            mailbox.send(from, new ShardControlMessage.Checkpointed(number,
                     new DiskException(DiskException.Kind.IO_ERROR, directory.path(), "the directory is offline", e)));
         } catch (DiskException e) {
             directory.health().fail("writing a checkpoint", e);
-            post.send(from, new ShardControlMessage.Checkpointed(number, e));
+            mailbox.send(from, new ShardControlMessage.Checkpointed(number, e));
         }
     }
 }

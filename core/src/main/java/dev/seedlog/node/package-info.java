@@ -2,7 +2,7 @@
  * A node: the order in which it starts and stops, its roles, and how its parts are connected.
  *
  * <p>{@code BrokerProgram} starts a {@code NodeShard} on the first shard of a node and a {@code WorkerShard} on the
- * others. {@code BootStage} lists the steps of a start: cluster id, log directories, metadata, logs, listeners and
+ * others. {@code BootState} lists the steps of a start: cluster id, log directories, metadata, logs, listeners and
  * registration, unfencing, serving. A step that takes longer than 5 s is logged with what it waits for and what would
  * help ({@code StartupReporter}).
  *

@@ -8,8 +8,8 @@ import dev.seedlog.env.Timer;
 import dev.seedlog.forwarding.ControllerGateway;
 import dev.seedlog.machine.Command;
 import dev.seedlog.machine.MachineHost;
-import dev.seedlog.machine.MachineRefusals;
-import dev.seedlog.machine.MachineStage;
+import dev.seedlog.machine.MachineRejections;
+import dev.seedlog.machine.MachineState;
 import dev.seedlog.machine.Reply;
 import dev.seedlog.metadata.MetadataRecord;
 import dev.seedlog.metric.MetricReport;
@@ -29,7 +29,7 @@ import java.util.function.Function;
  */
 public final class ControllerHost implements ControllerGateway {
 
-    private static final int MOST_ANSWERS_WAITING = 10_000;
+    private static final int MAX_RESPONSES_WAITING = 10_000;
     private static final int READS_PER_TURN = 4;
     private static final long NANOS_PER_MS = 1_000_000L;
 
@@ -63,8 +63,8 @@ public final class ControllerHost implements ControllerGateway {
         this.metrics = new ControllerMetrics(env.clock());
         this.failures = new RequestFailures(env.clock(), env.probes());
         this.log = new MetadataMachineLog(env, driver, tools.builder());
-        this.host = new MachineHost<>(controller, log, MachineRefusals.CONTROLLER, env.clock(), env.timers(),
-                env.faults(), failures, MOST_ANSWERS_WAITING);
+        this.host = new MachineHost<>(controller, log, MachineRejections.CONTROLLER, env.clock(), env.timers(),
+                env.faults(), failures, MAX_RESPONSES_WAITING);
         this.lingerNanos = lingerNanos;
         this.linger = env.timers().create("controller linger", () -> driver.guarded(this::decideGathered));
         this.next = env.timers().create("controller load", () -> driver.guarded(this::load));
@@ -97,7 +97,7 @@ public final class ControllerHost implements ControllerGateway {
     }
 
     private void load() {
-        if (host.stage() != MachineStage.LOADING) {
+        if (host.state() != MachineState.LOADING) {
             return;
         }
         if (loadedOffset < driver.log().logStartOffset()) {
@@ -133,7 +133,7 @@ public final class ControllerHost implements ControllerGateway {
     /** The high watermark has advanced, and all metadata listeners were called. */
     void committed(long highWatermark) {
         log.highWatermark(highWatermark);
-        if (host.stage() != MachineStage.IDLE) {
+        if (host.state() != MachineState.IDLE) {
             host.highWatermarkMoved();
             resignIfIdle();
         }
@@ -141,7 +141,7 @@ public final class ControllerHost implements ControllerGateway {
 
     /** Resigns if the controller could not start, so that another node can lead. */
     private void resignIfIdle() {
-        if (host.stage() == MachineStage.IDLE) {
+        if (host.state() == MachineState.IDLE) {
             driver.resign(host.epoch());
         }
     }
@@ -156,7 +156,7 @@ public final class ControllerHost implements ControllerGateway {
 
     /** Whether this node is the active controller. */
     public boolean isActive() {
-        return host.stage() == MachineStage.ACTIVE;
+        return host.state() == MachineState.ACTIVE;
     }
 
     /** The epoch of the active controller. */

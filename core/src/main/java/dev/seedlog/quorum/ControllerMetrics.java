@@ -1,7 +1,7 @@
 package dev.seedlog.quorum;
 
 import dev.seedlog.env.Clock;
-import dev.seedlog.machine.Refusal;
+import dev.seedlog.machine.Rejection;
 import dev.seedlog.machine.Reply;
 import dev.seedlog.metric.MetricHistogram;
 import dev.seedlog.metric.MetricName;
@@ -46,17 +46,17 @@ final class ControllerMetrics {
     <A> Reply<A> counted(Reply<A> reply, boolean isHeartbeat) {
         return new Reply<>() {
             @Override
-            public void answer(A answer) {
-                reply.answer(answer);
+            public void respond(A response) {
+                reply.respond(response);
             }
 
             @Override
-            public void refuse(Refusal refusal) {
-                if (refusal.error() == ErrorCode.REQUEST_TIMED_OUT) {
+            public void reject(Rejection rejection) {
+                if (rejection.error() == ErrorCode.REQUEST_TIMED_OUT) {
                     timedOut++;
                     heartbeatsTimedOut += isHeartbeat ? 1 : 0;
                 }
-                reply.refuse(refusal);
+                reply.reject(rejection);
             }
         };
     }

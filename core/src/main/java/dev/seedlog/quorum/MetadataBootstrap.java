@@ -205,7 +205,7 @@ public final class MetadataBootstrap {
         env.disk().createDirectories(partition);
         writing = 2;
         FileReplacement.start(env.disk(), partition, SnapshotId.BOOTSTRAP.fileName(), voters, this::onVoters);
-        env.disk().forceDirectory(directory.path(), this::onVoters);
+        env.disk().flushDirectory(directory.path(), this::onVoters);
     }
 
     private void onVoters(DiskException failure) {

@@ -32,8 +32,8 @@ final class MetadataLogView implements RaftLogView {
     }
 
     @Override
-    public long forcedEndOffset() {
-        return log.forcedEndOffset();
+    public long flushedEndOffset() {
+        return log.flushedEndOffset();
     }
 
     @Override

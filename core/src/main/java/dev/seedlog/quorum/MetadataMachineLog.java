@@ -3,7 +3,7 @@ package dev.seedlog.quorum;
 import dev.seedlog.base.BufferSlice;
 import dev.seedlog.env.ShardEnv;
 import dev.seedlog.machine.MachineLog;
-import dev.seedlog.machine.Refusal;
+import dev.seedlog.machine.Rejection;
 import dev.seedlog.metadata.MetadataRecord;
 import dev.seedlog.metadata.MetadataRecordCodec;
 import dev.seedlog.raft.message.SlicePayload;
@@ -55,8 +55,8 @@ final class MetadataMachineLog implements MachineLog<MetadataRecord> {
     }
 
     @Override
-    public Refusal admit() {
-        return driver.stage() == RaftDriver.Stage.RUNNING ? null : Refusal.of(ErrorCode.NOT_CONTROLLER);
+    public Rejection admit() {
+        return driver.state() == RaftDriver.State.RUNNING ? null : Rejection.of(ErrorCode.NOT_CONTROLLER);
     }
 
     @Override

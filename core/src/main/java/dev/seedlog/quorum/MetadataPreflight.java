@@ -17,7 +17,7 @@ import java.util.Optional;
 
 /**
  * Validates the metadata on disk before anything is changed. If another version has written records or features that
- * this one does not support, the node refuses to start, and the other version can still use the directory.
+ * this one does not support, the node rejects to start, and the other version can still use the directory.
  *
  * <p>Records after the latest snapshot are only read if this node is the only voter. Otherwise they may be truncated,
  * and the node validates them when they are committed.

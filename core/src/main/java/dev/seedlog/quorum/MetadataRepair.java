@@ -121,7 +121,7 @@ final class MetadataRepair {
                     + " the repair is complete", path, ending);
         }
         directory.forget(partition);
-        env.disk().forceDirectory(path, afterDisk.apply(() -> directory.checkpoint(afterDisk.apply(done))));
+        env.disk().flushDirectory(path, afterDisk.apply(() -> directory.checkpoint(afterDisk.apply(done))));
     }
 
     private boolean isEmpty(String name) {
@@ -145,7 +145,7 @@ final class MetadataRepair {
         LOG.info("The metadata log is repaired up to offset {}", log.logEndOffset());
         env.probes().hit("quorum.repair.completed");
         env.disk().delete(log.directory() + "/" + MARKER);
-        env.disk().forceDirectory(log.directory(), done);
+        env.disk().flushDirectory(log.directory(), done);
     }
 
     /** The error of a replica that has no leader to fetch from. */

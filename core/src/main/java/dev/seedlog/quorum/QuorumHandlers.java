@@ -48,8 +48,8 @@ public final class QuorumHandlers {
         VoteMessages.received(request).ifPresentOrElse(asked -> driver.handle(asked,
                 RaftReply.to(context, (response, none) -> response instanceof RaftResponse.Vote vote
                         ? VoteMessages.response(vote, listener(context), context.version())
-                        : VoteMessages.refusal(response.error()))),
-                () -> context.respond(VoteMessages.refusal(ErrorCode.INVALID_REQUEST)));
+                        : VoteMessages.rejection(response.error()))),
+                () -> context.respond(VoteMessages.rejection(ErrorCode.INVALID_REQUEST)));
     }
 
     /** Handles BeginQuorumEpoch. */
@@ -57,8 +57,8 @@ public final class QuorumHandlers {
         BeginQuorumEpochMessages.received(request).ifPresentOrElse(asked -> driver.handle(asked,
                 RaftReply.to(context, (response, none) -> response instanceof RaftResponse.BeginQuorumEpoch begin
                         ? BeginQuorumEpochMessages.response(begin, listener(context), context.version())
-                        : BeginQuorumEpochMessages.refusal(response.error()))),
-                () -> context.respond(BeginQuorumEpochMessages.refusal(ErrorCode.INVALID_REQUEST)));
+                        : BeginQuorumEpochMessages.rejection(response.error()))),
+                () -> context.respond(BeginQuorumEpochMessages.rejection(ErrorCode.INVALID_REQUEST)));
     }
 
     /** Handles EndQuorumEpoch. */
@@ -66,8 +66,8 @@ public final class QuorumHandlers {
         EndQuorumEpochMessages.received(request).ifPresentOrElse(asked -> driver.handle(asked,
                 RaftReply.to(context, (response, none) -> response instanceof RaftResponse.EndQuorumEpoch end
                         ? EndQuorumEpochMessages.response(end, listener(context), context.version())
-                        : EndQuorumEpochMessages.refusal(response.error()))),
-                () -> context.respond(EndQuorumEpochMessages.refusal(ErrorCode.INVALID_REQUEST)));
+                        : EndQuorumEpochMessages.rejection(response.error()))),
+                () -> context.respond(EndQuorumEpochMessages.rejection(ErrorCode.INVALID_REQUEST)));
     }
 
     /** Handles a fetch of the metadata log. */
@@ -77,8 +77,8 @@ public final class QuorumHandlers {
         FetchMessages.received(request, version).ifPresentOrElse(asked -> driver.handle(asked,
                 RaftReply.to(context, (response, records) -> response instanceof RaftResponse.Fetch fetch
                         ? FetchMessages.response(fetch, records, listener(context), version)
-                        : FetchMessages.refusal(response.error()))),
-                () -> context.respond(FetchMessages.refusal(ErrorCode.INVALID_REQUEST)));
+                        : FetchMessages.rejection(response.error()))),
+                () -> context.respond(FetchMessages.rejection(ErrorCode.INVALID_REQUEST)));
     }
 
     /** Handles FetchSnapshot. */
@@ -86,8 +86,8 @@ public final class QuorumHandlers {
         FetchSnapshotMessages.received(request).ifPresentOrElse(asked -> driver.handle(asked,
                 RaftReply.to(context, (response, bytes) -> response instanceof RaftResponse.FetchSnapshot fetch
                         ? FetchSnapshotMessages.response(fetch, bytes, listener(context), context.version())
-                        : FetchSnapshotMessages.refusal(response.error()))),
-                () -> context.respond(FetchSnapshotMessages.refusal(ErrorCode.INVALID_REQUEST)));
+                        : FetchSnapshotMessages.rejection(response.error()))),
+                () -> context.respond(FetchSnapshotMessages.rejection(ErrorCode.INVALID_REQUEST)));
     }
 
     private static String listener(RequestContext context) {

@@ -30,8 +30,8 @@ final class QuorumOpening {
     /** The partition of the metadata log. */
     static final TopicPartition PARTITION = new TopicPartition(MetadataPartition.TOPIC, MetadataPartition.INDEX);
 
-    /** The stages, in order. */
-    private enum Stage {
+    /** The states, in order. */
+    private enum State {
         /**
          * Flushes the partition's directory and its parent. A killed process may have voted, and its renamed
          * quorum-state must not be lost in a later power failure.
@@ -57,9 +57,9 @@ final class QuorumOpening {
     private final MetadataRepair repair;
     private final Consumer<Runnable> guard;
     private final Timer next;
-    private Stage stage = Stage.NAMING;
+    private State state = State.NAMING;
     private LogRecovery recovery;
-    private boolean forcing;
+    private boolean flushing;
     private PartitionLog log;
     private long committedOffset;
     private ControlHistory controls = new ControlHistory(VoterSet.EMPTY);
@@ -90,8 +90,8 @@ final class QuorumOpening {
 
     void start() {
         disk.createDirectories(path(directory));
-        disk.forceDirectory(directory.path(),
-                afterDisk(() -> disk.forceDirectory(path(directory), afterDisk(this::onNamed))));
+        disk.flushDirectory(directory.path(),
+                afterDisk(() -> disk.flushDirectory(path(directory), afterDisk(this::onNamed))));
     }
 
     /**
@@ -130,14 +130,14 @@ final class QuorumOpening {
     }
 
     private void onNamed() {
-        become(Stage.LOADING);
+        become(State.LOADING);
         if (MetadataRepair.isPending(disk, path(directory))) {
             repair.setAside(this::create);
             return;
         }
         requireCommitted();
         if (hasLog()) {
-            recovery = directory.recover(PARTITION, config, listener, this::onForced);
+            recovery = directory.recover(PARTITION, config, listener, this::onFlushed);
             load();
         } else {
             create();
@@ -180,8 +180,8 @@ final class QuorumOpening {
                 case FAILED -> {
                     throw recovery.failure();
                 }
-                case FORCING -> {
-                    forcing = true;
+                case FLUSHING -> {
+                    flushing = true;
                     return;
                 }
                 default -> { }
@@ -190,9 +190,9 @@ final class QuorumOpening {
         next.startIn(0);
     }
 
-    private void onForced() {
-        if (forcing) {
-            forcing = false;
+    private void onFlushed() {
+        if (flushing) {
+            flushing = false;
             next.startIn(0);
         }
     }
@@ -206,7 +206,7 @@ final class QuorumOpening {
         snapshots.open();
         SnapshotId latest = snapshots.latest();
         if (latest.isPresent() && isBehind(latest)) {
-            become(Stage.REPLACING);
+            become(State.REPLACING);
             log.truncateFullyAndStartAt(latest.endOffset());
             return;
         }
@@ -222,7 +222,7 @@ final class QuorumOpening {
 
     /** The log is appendable again after it was replaced. */
     void onAppendable() {
-        if (stage == Stage.REPLACING) {
+        if (state == State.REPLACING) {
             open();
         }
     }
@@ -238,13 +238,13 @@ final class QuorumOpening {
             throw new CorruptFileException(log.directory(), "the log ends at offset " + log.logEndOffset()
                     + ", but the records below " + committedOffset + " were committed");
         }
-        become(Stage.OPEN);
+        become(State.OPEN);
         onOpen.accept(log);
     }
 
-    private void become(Stage following) {
-        Invariant.check(following.ordinal() > stage.ordinal(), "quorum-opening-stage",
-                "opening stage went back from " + stage);
-        stage = following;
+    private void become(State following) {
+        Invariant.check(following.ordinal() > state.ordinal(), "quorum-opening-state",
+                "opening state went back from " + state);
+        state = following;
     }
 }

@@ -229,14 +229,14 @@ final class QuorumPeers {
     }
 
     /** Handles the response to one request. */
-    private final class Answer implements ResponseHandler {
+    private final class Receiver implements ResponseHandler {
 
         private final Api api;
         private final HostPort from;
         private final Consumer<RaftResponse> onResponse;
         private final Runnable onLost;
 
-        private Answer(Api api, HostPort from, Consumer<RaftResponse> onResponse, Runnable onLost) {
+        private Receiver(Api api, HostPort from, Consumer<RaftResponse> onResponse, Runnable onLost) {
             this.api = api;
             this.from = from;
             this.onResponse = onResponse;
@@ -322,7 +322,7 @@ final class QuorumPeers {
         void call(RaftRequest request, Consumer<RaftResponse> onResponse, Runnable onLost) {
             Api api = PeerMessages.api(request);
             if (channel.closed() || !channel.send(api, api.highestVersion(), PeerMessages.message(request),
-                    settings.timeouts().requestNanos(), new Answer(api, address, onResponse, onLost))) {
+                    settings.timeouts().requestNanos(), new Receiver(api, address, onResponse, onLost))) {
                 onLost.run();
             }
         }

@@ -17,8 +17,8 @@ final class QuorumReport {
 
     /** The reason and the remedy. */
     String waitingFor() {
-        if (driver.stage() != RaftDriver.Stage.RUNNING) {
-            return "the metadata log to be opened, which reads all of it that was not forced";
+        if (driver.state() != RaftDriver.State.RUNNING) {
+            return "the metadata log to be opened, which reads all of it that was not flushed";
         }
         if (driver.isUnderRepair()) {
             return "the leader's metadata log, which replaces the damaged one; " + leader() + "; this node has it up to"

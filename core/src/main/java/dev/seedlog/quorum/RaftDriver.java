@@ -46,8 +46,8 @@ import org.slf4j.LoggerFactory;
  */
 public final class RaftDriver implements PartitionLog.Listener, RaftEffects.Driver {
 
-    /** The stages of a replica, in order. FAILED may follow any other, and OPENING follows DAMAGED. */
-    public enum Stage {
+    /** The states of a replica, in order. FAILED may follow any other, and OPENING follows DAMAGED. */
+    public enum State {
         /** Nothing yet. */
         NEW,
         /** The log is being opened. */
@@ -79,7 +79,7 @@ public final class RaftDriver implements PartitionLog.Listener, RaftEffects.Driv
     private ControlHistory controls;
     private final ArrayDeque<RaftInput> inputs = new ArrayDeque<>();
     private final ArrayDeque<Runnable> callbacks = new ArrayDeque<>();
-    private Stage stage = Stage.NEW;
+    private State state = State.NEW;
     private QuorumOpening opening;
     private String damage;
     private PartitionLog log;
@@ -126,14 +126,14 @@ public final class RaftDriver implements PartitionLog.Listener, RaftEffects.Driv
     }
 
     private void beginOpening() {
-        become(Stage.OPENING);
+        become(State.OPENING);
         opening = new QuorumOpening(env, directory, settings.log(), tools, this, snapshots, this::onOpen,
                 this::whileOpening);
     }
 
     /** After a shutdown, the log must not be loaded any more: its directory is being closed. */
     private void whileOpening(Runnable work) {
-        if (stage == Stage.OPENING) {
+        if (state == State.OPENING) {
             guarded(work);
         }
     }
@@ -158,29 +158,29 @@ public final class RaftDriver implements PartitionLog.Listener, RaftEffects.Driv
             peers.belongsToCluster();
         }
         effects = new RaftEffects(this, settings, listener, env, tools, log, snapshots, peers);
-        become(Stage.RUNNING);
+        become(State.RUNNING);
         give(new RaftInput.Start(opening.committedOffset(), MetadataRepair.isPending(env.disk(), log.directory())));
     }
 
     /** Drops the kernel. The repair begins in a later turn, because the controller may be among the callers. */
     private void onDamage(CorruptFileException found) {
-        if (stage != Stage.OPENING && stage != Stage.RUNNING) {
+        if (state != State.OPENING && state != State.RUNNING) {
             return;
         }
-        if (stage == Stage.OPENING) {
+        if (state == State.OPENING) {
             controls = opening.controls();
         }
         if (found.path().endsWith(QuorumStateFile.NAME)) {
             // No other replica knows this one's vote.
             fail(found.getMessage());
-        } else if (!MetadataRepair.hasSource(settings, controls.lastVoters(), stage == Stage.RUNNING)) {
+        } else if (!MetadataRepair.hasSource(settings, controls.lastVoters(), state == State.RUNNING)) {
             fail(MetadataRepair.withoutOtherVoter(found.getMessage()));
         } else if (onShutdown != null) {
             shutdownCompleted();
             runCallbacks();
         } else {
             damage = found.getMessage();
-            become(Stage.DAMAGED);
+            become(State.DAMAGED);
             inputs.clear();
             callbacks.clear();
             leave();
@@ -215,7 +215,7 @@ public final class RaftDriver implements PartitionLog.Listener, RaftEffects.Driv
 
     @Override
     public void give(RaftInput input) {
-        if (stage != Stage.RUNNING) {
+        if (state != State.RUNNING) {
             return;
         }
         inputs.add(input);
@@ -232,7 +232,7 @@ public final class RaftDriver implements PartitionLog.Listener, RaftEffects.Driv
     private void step() {
         stepping = true;
         try {
-            while (!inputs.isEmpty() && stage == Stage.RUNNING) {
+            while (!inputs.isEmpty() && state == State.RUNNING) {
                 RaftInput input = inputs.poll();
                 RaftOutput output = kernel.step(input, clock.nanoTime());
                 if (LOGGER.isTraceEnabled()) {
@@ -268,7 +268,7 @@ public final class RaftDriver implements PartitionLog.Listener, RaftEffects.Driv
         }
         notifying = true;
         try {
-            while (!callbacks.isEmpty() && stage != Stage.FAILED) {
+            while (!callbacks.isEmpty() && state != State.FAILED) {
                 Runnable callback = callbacks.poll();
                 guarded(callback);
             }
@@ -279,17 +279,17 @@ public final class RaftDriver implements PartitionLog.Listener, RaftEffects.Driv
 
     /** Writes the appends of this turn, then requests the flushes for the kernel. */
     public void endTurn() {
-        if (stage != Stage.RUNNING) {
+        if (state != State.RUNNING) {
             return;
         }
         do {
             directory.turnWrites().writeAll();
             if (directory.health().isOnline()) {
-                guarded(effects::requestForces);
+                guarded(effects::requestFlushes);
                 runCallbacks();
             }
             // Listeners of a commit may have appended.
-        } while (stage == Stage.RUNNING && directory.health().isOnline() && effects.wantsForce());
+        } while (state == State.RUNNING && directory.health().isOnline() && effects.wantsFlush());
         tools.frames().endTurn();
     }
 
@@ -304,7 +304,7 @@ public final class RaftDriver implements PartitionLog.Listener, RaftEffects.Driv
         Invariant.check(!stepping, "quorum-append-step", "append during a step of the kernel");
         appendedAt = NO_OFFSET;
         give(new RaftInput.ClientAppend(nextHandle++, epoch, recordCount, batch));
-        return stage == Stage.RUNNING ? appendedAt : NO_OFFSET;
+        return state == State.RUNNING ? appendedAt : NO_OFFSET;
     }
 
     @Override
@@ -314,12 +314,12 @@ public final class RaftDriver implements PartitionLog.Listener, RaftEffects.Driv
 
     /** Handles a request of another replica. The reply is called once, unless this replica fails. */
     public void handle(RaftRequest request, RaftReply reply) {
-        if (stage == Stage.RUNNING && isJoiningStandaloneNode(request)) {
-            reply.reply(new RaftResponse.Refused(ErrorCode.INVALID_REQUEST), Payload.EMPTY);
-        } else if (stage == Stage.RUNNING) {
+        if (state == State.RUNNING && isJoiningStandaloneNode(request)) {
+            reply.reply(new RaftResponse.Rejected(ErrorCode.INVALID_REQUEST), Payload.EMPTY);
+        } else if (state == State.RUNNING) {
             give(new RaftInput.RequestReceived(effects.expectReply(reply), request));
         } else {
-            reply.reply(new RaftResponse.Refused(ErrorCode.BROKER_NOT_AVAILABLE), Payload.EMPTY);
+            reply.reply(new RaftResponse.Rejected(ErrorCode.BROKER_NOT_AVAILABLE), Payload.EMPTY);
         }
     }
 
@@ -347,12 +347,12 @@ public final class RaftDriver implements PartitionLog.Listener, RaftEffects.Driv
 
     /** Resigns if this replica leads, then stops. {@code done} is called after that. */
     public void shutdown(long timeoutNanos, Runnable done) {
-        if (stage == Stage.NEW || stage == Stage.OPENING || stage == Stage.DAMAGED) {
+        if (state == State.NEW || state == State.OPENING || state == State.DAMAGED) {
             // The log may still be opening, but is not needed.
-            become(Stage.STOPPED);
+            become(State.STOPPED);
             leave();
         }
-        if (stage != Stage.RUNNING) {
+        if (state != State.RUNNING) {
             done.run();
             return;
         }
@@ -364,10 +364,10 @@ public final class RaftDriver implements PartitionLog.Listener, RaftEffects.Driv
     public void shutdownCompleted() {
         // The batches of this turn are in receive buffers, which are reused after it.
         directory.turnWrites().writeAll();
-        if (stage == Stage.FAILED) {
+        if (state == State.FAILED) {
             return;
         }
-        become(Stage.STOPPED);
+        become(State.STOPPED);
         leave();
         if (onShutdown != null) {
             callbacks.add(onShutdown);
@@ -404,10 +404,10 @@ public final class RaftDriver implements PartitionLog.Listener, RaftEffects.Driv
     }
 
     private void fail(String why) {
-        if (stage == Stage.FAILED || stage == Stage.STOPPED) {
+        if (state == State.FAILED || state == State.STOPPED) {
             return;
         }
-        become(Stage.FAILED);
+        become(State.FAILED);
         inputs.clear();
         callbacks.clear();
         leave();
@@ -430,14 +430,14 @@ public final class RaftDriver implements PartitionLog.Listener, RaftEffects.Driv
 
     @Override
     public void whileRunning(Runnable work) {
-        if (stage == Stage.RUNNING) {
+        if (state == State.RUNNING) {
             guarded(work);
         }
     }
 
     @Override
-    public void onForced(PartitionLog forced) {
-        whileRunning(() -> effects.onForced());
+    public void onFlushed(PartitionLog flushed) {
+        whileRunning(() -> effects.onFlushed());
     }
 
     @Override
@@ -462,7 +462,7 @@ public final class RaftDriver implements PartitionLog.Listener, RaftEffects.Driv
     }
 
     private boolean hasCurrentKernel() {
-        return kernel != null && stage != Stage.DAMAGED && stage != Stage.OPENING;
+        return kernel != null && state != State.DAMAGED && state != State.OPENING;
     }
 
     /** The state of the quorum; null if this replica is not the leader. */
@@ -477,7 +477,7 @@ public final class RaftDriver implements PartitionLog.Listener, RaftEffects.Driv
 
     /** Whether this replica is the leader. */
     boolean leads() {
-        return stage == Stage.RUNNING && kernel.role() == RaftRole.LEADER;
+        return state == State.RUNNING && kernel.role() == RaftRole.LEADER;
     }
 
     /** The role in the quorum as Kafka names it, such as "leader". */
@@ -511,9 +511,9 @@ public final class RaftDriver implements PartitionLog.Listener, RaftEffects.Driv
         return controls;
     }
 
-    /** The current stage. */
-    public Stage stage() {
-        return stage;
+    /** The current state. */
+    public State state() {
+        return state;
     }
 
     /** The metadata log, after it was opened. */
@@ -537,12 +537,12 @@ public final class RaftDriver implements PartitionLog.Listener, RaftEffects.Driv
         return listener;
     }
 
-    private void become(Stage next) {
-        boolean ends = next == Stage.FAILED || next == Stage.STOPPED && stage != Stage.FAILED;
-        boolean repairs = next == Stage.DAMAGED && stage == Stage.OPENING
-                || next == Stage.OPENING && stage == Stage.DAMAGED;
-        Invariant.check(ends || repairs || next.ordinal() == stage.ordinal() + 1, "quorum-driver-stage",
-                stage + " cannot become " + next);
-        stage = next;
+    private void become(State next) {
+        boolean ends = next == State.FAILED || next == State.STOPPED && state != State.FAILED;
+        boolean repairs = next == State.DAMAGED && state == State.OPENING
+                || next == State.OPENING && state == State.DAMAGED;
+        Invariant.check(ends || repairs || next.ordinal() == state.ordinal() + 1, "quorum-driver-state",
+                state + " cannot become " + next);
+        state = next;
     }
 }

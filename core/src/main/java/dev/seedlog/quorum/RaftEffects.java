@@ -75,8 +75,8 @@ final class RaftEffects {
     private final MetadataScrubber scrubber;
     private final TreeMap<Long, RaftReply> replies = new TreeMap<>();
     private long nextRequestId;
-    private RaftEffect.ForceLog force;
-    private boolean forceRequested;
+    private RaftEffect.FlushLog flush;
+    private boolean flushRequested;
     private RaftInput whenAppendable;
     private SnapshotId lastRejected = SnapshotId.NONE;
 
@@ -111,7 +111,7 @@ final class RaftEffects {
     /** Rejects the requests that the kernel has not replied to, because it is dropped. */
     void rejectPending() {
         while (!replies.isEmpty()) {
-            replies.pollFirstEntry().getValue().reply(new RaftResponse.Refused(ErrorCode.BROKER_NOT_AVAILABLE),
+            replies.pollFirstEntry().getValue().reply(new RaftResponse.Rejected(ErrorCode.BROKER_NOT_AVAILABLE),
                     Payload.EMPTY);
         }
     }
@@ -194,9 +194,9 @@ final class RaftEffects {
                         + log.queuedEndOffset() + ": " + result.status());
             }
             metrics.fetched(result.lastOffset() + 1 - result.baseOffset());
-        } else if (effect instanceof RaftEffect.ForceLog wanted) {
-            force = wanted;
-            forceRequested = false;
+        } else if (effect instanceof RaftEffect.FlushLog wanted) {
+            flush = wanted;
+            flushRequested = false;
         } else if (effect instanceof RaftEffect.TruncateLog truncate) {
             truncate(truncate);
         } else if (effect instanceof RaftEffect.BeginSnapshot begin) {
@@ -242,7 +242,7 @@ final class RaftEffects {
 
     private void markCommitted() {
         if (log.isAppendable()) {
-            commitMark.advanceTo(Math.min(log.highWatermark(), log.forcedEndOffset()));
+            commitMark.advanceTo(Math.min(log.highWatermark(), log.flushedEndOffset()));
         }
     }
 
@@ -256,7 +256,7 @@ final class RaftEffects {
 
     private void truncate(RaftEffect.TruncateLog truncate) {
         log.write();
-        force = null;
+        flush = null;
         boolean dropped = log.truncateTo(truncate.endOffset());
         Invariant.check(log.logEndOffset() == truncate.endOffset(), "quorum-truncation",
                 "truncation within a batch: the log ends at offset %d instead of %d", log.logEndOffset(),
@@ -271,7 +271,7 @@ final class RaftEffects {
 
     private void install(RaftEffect.InstallSnapshot install) {
         log.write();
-        force = null;
+        flush = null;
         try {
             listener.checkSnapshot(install.id(),
                     reader.read(snapshots.partPath(install.id()), install.id().endOffset() - 1).records());
@@ -301,29 +301,29 @@ final class RaftEffects {
     }
 
     /** Whether a flush is needed. */
-    boolean wantsForce() {
-        return force != null && !forceRequested && log.isAppendable();
+    boolean wantsFlush() {
+        return flush != null && !flushRequested && log.isAppendable();
     }
 
     /** Requests the pending flushes, after the appends of this turn are written. */
-    void requestForces() {
-        if (force != null && log.isAppendable()) {
-            onForced();
-            if (force != null && !forceRequested) {
+    void requestFlushes() {
+        if (flush != null && log.isAppendable()) {
+            onFlushed();
+            if (flush != null && !flushRequested) {
                 // A flush only covers written records, and completed flushes may have caused more appends.
                 log.write();
-                forceRequested = true;
-                log.requestForce();
+                flushRequested = true;
+                log.requestFlush();
             }
         }
     }
 
     /** Reports the pending flush to the kernel if it is complete. */
-    void onForced() {
+    void onFlushed() {
         markCommitted();
-        if (force != null && log.isAppendable() && log.forcedEndOffset() >= force.endOffset()) {
-            RaftInput done = new RaftInput.LogForced(force.generation(), force.endOffset());
-            force = null;
+        if (flush != null && log.isAppendable() && log.flushedEndOffset() >= flush.endOffset()) {
+            RaftInput done = new RaftInput.LogFlushed(flush.generation(), flush.endOffset());
+            flush = null;
             driver.give(done);
         }
     }

@@ -112,7 +112,7 @@ final class RecoveredLog {
             disk.rename(inUse, aside(REASON));
         }
         disk.rename(staged, inUse);
-        disk.forceDirectory(logDirectory, done);
+        disk.flushDirectory(logDirectory, done);
     }
 
     private void runNext(DiskDone done) {

@@ -161,7 +161,7 @@ final class SnapshotStore {
             finishing--;
             finished.onDone(failure);
         };
-        file.force((generation, end, failure) -> {
+        file.flush((generation, end, failure) -> {
             file.close();
             if (failure != null) {
                 done.onDone(failure);
@@ -169,7 +169,7 @@ final class SnapshotStore {
             }
             try {
                 disk.rename(partPath(id), path(id));
-                disk.forceDirectory(directory, problem -> {
+                disk.flushDirectory(directory, problem -> {
                     if (problem == null) {
                         sizes.put(id, size);
                     }

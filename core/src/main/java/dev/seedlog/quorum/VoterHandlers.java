@@ -1,7 +1,7 @@
 package dev.seedlog.quorum;
 
 import dev.seedlog.forwarding.VoterCalls;
-import dev.seedlog.machine.Refusal;
+import dev.seedlog.machine.Rejection;
 import dev.seedlog.raft.RaftRequest;
 import dev.seedlog.raft.message.VoterChangeMessages;
 import dev.seedlog.request.RequestContext;
@@ -29,7 +29,7 @@ public final class VoterHandlers {
         String listener = driver.settings().listener();
         Optional<RaftRequest.AddVoter> asked = VoterChangeMessages.received(request, listener);
         if (asked.isEmpty()) {
-            context.respond(VoterCalls.ADD.refused(request, context.version(), new Refusal(ErrorCode.INVALID_REQUEST,
+            context.respond(VoterCalls.ADD.rejected(request, context.version(), new Rejection(ErrorCode.INVALID_REQUEST,
                     "A voter needs an id, and an address for the listener " + listener + ".")));
         } else {
             driver.handle(asked.get(),

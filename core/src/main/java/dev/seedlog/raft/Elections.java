@@ -22,7 +22,7 @@ final class Elections {
     void vote(long requestId, RaftRequest.Vote request) {
         if (fencing.isOtherCluster(request.clusterId())) {
             state.out.add(new RaftEffect.Reply(requestId,
-                    new RaftResponse.Refused(ErrorCode.INCONSISTENT_CLUSTER_ID)));
+                    new RaftResponse.Rejected(ErrorCode.INCONSISTENT_CLUSTER_ID)));
             return;
         }
         boolean contradicts = request.lastOffset() < 0 || request.lastEpoch() < 0
@@ -57,7 +57,7 @@ final class Elections {
             return upToDate && switch (state.role.role()) {
                 case LEADER -> false;
                 // If the leader answers this replica, only the sender has lost the connection to it.
-                case FOLLOWER -> !((FollowerState) state.role).leaderAnswers(state.timerNow);
+                case FOLLOWER -> !((FollowerState) state.role).leaderResponds(state.timerNow);
                 case UNATTACHED, PROSPECTIVE, CANDIDATE, RESIGNED -> true;
             };
         }
@@ -71,7 +71,7 @@ final class Elections {
         };
     }
 
-    void voteAnswered(int peerId, RaftRequest.Vote request, RaftResponse.Vote response) {
+    void onVoteResponse(int peerId, RaftRequest.Vote request, RaftResponse.Vote response) {
         Outcome outcome = fencing.takeLeader(response.error(), response.leader());
         if (outcome == Outcome.FAILED) {
             state.peers.backOff(peerId, state.now);
@@ -123,7 +123,7 @@ final class Elections {
     }
 
     long pollCandidate(NomineeState nominee) {
-        if (!state.quorum.isForced()) {
+        if (!state.quorum.isFlushed()) {
             // Waits until this replica's own vote, or the won election, is durable.
             return RaftOutput.NO_DEADLINE;
         }
@@ -146,7 +146,7 @@ final class Elections {
     }
 
     private long askForVotes(NomineeState nominee, boolean preVote) {
-        if (!state.quorum.isForced()) {
+        if (!state.quorum.isFlushed()) {
             return RaftOutput.NO_DEADLINE;
         }
         long next = RaftOutput.NO_DEADLINE;

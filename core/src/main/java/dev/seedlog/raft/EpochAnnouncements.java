@@ -19,7 +19,7 @@ final class EpochAnnouncements {
 
     void begin(long requestId, RaftRequest.BeginQuorumEpoch request) {
         if (fencing.isOtherCluster(request.clusterId())) {
-            refuse(requestId);
+            reject(requestId);
             return;
         }
         ErrorCode error = check(request.leaderId(), request.leaderEpoch());
@@ -36,7 +36,7 @@ final class EpochAnnouncements {
 
     void end(long requestId, RaftRequest.EndQuorumEpoch request) {
         if (fencing.isOtherCluster(request.clusterId())) {
-            refuse(requestId);
+            reject(requestId);
             return;
         }
         ErrorCode error = check(request.leaderId(), request.leaderEpoch());
@@ -59,8 +59,8 @@ final class EpochAnnouncements {
                 ? ErrorCode.UNKNOWN_SERVER_ERROR : error;
     }
 
-    private void refuse(long requestId) {
-        state.out.add(new RaftEffect.Reply(requestId, new RaftResponse.Refused(ErrorCode.INCONSISTENT_CLUSTER_ID)));
+    private void reject(long requestId) {
+        state.out.add(new RaftEffect.Reply(requestId, new RaftResponse.Rejected(ErrorCode.INCONSISTENT_CLUSTER_ID)));
     }
 
     /** The election delay of each successor: none for the first, and twice as long for each further one. */
@@ -85,7 +85,7 @@ final class EpochAnnouncements {
                 && (key.directoryId().isZero() || key.directoryId().equals(state.identity.local().directoryId()));
     }
 
-    void beginAnswered(int peerId, RaftResponse.BeginQuorumEpoch response) {
+    void onBeginResponse(int peerId, RaftResponse.BeginQuorumEpoch response) {
         Outcome outcome = fencing.takeLeader(response.error(), response.leader());
         if (outcome == Outcome.FAILED) {
             state.peers.backOff(peerId, state.now);
@@ -96,7 +96,7 @@ final class EpochAnnouncements {
         }
     }
 
-    void endAnswered(int peerId, RaftResponse.EndQuorumEpoch response) {
+    void onEndResponse(int peerId, RaftResponse.EndQuorumEpoch response) {
         Outcome outcome = fencing.takeLeader(response.error(), response.leader());
         if (outcome == Outcome.FAILED) {
             state.peers.backOff(peerId, state.now);

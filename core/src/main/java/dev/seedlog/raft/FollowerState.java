@@ -42,7 +42,7 @@ final class FollowerState implements RoleState {
      * start elections. But it may have become a voter without knowing it yet, and its vote may be needed for a
      * majority.
      */
-    boolean leaderAnswers(long now) {
+    boolean leaderResponds(long now) {
         return hasFetched && !leaderRefuses && now < fetchDeadline;
     }
 

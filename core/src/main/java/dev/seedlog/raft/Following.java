@@ -28,7 +28,7 @@ final class Following {
         this.fencing = fencing;
     }
 
-    void fetchAnswered(int peerId, RaftRequest.Fetch request, RaftResponse.Fetch response) {
+    void onFetchResponse(int peerId, RaftRequest.Fetch request, RaftResponse.Fetch response) {
         if (!accepts(peerId, response.error(), response.leader())) {
             return;
         }
@@ -48,7 +48,7 @@ final class Following {
         heardFromLeader(follower);
     }
 
-    void updateAnswered(int peerId, RaftResponse.UpdateVoter response) {
+    void onUpdateResponse(int peerId, RaftResponse.UpdateVoter response) {
         // The log shows whether the leader has applied the update. Otherwise it is sent again later.
         accepts(peerId, response.error(), response.leader());
     }
@@ -129,7 +129,7 @@ final class Following {
         return true;
     }
 
-    void snapshotAnswered(int peerId, RaftRequest.FetchSnapshot request, RaftResponse.FetchSnapshot response) {
+    void onSnapshotResponse(int peerId, RaftRequest.FetchSnapshot request, RaftResponse.FetchSnapshot response) {
         if (!accepts(peerId, response.error(), response.leader())) {
             return;
         }
@@ -182,7 +182,7 @@ final class Following {
     /**
      * Handles a peer whose connection was reset and whose address refuses new ones. If it is the leader, voters start
      * an election soon instead of waiting for the fetch timeout, and grant pre-votes to each other. They start one
-     * after the other, to avoid split votes. A prospective candidate asks again the voters that refused, because they
+     * after the other, to avoid split votes. A prospective candidate asks again the voters that rejected, because they
      * may have noticed in the meantime.
      */
     void peerRefuses(int peerId) {
@@ -190,7 +190,7 @@ final class Following {
             return;
         }
         if (state.role instanceof NomineeState nominee && nominee.role() == RaftRole.PROSPECTIVE) {
-            nominee.forgetRefusals();
+            nominee.forgetRejections();
         } else if (state.role instanceof FollowerState follower && !follower.leaderRefuses) {
             follower.leaderRefuses = true;
             follower.earlyElectionDeadline = state.now + turnOf(peerId) * state.timeouts.successionNanos()
@@ -318,8 +318,8 @@ final class Following {
     }
 
     private boolean mayFetch() {
-        state.log.forceIfNeeded();
-        return state.quorum.isForced() && state.log.isForced() && !state.log.isRewriting();
+        state.log.flushIfNeeded();
+        return state.quorum.isFlushed() && state.log.isFlushed() && !state.log.isRewriting();
     }
 
     /** A fetch. The leader does not delay it if even an empty response is news: that the log is complete. */

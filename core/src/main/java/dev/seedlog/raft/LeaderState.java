@@ -63,7 +63,7 @@ final class LeaderState implements RoleState {
     }
 
     /** Applies a new voter set. The progress of replicas is preserved, whether they are voters or observers. */
-    void changeVoters(VoterSet next, long localForcedEndOffset) {
+    void changeVoters(VoterSet next, long localFlushedEndOffset) {
         for (ReplicaProgress old : List.copyOf(voters.values())) {
             if (!next.isVoter(old.key)) {
                 voters.remove(old.key.id());
@@ -80,7 +80,7 @@ final class LeaderState implements RoleState {
         }
         voterSet = next;
         fetchedSinceCheck.removeIf(id -> next.voter(id) == null);
-        localForced(localForcedEndOffset);
+        localFlushed(localFlushedEndOffset);
     }
 
     Collection<ReplicaProgress> voters() {
@@ -112,10 +112,10 @@ final class LeaderState implements RoleState {
     }
 
     /** Records the leader's own durable end offset. */
-    void localForced(long forcedEndOffset) {
+    void localFlushed(long flushedEndOffset) {
         ReplicaProgress self = voters.get(local.id());
         if (self != null) {
-            self.endOffset = forcedEndOffset;
+            self.endOffset = flushedEndOffset;
         }
     }
 

@@ -30,7 +30,7 @@ final class Leading {
 
     void append(RaftInput.ClientAppend append) {
         if (!(state.role instanceof LeaderState) || append.epoch() != state.epoch() || state.shuttingDown) {
-            state.out.add(new RaftEffect.RefuseAppend(append.handle(), ErrorCode.NOT_LEADER_OR_FOLLOWER));
+            state.out.add(new RaftEffect.RejectAppend(append.handle(), ErrorCode.NOT_LEADER_OR_FOLLOWER));
             return;
         }
         Invariant.check(append.recordCount() > 0, "raft-append", "append without records");
@@ -43,7 +43,7 @@ final class Leading {
     void fetch(long requestId, RaftRequest.Fetch request) {
         if (fencing.isOtherCluster(request.clusterId())) {
             state.out.add(new RaftEffect.Reply(requestId,
-                    new RaftResponse.Refused(ErrorCode.INCONSISTENT_CLUSTER_ID)));
+                    new RaftResponse.Rejected(ErrorCode.INCONSISTENT_CLUSTER_ID)));
             return;
         }
         boolean contradicts = request.maxWaitMs() < 0 || request.fetchOffset() < 0 || request.lastFetchedEpoch() < 0
@@ -52,24 +52,24 @@ final class Leading {
         ErrorCode error = contradicts ? ErrorCode.INVALID_REQUEST
                 : fencing.checkLeaderRequest(request.currentLeaderEpoch());
         if (error != ErrorCode.NONE) {
-            answer(requestId, error, OffsetAndEpoch.NONE, SnapshotId.NONE);
+            respond(requestId, error, OffsetAndEpoch.NONE, SnapshotId.NONE);
             return;
         }
         LeaderState leader = (LeaderState) state.role;
         SnapshotId snapshot = snapshotFor(request);
         if (snapshot.isPresent()) {
-            answer(requestId, ErrorCode.NONE, OffsetAndEpoch.NONE, snapshot);
+            respond(requestId, ErrorCode.NONE, OffsetAndEpoch.NONE, snapshot);
             return;
         }
         OffsetAndEpoch shared = sharedEnd(request);
         if (shared.isPresent()) {
-            answer(requestId, ErrorCode.NONE, shared, SnapshotId.NONE);
+            respond(requestId, ErrorCode.NONE, shared, SnapshotId.NONE);
             return;
         }
         noteFetch(leader, request);
         if (state.role != leader) {
             // This fetch has committed the leader's own removal from the voters.
-            answer(requestId, ErrorCode.NOT_LEADER_OR_FOLLOWER, OffsetAndEpoch.NONE, SnapshotId.NONE);
+            respond(requestId, ErrorCode.NOT_LEADER_OR_FOLLOWER, OffsetAndEpoch.NONE, SnapshotId.NONE);
             return;
         }
         if (hasNews(leader, request) || request.maxWaitMs() == 0
@@ -131,11 +131,11 @@ final class Leading {
             state.out.add(new RaftEffect.ReplyWithRecords(requestId, header(ErrorCode.NONE, OffsetAndEpoch.NONE,
                     SnapshotId.NONE), request.fetchOffset(), state.log.endOffset(), request.maxBytes()));
         } else {
-            answer(requestId, ErrorCode.NONE, OffsetAndEpoch.NONE, SnapshotId.NONE);
+            respond(requestId, ErrorCode.NONE, OffsetAndEpoch.NONE, SnapshotId.NONE);
         }
     }
 
-    private void answer(long requestId, ErrorCode error, OffsetAndEpoch diverging, SnapshotId snapshot) {
+    private void respond(long requestId, ErrorCode error, OffsetAndEpoch diverging, SnapshotId snapshot) {
         state.quorum.reply(new RaftEffect.Reply(requestId, header(error, diverging, snapshot)));
     }
 
@@ -149,7 +149,7 @@ final class Leading {
     void fetchSnapshot(long requestId, RaftRequest.FetchSnapshot request) {
         if (fencing.isOtherCluster(request.clusterId())) {
             state.out.add(new RaftEffect.Reply(requestId,
-                    new RaftResponse.Refused(ErrorCode.INCONSISTENT_CLUSTER_ID)));
+                    new RaftResponse.Rejected(ErrorCode.INCONSISTENT_CLUSTER_ID)));
             return;
         }
         ErrorCode error = fencing.checkLeaderRequest(request.currentLeaderEpoch());
@@ -180,9 +180,9 @@ final class Leading {
         }
     }
 
-    void logForced() {
+    void logFlushed() {
         if (state.role instanceof LeaderState leader) {
-            leader.localForced(state.log.forcedEndOffset());
+            leader.localFlushed(state.log.flushedEndOffset());
             updateHighWatermark(leader);
         }
     }

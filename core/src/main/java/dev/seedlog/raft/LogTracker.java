@@ -14,16 +14,16 @@ final class LogTracker {
     private final EffectQueue out;
     private long endOffset;
     private int lastEpoch;
-    private long forcedEndOffset;
+    private long flushedEndOffset;
     private long generation;
-    private boolean forcing;
+    private boolean flushing;
     private boolean rewriting;
 
     LogTracker(RaftLogView view, EffectQueue out) {
         this.out = out;
         this.endOffset = view.end().offset();
         this.lastEpoch = view.end().epoch();
-        this.forcedEndOffset = Math.min(view.forcedEndOffset(), endOffset);
+        this.flushedEndOffset = Math.min(view.flushedEndOffset(), endOffset);
     }
 
     OffsetAndEpoch end() {
@@ -38,12 +38,12 @@ final class LogTracker {
         return lastEpoch;
     }
 
-    long forcedEndOffset() {
-        return forcedEndOffset;
+    long flushedEndOffset() {
+        return flushedEndOffset;
     }
 
-    boolean isForced() {
-        return forcedEndOffset == endOffset;
+    boolean isFlushed() {
+        return flushedEndOffset == endOffset;
     }
 
     /** Whether a truncation or snapshot installation is not durable yet. Appends are not allowed until then. */
@@ -59,13 +59,13 @@ final class LogTracker {
                 "an append moves the log end offset from %d to %d", endOffset, newEndOffset);
         endOffset = newEndOffset;
         lastEpoch = epoch;
-        forceIfNeeded();
+        flushIfNeeded();
     }
 
-    void forceIfNeeded() {
-        if (!forcing && !rewriting && forcedEndOffset < endOffset) {
-            forcing = true;
-            out.add(new RaftEffect.ForceLog(generation, endOffset));
+    void flushIfNeeded() {
+        if (!flushing && !rewriting && flushedEndOffset < endOffset) {
+            flushing = true;
+            out.add(new RaftEffect.FlushLog(generation, endOffset));
         }
     }
 
@@ -74,15 +74,15 @@ final class LogTracker {
      *
      * @return false if it belongs to an earlier generation
      */
-    boolean forced(long forceGeneration, long forcedTo) {
-        if (forceGeneration != generation) {
+    boolean flushed(long flushGeneration, long flushedTo) {
+        if (flushGeneration != generation) {
             return false;
         }
-        Invariant.check(forcedTo <= endOffset, "raft-force",
-                "flushed up to offset %d, but the log ends at %d", forcedTo, endOffset);
-        forcing = false;
-        forcedEndOffset = Math.max(forcedEndOffset, forcedTo);
-        forceIfNeeded();
+        Invariant.check(flushedTo <= endOffset, "raft-flush",
+                "flushed up to offset %d, but the log ends at %d", flushedTo, endOffset);
+        flushing = false;
+        flushedEndOffset = Math.max(flushedEndOffset, flushedTo);
+        flushIfNeeded();
         return true;
     }
 
@@ -92,7 +92,7 @@ final class LogTracker {
         beginRewriting();
         endOffset = offset;
         lastEpoch = epoch;
-        forcedEndOffset = Math.min(forcedEndOffset, offset);
+        flushedEndOffset = Math.min(flushedEndOffset, offset);
         out.add(new RaftEffect.TruncateLog(generation, offset));
     }
 
@@ -117,13 +117,13 @@ final class LogTracker {
         }
         endOffset = id.endOffset();
         lastEpoch = id.epoch();
-        forcedEndOffset = endOffset;
+        flushedEndOffset = endOffset;
         return true;
     }
 
     private void beginRewriting() {
         generation++;
         rewriting = true;
-        forcing = false;
+        flushing = false;
     }
 }

@@ -42,7 +42,7 @@ final class NomineeState implements RoleState {
     }
 
     /** Removes the rejections, so that these voters are asked again. */
-    void forgetRefusals() {
+    void forgetRejections() {
         rejected.clear();
     }
 

@@ -21,7 +21,7 @@ final class PeerRequests {
     }
 
     /** A request with a response. */
-    record Answered(int peerId, RaftRequest request) {
+    record Responded(int peerId, RaftRequest request) {
     }
 
     private final RaftTimeouts timeouts;
@@ -79,13 +79,13 @@ final class PeerRequests {
     }
 
     /** The request of a response; null if it was removed. */
-    Answered answered(long correlationId) {
+    Responded responded(long correlationId) {
         for (Map.Entry<Integer, Peer> entry : peers.entrySet()) {
             Peer peer = entry.getValue();
             if (peer.correlationId == correlationId) {
                 peer.correlationId = -1;
                 peer.readyAtNanos = Long.MIN_VALUE;
-                return new Answered(entry.getKey(), peer.request);
+                return new Responded(entry.getKey(), peer.request);
             }
         }
         return null;

@@ -15,7 +15,7 @@ final class QuorumStateTracker {
     private long askedGeneration;
     private long writtenGeneration;
     private long neededGeneration;
-    private long forcedGeneration;
+    private long flushedGeneration;
 
     QuorumStateTracker(RaftIdentity identity, QuorumState persisted, ControlHistory controls, EffectQueue out) {
         this.localId = identity.local().id();
@@ -50,18 +50,18 @@ final class QuorumStateTracker {
     }
 
     /** Whether the epoch and the vote are durable, so that messages may contain them. */
-    boolean isForced() {
-        return forcedGeneration >= neededGeneration;
+    boolean isFlushed() {
+        return flushedGeneration >= neededGeneration;
     }
 
     void persisted(long generation) {
-        forcedGeneration = Math.max(forcedGeneration, Math.min(generation, askedGeneration));
-        out.release(forcedGeneration);
+        flushedGeneration = Math.max(flushedGeneration, Math.min(generation, askedGeneration));
+        out.release(flushedGeneration);
     }
 
     /** Sends a reply as soon as the state that it contains is durable. */
     void reply(RaftEffect reply) {
-        if (isForced()) {
+        if (isFlushed()) {
             out.add(reply);
         } else {
             out.addHeld(neededGeneration, reply);

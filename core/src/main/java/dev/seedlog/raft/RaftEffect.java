@@ -57,15 +57,15 @@ public sealed interface RaftEffect {
     }
 
     /** Rejects an append of the state machine: this replica is not the leader of the epoch, or is shutting down. */
-    record RefuseAppend(long handle, ErrorCode error) implements RaftEffect {
+    record RejectAppend(long handle, ErrorCode error) implements RaftEffect {
     }
 
     /** Appends fetched batches, as a follower. */
     record AppendFetched(FetchedBatches batches) implements RaftEffect {
     }
 
-    /** Flushes the log, then reports {@link RaftInput.LogForced} with the same values. */
-    record ForceLog(long generation, long endOffset) implements RaftEffect {
+    /** Flushes the log, then reports {@link RaftInput.LogFlushed} with the same values. */
+    record FlushLog(long generation, long endOffset) implements RaftEffect {
     }
 
     /** Truncates the log to {@code endOffset} durably, then reports {@link RaftInput.LogTruncated}. */

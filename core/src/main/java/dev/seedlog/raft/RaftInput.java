@@ -56,13 +56,13 @@ public sealed interface RaftInput {
      * The state machine appends records as one batch, in the epoch that it believes to lead.
      *
      * @param handle an id chosen by the state machine; {@link RaftEffect.AppendRecords} or {@link
-     *     RaftEffect.RefuseAppend} refers to it
+     *     RaftEffect.RejectAppend} refers to it
      */
     record ClientAppend(long handle, int epoch, int recordCount, RecordsPayload payload) implements RaftInput {
     }
 
-    /** A {@link RaftEffect.ForceLog} is complete. */
-    record LogForced(long generation, long endOffset) implements RaftInput {
+    /** A {@link RaftEffect.FlushLog} is complete. */
+    record LogFlushed(long generation, long endOffset) implements RaftInput {
     }
 
     /** The quorum state up to this generation is durable. */

@@ -14,7 +14,7 @@ import java.util.List;
  * <li>The first input is {@link RaftInput.Start}. Time never decreases between steps.
  * <li>The effects of a step are executed in order, before the next step. After that, {@link RaftLogView} shows their
  *     writes. If a write fails, the log directory goes offline and the kernel is dropped.
- * <li>{@link RaftEffect.ForceLog}, {@link RaftEffect.PersistQuorumState}, {@link RaftEffect.TruncateLog} and
+ * <li>{@link RaftEffect.FlushLog}, {@link RaftEffect.PersistQuorumState}, {@link RaftEffect.TruncateLog} and
  *     {@link RaftEffect.InstallSnapshot} are started in order, and reported as inputs when they are durable. If one
  *     fails, the kernel is dropped as well.
  * <li>Each request gets one reply, unless its connection was closed. Each sent request gets one response or failure. A
@@ -178,7 +178,7 @@ public final class RaftKernel {
         } else if (input instanceof RaftInput.ResponseReceived received) {
             response(received.correlationId(), received.response());
         } else if (input instanceof RaftInput.RequestFailed failed) {
-            PeerRequests.Answered request = state.peers.answered(failed.correlationId());
+            PeerRequests.Responded request = state.peers.responded(failed.correlationId());
             if (request != null) {
                 state.peers.backOff(request.peerId(), state.now);
             }
@@ -192,9 +192,9 @@ public final class RaftKernel {
     }
 
     private void takeLocal(RaftInput input) {
-        if (input instanceof RaftInput.LogForced forced) {
-            if (state.log.forced(forced.generation(), forced.endOffset())) {
-                leading.logForced();
+        if (input instanceof RaftInput.LogFlushed flushed) {
+            if (state.log.flushed(flushed.generation(), flushed.endOffset())) {
+                leading.logFlushed();
             }
         } else if (input instanceof RaftInput.QuorumStatePersisted persisted) {
             state.quorum.persisted(persisted.generation());
@@ -254,27 +254,27 @@ public final class RaftKernel {
     }
 
     private void response(long correlationId, RaftResponse response) {
-        PeerRequests.Answered answered = state.peers.answered(correlationId);
-        if (answered == null) {
+        PeerRequests.Responded responded = state.peers.responded(correlationId);
+        if (responded == null) {
             return;
         }
-        int peerId = answered.peerId();
-        RaftRequest request = answered.request();
+        int peerId = responded.peerId();
+        RaftRequest request = responded.request();
         if (response instanceof RaftResponse.Fetch fetch && request instanceof RaftRequest.Fetch asked) {
-            following.fetchAnswered(peerId, asked, fetch);
+            following.onFetchResponse(peerId, asked, fetch);
         } else if (response instanceof RaftResponse.Vote vote && request instanceof RaftRequest.Vote asked) {
-            elections.voteAnswered(peerId, asked, vote);
+            elections.onVoteResponse(peerId, asked, vote);
         } else if (response instanceof RaftResponse.FetchSnapshot fetch
                 && request instanceof RaftRequest.FetchSnapshot asked) {
-            following.snapshotAnswered(peerId, asked, fetch);
+            following.onSnapshotResponse(peerId, asked, fetch);
         } else if (response instanceof RaftResponse.BeginQuorumEpoch begin
                 && request instanceof RaftRequest.BeginQuorumEpoch) {
-            announcements.beginAnswered(peerId, begin);
+            announcements.onBeginResponse(peerId, begin);
         } else if (response instanceof RaftResponse.EndQuorumEpoch end
                 && request instanceof RaftRequest.EndQuorumEpoch) {
-            announcements.endAnswered(peerId, end);
+            announcements.onEndResponse(peerId, end);
         } else if (response instanceof RaftResponse.UpdateVoter update && request instanceof RaftRequest.UpdateVoter) {
-            following.updateAnswered(peerId, update);
+            following.onUpdateResponse(peerId, update);
         } else {
             state.peers.backOff(peerId, state.now);
             if (response.error() == ErrorCode.UNSUPPORTED_VERSION) {

@@ -12,7 +12,7 @@ public interface RaftLogView {
     OffsetAndEpoch end();
 
     /** The durable end offset; only used at the start. */
-    long forcedEndOffset();
+    long flushedEndOffset();
 
     /**
      * The largest epoch up to {@code epoch}, and its end offset. Without such an epoch, the log start offset and the

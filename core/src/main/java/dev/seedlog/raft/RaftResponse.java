@@ -12,7 +12,7 @@ public sealed interface RaftResponse {
     ErrorCode error();
 
     /** An error for the whole request, without partition data. */
-    record Refused(ErrorCode error) implements RaftResponse {
+    record Rejected(ErrorCode error) implements RaftResponse {
     }
 
     /** The response to {@link RaftRequest.Vote}. */

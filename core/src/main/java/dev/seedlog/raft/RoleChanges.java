@@ -88,13 +88,13 @@ final class RoleChanges {
      * Becomes the leader, after the won election is durable. The first record of the epoch is its LeaderChange record.
      */
     void toLeader(List<Integer> grantingVoters) {
-        Invariant.check(state.quorum.isForced() && state.quorum.state().leaderId() == state.localId(),
-                "raft-lead-forced", "became leader before quorum-state was durable");
+        Invariant.check(state.quorum.isFlushed() && state.quorum.state().leaderId() == state.localId(),
+                "raft-lead-flushed", "became leader before quorum-state was durable");
         long startOffset = state.log.endOffset();
         LeaderState leader = new LeaderState(state.identity.local(), state.voters(), startOffset);
         leader.checkQuorumDeadline = state.now + state.timeouts.checkQuorumNanos();
         leader.beginQuorumEpochDeadline = state.timerNow;
-        leader.localForced(state.log.forcedEndOffset());
+        leader.localFlushed(state.log.flushedEndOffset());
         enter(leader, state.identity.endpoints(), startOffset);
         List<Integer> voterIds = new ArrayList<>();
         for (Voter voter : state.voters().voters()) {
@@ -120,7 +120,7 @@ final class RoleChanges {
             state.controls.add(new ControlRecord.Version(offset, version));
             state.controls.add(new ControlRecord.Voters(offset + 1, voters));
             state.log.appended(offset + 2, state.epoch());
-            leader.changeVoters(voters, state.log.forcedEndOffset());
+            leader.changeVoters(voters, state.log.flushedEndOffset());
         }
     }
 
@@ -163,7 +163,7 @@ final class RoleChanges {
         // Responses from now on name the new leader, so they must not contain the old one's address.
         state.leaderEndpoints = leaderEndpoints;
         if (state.role instanceof LeaderState leader) {
-            refuseParked(leader);
+            rejectParked(leader);
         } else if (state.role instanceof FollowerState follower && follower.snapshot != null) {
             state.out.add(new RaftEffect.AbandonSnapshot(follower.snapshot));
         }
@@ -183,7 +183,7 @@ final class RoleChanges {
     }
 
     /** Rejects the waiting fetches at the end of the epoch. */
-    private void refuseParked(LeaderState leader) {
+    private void rejectParked(LeaderState leader) {
         for (LeaderState.ParkedFetch fetch : leader.parked.values()) {
             state.quorum.reply(new RaftEffect.Reply(fetch.requestId(), new RaftResponse.Fetch(
                     ErrorCode.NOT_LEADER_OR_FOLLOWER, state.leaderInfo(), -1, state.view.startOffset(),

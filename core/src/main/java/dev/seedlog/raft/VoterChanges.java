@@ -32,18 +32,18 @@ final class VoterChanges {
         }
         Voter voter = request.voter();
         if (!voter.key().isPresent() || voter.key().directoryId().isZero() || voter.endpoints().isEmpty()) {
-            refuse(requestId, ErrorCode.INVALID_REQUEST, "A voter has an id, a directory id and a listener.");
+            reject(requestId, ErrorCode.INVALID_REQUEST, "A voter has an id, a directory id and a listener.");
         } else if (state.voters().voter(voter.key().id()) != null) {
-            refuse(requestId, ErrorCode.DUPLICATE_VOTER, "Node " + voter.key().id() + " is a voter already.");
+            reject(requestId, ErrorCode.DUPLICATE_VOTER, "Node " + voter.key().id() + " is a voter already.");
         } else if (!isCaughtUp(leader, voter.key())) {
-            refuse(requestId, ErrorCode.REQUEST_TIMED_OUT, "Node " + voter.key().id() + " with directory "
+            reject(requestId, ErrorCode.REQUEST_TIMED_OUT, "Node " + voter.key().id() + " with directory "
                     + voter.key().directoryId() + " has not caught up with the leader.");
         } else {
             List<Voter> voters = new ArrayList<>(state.voters().voters());
             voters.add(voter);
             begin(leader, requestId, new VoterSet(voters));
             if (!request.ackWhenCommitted()) {
-                answer(leader, ErrorCode.NONE, null);
+                respond(leader, ErrorCode.NONE, null);
             }
         }
     }
@@ -55,10 +55,10 @@ final class VoterChanges {
         }
         Voter known = state.voters().voter(request.voter().id());
         if (known == null || !known.key().equals(request.voter())) {
-            refuse(requestId, ErrorCode.VOTER_NOT_FOUND, "Node " + request.voter().id() + " with directory "
+            reject(requestId, ErrorCode.VOTER_NOT_FOUND, "Node " + request.voter().id() + " with directory "
                     + request.voter().directoryId() + " is no voter.");
         } else if (state.voters().size() == 1) {
-            refuse(requestId, ErrorCode.INVALID_REQUEST, "The only voter cannot be removed.");
+            reject(requestId, ErrorCode.INVALID_REQUEST, "The only voter cannot be removed.");
         } else {
             List<Voter> voters = new ArrayList<>(state.voters().voters());
             voters.remove(known);
@@ -85,9 +85,9 @@ final class VoterChanges {
                 || voter.minSupportedVersion() < 0 || voter.maxSupportedVersion() < voter.minSupportedVersion()) {
             return ErrorCode.INVALID_REQUEST;
         }
-        Refusal refusal = refusal(leader);
-        if (refusal != null) {
-            return refusal.error;
+        Rejection rejection = rejection(leader);
+        if (rejection != null) {
+            return rejection.error;
         }
         if (voter.minSupportedVersion() > level || voter.maxSupportedVersion() < level) {
             return ErrorCode.INVALID_REQUEST;
@@ -101,38 +101,38 @@ final class VoterChanges {
     }
 
     /** The reason to reject a change. */
-    private record Refusal(ErrorCode error, String message) {
+    private record Rejection(ErrorCode error, String message) {
     }
 
     /** The leader state if a change can start now. Otherwise rejects the request and returns null. */
     private LeaderState leaderFor(long requestId, String clusterId) {
-        Refusal refusal;
+        Rejection rejection;
         if (fencing.isOtherCluster(clusterId)) {
-            refusal = new Refusal(ErrorCode.INCONSISTENT_CLUSTER_ID, null);
+            rejection = new Rejection(ErrorCode.INCONSISTENT_CLUSTER_ID, null);
         } else if (!(state.role instanceof LeaderState leader)) {
-            refusal = new Refusal(ErrorCode.NOT_LEADER_OR_FOLLOWER, null);
+            rejection = new Rejection(ErrorCode.NOT_LEADER_OR_FOLLOWER, null);
         } else if (state.shuttingDown) {
-            refusal = new Refusal(ErrorCode.BROKER_NOT_AVAILABLE, null);
+            rejection = new Rejection(ErrorCode.BROKER_NOT_AVAILABLE, null);
         } else {
-            refusal = refusal(leader);
+            rejection = rejection(leader);
         }
-        if (refusal != null) {
-            refuse(requestId, refusal.error, refusal.message);
+        if (rejection != null) {
+            reject(requestId, rejection.error, rejection.message);
         }
-        return refusal == null ? (LeaderState) state.role : null;
+        return rejection == null ? (LeaderState) state.role : null;
     }
 
     /** The reason why a change cannot start now, or null. */
-    private Refusal refusal(LeaderState leader) {
+    private Rejection rejection(LeaderState leader) {
         if (leader.voterChange != null) {
-            return new Refusal(ErrorCode.REQUEST_TIMED_OUT, "Another change of the voters is under way.");
+            return new Rejection(ErrorCode.REQUEST_TIMED_OUT, "Another change of the voters is under way.");
         } else if (leader.highWatermark < 0) {
-            return new Refusal(ErrorCode.REQUEST_TIMED_OUT, "The leader has not committed anything in its epoch yet.");
+            return new Rejection(ErrorCode.REQUEST_TIMED_OUT, "The leader has not committed anything in its epoch yet.");
         } else if (state.controls.lastVersion() < ControlHistory.DYNAMIC_VOTERS_VERSION) {
-            return new Refusal(ErrorCode.UNSUPPORTED_VERSION,
+            return new Rejection(ErrorCode.UNSUPPORTED_VERSION,
                     "The voters are fixed: kraft.version is " + state.controls.lastVersion() + ".");
         } else if (state.controls.lastVotersOffset() >= leader.highWatermark) {
-            return new Refusal(ErrorCode.REQUEST_TIMED_OUT, "The last change of the voters is not committed yet.");
+            return new Rejection(ErrorCode.REQUEST_TIMED_OUT, "The last change of the voters is not committed yet.");
         }
         return null;
     }
@@ -162,7 +162,7 @@ final class VoterChanges {
                 RaftEffect.AppendVoters.SAME_VERSION, voters));
         state.controls.add(new ControlRecord.Voters(offset, voters));
         state.log.appended(offset + 1, state.epoch());
-        leader.changeVoters(voters, state.log.forcedEndOffset());
+        leader.changeVoters(voters, state.log.flushedEndOffset());
         // A leader without other voters has not counted any signs of life.
         leader.checkQuorumDeadline = state.now + state.timeouts.checkQuorumNanos();
         leader.beginQuorumEpochDeadline = state.timerNow;
@@ -175,7 +175,7 @@ final class VoterChanges {
             return;
         }
         if (leader.voterChange != null && leader.voterChange.offset() < leader.highWatermark) {
-            answer(leader, ErrorCode.NONE, null);
+            respond(leader, ErrorCode.NONE, null);
         }
         if (!leader.voterSet().isVoter(state.identity.local())) {
             changes.toResigned(leader.preferredSuccessors());
@@ -193,20 +193,20 @@ final class VoterChanges {
             return RaftOutput.NO_DEADLINE;
         }
         if (state.isDue(change.deadline())) {
-            answer(leader, ErrorCode.REQUEST_TIMED_OUT, "The change of the voters was not committed in time; it may"
+            respond(leader, ErrorCode.REQUEST_TIMED_OUT, "The change of the voters was not committed in time; it may"
                     + " still be.");
             return RaftOutput.NO_DEADLINE;
         }
         return change.deadline();
     }
 
-    private void answer(LeaderState leader, ErrorCode error, String message) {
+    private void respond(LeaderState leader, ErrorCode error, String message) {
         LeaderState.VoterChange change = leader.voterChange;
         leader.voterChange = null;
         state.quorum.reply(new RaftEffect.Reply(change.requestId(), new RaftResponse.VoterChange(error, message)));
     }
 
-    private void refuse(long requestId, ErrorCode error, String message) {
+    private void reject(long requestId, ErrorCode error, String message) {
         state.quorum.reply(new RaftEffect.Reply(requestId, new RaftResponse.VoterChange(error, message)));
     }
 }

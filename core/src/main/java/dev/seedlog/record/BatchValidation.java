@@ -8,7 +8,7 @@ import java.util.List;
 public final class BatchValidation {
 
     /** The largest number of invalid records in a response. */
-    static final int MOST_DEFECTS = 100;
+    static final int MAX_DEFECTS = 100;
 
     private final List<RecordDefect> defects = new ArrayList<>();
     private final List<RecordDefect> shownDefects = Collections.unmodifiableList(defects);
@@ -37,7 +37,7 @@ public final class BatchValidation {
         storedAs = Compression.NONE;
     }
 
-    void refuse(BatchError why, String what) {
+    void reject(BatchError why, String what) {
         error = why;
         message = what;
         defects.clear();
@@ -49,7 +49,7 @@ public final class BatchValidation {
     }
 
     void defect(int index, BatchError why) {
-        if (defects.size() < MOST_DEFECTS) {
+        if (defects.size() < MAX_DEFECTS) {
             defects.add(new RecordDefect(index, why));
         }
         if (error == BatchError.NONE || why == BatchError.BAD_TIMESTAMP) {
@@ -58,7 +58,7 @@ public final class BatchValidation {
     }
 
     void defective(int defectCount) {
-        message = defectCount + " of " + recordCount + " records are refused; the first: " + defects.get(0).message();
+        message = defectCount + " of " + recordCount + " records are rejected; the first: " + defects.get(0).message();
     }
 
     void timestamps(long largest, int offsetDelta) {

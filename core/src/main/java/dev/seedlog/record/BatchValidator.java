@@ -63,7 +63,7 @@ public final class BatchValidator {
                 beginWalk(cursor.batch());
             }
         } catch (BadBatchException e) {
-            validation.refuse(e.error(), e.getMessage());
+            validation.reject(e.error(), e.getMessage());
         }
     }
 
@@ -78,7 +78,7 @@ public final class BatchValidator {
                 return null;
             }
         } catch (BadBatchException e) {
-            validation.refuse(e.error(), e.getMessage());
+            validation.reject(e.error(), e.getMessage());
         }
         return validation;
     }
@@ -91,32 +91,32 @@ public final class BatchValidator {
     /** Moves the cursor to the batch, which must be the only one. */
     private boolean loneBatch(DirectBuffer buffer, int offset, int lengthBytes, short produceVersion) {
         if (magicOf(buffer, offset, lengthBytes) != RecordBatch.MAGIC) {
-            return refuse(BatchError.INVALID, "a batch of magic " + magicOf(buffer, offset, lengthBytes)
+            return reject(BatchError.INVALID, "a batch of magic " + magicOf(buffer, offset, lengthBytes)
                     + ", but only magic 2 is accepted");
         }
         BatchCursor.Step first = cursor.wrap(buffer, offset, lengthBytes).next();
         if (first == BatchCursor.Step.CORRUPT) {
-            return refuse(BatchError.CORRUPT, cursor.problem());
+            return reject(BatchError.CORRUPT, cursor.problem());
         }
         if (first != BatchCursor.Step.BATCH) {
-            return refuse(BatchError.INVALID, "there is no whole batch: "
+            return reject(BatchError.INVALID, "there is no whole batch: "
                     + (first == BatchCursor.Step.END ? "nothing was sent" : cursor.problem()));
         }
         int sizeBytes = cursor.batch().sizeBytes();
         validation.sized(sizeBytes, cursor.batch().recordCount());
         int compressionId = cursor.batch().compressionId();
         if (!Compression.isKnown(compressionId)) {
-            return refuse(BatchError.BAD_COMPRESSION, "compression " + compressionId + " does not exist");
+            return reject(BatchError.BAD_COMPRESSION, "compression " + compressionId + " does not exist");
         }
         if (compressionId == Compression.ZSTD.id() && produceVersion < FIRST_PRODUCE_VERSION_WITH_ZSTD) {
-            return refuse(BatchError.BAD_COMPRESSION, "zstd needs Produce 7 or later, this was " + produceVersion);
+            return reject(BatchError.BAD_COMPRESSION, "zstd needs Produce 7 or later, this was " + produceVersion);
         }
         BatchCursor.Step second = cursor.next();
         if (second == BatchCursor.Step.BATCH) {
-            return refuse(BatchError.INVALID, "more than one batch was sent for a partition");
+            return reject(BatchError.INVALID, "more than one batch was sent for a partition");
         }
         if (second == BatchCursor.Step.CORRUPT) {
-            return refuse(BatchError.CORRUPT, cursor.problem());
+            return reject(BatchError.CORRUPT, cursor.problem());
         }
         // Like Kafka, ignores an incomplete batch at the end.
         cursor.wrap(buffer, offset, sizeBytes).next();
@@ -130,23 +130,23 @@ public final class BatchValidator {
 
     private boolean headerIsValid(RecordBatch batch) {
         if (batch.baseOffset() != 0) {
-            return refuse(BatchError.INVALID, "the base offset is " + batch.baseOffset() + " where 0 is expected");
+            return reject(BatchError.INVALID, "the base offset is " + batch.baseOffset() + " where 0 is expected");
         }
         if (batch.sizeBytes() > rules.maxBatchBytes()) {
-            return refuse(BatchError.TOO_LARGE, "the batch has " + batch.sizeBytes() + " bytes, more than the "
+            return reject(BatchError.TOO_LARGE, "the batch has " + batch.sizeBytes() + " bytes, more than the "
                     + rules.maxBatchBytes() + " of max.message.bytes");
         }
         if (!batch.isCrcValid()) {
-            return refuse(BatchError.CORRUPT, "the checksum is " + batch.computeCrc() + " where " + batch.crc()
+            return reject(BatchError.CORRUPT, "the checksum is " + batch.computeCrc() + " where " + batch.crc()
                     + " is stored");
         }
         int count = batch.recordCount();
         if (count <= 0 || batch.lastOffsetDelta() < 0 || count != batch.lastOffsetDelta() + 1L) {
-            return refuse(BatchError.INVALID, "the batch header declares " + count
+            return reject(BatchError.INVALID, "the batch header declares " + count
                     + " records and the last offset delta " + batch.lastOffsetDelta());
         }
         if (batch.isControl()) {
-            return refuse(BatchError.INVALID, "a producer may not write control records");
+            return reject(BatchError.INVALID, "a producer may not write control records");
         }
         return producerIsConsistent(batch);
     }
@@ -157,10 +157,10 @@ public final class BatchValidator {
      */
     private boolean producerIsConsistent(RecordBatch batch) {
         if (batch.producerId() == RecordBatch.NO_PRODUCER_ID) {
-            return !batch.isTransactional() || refuse(BatchError.INVALID, "a transactional batch has no producer id");
+            return !batch.isTransactional() || reject(BatchError.INVALID, "a transactional batch has no producer id");
         }
         if (batch.producerId() < 0 || batch.producerEpoch() < 0 || batch.baseSequence() < 0) {
-            return refuse(BatchError.INVALID, "producer " + batch.producerId() + " gave the epoch "
+            return reject(BatchError.INVALID, "producer " + batch.producerId() + " gave the epoch "
                     + batch.producerEpoch() + " and the sequence " + batch.baseSequence());
         }
         return true;
@@ -238,8 +238,8 @@ public final class BatchValidator {
         return reader;
     }
 
-    private boolean refuse(BatchError error, String message) {
-        validation.refuse(error, message);
+    private boolean reject(BatchError error, String message) {
+        validation.reject(error, message);
         return false;
     }
 }

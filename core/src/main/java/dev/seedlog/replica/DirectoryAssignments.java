@@ -105,13 +105,13 @@ public final class DirectoryAssignments extends ReplicaReports<Uuid, AssignRepli
 
     /** A controller without support for directory assignments does not need them. */
     @Override
-    ErrorCode errorOf(AssignReplicasToDirsResponse answer) {
-        ErrorCode error = ErrorCode.forCode(answer.errorCode());
+    ErrorCode errorOf(AssignReplicasToDirsResponse response) {
+        ErrorCode error = ErrorCode.forCode(response.errorCode());
         return error == ErrorCode.UNSUPPORTED_VERSION ? ErrorCode.NONE : error;
     }
 
     @Override
-    void take(Map<TopicPartitionId, Uuid> assigned, AssignReplicasToDirsResponse answer) {
+    void take(Map<TopicPartitionId, Uuid> assigned, AssignReplicasToDirsResponse response) {
         // The metadata contains the result.
     }
 }

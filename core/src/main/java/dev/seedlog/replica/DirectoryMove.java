@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
 final class DirectoryMove {
 
     /** The steps. Each leads to the next one, and REPLACING back to ASSIGNING if the metadata changes again. */
-    enum Stage {
+    enum State {
         /** A compaction of the log must end. Then its compacted offset is stored in the target directory. */
         PREPARING,
         /** The copy grows until it has all records. */
@@ -58,7 +58,7 @@ final class DirectoryMove {
     private final LogCopy copy;
     private final ByteBudget budget;
     private final Runnable tellController;
-    private Stage stage = Stage.PREPARING;
+    private State state = State.PREPARING;
     private boolean awaitsDisk;
     private Attempt attempt = Attempt.NONE;
     /** The end of the attempt or the pause. */
@@ -109,17 +109,17 @@ final class DirectoryMove {
     }
 
     boolean isDone() {
-        return stage == Stage.DONE;
+        return state == State.DONE;
     }
 
     /** Whether the replica's log is in the target directory. */
     boolean isReplaced() {
-        return stage == Stage.DELETING;
+        return state == State.DELETING;
     }
 
     /** Whether the copy lacks records that are not from the last turn. */
     boolean isBehind() {
-        return stage == Stage.COPYING && copy.lag() > 0;
+        return state == State.COPYING && copy.lag() > 0;
     }
 
     /** The copy that will replace the log. */
@@ -129,8 +129,8 @@ final class DirectoryMove {
 
     /** The directory that the metadata should name. */
     Uuid directory() {
-        boolean isAssigned = stage == Stage.ASSIGNING && !awaitsDisk || stage == Stage.REPLACING
-                || stage == Stage.DELETING;
+        boolean isAssigned = state == State.ASSIGNING && !awaitsDisk || state == State.REPLACING
+                || state == State.DELETING;
         return isAssigned ? target.directoryId() : source.directoryId();
     }
 
@@ -144,7 +144,7 @@ final class DirectoryMove {
      * @return the time in nanoseconds until the next call, or {@link #NEXT_EVENT}
      */
     long advance(long nowNanos) {
-        return switch (stage) {
+        return switch (state) {
             case PREPARING -> prepare();
             case COPYING -> catchUp();
             case ASSIGNING -> assign();
@@ -159,7 +159,7 @@ final class DirectoryMove {
         }
         long compactedBelow = Math.max(0, source.cleanedUpTo(replica.log().partition()));
         if (Math.max(0, target.cleanedUpTo(replica.log().partition())) == compactedBelow) {
-            stage = Stage.COPYING;
+            state = State.COPYING;
             return 0;
         }
         // An earlier copy may still have records whose tombstones were compacted away since.
@@ -171,16 +171,16 @@ final class DirectoryMove {
     private long catchUp() {
         long wait = copySlice(false);
         if (copy.lag() == 0 && isAssignedTo(source)) {
-            stage = Stage.ASSIGNING;
-            copy.copy().requestForce();
-            awaitDisk(copy::forceNames, tellController);
+            state = State.ASSIGNING;
+            copy.copy().requestFlush();
+            awaitDisk(copy::flushNames, tellController);
         }
         return wait;
     }
 
     private long assign() {
         if (!awaitsDisk && isAssignedTo(target)) {
-            stage = Stage.REPLACING;
+            state = State.REPLACING;
             return 0;
         }
         return copySlice(false);
@@ -191,7 +191,7 @@ final class DirectoryMove {
             // The controller has applied an earlier request of this broker after the newer one, which is sent again.
             copy.release();
             attempt = Attempt.NONE;
-            stage = Stage.ASSIGNING;
+            state = State.ASSIGNING;
             return 0;
         }
         long waitNanos = copySlice(true);
@@ -220,7 +220,7 @@ final class DirectoryMove {
     }
 
     private void finish() {
-        stage = Stage.DELETING;
+        state = State.DELETING;
         source.add(copy.copy());
         target.add(replica.log());
         // The log may have been truncated since the move began.
@@ -231,11 +231,11 @@ final class DirectoryMove {
         });
         LOG.info("Partition {}: moved from {} to {}; log from {} to {}", replica, source.path(), target.path(),
                 replica.log().logStartOffset(), replica.log().logEndOffset());
-        awaitDisk(copy::forceNames, this::deleteFormerFiles);
+        awaitDisk(copy::flushNames, this::deleteFormerFiles);
     }
 
     private void deleteFormerFiles() {
-        stage = Stage.DONE;
+        state = State.DONE;
         try {
             source.delete(copy.copy());
         } catch (LogDirectoryOffline e) {
@@ -263,15 +263,15 @@ final class DirectoryMove {
         return 0;
     }
 
-    /** Starts a disk operation in the target directory. {@code then} runs if the move is in the same stage after it. */
+    /** Starts a disk operation in the target directory. {@code then} runs if the move is in the same state after it. */
     private void awaitDisk(Consumer<DiskDone> operation, Runnable then) {
-        Stage before = stage;
+        State before = state;
         awaitsDisk = true;
         operation.accept(failure -> {
             awaitsDisk = false;
             if (failure != null) {
                 target.health().fail("moving " + copy, failure);
-            } else if (stage == before) {
+            } else if (state == before) {
                 then.run();
             }
         });
@@ -297,6 +297,6 @@ final class DirectoryMove {
      */
     void abandon() {
         copy.release();
-        stage = Stage.DONE;
+        state = State.DONE;
     }
 }

@@ -65,8 +65,8 @@ public final class IsrUpdates extends ReplicaReports<IsrProposal, AlterPartition
     }
 
     @Override
-    ErrorCode errorOf(AlterPartitionResponse answer) {
-        return ErrorCode.forCode(answer.errorCode());
+    ErrorCode errorOf(AlterPartitionResponse response) {
+        return ErrorCode.forCode(response.errorCode());
     }
 
     @Override
@@ -87,12 +87,12 @@ public final class IsrUpdates extends ReplicaReports<IsrProposal, AlterPartition
     private void complete(IsrProposal proposal, AlterPartitionResponse.PartitionData data) {
         ErrorCode error = ErrorCode.forCode(data.errorCode());
         if (error == ErrorCode.NONE) {
-            proposal.answer().committed(data);
+            proposal.response().committed(data);
             return;
         }
         LOG.debug("Partition {}: the controller rejected an ISR change: {}", proposal.partition(), error);
         int before = waitingCount();
-        proposal.answer().refused(error);
+        proposal.response().rejected(error);
         if (waitingCount() > before) {
             retryLater();
         }

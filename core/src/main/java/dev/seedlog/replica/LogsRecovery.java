@@ -19,7 +19,7 @@ public final class LogsRecovery {
 
     private static final Logger LOG = LoggerFactory.getLogger(LogsRecovery.class);
     private static final int STEPS_PER_TURN = 256;
-    private static final int MOST_AT_ONCE = 64;
+    private static final int MAX_AT_ONCE = 64;
 
     private final LogDirectories directories;
     private final TopicConfigs configs;
@@ -86,7 +86,7 @@ public final class LogsRecovery {
     }
 
     private void advance() {
-        while (running < MOST_AT_ONCE && !waiting.isEmpty()) {
+        while (running < MAX_AT_ONCE && !waiting.isEmpty()) {
             Job job = waiting.poll();
             running++;
             job.recovery = job.directory.recover(job.partition, configs.log(job.partition.topic()), listener,
@@ -101,7 +101,7 @@ public final class LogsRecovery {
                 LOG.info("Loaded logs: {}", total);
             }
             onComplete.run();
-        } else if (!runnable.isEmpty() || running < MOST_AT_ONCE && !waiting.isEmpty()) {
+        } else if (!runnable.isEmpty() || running < MAX_AT_ONCE && !waiting.isEmpty()) {
             next.startIn(0);
         }
     }
@@ -126,14 +126,14 @@ public final class LogsRecovery {
                 }
                 found.failed(job.partition);
             }
-            case FORCING -> job.forcing = true;
+            case FLUSHING -> job.flushing = true;
             default -> runnable.add(job);
         }
     }
 
     private void resume(Job job) {
-        if (job.forcing && !stopped) {
-            job.forcing = false;
+        if (job.flushing && !stopped) {
+            job.flushing = false;
             runnable.add(job);
             next.startIn(0);
         }
@@ -143,7 +143,7 @@ public final class LogsRecovery {
         private final LogStore directory;
         private final TopicPartition partition;
         private LogRecovery recovery;
-        private boolean forcing;
+        private boolean flushing;
 
         private Job(LogStore directory, TopicPartition partition) {
             this.directory = directory;

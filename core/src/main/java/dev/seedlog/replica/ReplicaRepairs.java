@@ -12,7 +12,7 @@ import dev.seedlog.metadata.PartitionImage;
 import dev.seedlog.metric.MetricName;
 import dev.seedlog.metric.MetricReport;
 import dev.seedlog.replica.follower.ReplicaFetcherManager;
-import dev.seedlog.replica.leader.IsrAnswer;
+import dev.seedlog.replica.leader.IsrResponse;
 import dev.seedlog.replica.leader.IsrProposal;
 import dev.seedlog.replica.leader.IsrProposals;
 import dev.seedlog.wire.ErrorCode;
@@ -129,7 +129,7 @@ public final class ReplicaRepairs implements DamageListener {
         if (repair.outdated && isUsable(log)) {
             repair.outdated = false;
             // Recovery distinguishes damage from a torn write only below the recovery point.
-            log.requestForce();
+            log.requestFlush();
             following.unfollow(log);
             replicas.roles().update(replica);
         } else if (replica.awaitingLead() != null) {
@@ -150,7 +150,7 @@ public final class ReplicaRepairs implements DamageListener {
         int changes = repair.changes;
         repair.resigning = true;
         resignations.propose(new IsrProposal(replica.topicId(), replica.partition(), partition.leaderEpoch(),
-                partition.partitionEpoch(), List.of(), new IsrAnswer() {
+                partition.partitionEpoch(), List.of(), new IsrResponse() {
                     @Override
                     public void committed(AlterPartitionResponse.PartitionData state) {
                         repair.resigning = false;
@@ -163,7 +163,7 @@ public final class ReplicaRepairs implements DamageListener {
                     }
 
                     @Override
-                    public void refused(ErrorCode error) {
+                    public void rejected(ErrorCode error) {
                         repair.resigning = false;
                     }
                 }));

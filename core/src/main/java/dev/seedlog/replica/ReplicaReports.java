@@ -2,7 +2,7 @@ package dev.seedlog.replica;
 
 import dev.seedlog.env.Timer;
 import dev.seedlog.env.Timers;
-import dev.seedlog.machine.Refusal;
+import dev.seedlog.machine.Rejection;
 import dev.seedlog.machine.Reply;
 import dev.seedlog.metadata.TopicPartitionId;
 import dev.seedlog.wire.ErrorCode;
@@ -41,10 +41,10 @@ abstract class ReplicaReports<V, A> {
     abstract void send(Map<TopicPartitionId, V> reports, Reply<A> reply);
 
     /** The error if the whole request has to be retried, or NONE. */
-    abstract ErrorCode errorOf(A answer);
+    abstract ErrorCode errorOf(A response);
 
     /** Handles a successful response. Reports without a result are passed to {@link #again}. */
-    abstract void take(Map<TopicPartitionId, V> said, A answer);
+    abstract void take(Map<TopicPartitionId, V> said, A response);
 
     void report(TopicPartitionId partition, V report) {
         waiting.put(partition, report);
@@ -73,7 +73,7 @@ abstract class ReplicaReports<V, A> {
         sent.putAll(waiting);
         waiting.clear();
         inFlight = true;
-        send(sent, new Answer());
+        send(sent, new Receiver());
     }
 
     /** Stops for good. */
@@ -107,26 +107,26 @@ abstract class ReplicaReports<V, A> {
     }
 
     /** Handles the response. */
-    private final class Answer implements Reply<A> {
+    private final class Receiver implements Reply<A> {
         @Override
-        public void answer(A answer) {
+        public void respond(A response) {
             inFlight = false;
             if (stopped) {
                 return;
             }
-            ErrorCode error = errorOf(answer);
+            ErrorCode error = errorOf(response);
             if (error == ErrorCode.NONE) {
-                take(takeSent(), answer);
+                take(takeSent(), response);
             } else {
                 notSettled(error);
             }
         }
 
         @Override
-        public void refuse(Refusal refusal) {
+        public void reject(Rejection rejection) {
             inFlight = false;
             if (!stopped) {
-                notSettled(refusal.error());
+                notSettled(rejection.error());
             }
         }
     }

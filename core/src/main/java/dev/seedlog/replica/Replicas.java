@@ -271,9 +271,9 @@ public final class Replicas implements PartitionLog.Listener, BrokerRegistration
     }
 
     @Override
-    public void onForced(PartitionLog log) {
+    public void onFlushed(PartitionLog log) {
         markChanged(log);
-        replication.following().onForced(log);
+        replication.following().onFlushed(log);
     }
 
     /** Retention has deleted the oldest records of a log. */

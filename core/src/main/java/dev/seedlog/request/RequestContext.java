@@ -2,7 +2,7 @@ package dev.seedlog.request;
 
 import dev.seedlog.env.CloseReason;
 import dev.seedlog.env.RequestFailures;
-import dev.seedlog.machine.Refusal;
+import dev.seedlog.machine.Rejection;
 import dev.seedlog.machine.Reply;
 import dev.seedlog.metric.RequestTimes;
 import dev.seedlog.request.memory.ResponseMemory;
@@ -268,13 +268,13 @@ public final class RequestContext {
     private static <A> Reply<A> guarded(Continuation<Reply<A>> continuation) {
         return new Reply<>() {
             @Override
-            public void answer(A answer) {
-                continuation.resume(reply -> reply.answer(answer));
+            public void respond(A response) {
+                continuation.resume(reply -> reply.respond(response));
             }
 
             @Override
-            public void refuse(Refusal refusal) {
-                continuation.resume(reply -> reply.refuse(refusal));
+            public void reject(Rejection rejection) {
+                continuation.resume(reply -> reply.reject(rejection));
             }
 
             @Override

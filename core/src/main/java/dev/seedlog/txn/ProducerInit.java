@@ -5,7 +5,7 @@ import dev.seedlog.machine.Decision;
 import dev.seedlog.machine.DecisionBuilder;
 import dev.seedlog.machine.DecisionPoint;
 import dev.seedlog.machine.Producer;
-import dev.seedlog.machine.RefusedException;
+import dev.seedlog.machine.RejectedException;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.message.InitProducerIdResponse;
 
@@ -41,7 +41,7 @@ final class ProducerInit {
     Decision<TransactionRecord, InitProducerIdResponse> init(String transactionalId, int timeoutMs, Producer present,
                                                DecisionPoint at) {
         if (timeoutMs <= 0 || timeoutMs > config.maxTimeoutMs()) {
-            throw new RefusedException(ErrorCode.INVALID_TRANSACTION_TIMEOUT, null);
+            throw new RejectedException(ErrorCode.INVALID_TRANSACTION_TIMEOUT, null);
         }
         DecisionBuilder<TransactionRecord> decision = new DecisionBuilder<>(at);
         Transaction transaction = transactions.find(transactionalId);
@@ -50,22 +50,22 @@ final class ProducerInit {
         }
         boolean isRepeated = transactions.isRenewed(transactionalId, present);
         if (present != null && !isRepeated && !present.equals(transaction.nextProducer())) {
-            throw new RefusedException(ErrorCode.PRODUCER_FENCED, null);
+            throw new RejectedException(ErrorCode.PRODUCER_FENCED, null);
         }
         if (transaction.state().isPrepared()) {
-            throw new RefusedException(ErrorCode.CONCURRENT_TRANSACTIONS, null);
+            throw new RejectedException(ErrorCode.CONCURRENT_TRANSACTIONS, null);
         }
         if (transaction.state() == TransactionState.ONGOING) {
             if (isRepeated) {
                 // This is a delayed duplicate: its producer got the response before it began the transaction.
-                throw new RefusedException(ErrorCode.PRODUCER_FENCED, null);
+                throw new RejectedException(ErrorCode.PRODUCER_FENCED, null);
             }
             end.replace(transaction, decision);
             decision.change(() -> {
                 transactions.renewed(transactionalId, present);
                 probes.hit("txn.fenced");
             });
-            return decision.atomic(refused(ErrorCode.CONCURRENT_TRANSACTIONS));
+            return decision.atomic(rejected(ErrorCode.CONCURRENT_TRANSACTIONS));
         }
         Producer latest = transaction.producer();
         Producer next = isRepeated ? latest : latest.isExhausted() ? withNewId() : latest.next();
@@ -82,7 +82,7 @@ final class ProducerInit {
                 .producerEpoch(producer.epoch()).build());
     }
 
-    private static InitProducerIdResponse refused(ErrorCode error) {
+    private static InitProducerIdResponse rejected(ErrorCode error) {
         return InitProducerIdResponse.builder().errorCode(error.code()).producerId(Producer.NO_ID)
                 .producerEpoch((short) -1).build();
     }
@@ -90,7 +90,7 @@ final class ProducerInit {
     private Producer withNewId() {
         long id = ids.next();
         if (id == Producer.NO_ID) {
-            throw new RefusedException(ErrorCode.COORDINATOR_LOAD_IN_PROGRESS, null);
+            throw new RejectedException(ErrorCode.COORDINATOR_LOAD_IN_PROGRESS, null);
         }
         return new Producer(id, (short) 0);
     }

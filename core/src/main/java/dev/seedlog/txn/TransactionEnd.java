@@ -4,7 +4,7 @@ import dev.seedlog.machine.Decision;
 import dev.seedlog.machine.DecisionBuilder;
 import dev.seedlog.machine.DecisionPoint;
 import dev.seedlog.machine.Producer;
-import dev.seedlog.machine.RefusedException;
+import dev.seedlog.machine.RejectedException;
 import dev.seedlog.wire.ErrorCode;
 
 /**
@@ -48,7 +48,7 @@ final class TransactionEnd {
         }
         requireOutcome(transaction, committed);
         if (transaction.state().isPrepared()) {
-            throw new RefusedException(ErrorCode.CONCURRENT_TRANSACTIONS, null);
+            throw new RejectedException(ErrorCode.CONCURRENT_TRANSACTIONS, null);
         }
         return transactions.confirm(transaction, producer, at);
     }
@@ -63,10 +63,10 @@ final class TransactionEnd {
         }
         transaction.nextProducer().require(producer);
         if (transaction.state().isPrepared()) {
-            throw new RefusedException(ErrorCode.CONCURRENT_TRANSACTIONS, null);
+            throw new RejectedException(ErrorCode.CONCURRENT_TRANSACTIONS, null);
         }
         if (committed && transaction.state() != TransactionState.ONGOING) {
-            throw new RefusedException(ErrorCode.INVALID_TXN_STATE, null);
+            throw new RejectedException(ErrorCode.INVALID_TXN_STATE, null);
         }
         DecisionBuilder<TransactionRecord> decision = new DecisionBuilder<>(at);
         Transaction prepared = withNextEpoch(transaction, committed, decision);
@@ -77,7 +77,7 @@ final class TransactionEnd {
     /**
      * Aborts the transaction of a producer that has timed out, and fences it by the next epoch.
      *
-     * @throws RefusedException if this needs a new producer id and there is none at the moment
+     * @throws RejectedException if this needs a new producer id and there is none at the moment
      */
     void fence(Transaction transaction, DecisionBuilder<TransactionRecord> decision) {
         prepare(withNextEpoch(transaction, false, decision), decision);
@@ -95,7 +95,7 @@ final class TransactionEnd {
         if (transaction.producer().isExhausted()) {
             nextId = ids.next();
             if (nextId == Producer.NO_ID) {
-                throw new RefusedException(ErrorCode.COORDINATOR_LOAD_IN_PROGRESS, null);
+                throw new RejectedException(ErrorCode.COORDINATOR_LOAD_IN_PROGRESS, null);
             }
         }
         return transaction.preparedWithNextEpoch(committed, nextId, decision.at().epochMillis());
@@ -117,7 +117,7 @@ final class TransactionEnd {
     private static void requireOutcome(Transaction transaction, boolean committed) {
         boolean hasEnded = transaction.state() != TransactionState.EMPTY;
         if (!hasEnded || transaction.isCommitted() != committed) {
-            throw new RefusedException(ErrorCode.INVALID_TXN_STATE, null);
+            throw new RejectedException(ErrorCode.INVALID_TXN_STATE, null);
         }
     }
 }

@@ -4,7 +4,7 @@ import dev.seedlog.base.Nanos;
 import dev.seedlog.env.Probes;
 import dev.seedlog.machine.DecisionBuilder;
 import dev.seedlog.machine.MachineTimers;
-import dev.seedlog.machine.RefusedException;
+import dev.seedlog.machine.RejectedException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -57,7 +57,7 @@ final class TransactionExpiration {
                 try {
                     end.fence(transaction, decision);
                     decision.change(() -> report(transaction));
-                } catch (RefusedException e) {
+                } catch (RejectedException e) {
                     LOG.debug("the next check aborts it: {}", e.getMessage());
                 }
             }

@@ -1,7 +1,7 @@
 package dev.seedlog.txn;
 
 import dev.seedlog.base.TopicPartition;
-import dev.seedlog.machine.RefusedException;
+import dev.seedlog.machine.RejectedException;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.IntList;
 import dev.seedlog.wire.message.DescribeTransactionsResponse;
@@ -23,7 +23,7 @@ final class TransactionListing {
     DescribeTransactionsResponse.TransactionState describe(String transactionalId) {
         Transaction transaction = transactions.find(transactionalId);
         if (transaction == null) {
-            throw new RefusedException(ErrorCode.TRANSACTIONAL_ID_NOT_FOUND, null);
+            throw new RejectedException(ErrorCode.TRANSACTIONAL_ID_NOT_FOUND, null);
         }
         SortedMap<String, List<Integer>> byTopic = new TreeMap<>();
         for (TopicPartition partition : transaction.partitions()) {

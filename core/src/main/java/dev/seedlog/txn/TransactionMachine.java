@@ -10,7 +10,7 @@ import dev.seedlog.machine.DecisionPoint;
 import dev.seedlog.machine.Growth;
 import dev.seedlog.machine.MachineTimers;
 import dev.seedlog.machine.Producer;
-import dev.seedlog.machine.RefusedException;
+import dev.seedlog.machine.RejectedException;
 import dev.seedlog.machine.StateBudget;
 import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.wire.ErrorCode;
@@ -61,14 +61,14 @@ public final class TransactionMachine implements CoordinatorMachine<TransactionR
     }
 
     /**
-     * InitProducerId after it has waited for producer ids. A known id is refused with COORDINATOR_LOAD_IN_PROGRESS, so
+     * InitProducerId after it has waited for producer ids. A known id is rejected with COORDINATOR_LOAD_IN_PROGRESS, so
      * that the client retries. The client may have done so meanwhile, and then this request would fence it.
      */
     public Command<TransactionRecord, InitProducerIdResponse> initIfUnknown(String transactionalId, int timeoutMs,
                                                                             Producer present) {
         return at -> {
             if (transactions.find(transactionalId) != null) {
-                throw new RefusedException(ErrorCode.COORDINATOR_LOAD_IN_PROGRESS, null);
+                throw new RejectedException(ErrorCode.COORDINATOR_LOAD_IN_PROGRESS, null);
             }
             return init.init(transactionalId, timeoutMs, present, at);
         };

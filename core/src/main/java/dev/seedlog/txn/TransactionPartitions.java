@@ -6,7 +6,7 @@ import dev.seedlog.machine.DecisionBuilder;
 import dev.seedlog.machine.DecisionPoint;
 import dev.seedlog.machine.MachineTimers;
 import dev.seedlog.machine.Producer;
-import dev.seedlog.machine.RefusedException;
+import dev.seedlog.machine.RejectedException;
 import dev.seedlog.wire.ErrorCode;
 import java.util.ArrayList;
 import java.util.List;
@@ -75,7 +75,7 @@ final class TransactionPartitions {
                 prepared.completed(nowMs).withPartitions(waiting.partitions(), nowMs).toRecord()), () -> {
             waitingById.computeIfAbsent(transactionalId, id -> new ArrayList<>()).add(waiting);
             timers.start(waiting, decision.at().nowNanos() + MAX_WAIT_NANOS, expired -> {
-                expired.refuse(waiting.request(), ErrorCode.CONCURRENT_TRANSACTIONS);
+                expired.reject(waiting.request(), ErrorCode.CONCURRENT_TRANSACTIONS);
                 expired.change(() -> waitingById.get(transactionalId).remove(waiting));
             });
         });
@@ -86,7 +86,7 @@ final class TransactionPartitions {
         Transaction latest = completed;
         for (Waiting waiting : waitingById.getOrDefault(completed.transactionalId(), List.of())) {
             latest = append(latest, waiting.partitions(), decision);
-            decision.answer(waiting.request(), ErrorCode.NONE);
+            decision.respond(waiting.request(), ErrorCode.NONE);
             decision.change(() -> timers.cancel(waiting));
         }
         decision.change(() -> waitingById.remove(completed.transactionalId()));
@@ -102,7 +102,7 @@ final class TransactionPartitions {
                                                                   List<TopicPartition> partitions, DecisionPoint at) {
         Transaction transaction = requireProducer(transactionalId, producer);
         if (transaction.state().isPrepared()) {
-            throw new RefusedException(ErrorCode.CONCURRENT_TRANSACTIONS, null);
+            throw new RejectedException(ErrorCode.CONCURRENT_TRANSACTIONS, null);
         }
         SortedSet<TopicPartition> added = new TreeSet<>();
         if (transaction.state() == TransactionState.ONGOING) {

@@ -6,7 +6,7 @@ import dev.seedlog.machine.DecisionBuilder;
 import dev.seedlog.machine.DecisionPoint;
 import dev.seedlog.machine.Growth;
 import dev.seedlog.machine.Producer;
-import dev.seedlog.machine.RefusedException;
+import dev.seedlog.machine.RejectedException;
 import dev.seedlog.wire.ErrorCode;
 import java.util.Collection;
 import java.util.TreeMap;
@@ -29,12 +29,12 @@ final class Transactions {
     /**
      * Returns the state of an id that must be known.
      *
-     * @throws RefusedException with INVALID_PRODUCER_ID_MAPPING if it is not
+     * @throws RejectedException with INVALID_PRODUCER_ID_MAPPING if it is not
      */
     Transaction require(String transactionalId) {
         Transaction found = byId.get(transactionalId);
         if (found == null) {
-            throw new RefusedException(ErrorCode.INVALID_PRODUCER_ID_MAPPING, null);
+            throw new RejectedException(ErrorCode.INVALID_PRODUCER_ID_MAPPING, null);
         }
         return found;
     }
@@ -62,10 +62,10 @@ final class Transactions {
      * Responds after the unchanged state was committed again. A deposed coordinator cannot commit it, so it does not
      * confirm what its successor may have changed.
      */
-    <A> Decision<TransactionRecord, A> confirm(Transaction transaction, A answer, DecisionPoint at) {
+    <A> Decision<TransactionRecord, A> confirm(Transaction transaction, A response, DecisionPoint at) {
         DecisionBuilder<TransactionRecord> decision = new DecisionBuilder<>(at);
         decision.append(transaction.toRecord());
-        return decision.atomic(answer);
+        return decision.atomic(response);
     }
 
     void startTimeout(String transactionalId, long nowNanos) {

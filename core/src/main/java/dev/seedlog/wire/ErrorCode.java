@@ -31,8 +31,8 @@ public enum ErrorCode {
     STALE_CONTROLLER_EPOCH(11, false, "Another controller has taken over."),
     /** The text committed along with the offset is too long. */
     OFFSET_METADATA_TOO_LARGE(12, false, "The text committed along with the offset is too long."),
-    /** The connection closed before the answer came. */
-    NETWORK_EXCEPTION(13, true, "The connection closed before the answer came."),
+    /** The connection closed before the response came. */
+    NETWORK_EXCEPTION(13, true, "The connection closed before the response came."),
     /** The coordinator is still reading its state. */
     COORDINATOR_LOAD_IN_PROGRESS(14, true, "The coordinator is still reading its state."),
     /** There is no coordinator at the moment. */
@@ -181,8 +181,8 @@ public enum ErrorCode {
     NO_REASSIGNMENT_IN_PROGRESS(85, false, "The partition is not being reassigned."),
     /** The group consumes the topic, so its offsets cannot be deleted. */
     GROUP_SUBSCRIBED_TO_TOPIC(86, false, "The group consumes the topic, so its offsets cannot be deleted."),
-    /** The broker refused the records as invalid. */
-    INVALID_RECORD(87, false, "The broker refused the records as invalid."),
+    /** The broker rejected the records as invalid. */
+    INVALID_RECORD(87, false, "The broker rejected the records as invalid."),
     /** A transaction that commits offsets is still open. */
     UNSTABLE_OFFSET_COMMIT(88, true, "A transaction that commits offsets is still open."),
     /** The quota is used up. */
@@ -245,8 +245,8 @@ public enum ErrorCode {
     UNKNOWN_SUBSCRIPTION_ID(117, false, "The telemetry subscription is not known or an old one."),
     /** The telemetry is larger than the broker accepts. */
     TELEMETRY_TOO_LARGE(118, false, "The telemetry is larger than the broker accepts."),
-    /** The controller refused the registration. */
-    INVALID_REGISTRATION(119, false, "The controller refused the registration."),
+    /** The controller rejected the registration. */
+    INVALID_REGISTRATION(119, false, "The controller rejected the registration."),
     /** The transaction failed; abort it before the next transaction. */
     TRANSACTION_ABORTABLE(120, false, "The transaction failed; abort it before the next transaction."),
     /** The record's state does not allow this acknowledgement. */

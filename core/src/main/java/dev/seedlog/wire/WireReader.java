@@ -139,9 +139,9 @@ public final class WireReader {
     /** Reads 16 bytes. */
     public Uuid readUuid(String field) {
         int at = take(2 * Long.BYTES, field);
-        long most = buffer.getLong(at, ByteOrder.BIG_ENDIAN);
-        long least = buffer.getLong(at + Long.BYTES, ByteOrder.BIG_ENDIAN);
-        return most == 0 && least == 0 ? Uuid.ZERO : new Uuid(most, least);
+        long max = buffer.getLong(at, ByteOrder.BIG_ENDIAN);
+        long min = buffer.getLong(at + Long.BYTES, ByteOrder.BIG_ENDIAN);
+        return max == 0 && min == 0 ? Uuid.ZERO : new Uuid(max, min);
     }
 
     /** Reads an unsigned varint of 1 to 5 bytes, as the 32 bits of an int. */

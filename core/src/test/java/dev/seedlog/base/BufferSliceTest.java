@@ -29,7 +29,7 @@ class BufferSliceTest {
     }
 
     @Test
-    void rangesOutsideAreRefused() {
+    void rangesOutsideAreRejected() {
         assertThrows(IndexOutOfBoundsException.class, () -> new BufferSlice(buffer, 5, 4));
         assertThrows(IndexOutOfBoundsException.class, () -> new BufferSlice(buffer, -1, 1));
         assertThrows(IndexOutOfBoundsException.class, () -> new BufferSlice(buffer, 0, -1));

@@ -24,12 +24,12 @@ class RepeatedEventsTest {
 
     @Test
     void differentEventsAreLimitedToo() {
-        for (int i = 0; i < RepeatedEvents.MOST_LINES + 5; i++) {
+        for (int i = 0; i < RepeatedEvents.MAX_LINES + 5; i++) {
             events.add(0, "event " + i, "");
         }
-        assertEquals(RepeatedEvents.MOST_LINES, lines.size());
+        assertEquals(RepeatedEvents.MAX_LINES, lines.size());
         events.add(Nanos.ofSeconds(60), "event", "");
         assertEquals(List.of("5 other events like these in the last minute", "event"),
-                lines.subList(RepeatedEvents.MOST_LINES, lines.size()));
+                lines.subList(RepeatedEvents.MAX_LINES, lines.size()));
     }
 }

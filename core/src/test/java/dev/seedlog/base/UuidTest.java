@@ -42,8 +42,8 @@ class UuidTest {
         for (String text : new String[] {"", "AAAAAAAAAAAAAAAAAAAAA", "AAAAAAAAAAAAAAAAAAAAAAA",
             "AAAAAAAAAAAAAAAAAAAA+A",
             "AAAAAAAAAAAAAAAAAAAAAB", "AAAAAAAAAA AAAAAAAAAAA"}) {
-            IllegalArgumentException refused = assertThrows(IllegalArgumentException.class, () -> Uuid.parse(text));
-            assertTrue(refused.getMessage().contains("'" + text + "'"));
+            IllegalArgumentException rejected = assertThrows(IllegalArgumentException.class, () -> Uuid.parse(text));
+            assertTrue(rejected.getMessage().contains("'" + text + "'"));
         }
     }
 }

@@ -88,16 +88,16 @@ class AssignorsTest {
 
     private static void assertFair(Map<String, Integer> counts, Map<String, List<TopicPartition>> assigned) {
         List<TopicPartition> all = new ArrayList<>();
-        int least = Integer.MAX_VALUE;
-        int most = 0;
+        int min = Integer.MAX_VALUE;
+        int max = 0;
         for (List<TopicPartition> each : assigned.values()) {
             all.addAll(each);
-            least = Math.min(least, each.size());
-            most = Math.max(most, each.size());
+            min = Math.min(min, each.size());
+            max = Math.max(max, each.size());
         }
         assertEquals(counts.values().stream().mapToInt(Integer::intValue).sum(), all.size());
         assertEquals(all.size(), new TreeSet<>(all).size(), "no partition is assigned twice");
-        assertTrue(most - least <= 1, "from " + least + " to " + most);
+        assertTrue(max - min <= 1, "from " + min + " to " + max);
     }
 
     @Test

@@ -14,15 +14,15 @@ class ClientFetchSessionTest {
     void aSessionThatIsAbandonedDuringARequestDoesNotContinueWithItsResponse() {
         FetchSessionHandler session = new FetchSessionHandler(true);
         session.sent(List.of(), new ClusterView());
-        session.answered(7);
+        session.responded(7);
         assertTrue(session.incremental());
         session.sent(List.of(), new ClusterView());
         session.unanswered();
-        session.answered(7);
+        session.responded(7);
         assertFalse(session.incremental());
         assertEquals(7, session.id(), "the next request closes it");
         session.sent(List.of(), new ClusterView());
-        session.answered(8);
+        session.responded(8);
         assertTrue(session.incremental());
         assertEquals(8, session.id());
     }

@@ -61,7 +61,7 @@ class AlterConfigsHandlerTest {
     }
 
     @Test
-    void oneBadKeyRefusesItsResourceAndNoOther() {
+    void oneBadKeyRejectsItsResourceAndNoOther() {
         assertEquals(List.of(ErrorCode.INVALID_CONFIG, ErrorCode.NONE), alter(
                 of(ORDERS, op("retention.ms", SET, "5"), op("nonsense", SET, "1")),
                 of(ConfigResource.broker(0), op("retention.ms", SET, "6"))));
@@ -71,7 +71,7 @@ class AlterConfigsHandlerTest {
     }
 
     @Test
-    void requestsThatMakeNoSenseAreRefused() {
+    void requestsThatMakeNoSenseAreRejected() {
         assertEquals(List.of(ErrorCode.INVALID_REQUEST), alter(of(ORDERS, op("retention.ms", SET, null))));
         assertEquals(List.of(ErrorCode.INVALID_REQUEST), alter(of(ORDERS, op("cleanup.policy", APPEND, null))));
         assertEquals(List.of(ErrorCode.INVALID_REQUEST), alter(of(ORDERS, op("retention.ms", (byte) 4, "1"))));
@@ -102,7 +102,7 @@ class AlterConfigsHandlerTest {
     void validateOnlyChangesNothing() {
         IncrementalAlterConfigsRequest request = IncrementalAlterConfigsRequest.builder().validateOnly(true)
                 .resources(List.of(of(ORDERS, op("retention.ms", SET, "5")))).build();
-        assertEquals(ErrorCode.NONE, error(cluster.answer(AlterConfigsHandler.INCREMENTAL_CALL, request).responses()
+        assertEquals(ErrorCode.NONE, error(cluster.respond(AlterConfigsHandler.INCREMENTAL_CALL, request).responses()
                 .get(0).errorCode()));
 
         assertNull(value("retention.ms"));
@@ -181,7 +181,7 @@ class AlterConfigsHandlerTest {
     }
 
     private List<ErrorCode> alter(AlterConfigsResource... resources) {
-        return cluster.answer(AlterConfigsHandler.INCREMENTAL_CALL,
+        return cluster.respond(AlterConfigsHandler.INCREMENTAL_CALL,
                         IncrementalAlterConfigsRequest.builder().resources(List.of(resources)).build()).responses()
                                 .stream()
                 .map(response -> error(response.errorCode())).toList();
@@ -192,7 +192,7 @@ class AlterConfigsHandlerTest {
                 AlterConfigsRequest.AlterConfigsResource.builder().resourceType(ConfigResource.TOPIC).resourceName(name)
                         .configs(List.of(AlterConfigsRequest.AlterableConfig.builder().name(key).value(value).build()))
                         .build())).build();
-        return error(cluster.answer(AlterConfigsHandler.CALL, request).responses().get(0).errorCode());
+        return error(cluster.respond(AlterConfigsHandler.CALL, request).responses().get(0).errorCode());
     }
 
     private static AlterConfigsResource of(ConfigResource resource, AlterableConfig... configs) {

@@ -71,19 +71,19 @@ class AlterPartitionHandlerTest {
 
     @Test
     void onlyTheLeaderOfTheEpochMaySetIt() {
-        refused(ErrorCode.INVALID_REQUEST, 1, isr(0, 1));
-        refused(ErrorCode.FENCED_LEADER_EPOCH, 0, isr(0, 1).leaderEpoch(-1));
-        refused(ErrorCode.NOT_CONTROLLER, 0, isr(0, 1).leaderEpoch(1));
-        refused(ErrorCode.NOT_CONTROLLER, 0, isr(0, 1).partitionEpoch(1));
+        rejected(ErrorCode.INVALID_REQUEST, 1, isr(0, 1));
+        rejected(ErrorCode.FENCED_LEADER_EPOCH, 0, isr(0, 1).leaderEpoch(-1));
+        rejected(ErrorCode.NOT_CONTROLLER, 0, isr(0, 1).leaderEpoch(1));
+        rejected(ErrorCode.NOT_CONTROLLER, 0, isr(0, 1).partitionEpoch(1));
         alter(0, isr(0, 1));
-        refused(ErrorCode.INVALID_UPDATE_VERSION, 0, isr(0, 2));
+        rejected(ErrorCode.INVALID_UPDATE_VERSION, 0, isr(0, 2));
     }
 
     @Test
     void theIsrHasReplicasOnlyAndTheLeaderIsOneOfThem() {
-        refused(ErrorCode.INVALID_REQUEST, 0, isr(1, 2));
-        refused(ErrorCode.INVALID_REQUEST, 0, isr(0, 7));
-        refused(ErrorCode.INVALID_REQUEST, 0, isr(0, 1, 1));
+        rejected(ErrorCode.INVALID_REQUEST, 0, isr(1, 2));
+        rejected(ErrorCode.INVALID_REQUEST, 0, isr(0, 7));
+        rejected(ErrorCode.INVALID_REQUEST, 0, isr(0, 1, 1));
     }
 
     /** Otherwise its leader could remove nobody from the ISR until it fetches. */
@@ -95,28 +95,28 @@ class AlterPartitionHandlerTest {
     @Test
     void aBrokerThatIsNotLiveOrAnotherIncarnationCannotJoin() {
         alter(0, isr(0));
-        refused(ErrorCode.INELIGIBLE_REPLICA, 0, partition().partitionEpoch(1).newIsrWithEpochs(List.of(
+        rejected(ErrorCode.INELIGIBLE_REPLICA, 0, partition().partitionEpoch(1).newIsrWithEpochs(List.of(
                 member(0), member(1).toBuilder().brokerEpoch(1).build())));
         cluster.passWhileAlive(ControllerFixture.SESSION_MS + 3_000, 0, 2);
-        refused(ErrorCode.INELIGIBLE_REPLICA, 0, isr(0, 1).partitionEpoch(1));
+        rejected(ErrorCode.INELIGIBLE_REPLICA, 0, isr(0, 1).partitionEpoch(1));
     }
 
     @Test
     void rejectsTheStartOfLeaderRecovery() {
-        refused(ErrorCode.INVALID_REQUEST, 0, isr(0).leaderRecoveryState(LeaderRecoveryState.RECOVERING.code()));
-        refused(ErrorCode.INVALID_REQUEST, 0, isr(0, 1).leaderRecoveryState(LeaderRecoveryState.RECOVERING.code()));
-        refused(ErrorCode.INVALID_REQUEST, 0, isr(0).leaderRecoveryState((byte) 9));
+        rejected(ErrorCode.INVALID_REQUEST, 0, isr(0).leaderRecoveryState(LeaderRecoveryState.RECOVERING.code()));
+        rejected(ErrorCode.INVALID_REQUEST, 0, isr(0, 1).leaderRecoveryState(LeaderRecoveryState.RECOVERING.code()));
+        rejected(ErrorCode.INVALID_REQUEST, 0, isr(0).leaderRecoveryState((byte) 9));
     }
 
     @Test
-    void unknownTopicsPartitionsAndBrokersAreRefused() {
-        refused(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, 0, isr(0).partitionIndex(4));
+    void unknownTopicsPartitionsAndBrokersAreRejected() {
+        rejected(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, 0, isr(0).partitionIndex(4));
         topic = new Uuid(9, 9);
-        refused(ErrorCode.UNKNOWN_TOPIC_ID, 0, isr(0));
+        rejected(ErrorCode.UNKNOWN_TOPIC_ID, 0, isr(0));
         AlterPartitionRequest stale = AlterPartitionRequest.builder().brokerId(0).brokerEpoch(-1).build();
 
         assertEquals(ErrorCode.STALE_BROKER_EPOCH,
-                cluster.refusal(AlterPartitionHandler.CALL, stale).error());
+                cluster.rejection(AlterPartitionHandler.CALL, stale).error());
     }
 
     @Test
@@ -131,7 +131,7 @@ class AlterPartitionHandlerTest {
     void theLastIsrMemberCannotResign() {
         alter(0, isr(0));
 
-        refused(ErrorCode.ELIGIBLE_LEADERS_NOT_AVAILABLE, 0, isr().partitionEpoch(1));
+        rejected(ErrorCode.ELIGIBLE_LEADERS_NOT_AVAILABLE, 0, isr().partitionEpoch(1));
     }
 
     @Test
@@ -139,7 +139,7 @@ class AlterPartitionHandlerTest {
         alter(0, isr(0, 1));
         assertEquals(ErrorCode.NONE, error(alter(2, isr().partitionEpoch(1)).errorCode()));
 
-        refused(ErrorCode.INVALID_UPDATE_VERSION, 0, isr(0, 1, 2).partitionEpoch(1));
+        rejected(ErrorCode.INVALID_UPDATE_VERSION, 0, isr(0, 1, 2).partitionEpoch(1));
     }
 
     @Test
@@ -147,7 +147,7 @@ class AlterPartitionHandlerTest {
         cluster = ControllerFixture.withElr().brokers(3);
         topic = cluster.createOne(assigned("orders", on(0, 1)).configs(List.of(CreatableTopicConfig.builder()
                 .name("min.insync.replicas").value("2").build()))).topicId();
-        refused(ErrorCode.INVALID_REQUEST, 2, isr());
+        rejected(ErrorCode.INVALID_REQUEST, 2, isr());
         alter(1, isr());
         assertEquals(IntList.of(1), cluster.partition("orders", 0).elr());
         alter(1, isr().partitionEpoch(1));
@@ -155,7 +155,7 @@ class AlterPartitionHandlerTest {
         assertEquals(IntList.empty(), cluster.partition("orders", 0).elr());
     }
 
-    private void refused(ErrorCode expected, int broker, PartitionData.Builder partition) {
+    private void rejected(ErrorCode expected, int broker, PartitionData.Builder partition) {
         long before = cluster.log.endOffset();
         assertEquals(expected, error(alter(broker, partition).errorCode()));
         assertEquals(before, cluster.log.endOffset());
@@ -170,7 +170,7 @@ class AlterPartitionHandlerTest {
                 .brokerEpoch(cluster.image().cluster().broker(broker).epoch())
                 .topics(List.of(TopicData.builder().topicId(topic).partitions(partitions).build()))
                 .build();
-        return cluster.answer(AlterPartitionHandler.CALL, request).topics().get(0).partitions();
+        return cluster.respond(AlterPartitionHandler.CALL, request).topics().get(0).partitions();
     }
 
     private PartitionData.Builder isr(int... brokers) {

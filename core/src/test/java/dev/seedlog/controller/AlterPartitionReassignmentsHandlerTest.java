@@ -68,7 +68,7 @@ class AlterPartitionReassignmentsHandlerTest {
     @Test
     void partitionsThatAreAddedMeanwhileGetTheFinalNumberOfReplicas() {
         move(3, 4);
-        cluster.answer(CreatePartitionsHandler.CALL, CreatePartitionsRequest.builder().topics(List.of(
+        cluster.respond(CreatePartitionsHandler.CALL, CreatePartitionsRequest.builder().topics(List.of(
                 CreatePartitionsTopic.builder().name("orders").count(2).assignments(null).build())).build());
 
         assertEquals(2, cluster.partition("orders", 1).replicas().size());
@@ -123,7 +123,7 @@ class AlterPartitionReassignmentsHandlerTest {
     }
 
     @Test
-    void badAssignmentsAreRefusedAndChangeNothing() {
+    void badAssignmentsAreRejectedAndChangeNothing() {
         assertEquals(ErrorCode.INVALID_REPLICA_ASSIGNMENT, error(move(3, 3).errorCode()));
         assertEquals(ErrorCode.INVALID_REPLICA_ASSIGNMENT, error(move(3, 9).errorCode()));
         assertEquals(ErrorCode.INVALID_REPLICA_ASSIGNMENT, error(move().errorCode()));
@@ -152,17 +152,17 @@ class AlterPartitionReassignmentsHandlerTest {
                         ReassignablePartition.builder().partitionIndex(partition)
                                 .replicas(brokers == null ? null : IntList.of(brokers)).build())).build()))
                 .build();
-        return cluster.answer(AlterPartitionReassignmentsHandler.CALL, request).responses().get(0).partitions().get(0);
+        return cluster.respond(AlterPartitionReassignmentsHandler.CALL, request).responses().get(0).partitions().get(0);
     }
 
     private List<OngoingTopicReassignment> list() {
-        return cluster.answer(AlterPartitionReassignmentsHandler.LIST_CALL,
+        return cluster.respond(AlterPartitionReassignmentsHandler.LIST_CALL,
                 ListPartitionReassignmentsRequest.builder().topics(null).build()).topics();
     }
 
     private void alterIsr(int... brokers) {
         PartitionImage now = partition();
-        cluster.answer(AlterPartitionHandler.CALL,
+        cluster.respond(AlterPartitionHandler.CALL,
                 AlterPartitionRequest.builder().brokerId(now.leader())
                 .brokerEpoch(cluster.image().cluster().broker(now.leader()).epoch())
                 .topics(List.of(AlterPartitionRequest.TopicData.builder().topicId(topic).partitions(List.of(

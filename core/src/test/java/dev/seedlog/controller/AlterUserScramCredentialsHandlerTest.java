@@ -34,7 +34,7 @@ class AlterUserScramCredentialsHandlerTest {
 
     private Map<String, ErrorCode> alter(List<ScramCredentialDeletion> deletions, ScramCredentialUpsertion... changes) {
         Map<String, ErrorCode> errors = new TreeMap<>();
-        cluster.answer(AlterUserScramCredentialsHandler.CALL, AlterUserScramCredentialsRequest.builder()
+        cluster.respond(AlterUserScramCredentialsHandler.CALL, AlterUserScramCredentialsRequest.builder()
                 .deletions(deletions).upsertions(List.of(changes)).build()).results()
                 .forEach(result -> errors.put(result.user(), ErrorCode.forCode(result.errorCode())));
         return errors;

@@ -47,7 +47,7 @@ class AssignReplicasToDirsHandlerTest {
     void aReplicaLeavesTheElrOnlyWhenItIsReportedAsIncomplete() {
         startWithElr();
         cluster.clock.advanceMillis(ControllerFixture.SESSION_MS + 1);
-        cluster.answer(BrokerRegistrationHandler.CALL, cluster.registration(1, 77).logDirs(List.of(NEW))
+        cluster.respond(BrokerRegistrationHandler.CALL, cluster.registration(1, 77).logDirs(List.of(NEW))
                 .previousBrokerEpoch(cluster.image().cluster().broker(1).epoch()).build());
         assertEquals(IntList.of(1), partition().elr());
         assertEquals(ErrorCode.NONE, cluster.assign(1, ControllerFixture.directory(1), topic, 0));
@@ -62,7 +62,7 @@ class AssignReplicasToDirsHandlerTest {
     void aReplicaLeadsAgainIfTheTargetOfItsMoveFails() {
         Uuid source = ControllerFixture.directory(0);
         cluster = ControllerFixture.withElr();
-        cluster.answer(BrokerRegistrationHandler.CALL,
+        cluster.respond(BrokerRegistrationHandler.CALL,
                 cluster.registration(0, 77).logDirs(List.of(source, NEW)).build());
         cluster.heartbeat(0);
         cluster.start(1);
@@ -70,7 +70,7 @@ class AssignReplicasToDirsHandlerTest {
         cluster.passWhileAlive(ControllerFixture.SESSION_MS + 3_000, 0);
         cluster.heartbeat(1);
         cluster.assign(0, NEW, topic, 0);
-        cluster.answer(BrokerHeartbeatHandler.CALL, cluster.beat(0).offlineLogDirs(List.of(NEW)).build());
+        cluster.respond(BrokerHeartbeatHandler.CALL, cluster.beat(0).offlineLogDirs(List.of(NEW)).build());
         assertEquals(PartitionImage.NO_LEADER, partition().leader());
         cluster.assign(0, source, topic, 0);
 
@@ -93,13 +93,13 @@ class AssignReplicasToDirsHandlerTest {
     }
 
     @Test
-    void unknownPartitionsAndThoseOfOthersAreRefused() {
+    void unknownPartitionsAndThoseOfOthersAreRejected() {
         assertEquals(ErrorCode.UNKNOWN_TOPIC_ID, cluster.assign(0, NEW, new Uuid(9, 9), 0));
         assertEquals(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, cluster.assign(0, NEW, topic, 5));
         assertEquals(ErrorCode.NOT_LEADER_OR_FOLLOWER, cluster.assign(2, NEW, topic, 0));
         AssignReplicasToDirsRequest stale = AssignReplicasToDirsRequest.builder().brokerId(0).brokerEpoch(-1).build();
         assertEquals(ErrorCode.STALE_BROKER_EPOCH,
-                cluster.refusal(AssignReplicasToDirsHandler.CALL, stale).error());
+                cluster.rejection(AssignReplicasToDirsHandler.CALL, stale).error());
     }
 
     private void startWithElr() {
@@ -110,7 +110,7 @@ class AssignReplicasToDirsHandlerTest {
 
     private void register(int broker, Uuid directory) {
         cluster.passWhileAlive(ControllerFixture.SESSION_MS + 3_000, 0, 2);
-        cluster.answer(BrokerRegistrationHandler.CALL,
+        cluster.respond(BrokerRegistrationHandler.CALL,
                 cluster.registration(broker, 77).logDirs(List.of(directory)).build());
     }
 

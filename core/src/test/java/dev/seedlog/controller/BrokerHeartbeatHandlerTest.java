@@ -49,7 +49,7 @@ class BrokerHeartbeatHandlerTest {
         long before = cluster.log.endOffset();
         Recorder<BrokerHeartbeatResponse> reply = cluster.submit(BrokerHeartbeatHandler.CALL, cluster.beat(0).build());
 
-        assertFalse(reply.answer().isFenced());
+        assertFalse(reply.response().isFenced());
         assertEquals(before, cluster.log.endOffset());
     }
 
@@ -62,15 +62,15 @@ class BrokerHeartbeatHandlerTest {
         assertFalse(first.isDone() || second.isDone());
         cluster.commit();
 
-        assertFalse(first.answer().isFenced() || second.answer().isFenced());
+        assertFalse(first.response().isFenced() || second.response().isFenced());
     }
 
     @Test
     void rejectsUnknownBrokersAndEarlierIncarnations() {
         cluster.start(0);
 
-        assertEquals(ErrorCode.STALE_BROKER_EPOCH, refused(BrokerHeartbeatRequest.builder().brokerId(9)));
-        assertEquals(ErrorCode.STALE_BROKER_EPOCH, refused(cluster.beat(0).brokerEpoch(0)));
+        assertEquals(ErrorCode.STALE_BROKER_EPOCH, rejected(BrokerHeartbeatRequest.builder().brokerId(9)));
+        assertEquals(ErrorCode.STALE_BROKER_EPOCH, rejected(cluster.beat(0).brokerEpoch(0)));
     }
 
     @Test
@@ -176,7 +176,7 @@ class BrokerHeartbeatHandlerTest {
     @Test
     void replicasInAnOfflineDirectoryLoseLeadership() {
         Uuid second = new Uuid(500, 77);
-        cluster.answer(BrokerRegistrationHandler.CALL, cluster.registration(0, 1)
+        cluster.respond(BrokerRegistrationHandler.CALL, cluster.registration(0, 1)
                 .logDirs(List.of(ControllerFixture.directory(0), second)).build());
         cluster.heartbeat(0);
         cluster.start(1);
@@ -198,10 +198,10 @@ class BrokerHeartbeatHandlerTest {
     }
 
     private BrokerHeartbeatResponse beat(BrokerHeartbeatRequest.Builder request) {
-        return cluster.answer(BrokerHeartbeatHandler.CALL, request.build());
+        return cluster.respond(BrokerHeartbeatHandler.CALL, request.build());
     }
 
-    private ErrorCode refused(BrokerHeartbeatRequest.Builder request) {
-        return cluster.refusal(BrokerHeartbeatHandler.CALL, request.build()).error();
+    private ErrorCode rejected(BrokerHeartbeatRequest.Builder request) {
+        return cluster.rejection(BrokerHeartbeatHandler.CALL, request.build()).error();
     }
 }

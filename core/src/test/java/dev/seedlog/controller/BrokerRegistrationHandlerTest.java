@@ -37,9 +37,9 @@ class BrokerRegistrationHandlerTest {
 
     @Test
     void aProcessThatRegistersAgainAmendsItsRegistration() {
-        long epoch = cluster.answer(BrokerRegistrationHandler.CALL, cluster.registration(5, 1).build()).brokerEpoch();
+        long epoch = cluster.respond(BrokerRegistrationHandler.CALL, cluster.registration(5, 1).build()).brokerEpoch();
         cluster.heartbeat(5);
-        long again = cluster.answer(BrokerRegistrationHandler.CALL,
+        long again = cluster.respond(BrokerRegistrationHandler.CALL,
                 cluster.registration(5, 1).rack("r1").build()).brokerEpoch();
 
         assertEquals(epoch, again);
@@ -49,11 +49,11 @@ class BrokerRegistrationHandlerTest {
 
     @Test
     void aProcessThatIsShuttingDownAndRegistersAgainIsStillShuttingDown() {
-        cluster.answer(BrokerRegistrationHandler.CALL, cluster.registration(5, 1).build());
+        cluster.respond(BrokerRegistrationHandler.CALL, cluster.registration(5, 1).build());
         cluster.heartbeat(5);
         cluster.createOne(assigned("orders", on(5)));
-        cluster.answer(BrokerHeartbeatHandler.CALL, cluster.beat(5).wantShutDown(true).build());
-        cluster.answer(BrokerRegistrationHandler.CALL, cluster.registration(5, 1).build());
+        cluster.respond(BrokerHeartbeatHandler.CALL, cluster.beat(5).wantShutDown(true).build());
+        cluster.respond(BrokerRegistrationHandler.CALL, cluster.registration(5, 1).build());
 
         assertTrue(cluster.image().cluster().broker(5).inControlledShutdown());
     }
@@ -61,7 +61,7 @@ class BrokerRegistrationHandlerTest {
     private PartitionImage afterRestart(int broker, boolean nothingLost, Uuid... directories) {
         long before = cluster.image().cluster().broker(broker).epoch();
         cluster.clock.advanceMillis(1);
-        cluster.answer(BrokerRegistrationHandler.CALL,
+        cluster.respond(BrokerRegistrationHandler.CALL,
                 cluster.registration(broker, cluster.clock.nanoTime()).logDirs(List.of(directories))
                         .previousBrokerEpoch(nothingLost ? before : -1).build());
         return cluster.partition("orders", 0);
@@ -118,9 +118,9 @@ class BrokerRegistrationHandlerTest {
         long before = cluster.image().cluster().broker(1).epoch();
         afterRestart(1, true, ControllerFixture.directory(1));
         long epoch = cluster.image().cluster().broker(1).epoch();
-        assertEquals(ErrorCode.STALE_BROKER_EPOCH, cluster.refusal(BrokerRegistrationHandler.CALL,
+        assertEquals(ErrorCode.STALE_BROKER_EPOCH, cluster.rejection(BrokerRegistrationHandler.CALL,
                 cluster.registration(1, 70).previousBrokerEpoch(before).build()).error());
-        cluster.answer(BrokerRegistrationHandler.CALL, cluster.registration(1, 70).previousBrokerEpoch(epoch).build());
+        cluster.respond(BrokerRegistrationHandler.CALL, cluster.registration(1, 70).previousBrokerEpoch(epoch).build());
 
         assertEquals(IntList.of(0, 1), cluster.partition("orders", 0).isr());
     }
@@ -182,14 +182,14 @@ class BrokerRegistrationHandlerTest {
     }
 
     @Test
-    void aSecondBrokerWithTheIdOfALiveOneIsRefused() {
+    void aSecondBrokerWithTheIdOfALiveOneIsRejected() {
         cluster.start(5);
         Uuid other = new Uuid(9, 9);
         assertEquals(ErrorCode.DUPLICATE_BROKER_REGISTRATION,
-                refused(cluster.registration(5, 99).logDirs(List.of(other))));
+                rejected(cluster.registration(5, 99).logDirs(List.of(other))));
         cluster.clock.advanceMillis(ControllerFixture.SESSION_MS + 1);
 
-        long epoch = cluster.answer(BrokerRegistrationHandler.CALL,
+        long epoch = cluster.respond(BrokerRegistrationHandler.CALL,
                 cluster.registration(5, 99).logDirs(List.of(other)).build()).brokerEpoch();
         assertEquals(epoch, cluster.image().cluster().broker(5).epoch());
     }
@@ -197,7 +197,7 @@ class BrokerRegistrationHandlerTest {
     @Test
     void aProcessThatLocksAllLogDirectoriesReplacesTheRegisteredOneAtOnce() {
         long dead = cluster.start(5);
-        long epoch = cluster.answer(BrokerRegistrationHandler.CALL, cluster.registration(5, 99).build()).brokerEpoch();
+        long epoch = cluster.respond(BrokerRegistrationHandler.CALL, cluster.registration(5, 99).build()).brokerEpoch();
 
         assertTrue(epoch > dead);
         assertTrue(cluster.image().cluster().broker(5).fenced());
@@ -205,10 +205,10 @@ class BrokerRegistrationHandlerTest {
         assertFalse(cluster.image().cluster().broker(5).fenced());
 
         List<Uuid> more = List.of(ControllerFixture.directory(5), new Uuid(9, 9));
-        assertTrue(cluster.answer(BrokerRegistrationHandler.CALL, cluster.registration(5, 100).logDirs(more)
+        assertTrue(cluster.respond(BrokerRegistrationHandler.CALL, cluster.registration(5, 100).logDirs(more)
                 .build()).brokerEpoch() > epoch, "a directory was added");
         cluster.heartbeat(5);
-        assertEquals(ErrorCode.DUPLICATE_BROKER_REGISTRATION, refused(cluster.registration(5, 101)),
+        assertEquals(ErrorCode.DUPLICATE_BROKER_REGISTRATION, rejected(cluster.registration(5, 101)),
                 "a directory is missing");
     }
 
@@ -221,7 +221,7 @@ class BrokerRegistrationHandlerTest {
             cluster.host.replay(cluster.log.records().get(i), i);
         }
         cluster.host.loaded();
-        long epoch = cluster.answer(BrokerRegistrationHandler.CALL, cluster.registration(5, 99).build()).brokerEpoch();
+        long epoch = cluster.respond(BrokerRegistrationHandler.CALL, cluster.registration(5, 99).build()).brokerEpoch();
 
         assertEquals(epoch, cluster.image().cluster().broker(5).epoch());
     }
@@ -254,20 +254,20 @@ class BrokerRegistrationHandlerTest {
     }
 
     @Test
-    void aBrokerOfAnotherClusterIsRefused() {
-        assertEquals(ErrorCode.INCONSISTENT_CLUSTER_ID, refused(cluster.registration(5, 1).clusterId("other")));
+    void aBrokerOfAnotherClusterIsRejected() {
+        assertEquals(ErrorCode.INCONSISTENT_CLUSTER_ID, rejected(cluster.registration(5, 1).clusterId("other")));
     }
 
     @Test
-    void aBrokerThatLacksAFinalizedFeatureIsRefused() {
+    void aBrokerThatLacksAFinalizedFeatureIsRejected() {
         BrokerRegistrationRequest.Feature old = BrokerRegistrationRequest.Feature.builder().name("metadata.version")
                 .minSupportedVersion((short) 7).maxSupportedVersion((short) 29).build();
-        assertEquals(ErrorCode.UNSUPPORTED_VERSION, refused(cluster.registration(5, 1).features(List.of(old))));
-        assertEquals(ErrorCode.UNSUPPORTED_VERSION, refused(cluster.registration(5, 1).features(List.of())));
+        assertEquals(ErrorCode.UNSUPPORTED_VERSION, rejected(cluster.registration(5, 1).features(List.of(old))));
+        assertEquals(ErrorCode.UNSUPPORTED_VERSION, rejected(cluster.registration(5, 1).features(List.of())));
         ControllerFixture withElr = ControllerFixture.withElr();
         BrokerRegistrationRequest request = withElr.registration(5, 1).build();
 
-        assertEquals(ErrorCode.UNSUPPORTED_VERSION, withElr.refusal(BrokerRegistrationHandler.CALL,
+        assertEquals(ErrorCode.UNSUPPORTED_VERSION, withElr.rejection(BrokerRegistrationHandler.CALL,
                 request.toBuilder().features(request.features().subList(0, 1)).build()).error());
     }
 
@@ -275,34 +275,34 @@ class BrokerRegistrationHandlerTest {
     void rejectsInvalidDirectoryIds() {
         cluster.register(4);
         Uuid taken = ControllerFixture.directory(4);
-        assertEquals(ErrorCode.INVALID_REGISTRATION, refused(cluster.registration(5, 1).logDirs(List.of())));
+        assertEquals(ErrorCode.INVALID_REGISTRATION, rejected(cluster.registration(5, 1).logDirs(List.of())));
         assertEquals(ErrorCode.INVALID_REGISTRATION,
-                refused(cluster.registration(5, 1).logDirs(List.of(DirectoryIds.LOST))));
-        assertEquals(ErrorCode.INVALID_REGISTRATION, refused(cluster.registration(5, 1).logDirs(List.of(taken))));
+                rejected(cluster.registration(5, 1).logDirs(List.of(DirectoryIds.LOST))));
+        assertEquals(ErrorCode.INVALID_REGISTRATION, rejected(cluster.registration(5, 1).logDirs(List.of(taken))));
         Uuid own = ControllerFixture.directory(5);
-        assertEquals(ErrorCode.INVALID_REGISTRATION, refused(cluster.registration(5, 1).logDirs(List.of(own, own))));
+        assertEquals(ErrorCode.INVALID_REGISTRATION, rejected(cluster.registration(5, 1).logDirs(List.of(own, own))));
     }
 
     @Test
     void rejectsZooKeeperBrokers() {
-        assertEquals(ErrorCode.BROKER_ID_NOT_REGISTERED, refused(cluster.registration(5, 1).isMigratingZkBroker(true)));
+        assertEquals(ErrorCode.BROKER_ID_NOT_REGISTERED, rejected(cluster.registration(5, 1).isMigratingZkBroker(true)));
     }
 
     @Test
     void unregisteringABrokerRemovesItsState() {
         cluster.brokers(2);
         cluster.createOne(assigned("orders", on(0, 1)));
-        cluster.answer(NodeRegistrationHandler.UNREGISTER_CALL,
+        cluster.respond(NodeRegistrationHandler.UNREGISTER_CALL,
                 UnregisterBrokerRequest.builder().brokerId(0).build());
 
         assertEquals(IntList.of(1), cluster.partition("orders", 0).isr());
         assertEquals(1, cluster.partition("orders", 0).leader());
-        assertEquals(ErrorCode.BROKER_ID_NOT_REGISTERED, cluster.refusal(
+        assertEquals(ErrorCode.BROKER_ID_NOT_REGISTERED, cluster.rejection(
                 NodeRegistrationHandler.UNREGISTER_CALL,
                 UnregisterBrokerRequest.builder().brokerId(0).build()).error());
     }
 
-    private ErrorCode refused(BrokerRegistrationRequest.Builder request) {
-        return cluster.refusal(BrokerRegistrationHandler.CALL, request.build()).error();
+    private ErrorCode rejected(BrokerRegistrationRequest.Builder request) {
+        return cluster.rejection(BrokerRegistrationHandler.CALL, request.build()).error();
     }
 }

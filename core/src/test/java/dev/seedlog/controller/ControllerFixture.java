@@ -10,10 +10,10 @@ import dev.seedlog.env.UnexpectedFailures;
 import dev.seedlog.machine.Command;
 import dev.seedlog.machine.FakeClock;
 import dev.seedlog.machine.MachineHost;
-import dev.seedlog.machine.MachineRefusals;
+import dev.seedlog.machine.MachineRejections;
 import dev.seedlog.machine.MemoryLog;
 import dev.seedlog.machine.Recorder;
-import dev.seedlog.machine.Refusal;
+import dev.seedlog.machine.Rejection;
 import dev.seedlog.metadata.BootstrapRecords;
 import dev.seedlog.metadata.ImageLoader;
 import dev.seedlog.metadata.ImageSnapshot;
@@ -72,7 +72,7 @@ final class ControllerFixture {
         controller = new Controller(settings, new TestSchema(), new SeededRandom(42),
                 BootstrapRecords.checkpoint(version, features), SupportedFeatures.CURRENT,
                 new MetadataBudget(Long.MAX_VALUE, Long.MAX_VALUE, clock));
-        host = new MachineHost<>(controller, log, MachineRefusals.CONTROLLER, clock, timers, Faults.NONE,
+        host = new MachineHost<>(controller, log, MachineRejections.CONTROLLER, clock, timers, Faults.NONE,
                 UnexpectedFailures.forbidden(), 100);
         host.begin(1);
         host.loaded();
@@ -100,7 +100,7 @@ final class ControllerFixture {
     }
 
     long register(int id) {
-        return answer(BrokerRegistrationHandler.CALL, registration(id, clock.nanoTime() + 1).build()).brokerEpoch();
+        return respond(BrokerRegistrationHandler.CALL, registration(id, clock.nanoTime() + 1).build()).brokerEpoch();
     }
 
     BrokerRegistrationRequest.Builder registration(int id, long incarnation) {
@@ -119,7 +119,7 @@ final class ControllerFixture {
     }
 
     BrokerHeartbeatResponse heartbeat(int id) {
-        return answer(BrokerHeartbeatHandler.CALL, beat(id).build());
+        return respond(BrokerHeartbeatHandler.CALL, beat(id).build());
     }
 
     BrokerHeartbeatRequest.Builder beat(int id) {
@@ -155,7 +155,7 @@ final class ControllerFixture {
 
     /** Reports the directory of a broker's replica. */
     ErrorCode assign(int broker, Uuid directory, Uuid topicId, int partition) {
-        return error(answer(AssignReplicasToDirsHandler.CALL, assignment(broker, directory, topicId, partition))
+        return error(respond(AssignReplicasToDirsHandler.CALL, assignment(broker, directory, topicId, partition))
                 .directories().get(0).topics().get(0).partitions().get(0).errorCode());
     }
 
@@ -177,12 +177,12 @@ final class ControllerFixture {
     }
 
     /** Answers a request in the latest version. */
-    <Q extends WireMessage, A extends WireMessage> A answer(ControllerCall<Q, A> call, Q request) {
-        return answer(command(call, request, call.api().highestVersion()));
+    <Q extends WireMessage, A extends WireMessage> A respond(ControllerCall<Q, A> call, Q request) {
+        return respond(command(call, request, call.api().highestVersion()));
     }
 
-    <Q extends WireMessage> Refusal refusal(ControllerCall<Q, ?> call, Q request) {
-        return refusal(command(call, request, call.api().highestVersion()));
+    <Q extends WireMessage> Rejection rejection(ControllerCall<Q, ?> call, Q request) {
+        return rejection(command(call, request, call.api().highestVersion()));
     }
 
     <Q extends WireMessage, A extends WireMessage> Recorder<A> submit(ControllerCall<Q, A> call, Q request) {
@@ -190,24 +190,24 @@ final class ControllerFixture {
     }
 
     /** Returns the response after the commit. Checks that the log has the same state as the controller. */
-    <A> A answer(Command<MetadataRecord, A> command) {
+    <A> A respond(Command<MetadataRecord, A> command) {
         Recorder<A> reply = submit(command);
         commit();
         verify();
-        return reply.answer();
+        return reply.response();
     }
 
-    Refusal refusal(Command<MetadataRecord, ?> command) {
+    Rejection rejection(Command<MetadataRecord, ?> command) {
         long before = log.endOffset();
-        Refusal refusal = refused(command);
+        Rejection rejection = rejected(command);
         assertEquals(before, log.endOffset(), "a rejected command writes no records");
-        return refusal;
+        return rejection;
     }
 
-    private <A> Refusal refused(Command<MetadataRecord, A> command) {
+    private <A> Rejection rejected(Command<MetadataRecord, A> command) {
         Recorder<A> reply = submit(command);
         commit();
-        return reply.refusal();
+        return reply.rejection();
     }
 
     <A> Recorder<A> submit(Command<MetadataRecord, A> command) {
@@ -225,7 +225,7 @@ final class ControllerFixture {
     }
 
     CreateTopicsResponse create(CreatableTopic... topics) {
-        return answer(CreateTopicsHandler.CALL, CreateTopicsRequest.builder().topics(List.of(topics)).build());
+        return respond(CreateTopicsHandler.CALL, CreateTopicsRequest.builder().topics(List.of(topics)).build());
     }
 
     /** Requests one topic and returns its result. */

@@ -46,13 +46,13 @@ class ControllerHistoryTest {
         String name = "t" + random.nextInt(4);
         switch (random.nextInt(9)) {
             case 0, 1 -> cluster.createOne(ControllerFixture.topic(name, 1 + random.nextInt(4), 1 + random.nextInt(3)));
-            case 2 -> cluster.answer(cluster.command(DeleteTopicsHandler.CALL,
+            case 2 -> cluster.respond(cluster.command(DeleteTopicsHandler.CALL,
                     DeleteTopicsRequest.builder().topicNames(List.of(name)).build(), (short) 4));
-            case 3 -> cluster.answer(CreatePartitionsHandler.CALL, CreatePartitionsRequest.builder()
+            case 3 -> cluster.respond(CreatePartitionsHandler.CALL, CreatePartitionsRequest.builder()
                     .topics(List.of(
                     CreatePartitionsTopic.builder().name(name).count(1 + random.nextInt(6)).assignments(null).build()))
                     .build());
-            case 4 -> cluster.answer(AlterConfigsHandler.INCREMENTAL_CALL,
+            case 4 -> cluster.respond(AlterConfigsHandler.INCREMENTAL_CALL,
                     IncrementalAlterConfigsRequest.builder()
                     .resources(List.of(AlterConfigsResource.builder().resourceType(ConfigResource.TOPIC)
                             .resourceName(name).configs(List.of(AlterableConfig.builder().name("min.insync.replicas")
@@ -61,7 +61,7 @@ class ControllerHistoryTest {
             case 5 -> cluster.pass(1 + random.nextInt(6_000));
             case 6 -> {
                 BrokerImage broker = cluster.image().cluster().broker(random.nextInt(BROKERS));
-                cluster.answer(BrokerHeartbeatHandler.CALL,
+                cluster.respond(BrokerHeartbeatHandler.CALL,
                         cluster.beat(broker.id()).wantShutDown(random.nextInt(4) == 0).build());
             }
             case 7 -> {

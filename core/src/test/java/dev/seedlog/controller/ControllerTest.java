@@ -86,7 +86,7 @@ class ControllerTest {
         Recorder<CreateTopicsResponse> waiting = cluster.submit(CreateTopicsHandler.CALL,
                 CreateTopicsRequest.builder().topics(List.of(topic("orders", 1, 1).build())).build());
         cluster.host.end();
-        assertEquals(ErrorCode.NOT_CONTROLLER, waiting.refusal().error());
+        assertEquals(ErrorCode.NOT_CONTROLLER, waiting.rejection().error());
         assertEquals(MetadataImage.EMPTY, cluster.image());
         cluster.log.regain();
         leadAgain();
@@ -103,13 +103,13 @@ class ControllerTest {
         assertEquals(List.of(1000L, 1000L), List.of(second.producerIdStart(), (long) second.producerIdLen()));
         leadAgain();
         assertEquals(2000, allocate(0).producerIdStart());
-        assertEquals(ErrorCode.STALE_BROKER_EPOCH, cluster.refusal(AllocateProducerIdsHandler.CALL,
+        assertEquals(ErrorCode.STALE_BROKER_EPOCH, cluster.rejection(AllocateProducerIdsHandler.CALL,
                 AllocateProducerIdsRequest.builder().brokerId(0).brokerEpoch(0).build()).error());
     }
 
     @Test
     void aControllerRegisters() {
-        cluster.answer(NodeRegistrationHandler.REGISTER_CALL,
+        cluster.respond(NodeRegistrationHandler.REGISTER_CALL,
                 ControllerRegistrationRequest.builder().controllerId(7)
                 .incarnationId(new Uuid(1, 2)).listeners(List.of(ControllerRegistrationRequest.Listener.builder()
                         .name("CONTROLLER").host("h").port(9093).build())).build());
@@ -118,7 +118,7 @@ class ControllerTest {
     }
 
     private AllocateProducerIdsResponse allocate(int broker) {
-        return cluster.answer(AllocateProducerIdsHandler.CALL, AllocateProducerIdsRequest.builder()
+        return cluster.respond(AllocateProducerIdsHandler.CALL, AllocateProducerIdsRequest.builder()
                 .brokerId(broker).brokerEpoch(cluster.image().cluster().broker(broker).epoch()).build());
     }
 

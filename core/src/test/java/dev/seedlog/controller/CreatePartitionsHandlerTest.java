@@ -40,14 +40,14 @@ class CreatePartitionsHandlerTest {
     }
 
     @Test
-    void fewerOrAsManyAreRefused() {
+    void fewerOrAsManyAreRejected() {
         assertEquals(List.of(ErrorCode.INVALID_PARTITIONS), grow(to("orders", 2)));
         assertEquals(List.of(ErrorCode.INVALID_PARTITIONS), grow(to("orders", 1)));
         assertEquals(List.of(ErrorCode.INVALID_PARTITIONS), grow(to("orders", -1)));
     }
 
     @Test
-    void anUnknownTopicIsRefusedAndTheOthersGrow() {
+    void anUnknownTopicIsRejectedAndTheOthersGrow() {
         assertEquals(List.of(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, ErrorCode.NONE),
                 grow(to("nothing", 5), to("orders", 3)));
         assertEquals(3, cluster.image().topics().topic("orders").partitionCount());
@@ -64,7 +64,7 @@ class CreatePartitionsHandlerTest {
     }
 
     @Test
-    void aTopicThatIsThereTwiceIsRefused() {
+    void aTopicThatIsThereTwiceIsRejected() {
         assertEquals(List.of(ErrorCode.INVALID_REQUEST), grow(to("orders", 3), to("orders", 4)));
     }
 
@@ -78,21 +78,21 @@ class CreatePartitionsHandlerTest {
         CreatePartitionsRequest request = CreatePartitionsRequest.builder().topics(List.of(to("orders", 3)))
                 .validateOnly(true).build();
 
-        assertEquals(ErrorCode.NONE, error(cluster.answer(CreatePartitionsHandler.CALL, request).results().get(0)
+        assertEquals(ErrorCode.NONE, error(cluster.respond(CreatePartitionsHandler.CALL, request).results().get(0)
                 .errorCode()));
         assertEquals(2, cluster.image().topics().topic("orders").partitionCount());
     }
 
     @Test
-    void tooManyAreRefusedAsAWhole() {
+    void tooManyAreRejectedAsAWhole() {
         CreatePartitionsRequest request = CreatePartitionsRequest.builder()
                 .topics(List.of(to("orders", Integer.MAX_VALUE))).build();
 
-        assertEquals(ErrorCode.POLICY_VIOLATION, cluster.refusal(CreatePartitionsHandler.CALL, request).error());
+        assertEquals(ErrorCode.POLICY_VIOLATION, cluster.rejection(CreatePartitionsHandler.CALL, request).error());
     }
 
     private List<ErrorCode> grow(CreatePartitionsTopic... topics) {
-        return cluster.answer(CreatePartitionsHandler.CALL,
+        return cluster.respond(CreatePartitionsHandler.CALL,
                         CreatePartitionsRequest.builder().topics(List.of(topics)).build()).results().stream()
                 .map(CreatePartitionsTopicResult::errorCode).map(ControllerFixture::error).toList();
     }

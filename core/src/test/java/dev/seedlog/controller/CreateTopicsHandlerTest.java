@@ -73,16 +73,16 @@ class CreateTopicsHandlerTest {
     }
 
     @Test
-    void badConfigsAreRefused() {
-        refused(ErrorCode.INVALID_CONFIG, topic("a", 1, 1).configs(List.of(config("nonsense", "1"))));
-        refused(ErrorCode.INVALID_CONFIG, topic("a", 1, 1).configs(List.of(config("retention.ms", "soon"))));
-        refused(ErrorCode.INVALID_CONFIG, topic("a", 1, 1).configs(List.of(config("retention.ms", null))));
+    void badConfigsAreRejected() {
+        rejected(ErrorCode.INVALID_CONFIG, topic("a", 1, 1).configs(List.of(config("nonsense", "1"))));
+        rejected(ErrorCode.INVALID_CONFIG, topic("a", 1, 1).configs(List.of(config("retention.ms", "soon"))));
+        rejected(ErrorCode.INVALID_CONFIG, topic("a", 1, 1).configs(List.of(config("retention.ms", null))));
     }
 
     @Test
     void validateOnlyReturnsTheResultAndChangesNothing() {
         long before = cluster.log.endOffset();
-        CreateTopicsResponse response = cluster.answer(CreateTopicsHandler.CALL,
+        CreateTopicsResponse response = cluster.respond(CreateTopicsHandler.CALL,
                 CreateTopicsRequest.builder()
                 .topics(List.of(topic("orders", 2, 1).build(), topic("..", 1, 1).build())).validateOnly(true).build());
 
@@ -94,9 +94,9 @@ class CreateTopicsHandlerTest {
     }
 
     @Test
-    void anIllegalNameIsRefused() {
+    void anIllegalNameIsRejected() {
         for (String name : List.of("", ".", "..", "a b", "a/b", "ä", "a\u0000", "a:b", "x".repeat(250))) {
-            refused(ErrorCode.INVALID_TOPIC_EXCEPTION, topic(name, 1, 1));
+            rejected(ErrorCode.INVALID_TOPIC_EXCEPTION, topic(name, 1, 1));
         }
         created(topic("x".repeat(249), 1, 1));
         created(topic("A-z_0.9", 1, 1));
@@ -106,10 +106,10 @@ class CreateTopicsHandlerTest {
     @Test
     void namesWithEqualMetricNamesCollide() {
         created(topic("a.b_c", 1, 1));
-        CreatableTopicResult refused = cluster.createOne(topic("a_b.c", 1, 1));
+        CreatableTopicResult rejected = cluster.createOne(topic("a_b.c", 1, 1));
 
-        assertEquals(ErrorCode.INVALID_TOPIC_EXCEPTION, error(refused.errorCode()));
-        assertTrue(refused.errorMessage().contains("collides with existing topic: a.b_c"), refused.errorMessage());
+        assertEquals(ErrorCode.INVALID_TOPIC_EXCEPTION, error(rejected.errorCode()));
+        assertTrue(rejected.errorMessage().contains("collides with existing topic: a.b_c"), rejected.errorMessage());
         created(topic("a-b-c", 1, 1));
     }
 
@@ -117,16 +117,16 @@ class CreateTopicsHandlerTest {
     void anExistingTopicIsNotCreatedAgain() {
         created(topic("a_b", 1, 1));
 
-        refused(ErrorCode.TOPIC_ALREADY_EXISTS, topic("a_b", 1, 1));
+        rejected(ErrorCode.TOPIC_ALREADY_EXISTS, topic("a_b", 1, 1));
     }
 
     @Test
     void rejectsTheNameOfTheMetadataLog() {
-        refused(ErrorCode.INVALID_REQUEST, topic("__cluster_metadata", 1, 1));
+        rejected(ErrorCode.INVALID_REQUEST, topic("__cluster_metadata", 1, 1));
     }
 
     @Test
-    void aNameThatIsThereTwiceIsRefusedOnceAndTheOthersAreCreated() {
+    void aNameThatIsThereTwiceIsRejectedOnceAndTheOthersAreCreated() {
         CreateTopicsResponse response = cluster.create(topic("twice", 1, 1).build(), topic("once", 1, 1).build(),
                 topic("twice", 2, 1).build());
 
@@ -137,13 +137,13 @@ class CreateTopicsHandlerTest {
     }
 
     @Test
-    void impossibleCountsAreRefused() {
-        refused(ErrorCode.INVALID_PARTITIONS, topic("a", 0, 1));
-        refused(ErrorCode.INVALID_PARTITIONS, topic("a", -2, 1));
-        refused(ErrorCode.INVALID_REPLICATION_FACTOR, topic("a", 1, 0));
-        refused(ErrorCode.INVALID_REPLICATION_FACTOR, topic("a", 1, -2));
-        refused(ErrorCode.INVALID_REPLICATION_FACTOR, topic("a", 1, 4));
-        refused(ErrorCode.INVALID_REPLICATION_FACTOR, topic("a", 1, Short.MAX_VALUE));
+    void impossibleCountsAreRejected() {
+        rejected(ErrorCode.INVALID_PARTITIONS, topic("a", 0, 1));
+        rejected(ErrorCode.INVALID_PARTITIONS, topic("a", -2, 1));
+        rejected(ErrorCode.INVALID_REPLICATION_FACTOR, topic("a", 1, 0));
+        rejected(ErrorCode.INVALID_REPLICATION_FACTOR, topic("a", 1, -2));
+        rejected(ErrorCode.INVALID_REPLICATION_FACTOR, topic("a", 1, 4));
+        rejected(ErrorCode.INVALID_REPLICATION_FACTOR, topic("a", 1, Short.MAX_VALUE));
     }
 
     @Test
@@ -156,14 +156,14 @@ class CreateTopicsHandlerTest {
     }
 
     @Test
-    void moreThanOneOperationMayWriteIsRefusedAsAWhole() {
+    void moreThanOneOperationMayWriteIsRejectedAsAWhole() {
         long before = cluster.log.endOffset();
         for (int partitions : new int[] {10_000, Integer.MAX_VALUE}) {
             Recorder<CreateTopicsResponse> reply = cluster.submit(CreateTopicsHandler.CALL,
                     CreateTopicsRequest.builder().topics(List.of(topic("small", 1, 1).build(),
                             topic("large", partitions, 1).build())).build());
             cluster.commit();
-            assertEquals(ErrorCode.POLICY_VIOLATION, reply.refusal().error());
+            assertEquals(ErrorCode.POLICY_VIOLATION, reply.rejection().error());
         }
         assertEquals(before, cluster.log.endOffset());
         created(topic("large", 9_999, 1));
@@ -185,22 +185,22 @@ class CreateTopicsHandlerTest {
         assertEquals(IntList.of(1), cluster.partition("orders", 0).isr());
         assertEquals(1, cluster.partition("orders", 0).leader());
 
-        refused(ErrorCode.INVALID_REPLICA_ASSIGNMENT, assigned("fenced", on(3)));
+        rejected(ErrorCode.INVALID_REPLICA_ASSIGNMENT, assigned("fenced", on(3)));
     }
 
     @Test
     void rejectsInvalidAssignments() {
-        refused(ErrorCode.INVALID_REPLICA_ASSIGNMENT, assigned("a", on()));
-        refused(ErrorCode.INVALID_REPLICA_ASSIGNMENT, assigned("a", on(1, 1)));
-        refused(ErrorCode.INVALID_REPLICA_ASSIGNMENT, assigned("a", on(9)));
-        refused(ErrorCode.INVALID_REPLICA_ASSIGNMENT, assigned("a", on(0), on(0, 1)));
-        refused(ErrorCode.INVALID_REPLICA_ASSIGNMENT, topic("a", -1, -1).assignments(List.of(
+        rejected(ErrorCode.INVALID_REPLICA_ASSIGNMENT, assigned("a", on()));
+        rejected(ErrorCode.INVALID_REPLICA_ASSIGNMENT, assigned("a", on(1, 1)));
+        rejected(ErrorCode.INVALID_REPLICA_ASSIGNMENT, assigned("a", on(9)));
+        rejected(ErrorCode.INVALID_REPLICA_ASSIGNMENT, assigned("a", on(0), on(0, 1)));
+        rejected(ErrorCode.INVALID_REPLICA_ASSIGNMENT, topic("a", -1, -1).assignments(List.of(
                 assignment(0, 0), assignment(0, 1))));
-        refused(ErrorCode.INVALID_REPLICA_ASSIGNMENT, topic("a", -1, -1).assignments(List.of(
+        rejected(ErrorCode.INVALID_REPLICA_ASSIGNMENT, topic("a", -1, -1).assignments(List.of(
                 assignment(0, 0), assignment(2, 1))));
-        refused(ErrorCode.INVALID_REPLICA_ASSIGNMENT, topic("a", -1, -1).assignments(List.of(assignment(-1, 0))));
-        refused(ErrorCode.INVALID_REQUEST, assigned("a", on(0)).numPartitions(1));
-        refused(ErrorCode.INVALID_REQUEST, assigned("a", on(0)).replicationFactor((short) 1));
+        rejected(ErrorCode.INVALID_REPLICA_ASSIGNMENT, topic("a", -1, -1).assignments(List.of(assignment(-1, 0))));
+        rejected(ErrorCode.INVALID_REQUEST, assigned("a", on(0)).numPartitions(1));
+        rejected(ErrorCode.INVALID_REQUEST, assigned("a", on(0)).replicationFactor((short) 1));
     }
 
     @Test
@@ -211,15 +211,15 @@ class CreateTopicsHandlerTest {
         assertFalse(first.isDone() || second.isDone());
         cluster.commit();
 
-        assertEquals(ErrorCode.NONE, error(first.answer().topics().get(0).errorCode()));
-        assertEquals(ErrorCode.TOPIC_ALREADY_EXISTS, error(second.answer().topics().get(0).errorCode()));
+        assertEquals(ErrorCode.NONE, error(first.response().topics().get(0).errorCode()));
+        assertEquals(ErrorCode.TOPIC_ALREADY_EXISTS, error(second.response().topics().get(0).errorCode()));
     }
 
     private void created(CreatableTopic.Builder topic) {
         assertEquals(ErrorCode.NONE, error(cluster.createOne(topic).errorCode()));
     }
 
-    private void refused(ErrorCode expected, CreatableTopic.Builder topic) {
+    private void rejected(ErrorCode expected, CreatableTopic.Builder topic) {
         long before = cluster.log.endOffset();
         CreatableTopicResult result = cluster.createOne(topic);
         assertEquals(expected, error(result.errorCode()), result.errorMessage());

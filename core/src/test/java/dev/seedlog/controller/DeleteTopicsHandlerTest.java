@@ -31,7 +31,7 @@ class DeleteTopicsHandlerTest {
 
     @Test
     void aTopicIsDeletedByName() {
-        List<DeletableTopicResult> results = cluster.answer(cluster.command(DeleteTopicsHandler.CALL,
+        List<DeletableTopicResult> results = cluster.respond(cluster.command(DeleteTopicsHandler.CALL,
                 DeleteTopicsRequest.builder().topicNames(List.of("orders", "nothing")).build(), (short) 5)).responses();
 
         assertEquals(List.of("orders NONE", "nothing UNKNOWN_TOPIC_OR_PARTITION"), shown(results));
@@ -73,13 +73,13 @@ class DeleteTopicsHandlerTest {
         DeleteTopicsRequest request = DeleteTopicsRequest.builder().build();
 
         assertEquals(ErrorCode.TOPIC_DELETION_DISABLED,
-                strict.refusal(strict.command(DeleteTopicsHandler.CALL, request, (short) 3)).error());
+                strict.rejection(strict.command(DeleteTopicsHandler.CALL, request, (short) 3)).error());
         assertEquals(ErrorCode.INVALID_REQUEST,
-                strict.refusal(strict.command(DeleteTopicsHandler.CALL, request, (short) 2)).error());
+                strict.rejection(strict.command(DeleteTopicsHandler.CALL, request, (short) 2)).error());
     }
 
     private List<String> delete(DeleteTopicState... topics) {
-        return shown(cluster.answer(cluster.command(DeleteTopicsHandler.CALL,
+        return shown(cluster.respond(cluster.command(DeleteTopicsHandler.CALL,
                 DeleteTopicsRequest.builder().topics(List.of(topics)).build(), (short) 6)).responses());
     }
 

@@ -21,7 +21,7 @@ class EarlyFencingTest {
     }
 
     private boolean fence(int broker, long goneSinceNanos) {
-        return cluster.answer(cluster.controller.fenceEarly(broker,
+        return cluster.respond(cluster.controller.fenceEarly(broker,
                 cluster.image().cluster().broker(broker).epoch(), goneSinceNanos));
     }
 
@@ -61,8 +61,8 @@ class EarlyFencingTest {
         cluster.pass(1);
         cluster.start(0);
 
-        assertFalse(cluster.answer(cluster.controller.fenceEarly(0, before, cluster.clock.nanoTime())));
-        assertFalse(cluster.answer(cluster.controller.fenceEarly(9, before, cluster.clock.nanoTime())));
+        assertFalse(cluster.respond(cluster.controller.fenceEarly(0, before, cluster.clock.nanoTime())));
+        assertFalse(cluster.respond(cluster.controller.fenceEarly(9, before, cluster.clock.nanoTime())));
     }
 
     @Test

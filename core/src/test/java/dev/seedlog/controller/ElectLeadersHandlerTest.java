@@ -46,7 +46,7 @@ class ElectLeadersHandlerTest {
         ordersLedByOne();
         ElectLeadersRequest all = ElectLeadersRequest.builder().electionType(PREFERRED).topicPartitions(null).build();
 
-        assertEquals(List.of("0 NONE"), shown(cluster.answer(ElectLeadersHandler.CALL, all)
+        assertEquals(List.of("0 NONE"), shown(cluster.respond(ElectLeadersHandler.CALL, all)
                 .replicaElectionResults()));
     }
 
@@ -64,8 +64,8 @@ class ElectLeadersHandlerTest {
     }
 
     @Test
-    void anUnknownKindOfElectionIsRefused() {
-        assertEquals(ErrorCode.INVALID_REQUEST, cluster.refusal(ElectLeadersHandler.CALL,
+    void anUnknownKindOfElectionIsRejected() {
+        assertEquals(ErrorCode.INVALID_REQUEST, cluster.rejection(ElectLeadersHandler.CALL,
                 ElectLeadersRequest.builder().electionType((byte) 2).build()).error());
     }
 
@@ -90,7 +90,7 @@ class ElectLeadersHandlerTest {
                     .partitionIndex(partition).newIsr(IntList.of(1, 0))
                     .leaderEpoch(cluster.partition("orders", partition).leaderEpoch())
                     .partitionEpoch(cluster.partition("orders", partition).partitionEpoch()).build();
-            cluster.answer(AlterPartitionHandler.CALL, AlterPartitionRequest.builder().brokerId(1)
+            cluster.respond(AlterPartitionHandler.CALL, AlterPartitionRequest.builder().brokerId(1)
                     .brokerEpoch(cluster.image().cluster().broker(1).epoch())
                     .topics(List.of(AlterPartitionRequest.TopicData.builder()
                             .topicId(cluster.image().topics().topic("orders").id()).partitions(List.of(joined))
@@ -103,7 +103,7 @@ class ElectLeadersHandlerTest {
     private List<String> elect(byte type, String topic, int... partitions) {
         ElectLeadersRequest request = ElectLeadersRequest.builder().electionType(type).topicPartitions(List.of(
                 TopicPartitions.builder().topic(topic).partitions(IntList.of(partitions)).build())).build();
-        return shown(cluster.answer(ElectLeadersHandler.CALL, request).replicaElectionResults());
+        return shown(cluster.respond(ElectLeadersHandler.CALL, request).replicaElectionResults());
     }
 
     private static List<String> shown(List<ReplicaElectionResult> results) {

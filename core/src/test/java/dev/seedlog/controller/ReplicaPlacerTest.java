@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.env.SeededRandom;
-import dev.seedlog.machine.RefusedException;
+import dev.seedlog.machine.RejectedException;
 import dev.seedlog.metadata.BrokerImage;
 import dev.seedlog.metadata.ClusterImage;
 import dev.seedlog.wire.ErrorCode;
@@ -74,13 +74,13 @@ class ReplicaPlacerTest {
     }
 
     @Test
-    void tooFewBrokersAreRefused() {
-        assertEquals(ErrorCode.INVALID_REPLICATION_FACTOR, refused(1));
+    void tooFewBrokersAreRejected() {
+        assertEquals(ErrorCode.INVALID_REPLICATION_FACTOR, rejected(1));
         add(0, null, true);
-        assertEquals(ErrorCode.INVALID_REPLICATION_FACTOR, refused(1));
+        assertEquals(ErrorCode.INVALID_REPLICATION_FACTOR, rejected(1));
         add(1, null, false);
-        assertEquals(ErrorCode.INVALID_REPLICATION_FACTOR, refused(3));
-        assertEquals(ErrorCode.INVALID_REPLICATION_FACTOR, refused(0));
+        assertEquals(ErrorCode.INVALID_REPLICATION_FACTOR, rejected(3));
+        assertEquals(ErrorCode.INVALID_REPLICATION_FACTOR, rejected(0));
         assertEquals(2, place(1, 2).get(0).size());
     }
 
@@ -107,8 +107,8 @@ class ReplicaPlacerTest {
         assertEquals(place(50, 3), place(50, 3));
     }
 
-    private ErrorCode refused(int factor) {
-        return assertThrows(RefusedException.class, () -> place(1, factor)).refusal().error();
+    private ErrorCode rejected(int factor) {
+        return assertThrows(RejectedException.class, () -> place(1, factor)).rejection().error();
     }
 
     private List<IntList> place(int partitions, int factor) {

@@ -1,6 +1,6 @@
 package dev.seedlog.controller;
 
-import dev.seedlog.machine.RefusedException;
+import dev.seedlog.machine.RejectedException;
 import dev.seedlog.metadata.ConfigResource;
 import dev.seedlog.metadata.ConfigsImage;
 import dev.seedlog.wire.ErrorCode;
@@ -22,10 +22,10 @@ final class TestSchema implements ConfigSchema {
                          TreePMap<String, String> before) {
         for (Map.Entry<String, String> config : after.entrySet()) {
             if (!DEFAULTS.containsKey(config.getKey())) {
-                throw new RefusedException(ErrorCode.INVALID_CONFIG, "Unknown key " + config.getKey());
+                throw new RejectedException(ErrorCode.INVALID_CONFIG, "Unknown key " + config.getKey());
             }
             if (config.getKey().equals("retention.ms") && !config.getValue().matches("-?[0-9]+")) {
-                throw new RefusedException(ErrorCode.INVALID_CONFIG, "Not a number: " + config.getValue());
+                throw new RejectedException(ErrorCode.INVALID_CONFIG, "Not a number: " + config.getValue());
             }
         }
     }

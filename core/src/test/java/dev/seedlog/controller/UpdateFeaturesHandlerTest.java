@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.base.Uuid;
-import dev.seedlog.machine.Refusal;
+import dev.seedlog.machine.Rejection;
 import dev.seedlog.metadata.ConfigResource;
 import dev.seedlog.metadata.MetadataVersion;
 import dev.seedlog.metadata.SupportedFeatures;
@@ -40,13 +40,13 @@ class UpdateFeaturesHandlerTest {
     }
 
     private UpdateFeaturesResponse set(FeatureUpdateKey... updates) {
-        return cluster.answer(cluster.command(UpdateFeaturesHandler.CALL, request(updates), VERSION));
+        return cluster.respond(cluster.command(UpdateFeaturesHandler.CALL, request(updates), VERSION));
     }
 
-    private String refused(FeatureUpdateKey... updates) {
-        Refusal refusal = cluster.refusal(cluster.command(UpdateFeaturesHandler.CALL, request(updates), VERSION));
-        assertEquals(ErrorCode.INVALID_UPDATE_VERSION, refusal.error());
-        return refusal.message();
+    private String rejected(FeatureUpdateKey... updates) {
+        Rejection rejection = cluster.rejection(cluster.command(UpdateFeaturesHandler.CALL, request(updates), VERSION));
+        assertEquals(ErrorCode.INVALID_UPDATE_VERSION, rejection.error());
+        return rejection.message();
     }
 
     private int level(String feature) {
@@ -62,14 +62,14 @@ class UpdateFeaturesHandlerTest {
                 update(SupportedFeatures.SHARE, 1, UPGRADE), update(SupportedFeatures.STREAMS, 1, UPGRADE));
         assertEquals(List.of(latest, 1, 0), List.of(level(MetadataVersion.FEATURE), level(ELR),
                 level(SupportedFeatures.GROUP)));
-        refused(update(SupportedFeatures.GROUP, 1, UPGRADE));
+        rejected(update(SupportedFeatures.GROUP, 1, UPGRADE));
     }
 
     @Test
     void aFeatureIsTurnedOnAndOff() {
-        UpdateFeaturesResponse answer = set(update(ELR, 1, UPGRADE));
-        assertEquals(0, answer.errorCode());
-        assertEquals(List.of(), answer.results(), "version 2 has one error for all");
+        UpdateFeaturesResponse response = set(update(ELR, 1, UPGRADE));
+        assertEquals(0, response.errorCode());
+        assertEquals(List.of(), response.results(), "version 2 has one error for all");
         assertEquals(1, level(ELR));
         set(update(ELR, 0, SAFE));
         assertEquals(0, level(ELR));
@@ -77,13 +77,13 @@ class UpdateFeaturesHandlerTest {
 
     @Test
     void version0And1HaveAResultForEachFeature() {
-        UpdateFeaturesResponse answer = cluster.answer(cluster.command(UpdateFeaturesHandler.CALL,
+        UpdateFeaturesResponse response = cluster.respond(cluster.command(UpdateFeaturesHandler.CALL,
                 request(update(ELR, 1, UPGRADE)), (short) 1));
-        assertEquals(1, answer.results().size());
-        assertEquals(ELR, answer.results().get(0).feature());
+        assertEquals(1, response.results().size());
+        assertEquals(ELR, response.results().get(0).feature());
         FeatureUpdateKey down = FeatureUpdateKey.builder().feature(ELR).maxVersionLevel((short) 0).allowDowngrade(true)
                 .build();
-        cluster.answer(cluster.command(UpdateFeaturesHandler.CALL, request(down), (short) 0));
+        cluster.respond(cluster.command(UpdateFeaturesHandler.CALL, request(down), (short) 0));
         assertEquals(0, level(ELR));
     }
 
@@ -92,7 +92,7 @@ class UpdateFeaturesHandlerTest {
         AlterConfigsResource ofBroker = AlterConfigsResource.builder().resourceType(ConfigResource.BROKER)
                 .resourceName("1").configs(List.of(AlterableConfig.builder().name("min.insync.replicas")
                         .configOperation((byte) 0).value("2").build())).build();
-        cluster.answer(AlterConfigsHandler.INCREMENTAL_CALL,
+        cluster.respond(AlterConfigsHandler.INCREMENTAL_CALL,
                 IncrementalAlterConfigsRequest.builder().resources(List.of(ofBroker)).build());
         assertEquals("2", cluster.image().configs().value(ConfigResource.broker(1), "min.insync.replicas"));
         set(update(ELR, 1, UPGRADE));
@@ -104,46 +104,46 @@ class UpdateFeaturesHandlerTest {
     @Test
     void theDirectionMustMatchTheRequest() {
         set(update(ELR, 1, UPGRADE));
-        refused(update(ELR, 0, UPGRADE));
+        rejected(update(ELR, 0, UPGRADE));
         set(update(ELR, 0, UNSAFE));
-        refused(update(ELR, 1, SAFE));
-        refused(update(ELR, 1, (byte) 4));
-        refused(update(ELR, 1, (byte) 0));
+        rejected(update(ELR, 1, SAFE));
+        rejected(update(ELR, 1, (byte) 4));
+        rejected(update(ELR, 1, (byte) 0));
     }
 
     @Test
     void allChangeOrNone() {
-        assertTrue(refused(update(ELR, 1, UPGRADE), update("group.version", 1, UPGRADE)).contains("group.version"));
+        assertTrue(rejected(update(ELR, 1, UPGRADE), update("group.version", 1, UPGRADE)).contains("group.version"));
         assertEquals(0, level(ELR));
     }
 
     @Test
-    void aLevelThatSomeNodeDoesNotHaveIsRefused() {
-        assertTrue(refused(update(ELR, 2, UPGRADE)).contains("this controller"));
-        refused(update(ELR, -1, SAFE));
-        cluster.answer(BrokerRegistrationHandler.CALL, cluster.registration(5, 1).features(List.of(
+    void aLevelThatSomeNodeDoesNotHaveIsRejected() {
+        assertTrue(rejected(update(ELR, 2, UPGRADE)).contains("this controller"));
+        rejected(update(ELR, -1, SAFE));
+        cluster.respond(BrokerRegistrationHandler.CALL, cluster.registration(5, 1).features(List.of(
                 BrokerRegistrationRequest.Feature.builder().name(MetadataVersion.FEATURE)
                         .minSupportedVersion((short) 7).maxSupportedVersion((short) 30).build())).build());
-        assertTrue(refused(update(ELR, 1, UPGRADE)).contains("broker 5"));
+        assertTrue(rejected(update(ELR, 1, UPGRADE)).contains("broker 5"));
     }
 
     @Test
     void checksTheFeaturesOfControllersToo() {
-        cluster.answer(NodeRegistrationHandler.REGISTER_CALL,
+        cluster.respond(NodeRegistrationHandler.REGISTER_CALL,
                 ControllerRegistrationRequest.builder().controllerId(7)
                 .incarnationId(new Uuid(7, 7)).build());
-        assertTrue(refused(update(ELR, 1, UPGRADE)).contains("controller 7"));
+        assertTrue(rejected(update(ELR, 1, UPGRADE)).contains("controller 7"));
     }
 
     @Test
     void theQuorumsOwnVersionIsNotChangedHere() {
-        refused(update(SupportedFeatures.KRAFT, 1, UPGRADE));
+        rejected(update(SupportedFeatures.KRAFT, 1, UPGRADE));
     }
 
     @Test
     void validateOnlyChangesNoFeature() {
         long before = cluster.log.endOffset();
-        cluster.answer(cluster.command(UpdateFeaturesHandler.CALL, request(update(ELR, 1, UPGRADE)).toBuilder()
+        cluster.respond(cluster.command(UpdateFeaturesHandler.CALL, request(update(ELR, 1, UPGRADE)).toBuilder()
                 .validateOnly(true).build(), VERSION));
         assertEquals(before, cluster.log.endOffset());
         assertEquals(0, level(ELR));
@@ -152,17 +152,17 @@ class UpdateFeaturesHandlerTest {
     @Test
     void rejectsMetadataDowngradesAcrossRecordChanges() {
         ControllerFixture old = new ControllerFixture(MetadataVersion.V4_0_IV0);
-        assertEquals(ErrorCode.INVALID_UPDATE_VERSION, old.refusal(old.command(UpdateFeaturesHandler.CALL,
+        assertEquals(ErrorCode.INVALID_UPDATE_VERSION, old.rejection(old.command(UpdateFeaturesHandler.CALL,
                 request(update(ELR, 1, UPGRADE)), VERSION)).error());
-        old.answer(old.command(UpdateFeaturesHandler.CALL, request(update(MetadataVersion.FEATURE,
+        old.respond(old.command(UpdateFeaturesHandler.CALL, request(update(MetadataVersion.FEATURE,
                 MetadataVersion.V4_2_IV1.level(), UPGRADE), update(ELR, 1, UPGRADE)), VERSION));
         assertEquals(MetadataVersion.V4_2_IV1, old.image().metadataVersion());
-        old.answer(old.command(UpdateFeaturesHandler.CALL, request(update(MetadataVersion.FEATURE,
+        old.respond(old.command(UpdateFeaturesHandler.CALL, request(update(MetadataVersion.FEATURE,
                 MetadataVersion.V4_0_IV1.level(), SAFE)), VERSION));
         assertEquals(MetadataVersion.V4_0_IV1, old.image().metadataVersion());
 
         for (byte type : new byte[]{UPGRADE, SAFE, UNSAFE}) {
-            assertEquals(ErrorCode.INVALID_UPDATE_VERSION, old.refusal(old.command(UpdateFeaturesHandler.CALL,
+            assertEquals(ErrorCode.INVALID_UPDATE_VERSION, old.rejection(old.command(UpdateFeaturesHandler.CALL,
                     request(update(MetadataVersion.FEATURE, MetadataVersion.V4_0_IV0.level(), type)),
                     VERSION)).error());
         }

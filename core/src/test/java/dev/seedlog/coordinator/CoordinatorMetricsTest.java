@@ -18,7 +18,7 @@ class CoordinatorMetricsTest {
         return ObservedProgram.numbers(report).get("kafka.server:type=" + TYPE + name);
     }
 
-    private void assertStages(int loading, int active, int failed) {
+    private void assertStates(int loading, int active, int failed) {
         assertEquals(loading, metric(",state=loading.num-partitions"));
         assertEquals(active, metric(",state=active.num-partitions"));
         assertEquals(failed, metric(",state=failed.num-partitions"));
@@ -26,17 +26,17 @@ class CoordinatorMetricsTest {
 
     @Test
     void coordinatorsAreCountedByTheirStage() {
-        assertStages(0, 0, 0);
+        assertStates(0, 0, 0);
         partition.lead();
-        assertStages(1, 0, 0);
+        assertStates(1, 0, 0);
         partition.turns();
-        assertStages(0, 1, 0);
+        assertStates(0, 1, 0);
         partition.commit("orders", 42);
         partition.endTurn();
         partition.flipBit().lead().turns();
-        assertStages(0, 0, 1);
+        assertStates(0, 0, 1);
         partition.resign();
-        assertStages(0, 0, 0);
+        assertStates(0, 0, 0);
     }
 
     @Test

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.seedlog.base.BufferSlice;
 import dev.seedlog.base.Uuid;
 import dev.seedlog.machine.Recorder;
-import dev.seedlog.machine.RefusedException;
+import dev.seedlog.machine.RejectedException;
 import dev.seedlog.record.BatchBuilder;
 import dev.seedlog.record.Compression;
 import dev.seedlog.record.CompressionLevels;
@@ -31,11 +31,11 @@ class CoordinatorRuntimeTest {
     @Test
     void aGroupWhosePartitionIsNotLedIsNotHere() {
         assertEquals(CoordinatorRuntime.NO_PARTITION, partition.coordinators().partitionFor(LedPartition.GROUP));
-        assertEquals(ErrorCode.NOT_COORDINATOR, partition.fetching("orders").refusal().error());
+        assertEquals(ErrorCode.NOT_COORDINATOR, partition.fetching("orders").rejection().error());
         partition.lead();
         assertEquals(0, partition.coordinators().partitionFor("polygenelubricants"), "a hash of Integer.MIN_VALUE");
         partition.deleteTopic();
-        assertEquals(ErrorCode.NOT_COORDINATOR, partition.fetching("orders").refusal().error());
+        assertEquals(ErrorCode.NOT_COORDINATOR, partition.fetching("orders").rejection().error());
     }
 
     /**
@@ -54,7 +54,7 @@ class CoordinatorRuntimeTest {
         Recorder<OffsetCommitResponse> commit = partition.commit("orders", 42);
         assertFalse(commit.isDone());
         partition.endTurn();
-        assertEquals(0, commit.answer().topics().get(0).partitions().get(0).errorCode());
+        assertEquals(0, commit.response().topics().get(0).partitions().get(0).errorCode());
         assertEquals(42, partition.committed("orders"));
     }
 
@@ -66,13 +66,13 @@ class CoordinatorRuntimeTest {
         partition.endTurn();
         assertFalse(pending.isDone(), "the follower has not fetched the record");
         partition.resign();
-        assertEquals(ErrorCode.NOT_COORDINATOR, pending.refusal().error());
+        assertEquals(ErrorCode.NOT_COORDINATOR, pending.rejection().error());
 
         partition.withFollower(false).lead().turns();
         partition.commit("orders", 43);
         partition.endTurn();
         assertEquals(43, partition.committed("orders"));
-        assertTrue(pending.isRefused(), "the request has only one response");
+        assertTrue(pending.isRejected(), "the request has only one response");
     }
 
     @Test
@@ -80,12 +80,12 @@ class CoordinatorRuntimeTest {
         partition.lead().turns();
         Recorder<Void> fenced = new Recorder<>();
         partition.coordinators().submit(LedPartition.GROUP, machine -> at -> {
-            throw new RefusedException(ErrorCode.PRODUCER_FENCED, null);
+            throw new RejectedException(ErrorCode.PRODUCER_FENCED, null);
         }, fenced);
         partition.turns();
         assertFalse(fenced.isDone(), "the controller has not confirmed the leadership");
         partition.resign();
-        assertEquals(ErrorCode.NOT_COORDINATOR, fenced.refusal().error());
+        assertEquals(ErrorCode.NOT_COORDINATOR, fenced.rejection().error());
     }
 
     @Test
@@ -106,8 +106,8 @@ class CoordinatorRuntimeTest {
         partition.endTurn();
         Recorder<OffsetCommitResponse> waiting = partition.commit("orders", 43);
         partition.lead();
-        assertEquals(1, waiting.answer().topics().size(), "queued records are written before the epoch ends");
-        assertEquals(ErrorCode.COORDINATOR_LOAD_IN_PROGRESS, partition.commit("orders", 44).refusal().error());
+        assertEquals(1, waiting.response().topics().size(), "queued records are written before the epoch ends");
+        assertEquals(ErrorCode.COORDINATOR_LOAD_IN_PROGRESS, partition.commit("orders", 44).rejection().error());
         partition.turns();
         assertEquals(43, partition.committed("orders"));
     }
@@ -121,7 +121,7 @@ class CoordinatorRuntimeTest {
         partition.append(commitBatch(200, "", Compression.GZIP));
         partition.lead();
         partition.turn();
-        assertEquals(ErrorCode.COORDINATOR_LOAD_IN_PROGRESS, partition.fetching("orders").refusal().error());
+        assertEquals(ErrorCode.COORDINATOR_LOAD_IN_PROGRESS, partition.fetching("orders").rejection().error());
         partition.turns();
         assertEquals(200, partition.committed("orders"));
     }
@@ -143,7 +143,7 @@ class CoordinatorRuntimeTest {
         }
         loaded.lead();
         int turns = 0;
-        while (loaded.fetching("orders").isRefused()) {
+        while (loaded.fetching("orders").isRejected()) {
             loaded.turn();
             turns++;
         }
@@ -154,7 +154,7 @@ class CoordinatorRuntimeTest {
     @Test
     void withTooFewReplicasInSyncNothingIsCommitted() {
         partition.withoutItsOtherReplica().lead().turns();
-        assertEquals(ErrorCode.COORDINATOR_NOT_AVAILABLE, partition.commit("orders", 42).refusal().error());
+        assertEquals(ErrorCode.COORDINATOR_NOT_AVAILABLE, partition.commit("orders", 42).rejection().error());
         assertEquals(-1, partition.committed("orders"));
     }
 
@@ -167,7 +167,7 @@ class CoordinatorRuntimeTest {
         batch.append(1, key(), BufferSlice.of(new byte[] {0, 3, 1}));
         partition.append(batch.build());
         partition.lead().turns();
-        assertEquals(ErrorCode.NOT_COORDINATOR, partition.commit("orders", 43).refusal().error());
+        assertEquals(ErrorCode.NOT_COORDINATOR, partition.commit("orders", 43).rejection().error());
     }
 
     @Test
@@ -177,10 +177,10 @@ class CoordinatorRuntimeTest {
         partition.commit("refunds", 7);
         partition.endTurn();
         partition.flipBit().lead().turns();
-        assertEquals(ErrorCode.NOT_COORDINATOR, partition.fetching("refunds").refusal().error());
+        assertEquals(ErrorCode.NOT_COORDINATOR, partition.fetching("refunds").rejection().error());
         partition.delete(LedPartition.ORDERS);
         partition.passSeconds(11).turns();
-        assertEquals(ErrorCode.NOT_COORDINATOR, partition.fetching("refunds").refusal().error());
+        assertEquals(ErrorCode.NOT_COORDINATOR, partition.fetching("refunds").rejection().error());
         partition.flipBit().passSeconds(11).turns();
         assertEquals(7, partition.committed("refunds"));
         assertEquals(-1, partition.committed("orders"), "the offset of the deleted topic is removed");
@@ -241,8 +241,8 @@ class CoordinatorRuntimeTest {
         partition.lead().turns();
         partition.commit("orders", 42);
         partition.endTurn();
-        partition.refuse(true).delete(LedPartition.ORDERS).turns();
-        assertEquals(42, partition.refuse(false).committed("orders"));
+        partition.reject(true).delete(LedPartition.ORDERS).turns();
+        assertEquals(42, partition.reject(false).committed("orders"));
         retry();
         assertEquals(-1, partition.committed("orders"));
     }
@@ -276,8 +276,8 @@ class CoordinatorRuntimeTest {
         partition.lead().turns();
         partition.commit("orders", 42);
         partition.endTurn();
-        partition.refuse(true).delete(LedPartition.ORDERS).create("orders", AGAIN).turns();
-        assertEquals(-1, partition.refuse(false).committed("orders"));
+        partition.reject(true).delete(LedPartition.ORDERS).create("orders", AGAIN).turns();
+        assertEquals(-1, partition.reject(false).committed("orders"));
         partition.commit("orders", 3);
         partition.endTurn();
         retry();

@@ -64,7 +64,7 @@ final class LedPartition {
     private IntList assigned = IntList.of(BROKER);
     private IntList inSync = IntList.of(BROKER);
     private int leaderEpoch;
-    private boolean refusing;
+    private boolean rejecting;
 
     LedPartition() {
         this(CoordinatorLogSettings.DEFAULT);
@@ -76,7 +76,7 @@ final class LedPartition {
         GroupConfig config = new GroupConfig(6_000, 60_000, 0, 100, 4_096, 600_000, 60_000);
         coordinators = new CoordinatorRuntime<>(TOPIC, () -> image, () -> new GroupMachine(config, new SeededRandom(3),
                 new GroupCoordinatorMetrics(clock::nanoTime), TestBudgets.unlimited(clock)),
-                new GroupRecordCodec(), new CoordinatorTools(clock, timers, id -> refusing,
+                new GroupRecordCodec(), new CoordinatorTools(clock, timers, id -> rejecting,
                         UnexpectedFailures.forbidden(), codecs, logs));
         replicas.listen(coordinators);
     }
@@ -96,8 +96,8 @@ final class LedPartition {
     }
 
     /** Rejects all commands, as with a full queue, or accepts them again. */
-    LedPartition refuse(boolean all) {
-        refusing = all;
+    LedPartition reject(boolean all) {
+        rejecting = all;
         return this;
     }
 
@@ -218,7 +218,7 @@ final class LedPartition {
 
     /** Whether no open transaction has an offset of the topic. */
     boolean isStable(String topic) {
-        return fetching(topic, true).answer().topics().get(0).partitions().get(0).errorCode()
+        return fetching(topic, true).response().topics().get(0).partitions().get(0).errorCode()
                 != ErrorCode.UNSTABLE_OFFSET_COMMIT.code();
     }
 
@@ -242,6 +242,6 @@ final class LedPartition {
     }
 
     long committed(String topic) {
-        return fetching(topic).answer().topics().get(0).partitions().get(0).committedOffset();
+        return fetching(topic).response().topics().get(0).partitions().get(0).committedOffset();
     }
 }

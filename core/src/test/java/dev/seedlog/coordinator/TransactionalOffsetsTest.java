@@ -46,7 +46,7 @@ class TransactionalOffsetsTest {
         Recorder<ErrorCode> end = partition.end(PRODUCER, true);
         assertFalse(end.isDone(), "the marker is not committed yet");
         partition.endTurn();
-        assertEquals(ErrorCode.NONE, end.answer());
+        assertEquals(ErrorCode.NONE, end.response());
         assertEquals(6, partition.committed("orders"));
     }
 
@@ -57,7 +57,7 @@ class TransactionalOffsetsTest {
         partition.end(OTHER, false);
         partition.endTurn();
         partition.lead();
-        assertEquals(ErrorCode.COORDINATOR_LOAD_IN_PROGRESS, partition.end(PRODUCER, true).refusal().error());
+        assertEquals(ErrorCode.COORDINATOR_LOAD_IN_PROGRESS, partition.end(PRODUCER, true).rejection().error());
         partition.turns();
         assertFalse(partition.isStable("orders"));
         assertTrue(partition.isStable("refunds"));
@@ -83,8 +83,8 @@ class TransactionalOffsetsTest {
     void aFencedProducerCommitsNothing() {
         partition.commitInTransaction(NEXT, "orders", 6);
         assertEquals(ErrorCode.INVALID_PRODUCER_EPOCH,
-                partition.commitInTransaction(PRODUCER, "orders", 7).refusal().error());
-        assertEquals(ErrorCode.INVALID_PRODUCER_EPOCH, partition.end(PRODUCER, true).refusal().error());
+                partition.commitInTransaction(PRODUCER, "orders", 7).rejection().error());
+        assertEquals(ErrorCode.INVALID_PRODUCER_EPOCH, partition.end(PRODUCER, true).rejection().error());
         partition.end(NEXT, true);
         partition.endTurn();
         assertEquals(6, partition.committed("orders"));

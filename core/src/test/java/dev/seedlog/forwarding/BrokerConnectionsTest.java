@@ -10,7 +10,7 @@ import dev.seedlog.env.SeededRandom;
 import dev.seedlog.env.ShardEnv;
 import dev.seedlog.env.TimerQueue;
 import dev.seedlog.machine.FakeClock;
-import dev.seedlog.machine.Refusal;
+import dev.seedlog.machine.Rejection;
 import dev.seedlog.machine.Reply;
 import dev.seedlog.metadata.BrokerImage;
 import dev.seedlog.metadata.ClusterImage;
@@ -43,11 +43,11 @@ class BrokerConnectionsTest {
     void requestsShareAConnectionUntilItEnds() {
         ask("one", 2);
         ask("two", 2);
-        peer.answer(0, 0);
+        peer.respond(0, 0);
         peer.end(CloseReason.RESET);
         assertEquals(List.of("one: 0", "two: NETWORK_EXCEPTION"), heard);
         ask("three", 2);
-        peer.answer(0, 0);
+        peer.respond(0, 0);
         assertEquals("three: 0", heard.get(2));
         assertEquals(2, peer.connected().size());
     }
@@ -62,7 +62,7 @@ class BrokerConnectionsTest {
     }
 
     @Test
-    void anUnknownBrokerAndASilentOneAreRefused() {
+    void anUnknownBrokerAndASilentOneAreRejected() {
         ask("unknown", 3);
         ask("silent", 2);
         clock.advanceMillis(TIMEOUT_MS + 1);
@@ -82,13 +82,13 @@ class BrokerConnectionsTest {
         brokers.send(brokerId, Api.API_VERSIONS, (short) 0, ApiVersionsRequest.builder().build(),
                 ApiVersionsResponse::read, TIMEOUT_MS, new Reply<>() {
                     @Override
-                    public void answer(ApiVersionsResponse answer) {
-                        heard.add(name + ": " + answer.errorCode());
+                    public void respond(ApiVersionsResponse response) {
+                        heard.add(name + ": " + response.errorCode());
                     }
 
                     @Override
-                    public void refuse(Refusal refusal) {
-                        heard.add(name + ": " + refusal.error());
+                    public void reject(Rejection rejection) {
+                        heard.add(name + ": " + rejection.error());
                     }
                 });
     }

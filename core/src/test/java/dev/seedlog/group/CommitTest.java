@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.machine.Recorder;
-import dev.seedlog.machine.Refusal;
+import dev.seedlog.machine.Rejection;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.message.JoinGroupResponse;
 import dev.seedlog.wire.message.OffsetCommitResponse;
@@ -74,7 +74,7 @@ class CommitTest {
                 Participant.outcome(ada.committing("orders", 1, "seventeen letters")));
         assertEquals(ErrorCode.NONE, Participant.outcome(ada.committing("orders", 1, "sixteen letters!")));
         assertEquals("sixteen letters!",
-                story.fetching("orders").answer().topics().get(0).partitions().get(0).metadata());
+                story.fetching("orders").response().topics().get(0).partitions().get(0).metadata());
     }
 
     @Test
@@ -86,7 +86,7 @@ class CommitTest {
         assertFalse(fetch.isDone());
         story.commit();
         assertEquals(ErrorCode.NONE, Participant.outcome(commit));
-        assertEquals(9, fetch.answer().topics().get(0).partitions().get(0).committedOffset());
+        assertEquals(9, fetch.response().topics().get(0).partitions().get(0).committedOffset());
     }
 
     @Test
@@ -94,14 +94,14 @@ class CommitTest {
         story.holdCommits();
         Recorder<OffsetCommitResponse> commit = ada.committing("orders", 9, "");
         story.pass(GroupStory.COMMIT_TIMEOUT_MS + 100);
-        assertEquals(ErrorCode.COORDINATOR_NOT_AVAILABLE, commit.refusal().error());
+        assertEquals(ErrorCode.COORDINATOR_NOT_AVAILABLE, commit.rejection().error());
         story.commit();
         assertEquals(9, story.committed("orders"));
     }
 
     @Test
     void rejectedAppendsCommitNoOffsets() {
-        story.log.refuse(Refusal.of(ErrorCode.COORDINATOR_NOT_AVAILABLE));
+        story.log.reject(Rejection.of(ErrorCode.COORDINATOR_NOT_AVAILABLE));
         assertEquals(ErrorCode.COORDINATOR_NOT_AVAILABLE, ada.commit("orders", 9));
         assertEquals(-1, story.committed("orders"));
     }
@@ -115,22 +115,22 @@ class CommitTest {
         ada.hears(first);
         bob.hears(second);
         Recorder<SyncGroupResponse> waiting = bob.sync();
-        story.log.refuse(Refusal.of(ErrorCode.COORDINATOR_NOT_AVAILABLE));
-        assertEquals(ErrorCode.COORDINATOR_NOT_AVAILABLE, ada.sync(Map.of(ada, "p0")).refusal().error());
+        story.log.reject(Rejection.of(ErrorCode.COORDINATOR_NOT_AVAILABLE));
+        assertEquals(ErrorCode.COORDINATOR_NOT_AVAILABLE, ada.sync(Map.of(ada, "p0")).rejection().error());
         assertFalse(waiting.isDone(), "the followers wait until the leader retries");
-        story.log.refuse(null);
+        story.log.reject(null);
 
         assertEquals(1, ada.hears(ada.join()).generationId());
         ada.sync(Map.of(ada, "p0", bob, "p1"));
-        assertEquals("p1", GroupStory.text(waiting.answer().assignment()));
+        assertEquals("p1", GroupStory.text(waiting.response().assignment()));
     }
 
     @Test
     void aLeaderExpiresAfterItsAssignmentWasRejected() {
         ada.hears(joined());
-        story.log.refuse(Refusal.of(ErrorCode.COORDINATOR_NOT_AVAILABLE));
+        story.log.reject(Rejection.of(ErrorCode.COORDINATOR_NOT_AVAILABLE));
         ada.sync(Map.of(ada, "p0"));
-        story.log.refuse(null);
+        story.log.reject(null);
         story.pass(GroupStory.SESSION_MS + 100);
         assertEquals("Empty", story.state());
     }
@@ -147,12 +147,12 @@ class CommitTest {
         story.holdCommits();
         Recorder<SyncGroupResponse> leader = ada.sync(Map.of(ada, "p0", bob, "p1"));
         story.pass(GroupStory.COMMIT_TIMEOUT_MS + 100);
-        assertTrue(leader.isRefused());
-        assertEquals(ErrorCode.COORDINATOR_NOT_AVAILABLE, follower.refusal().error());
+        assertTrue(leader.isRejected());
+        assertEquals(ErrorCode.COORDINATOR_NOT_AVAILABLE, follower.rejection().error());
         Recorder<SyncGroupResponse> again = bob.sync();
         assertFalse(again.isDone());
         story.commit();
-        assertEquals("p1", GroupStory.text(again.answer().assignment()));
+        assertEquals("p1", GroupStory.text(again.response().assignment()));
     }
 
     @Test

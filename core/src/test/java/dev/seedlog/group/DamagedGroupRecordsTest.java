@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Records with changed bytes: either the codec refuses them, or the coordinator continues with their states. */
+/** Records with changed bytes: either the codec rejects them, or the coordinator continues with their states. */
 class DamagedGroupRecordsTest {
 
     private static final int RECORDS = 3_000;

@@ -105,7 +105,7 @@ class GroupExpirationTest {
 
     @Test
     void singleOffsetsAreDeletedUnlessTheirTopicIsRead() {
-        assertEquals(ErrorCode.GROUP_ID_NOT_FOUND, Participant.refusalOf(deleting("orders")));
+        assertEquals(ErrorCode.GROUP_ID_NOT_FOUND, Participant.rejectionOf(deleting("orders")));
         stable();
         ada.commit("orders", 4);
         ada.commit("refunds", 5);
@@ -120,7 +120,7 @@ class GroupExpirationTest {
         ada.protocolType("connect");
         stable();
         ada.commit("orders", 4);
-        assertEquals(ErrorCode.NON_EMPTY_GROUP, Participant.refusalOf(deleting("orders")));
+        assertEquals(ErrorCode.NON_EMPTY_GROUP, Participant.rejectionOf(deleting("orders")));
         ada.leave();
         assertEquals(ErrorCode.NONE.code(), partition(deleting("orders")).errorCode());
         assertEquals(-1, story.committed("orders"));
@@ -138,14 +138,14 @@ class GroupExpirationTest {
     @Test
     void describesMembersAndTheMetadataOfStableGroups() {
         Recorder<JoinGroupResponse> join = ada.joinWithId();
-        DescribeGroupsResponse.DescribedGroup joining = story.describing(GroupStory.GROUP, true).answer();
+        DescribeGroupsResponse.DescribedGroup joining = story.describing(GroupStory.GROUP, true).response();
         assertEquals("PreparingRebalance", joining.groupState());
         assertEquals(0, joining.members().get(0).memberMetadata().lengthBytes());
         story.pass(GroupStory.DELAY_MS);
         ada.hears(join);
         ada.sync(Map.of(ada, "p0"));
 
-        DescribeGroupsResponse.DescribedGroup stable = story.describing(GroupStory.GROUP, true).answer();
+        DescribeGroupsResponse.DescribedGroup stable = story.describing(GroupStory.GROUP, true).response();
         assertEquals("Stable", stable.groupState());
         assertEquals("consumer", stable.protocolType());
         assertEquals("range", stable.protocolData());
@@ -157,10 +157,10 @@ class GroupExpirationTest {
 
     @Test
     void describesUnknownGroupsAsDeadOrNotFoundByVersion() {
-        DescribeGroupsResponse.DescribedGroup old = story.describing("nobody", false).answer();
+        DescribeGroupsResponse.DescribedGroup old = story.describing("nobody", false).response();
         assertEquals("Dead", old.groupState());
         assertEquals(ErrorCode.NONE.code(), old.errorCode());
-        DescribeGroupsResponse.DescribedGroup fresh = story.describing("nobody", true).answer();
+        DescribeGroupsResponse.DescribedGroup fresh = story.describing("nobody", true).response();
         assertEquals(ErrorCode.GROUP_ID_NOT_FOUND.code(), fresh.errorCode());
         assertTrue(fresh.errorMessage().contains("nobody"));
     }
@@ -176,7 +176,7 @@ class GroupExpirationTest {
     }
 
     private static OffsetDeleteResponse.OffsetDeleteResponsePartition partition(Recorder<OffsetDeleteResponse> reply) {
-        return reply.answer().topics().get(0).partitions().get(0);
+        return reply.response().topics().get(0).partitions().get(0);
     }
 
     private void beat(long millis) {

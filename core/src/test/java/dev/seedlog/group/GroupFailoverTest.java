@@ -24,10 +24,10 @@ class GroupFailoverTest {
         ada.commit("orders", 12);
         story.failOver();
         assertEquals(ErrorCode.NONE, ada.heartbeat());
-        assertEquals("p1", text(bob.sync().answer().assignment()));
+        assertEquals("p1", text(bob.sync().response().assignment()));
         assertEquals(ErrorCode.NONE, bob.commit("refunds", 3));
         assertEquals(12, story.committed("orders"));
-        assertEquals(1, bob.join().answer().generationId(),
+        assertEquals(1, bob.join().response().generationId(),
                 "a repeated JoinGroup with the same metadata causes no rebalance");
     }
 
@@ -52,8 +52,8 @@ class GroupFailoverTest {
         Recorder<SyncGroupResponse> sync = bob.sync();
         Recorder<JoinGroupResponse> join = story.participant("eve").joinVersion(3).join();
         story.failOver();
-        assertEquals(ErrorCode.REBALANCE_IN_PROGRESS, sync.refusal().error());
-        assertEquals(ErrorCode.NOT_COORDINATOR, join.refusal().error());
+        assertEquals(ErrorCode.REBALANCE_IN_PROGRESS, sync.rejection().error());
+        assertEquals(ErrorCode.NOT_COORDINATOR, join.rejection().error());
         assertEquals(ErrorCode.UNKNOWN_MEMBER_ID, ada.heartbeat(), "the generation was not committed");
     }
 
@@ -70,10 +70,10 @@ class GroupFailoverTest {
         Recorder<SyncGroupResponse> leader = ada.sync(Map.of(ada, "all"));
         story.failOver();
         story.commit();
-        assertEquals(ErrorCode.NOT_COORDINATOR, leader.refusal().error());
-        assertEquals(ErrorCode.NOT_COORDINATOR, follower.refusal().error());
+        assertEquals(ErrorCode.NOT_COORDINATOR, leader.rejection().error());
+        assertEquals(ErrorCode.NOT_COORDINATOR, follower.rejection().error());
         assertEquals(ErrorCode.ILLEGAL_GENERATION, ada.heartbeat());
-        assertEquals("p0", text(adaBefore.sync().answer().assignment()));
+        assertEquals("p0", text(adaBefore.sync().response().assignment()));
     }
 
     @Test
@@ -85,11 +85,11 @@ class GroupFailoverTest {
         bob.hears(second);
         ada.sync(Map.of(ada, "p0", bob, "p1"));
         story.failOver();
-        DescribeGroupsResponse.DescribedGroup group = story.describing(GroupStory.GROUP, true).answer();
+        DescribeGroupsResponse.DescribedGroup group = story.describing(GroupStory.GROUP, true).response();
         assertEquals(GroupStory.subscription("refunds"), group.members().stream()
                 .filter(member -> member.memberId().equals(bob.memberId())).findFirst().orElseThrow()
                 .memberMetadata());
-        assertEquals(2, bob.join().answer().generationId());
+        assertEquals(2, bob.join().response().generationId());
     }
 
     @Test
@@ -106,7 +106,7 @@ class GroupFailoverTest {
         Recorder<JoinGroupResponse> join = ada.join();
         assertFalse(join.isDone());
         story.failOver();
-        assertEquals(ErrorCode.NOT_COORDINATOR, join.refusal().error());
+        assertEquals(ErrorCode.NOT_COORDINATOR, join.rejection().error());
         assertEquals("Stable", story.state());
     }
 

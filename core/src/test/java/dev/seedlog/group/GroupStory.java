@@ -11,8 +11,8 @@ import dev.seedlog.group.machine.GroupMachine;
 import dev.seedlog.machine.Command;
 import dev.seedlog.machine.FakeClock;
 import dev.seedlog.machine.MachineHost;
-import dev.seedlog.machine.MachineRefusals;
-import dev.seedlog.machine.MachineStage;
+import dev.seedlog.machine.MachineRejections;
+import dev.seedlog.machine.MachineState;
 import dev.seedlog.machine.MemoryLog;
 import dev.seedlog.machine.Producer;
 import dev.seedlog.machine.Recorder;
@@ -131,15 +131,15 @@ final class GroupStory {
 
     private void begin() {
         machine = new GroupMachine(config, random.fork("epoch " + epoch), metrics, TestBudgets.unlimited(clock));
-        host = new MachineHost<>(machine, log, MachineRefusals.COORDINATOR, clock, timers, Faults.NONE,
+        host = new MachineHost<>(machine, log, MachineRejections.COORDINATOR, clock, timers, Faults.NONE,
                 UnexpectedFailures.forbidden(), 10_000);
         host.begin(++epoch);
         for (int i = 0; i < log.records().size(); i++) {
             host.replay(reread(log.records().get(i)), i);
         }
         host.loaded();
-        if (host.stage() != MachineStage.ACTIVE) {
-            throw new AssertionError("not loaded but " + host.stage());
+        if (host.state() != MachineState.ACTIVE) {
+            throw new AssertionError("not loaded but " + host.state());
         }
     }
 
@@ -150,23 +150,23 @@ final class GroupStory {
     }
 
     String state() {
-        return describing(GROUP, false).answer().groupState();
+        return describing(GROUP, false).response().groupState();
     }
 
     List<String> list(List<String> states, List<String> types) {
         var reply = submit(groups -> groups.list(new NameFilter(states), new NameFilter(types)));
-        return reply.answer().stream().map(ListGroupsResponse.ListedGroup::groupId).toList();
+        return reply.response().stream().map(ListGroupsResponse.ListedGroup::groupId).toList();
     }
 
     short delete(String groupId) {
         var reply = submit(groups -> groups.delete(List.of(groupId)));
         settle();
-        return reply.answer().get(0).errorCode();
+        return reply.response().get(0).errorCode();
     }
 
     /** The committed offset of partition 0 of a topic, or -1. */
     long committed(String topic) {
-        return fetching(topic).answer().topics().get(0).partitions().get(0).committedOffset();
+        return fetching(topic).response().topics().get(0).partitions().get(0).committedOffset();
     }
 
     Recorder<OffsetFetchResponse.OffsetFetchResponseGroup> fetching(String topic) {

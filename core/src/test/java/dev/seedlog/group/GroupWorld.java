@@ -45,7 +45,7 @@ final class GroupWorld {
             case 0, 1, 2, 3, 4 -> client.nextStep();
             case 5 -> client.beat();
             case 6 -> client.commit();
-            case 7 -> client.forgetAnswer();
+            case 7 -> client.forgetResponse();
             case 8 -> client.changeMind();
             case 9 -> story.pass(Math.floorMod(who, 9) * 1_000L);
             case 10 -> {
@@ -130,7 +130,7 @@ final class GroupWorld {
         }
 
         /** The connection is lost before the response, so the client sends its request again. */
-        void forgetAnswer() {
+        void forgetResponse() {
             if (doing == Doing.JOINING) {
                 doing = Doing.OUTSIDE;
             } else if (doing == Doing.SYNCING) {
@@ -187,26 +187,26 @@ final class GroupWorld {
 
         void listen() {
             if (doing == Doing.JOINING && join != null && join.isDone()) {
-                if (join.isRefused()) {
-                    react(join.refusal().error());
-                } else if (join.answer().errorCode() == ErrorCode.MEMBER_ID_REQUIRED.code()) {
-                    participant.memberId(join.answer().memberId());
+                if (join.isRejected()) {
+                    react(join.rejection().error());
+                } else if (join.response().errorCode() == ErrorCode.MEMBER_ID_REQUIRED.code()) {
+                    participant.memberId(join.response().memberId());
                     doing = Doing.OUTSIDE;
                 } else {
                     joined(participant.hears(join));
                 }
             }
             if (doing == Doing.SYNCING && sync != null && sync.isDone()) {
-                if (sync.isRefused()) {
-                    react(sync.refusal().error());
+                if (sync.isRejected()) {
+                    react(sync.rejection().error());
                 } else {
-                    synced(GroupStory.text(sync.answer().assignment()));
+                    synced(GroupStory.text(sync.response().assignment()));
                 }
             }
         }
 
-        private void joined(JoinGroupResponse answer) {
-            others = answer.members().stream().map(JoinGroupResponse.JoinGroupResponseMember::memberId).toList();
+        private void joined(JoinGroupResponse response) {
+            others = response.members().stream().map(JoinGroupResponse.JoinGroupResponseMember::memberId).toList();
             doing = Doing.JOINED;
         }
 

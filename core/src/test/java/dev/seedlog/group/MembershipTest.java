@@ -21,13 +21,13 @@ class MembershipTest {
 
     @Test
     void sessionTimeoutsHaveLimits() {
-        assertEquals(ErrorCode.INVALID_SESSION_TIMEOUT, ada.sessionMs(5_999).join().refusal().error());
-        assertEquals(ErrorCode.INVALID_SESSION_TIMEOUT, ada.sessionMs(60_001).join().refusal().error());
+        assertEquals(ErrorCode.INVALID_SESSION_TIMEOUT, ada.sessionMs(5_999).join().rejection().error());
+        assertEquals(ErrorCode.INVALID_SESSION_TIMEOUT, ada.sessionMs(60_001).join().rejection().error());
     }
 
     @Test
     void aRejectedFirstJoinCreatesNoGroup() {
-        assertEquals(ErrorCode.INCONSISTENT_GROUP_PROTOCOL, ada.protocolType("").join().refusal().error());
+        assertEquals(ErrorCode.INCONSISTENT_GROUP_PROTOCOL, ada.protocolType("").join().rejection().error());
         assertEquals(List.of(), story.list(List.of(), List.of()));
     }
 
@@ -35,14 +35,14 @@ class MembershipTest {
     void rejectsMembersWithoutACommonProtocol() {
         alone();
         Participant bob = story.participant("bob").knowsOnly("robin", GroupStory.bytes("b"));
-        assertEquals(ErrorCode.INCONSISTENT_GROUP_PROTOCOL, bob.join().refusal().error());
+        assertEquals(ErrorCode.INCONSISTENT_GROUP_PROTOCOL, bob.join().rejection().error());
         Participant eve = story.participant("eve").protocolType("connect");
-        assertEquals(ErrorCode.INCONSISTENT_GROUP_PROTOCOL, eve.join().refusal().error());
+        assertEquals(ErrorCode.INCONSISTENT_GROUP_PROTOCOL, eve.join().rejection().error());
     }
 
     @Test
     void theMemberIdOfTheLongestClientIdCanBeEncoded() {
-        JoinGroupResponse response = story.participant("c".repeat(Short.MAX_VALUE)).join().answer();
+        JoinGroupResponse response = story.participant("c".repeat(Short.MAX_VALUE)).join().response();
         assertEquals(ErrorCode.MEMBER_ID_REQUIRED.code(), response.errorCode());
         assertTrue(response.memberId().length() <= Short.MAX_VALUE);
     }
@@ -52,8 +52,8 @@ class MembershipTest {
         alone();
         Participant stranger = ada.twin();
         ada.leave();
-        assertEquals(ErrorCode.UNKNOWN_MEMBER_ID, stranger.join().refusal().error());
-        assertEquals(ErrorCode.UNKNOWN_MEMBER_ID, stranger.sync().refusal().error());
+        assertEquals(ErrorCode.UNKNOWN_MEMBER_ID, stranger.join().rejection().error());
+        assertEquals(ErrorCode.UNKNOWN_MEMBER_ID, stranger.sync().rejection().error());
         assertEquals(ErrorCode.UNKNOWN_MEMBER_ID, stranger.heartbeat());
         assertEquals(ErrorCode.UNKNOWN_MEMBER_ID, stranger.leave());
         assertEquals(ErrorCode.UNKNOWN_MEMBER_ID, stranger.commit("orders", 1));
@@ -63,7 +63,7 @@ class MembershipTest {
     void withoutTheGroupEveryMemberIsUnknown() {
         Participant stranger = story.participant("eve").generation(3);
         assertEquals(ErrorCode.UNKNOWN_MEMBER_ID, stranger.heartbeat());
-        assertEquals(ErrorCode.UNKNOWN_MEMBER_ID, stranger.sync().refusal().error());
+        assertEquals(ErrorCode.UNKNOWN_MEMBER_ID, stranger.sync().rejection().error());
         assertEquals(ErrorCode.UNKNOWN_MEMBER_ID, stranger.leave());
     }
 
@@ -72,27 +72,27 @@ class MembershipTest {
         alone();
         ada.generation(0);
         assertEquals(ErrorCode.ILLEGAL_GENERATION, ada.heartbeat());
-        assertEquals(ErrorCode.ILLEGAL_GENERATION, ada.sync().refusal().error());
+        assertEquals(ErrorCode.ILLEGAL_GENERATION, ada.sync().rejection().error());
         assertEquals(ErrorCode.ILLEGAL_GENERATION, ada.commit("orders", 1));
         ada.generation(2);
         assertEquals(ErrorCode.ILLEGAL_GENERATION, ada.heartbeat());
     }
 
     @Test
-    void aSyncThatNamesAnotherProtocolIsRefused() {
+    void aSyncThatNamesAnotherProtocolIsRejected() {
         ada.hears(joined(ada));
         assertEquals(ErrorCode.INCONSISTENT_GROUP_PROTOCOL,
-                ada.syncRaw(List.of(), "connect", "range").refusal().error());
+                ada.syncRaw(List.of(), "connect", "range").rejection().error());
         assertEquals(ErrorCode.INCONSISTENT_GROUP_PROTOCOL,
-                ada.syncRaw(List.of(), "consumer", "robin").refusal().error());
-        assertEquals("", text(ada.syncRaw(List.of(), null, null).answer().assignment()));
+                ada.syncRaw(List.of(), "consumer", "robin").rejection().error());
+        assertEquals("", text(ada.syncRaw(List.of(), null, null).response().assignment()));
     }
 
     @Test
     void aPendingMemberCanLeave() {
         alone();
         Participant bob = story.participant("bob");
-        String promised = bob.join().answer().memberId();
+        String promised = bob.join().response().memberId();
         assertEquals(ErrorCode.NONE, bob.leaveAs(promised, null));
         Recorder<JoinGroupResponse> again = ada.join();
         assertTrue(again.isDone(), "the rebalance does not wait for bob");
@@ -100,7 +100,7 @@ class MembershipTest {
 
     @Test
     void thePendingMemberOfAnEmptyGroupLeavesWithoutARebalance() {
-        String promised = ada.join().answer().memberId();
+        String promised = ada.join().response().memberId();
         ada.leaveAs(promised, null);
         assertEquals("Empty", story.state());
     }
@@ -111,10 +111,10 @@ class MembershipTest {
         Participant one = small.participant("one");
         Recorder<JoinGroupResponse> join = one.joinWithId();
         Participant two = small.participant("two");
-        assertEquals(ErrorCode.GROUP_MAX_SIZE_REACHED.code(), two.join().answer().errorCode());
+        assertEquals(ErrorCode.GROUP_MAX_SIZE_REACHED.code(), two.join().response().errorCode());
         small.pass(GroupStory.DELAY_MS);
         one.hears(join);
-        assertEquals(ErrorCode.GROUP_MAX_SIZE_REACHED.code(), two.join().answer().errorCode());
+        assertEquals(ErrorCode.GROUP_MAX_SIZE_REACHED.code(), two.join().response().errorCode());
     }
 
     @Test
@@ -131,7 +131,7 @@ class MembershipTest {
 
         assertEquals(ErrorCode.REBALANCE_IN_PROGRESS, ada.heartbeat());
         Recorder<JoinGroupResponse> stays = bob.join();
-        assertEquals(ErrorCode.GROUP_MAX_SIZE_REACHED.code(), ada.join().answer().errorCode());
+        assertEquals(ErrorCode.GROUP_MAX_SIZE_REACHED.code(), ada.join().response().errorCode());
         assertEquals(1, bob.hears(stays).members().size());
     }
 
@@ -146,7 +146,7 @@ class MembershipTest {
         }
         assertFalse(join.isDone());
         story.pass(5_000);
-        assertEquals(ErrorCode.UNKNOWN_MEMBER_ID, join.refusal().error());
+        assertEquals(ErrorCode.UNKNOWN_MEMBER_ID, join.rejection().error());
     }
 
     @Test
@@ -161,16 +161,16 @@ class MembershipTest {
         ada.sync(Map.of(ada, "p0", bob, "p1"));
 
         Participant restarted = story.participant("ada").instance("desk-1");
-        JoinGroupResponse answer = restarted.hears(restarted.join());
-        assertEquals(2, answer.generationId());
-        assertTrue(answer.skipAssignment(), "the leader must not assign partitions again");
+        JoinGroupResponse response = restarted.hears(restarted.join());
+        assertEquals(2, response.generationId());
+        assertTrue(response.skipAssignment(), "the leader must not assign partitions again");
         assertNotEquals(ada.memberId(), restarted.memberId());
-        assertEquals("p0", text(restarted.sync().answer().assignment()));
+        assertEquals("p0", text(restarted.sync().response().assignment()));
         assertEquals(ErrorCode.NONE, bob.heartbeat());
         assertEquals(ErrorCode.FENCED_INSTANCE_ID, ada.heartbeat());
-        assertEquals(ErrorCode.FENCED_INSTANCE_ID, ada.sync().refusal().error());
+        assertEquals(ErrorCode.FENCED_INSTANCE_ID, ada.sync().rejection().error());
         assertEquals(ErrorCode.FENCED_INSTANCE_ID, ada.commit("orders", 1));
-        assertEquals(ErrorCode.FENCED_INSTANCE_ID, ada.join().refusal().error());
+        assertEquals(ErrorCode.FENCED_INSTANCE_ID, ada.join().rejection().error());
         assertEquals(ErrorCode.FENCED_INSTANCE_ID, ada.leave());
         story.failOver();
         assertEquals(ErrorCode.NONE, restarted.heartbeat());
@@ -181,8 +181,8 @@ class MembershipTest {
         ada.instance("desk-1").hears(joined(ada));
         ada.sync(Map.of(ada, "p0"));
         Participant restarted = story.participant("ada").instance("desk-1").joinVersion(8);
-        JoinGroupResponse answer = restarted.hears(restarted.join());
-        assertFalse(answer.skipAssignment());
+        JoinGroupResponse response = restarted.hears(restarted.join());
+        assertFalse(response.skipAssignment());
         assertFalse(restarted.leads());
     }
 
@@ -190,9 +190,9 @@ class MembershipTest {
     void aRestartedStaticMemberFencesItsPendingJoin() {
         Recorder<JoinGroupResponse> waiting = ada.instance("desk-1").join();
         Recorder<JoinGroupResponse> second = story.participant("ada").instance("desk-1").join();
-        assertEquals(ErrorCode.FENCED_INSTANCE_ID, waiting.refusal().error());
+        assertEquals(ErrorCode.FENCED_INSTANCE_ID, waiting.rejection().error());
         story.pass(GroupStory.DELAY_MS);
-        assertEquals(1, second.answer().generationId());
+        assertEquals(1, second.response().generationId());
     }
 
     @Test
@@ -215,7 +215,7 @@ class MembershipTest {
         assertEquals(2, bob.hears(second).members().size());
         assertTrue(bob.leads());
         Recorder<SyncGroupResponse> sync = bob.sync(Map.of(ada, "p0", bob, "p1"));
-        assertEquals("p1", text(sync.answer().assignment()));
+        assertEquals("p1", text(sync.response().assignment()));
     }
 
     private Recorder<JoinGroupResponse> joined(Participant member) {

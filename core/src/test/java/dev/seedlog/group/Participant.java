@@ -118,8 +118,8 @@ final class Participant {
     /** Joins. If the response assigns a member id, it joins again with this id. */
     Recorder<JoinGroupResponse> joinWithId() {
         Recorder<JoinGroupResponse> first = join();
-        if (first.isDone() && first.answer().errorCode() == ErrorCode.MEMBER_ID_REQUIRED.code()) {
-            memberId = first.answer().memberId();
+        if (first.isDone() && first.response().errorCode() == ErrorCode.MEMBER_ID_REQUIRED.code()) {
+            memberId = first.response().memberId();
             return join();
         }
         return first;
@@ -127,14 +127,14 @@ final class Participant {
 
     /** Processes the response to a join. */
     JoinGroupResponse hears(Recorder<JoinGroupResponse> reply) {
-        JoinGroupResponse answer = reply.answer();
-        if (answer.errorCode() != 0) {
-            throw new AssertionError(name + " could not join: " + ErrorCode.forCode(answer.errorCode()));
+        JoinGroupResponse response = reply.response();
+        if (response.errorCode() != 0) {
+            throw new AssertionError(name + " could not join: " + ErrorCode.forCode(response.errorCode()));
         }
-        memberId = answer.memberId();
-        generation = answer.generationId();
-        leader = answer.leader();
-        return answer;
+        memberId = response.memberId();
+        generation = response.generationId();
+        leader = response.leader();
+        return response;
     }
 
     Recorder<SyncGroupResponse> sync() {
@@ -169,8 +169,8 @@ final class Participant {
     }
 
     static ErrorCode heartbeatError(Recorder<ErrorCode> reply) {
-        ErrorCode whole = refusalOf(reply);
-        return whole != ErrorCode.NONE ? whole : reply.answer();
+        ErrorCode whole = rejectionOf(reply);
+        return whole != ErrorCode.NONE ? whole : reply.response();
     }
 
     /** Leaves the group. Returns the error of this member, or that of the whole request. */
@@ -180,8 +180,8 @@ final class Participant {
 
     ErrorCode leaveAs(String asMember, String asInstance) {
         Recorder<LeaveGroupResponse> reply = leaving(asMember, asInstance);
-        ErrorCode whole = refusalOf(reply);
-        return whole != ErrorCode.NONE ? whole : ErrorCode.forCode(reply.answer().members().get(0).errorCode());
+        ErrorCode whole = rejectionOf(reply);
+        return whole != ErrorCode.NONE ? whole : ErrorCode.forCode(reply.response().members().get(0).errorCode());
     }
 
     Recorder<LeaveGroupResponse> leaving(String asMember, String asInstance) {
@@ -213,17 +213,17 @@ final class Participant {
     }
 
     static ErrorCode outcome(Recorder<OffsetCommitResponse> reply) {
-        ErrorCode whole = refusalOf(reply);
+        ErrorCode whole = rejectionOf(reply);
         return whole != ErrorCode.NONE ? whole
-                : ErrorCode.forCode(reply.answer().topics().get(0).partitions().get(0).errorCode());
+                : ErrorCode.forCode(reply.response().topics().get(0).partitions().get(0).errorCode());
     }
 
     /** The error of a rejected request; NONE if it was answered. */
-    static ErrorCode refusalOf(Recorder<?> reply) {
+    static ErrorCode rejectionOf(Recorder<?> reply) {
         if (!reply.isDone()) {
             throw new AssertionError("there is no response");
         }
-        return reply.isRefused() ? reply.refusal().error() : ErrorCode.NONE;
+        return reply.isRejected() ? reply.rejection().error() : ErrorCode.NONE;
     }
 
     @Override

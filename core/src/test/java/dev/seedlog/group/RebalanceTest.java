@@ -21,7 +21,7 @@ class RebalanceTest {
 
     @Test
     void aNewMemberJoinsWithItsAssignedId() {
-        JoinGroupResponse first = ada.join().answer();
+        JoinGroupResponse first = ada.join().response();
         assertEquals(ErrorCode.MEMBER_ID_REQUIRED.code(), first.errorCode());
         assertTrue(first.memberId().startsWith("ada-"), first.memberId());
 
@@ -62,9 +62,9 @@ class RebalanceTest {
         assertFalse(follower.isDone());
         story.commit();
 
-        assertEquals("p0", text(leader.answer().assignment()));
-        assertEquals("p1", text(follower.answer().assignment()));
-        assertEquals("range", follower.answer().protocolName());
+        assertEquals("p0", text(leader.response().assignment()));
+        assertEquals("p1", text(follower.response().assignment()));
+        assertEquals("range", follower.response().protocolName());
         assertEquals("Stable", story.state());
     }
 
@@ -76,7 +76,7 @@ class RebalanceTest {
         Recorder<SyncGroupResponse> late = bob.sync();
         assertFalse(late.isDone());
         story.commit();
-        assertEquals("p1", text(late.answer().assignment()));
+        assertEquals("p1", text(late.response().assignment()));
     }
 
     @Test
@@ -86,7 +86,7 @@ class RebalanceTest {
         Recorder<JoinGroupResponse> third = eve.joinWithId();
         assertEquals(ErrorCode.REBALANCE_IN_PROGRESS, ada.heartbeat());
         assertEquals(ErrorCode.REBALANCE_IN_PROGRESS, bob.heartbeat());
-        assertEquals(ErrorCode.REBALANCE_IN_PROGRESS, bob.sync().refusal().error());
+        assertEquals(ErrorCode.REBALANCE_IN_PROGRESS, bob.sync().rejection().error());
 
         Recorder<JoinGroupResponse> first = ada.join();
         assertFalse(first.isDone(), "bob is still missing");
@@ -109,8 +109,8 @@ class RebalanceTest {
         Recorder<SyncGroupResponse> nothingYet = eve.sync();
         Recorder<SyncGroupResponse> less = bob.sync();
         ada.sync(Map.of(ada, "p0", bob, "p1", eve, ""));
-        assertEquals("", text(nothingYet.answer().assignment()));
-        assertEquals("p1", text(less.answer().assignment()));
+        assertEquals("", text(nothingYet.response().assignment()));
+        assertEquals("p1", text(less.response().assignment()));
 
         // Bob has revoked the partitions, and joins again with other metadata.
         bob.knowsOnly("range", GroupStory.subscription("orders", "refunds"));
@@ -146,10 +146,10 @@ class RebalanceTest {
         stable();
         assertEquals(ErrorCode.NONE, ada.leave());
         assertEquals(ErrorCode.REBALANCE_IN_PROGRESS, bob.heartbeat());
-        JoinGroupResponse answer = bob.hears(bob.join());
+        JoinGroupResponse response = bob.hears(bob.join());
         assertTrue(bob.leads());
-        assertEquals(1, answer.members().size());
-        assertEquals(2, answer.generationId());
+        assertEquals(1, response.members().size());
+        assertEquals(2, response.generationId());
     }
 
     @Test
@@ -204,7 +204,7 @@ class RebalanceTest {
             ada.heartbeat();
             story.pass(5_000);
         }
-        assertEquals(ErrorCode.REBALANCE_IN_PROGRESS, follower.refusal().error());
+        assertEquals(ErrorCode.REBALANCE_IN_PROGRESS, follower.rejection().error());
         bob.hears(bob.join());
         assertTrue(bob.leads());
     }
@@ -212,17 +212,17 @@ class RebalanceTest {
     @Test
     void aRepeatedJoinReturnsTheSameGeneration() {
         bothJoin();
-        JoinGroupResponse again = bob.join().answer();
+        JoinGroupResponse again = bob.join().response();
         assertEquals(1, again.generationId());
         assertEquals("CompletingRebalance", story.state());
-        assertEquals(2, ada.join().answer().members().size(), "the leader gets the members again");
+        assertEquals(2, ada.join().response().members().size(), "the leader gets the members again");
         assertEquals(1, ada.generation());
     }
 
     @Test
     void onlyTheLeadersUnchangedJoinStartsARebalance() {
         stable();
-        assertEquals(1, bob.join().answer().generationId());
+        assertEquals(1, bob.join().response().generationId());
         assertEquals("Stable", story.state());
         assertFalse(ada.join().isDone());
         assertEquals("PreparingRebalance", story.state());
@@ -233,7 +233,7 @@ class RebalanceTest {
         stable();
         Recorder<JoinGroupResponse> lost = ada.join();
         Recorder<JoinGroupResponse> heard = ada.join();
-        assertEquals(ErrorCode.REBALANCE_IN_PROGRESS, lost.refusal().error());
+        assertEquals(ErrorCode.REBALANCE_IN_PROGRESS, lost.rejection().error());
         bob.hears(bob.join());
         assertEquals(2, ada.hears(heard).generationId());
     }
@@ -243,16 +243,16 @@ class RebalanceTest {
         bothJoin();
         Recorder<SyncGroupResponse> lost = bob.sync();
         Recorder<SyncGroupResponse> heard = bob.sync();
-        assertEquals(ErrorCode.REBALANCE_IN_PROGRESS, lost.refusal().error());
+        assertEquals(ErrorCode.REBALANCE_IN_PROGRESS, lost.rejection().error());
         ada.sync(Map.of(ada, "p0", bob, "p1"));
-        assertEquals("p1", text(heard.answer().assignment()));
+        assertEquals("p1", text(heard.response().assignment()));
     }
 
     @Test
     void aRebalanceWaitsForPendingMembersUntilTheyExpire() {
         stable();
         Participant eve = story.participant("eve");
-        assertEquals(ErrorCode.MEMBER_ID_REQUIRED.code(), eve.join().answer().errorCode());
+        assertEquals(ErrorCode.MEMBER_ID_REQUIRED.code(), eve.join().response().errorCode());
         Recorder<JoinGroupResponse> first = ada.join();
         Recorder<JoinGroupResponse> second = bob.join();
         assertFalse(first.isDone(), "the rebalance waits for eve, who has a member id");
@@ -273,9 +273,9 @@ class RebalanceTest {
         Recorder<JoinGroupResponse> third = eve.joinWithId();
         story.pass(2 * GroupStory.DELAY_MS);
 
-        JoinGroupResponse answer = ada.hears(first);
-        assertEquals("robin", answer.protocolName());
-        assertEquals("a", text(answer.members().get(0).metadata()));
+        JoinGroupResponse response = ada.hears(first);
+        assertEquals("robin", response.protocolName());
+        assertEquals("a", text(response.members().get(0).metadata()));
         bob.hears(second);
         eve.hears(third);
     }
@@ -319,6 +319,6 @@ class RebalanceTest {
         bothJoin();
         Recorder<SyncGroupResponse> follower = bob.sync();
         ada.sync(Map.of(ada, "p0", bob, "p1"));
-        assertEquals("p1", text(follower.answer().assignment()));
+        assertEquals("p1", text(follower.response().assignment()));
     }
 }

@@ -31,14 +31,14 @@ public class LogWorld implements LogDirectory.Listener, PartitionLog.Listener {
     public static final TopicPartition PARTITION = new TopicPartition("orders", 0);
     public static final Uuid TOPIC_ID = new Uuid(7, 9);
     /** So few that files are opened and closed all the time. */
-    public int mostOpenFiles = 2;
+    public int maxOpenFiles = 2;
 
     /** A batch that was read. */
     public record Read(long baseOffset, long lastOffset, int epoch, long maxTimestampMs, long crc) {
     }
 
     public final Disk disk;
-    public final Runnable completeForces;
+    public final Runnable completeFlushes;
     private Uuid directoryId = new Uuid(3, 4);
     public long nowMs = 1_000_000;
     public Faults faults = Faults.NONE;
@@ -49,15 +49,15 @@ public class LogWorld implements LogDirectory.Listener, PartitionLog.Listener {
     public boolean open;
     public LogDirectoryOffline offline;
     public LogConfig config = LogConfig.DEFAULT;
-    public long forcedEnd;
+    public long flushedEnd;
     public int written;
     public int appendable;
     public int prefetched;
     public LogRecovery recovery;
 
-    LogWorld(Disk disk, Runnable completeForces) {
+    LogWorld(Disk disk, Runnable completeFlushes) {
         this.disk = disk;
-        this.completeForces = completeForces;
+        this.completeFlushes = completeFlushes;
     }
 
     public static LogWorld on(MemoryDisk disk) {
@@ -89,7 +89,7 @@ public class LogWorld implements LogDirectory.Listener, PartitionLog.Listener {
         disk.createDirectories(PATH);
         open = false;
         offline = null;
-        directory = new LogDirectory(env, PATH, mostOpenFiles, this);
+        directory = new LogDirectory(env, PATH, maxOpenFiles, this);
         directory.open(new DirectoryIdentity("cluster", 1, directoryId));
         for (int i = 0; i < 10 && !open && offline == null; i++) {
             turn();
@@ -108,7 +108,7 @@ public class LogWorld implements LogDirectory.Listener, PartitionLog.Listener {
     }
 
     public void turn() {
-        completeForces.run();
+        completeFlushes.run();
         timers.expire();
         directory.turnWrites().writeAll();
     }
@@ -127,15 +127,15 @@ public class LogWorld implements LogDirectory.Listener, PartitionLog.Listener {
     public PartitionLog load() {
         recovery = directory.recover(PARTITION, config, this, () -> { });
         for (int i = 0; i < 1_000; i++) {
-            LogRecovery.Stage stage = recovery.advance();
-            if (stage == LogRecovery.Stage.READY) {
+            LogRecovery.State state = recovery.advance();
+            if (state == LogRecovery.State.READY) {
                 directory.add(recovery.loaded());
                 return recovery.loaded();
             }
-            if (stage == LogRecovery.Stage.FAILED) {
+            if (state == LogRecovery.State.FAILED) {
                 return null;
             }
-            completeForces.run();
+            completeFlushes.run();
         }
         throw new AssertionError("recovery does not end");
     }
@@ -209,8 +209,8 @@ public class LogWorld implements LogDirectory.Listener, PartitionLog.Listener {
     }
 
     @Override
-    public void onForced(PartitionLog log) {
-        forcedEnd = log.forcedEndOffset();
+    public void onFlushed(PartitionLog log) {
+        flushedEnd = log.flushedEndOffset();
     }
 
     @Override

@@ -8,7 +8,7 @@ import dev.seedlog.env.DiskException;
 import dev.seedlog.env.DiskFile;
 import dev.seedlog.env.DiskLock;
 import dev.seedlog.env.FileRegion;
-import dev.seedlog.env.ForceDone;
+import dev.seedlog.env.FlushDone;
 import dev.seedlog.env.OpenMode;
 import dev.seedlog.env.RandomSource;
 import java.util.ArrayDeque;
@@ -21,9 +21,9 @@ import java.util.TreeSet;
 import org.agrona.MutableDirectBuffer;
 
 /**
- * A disk in memory for the tests of the log. Each file has a page cache and a durable state. Forces complete when
- * {@link #complete()} is called. A power cut keeps, drops or tears each unforced sector, and keeps or undoes each
- * unforced name.
+ * A disk in memory for the tests of the log. Each file has a page cache and a durable state. Flushes complete when
+ * {@link #complete()} is called. A power cut keeps, drops or tears each unflushed sector, and keeps or undoes each
+ * unflushed name.
  */
 public final class MemoryDisk implements Disk {
 
@@ -54,12 +54,12 @@ public final class MemoryDisk implements Disk {
     public int bytesOfFailingWrite;
     public DiskException.Kind failure = DiskException.Kind.IO_ERROR;
     public boolean bootIdKnown = true;
-    public boolean failForces;
+    public boolean failFlushes;
     public boolean failPrefetches;
     public int prefetches;
     public boolean failReads;
-    /** The forced files and directories, with one entry for each force. */
-    public final List<String> forced = new ArrayList<>();
+    /** The flushed files and directories, with one entry for each flush. */
+    public final List<String> flushed = new ArrayList<>();
 
     /** The process was killed during a disk operation. */
     public static final class Killed extends RuntimeException {
@@ -74,7 +74,7 @@ public final class MemoryDisk implements Disk {
         return operations;
     }
 
-    /** Completes the requested forces. Returns their number. */
+    /** Completes the requested flushes. Returns their number. */
     public int complete() {
         int count = completions.size();
         for (int i = 0; i < count && !completions.isEmpty(); i++) {
@@ -90,11 +90,11 @@ public final class MemoryDisk implements Disk {
         locked.clear();
         operationsUntilFailure = -1;
         killsAtFailure = false;
-        failForces = false;
+        failFlushes = false;
         failReads = false;
     }
 
-    /** Cuts the power. Any part of the unforced data may remain. */
+    /** Cuts the power. Any part of the unflushed data may remain. */
     public void cutPower(RandomSource random) {
         boots++;
         kill();
@@ -160,12 +160,12 @@ public final class MemoryDisk implements Disk {
     }
 
     /**
-     * Counts a force as an operation, because a process can be killed before it. A failed force reports its error
+     * Counts a flush as an operation, because a process can be killed before it. A failed flush reports its error
      * later.
      */
-    private void countForce(String path) {
+    private void countFlush(String path) {
         if (killsAtFailure) {
-            count(path, "force");
+            count(path, "flush");
         }
     }
 
@@ -265,22 +265,22 @@ public final class MemoryDisk implements Disk {
     }
 
     @Override
-    public void forceDirectory(String directory, DiskDone done) {
-        countForce(directory);
-        forced.add(directory);
+    public void flushDirectory(String directory, DiskDone done) {
+        countFlush(directory);
+        flushed.add(directory);
         List<NameChange> covered = new ArrayList<>();
         for (NameChange change : changes) {
             if (change.directory.equals(directory)) {
                 covered.add(change);
             }
         }
-        boolean fails = failForces;
+        boolean fails = failFlushes;
         later(() -> {
             if (!fails) {
                 changes.removeAll(covered);
                 covered.forEach(this::apply);
             }
-            done.onDone(fails ? new DiskException(DiskException.Kind.FORCE_FAILED, directory, "force", null) : null);
+            done.onDone(fails ? new DiskException(DiskException.Kind.FLUSH_FAILED, directory, "flush", null) : null);
         });
     }
 
@@ -417,21 +417,21 @@ public final class MemoryDisk implements Disk {
         }
 
         @Override
-        public void force(ForceDone done) {
-            countForce(path);
-            forced.add(path);
+        public void flush(FlushDone done) {
+            countFlush(path);
+            flushed.add(path);
             byte[] covered = inode.cached.clone();
             long asked = generation;
-            boolean fails = failForces;
+            boolean fails = failFlushes;
             if (openedBy != process) {
-                throw new IllegalStateException("a dead process forces " + path);
+                throw new IllegalStateException("a dead process flushes " + path);
             }
             later(() -> {
                 if (!fails) {
                     inode.durable = covered;
                 }
-                done.onForced(asked, covered.length,
-                        fails ? new DiskException(DiskException.Kind.FORCE_FAILED, path, "force", null) : null);
+                done.onFlushed(asked, covered.length,
+                        fails ? new DiskException(DiskException.Kind.FLUSH_FAILED, path, "flush", null) : null);
             });
         }
 

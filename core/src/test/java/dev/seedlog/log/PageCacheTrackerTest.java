@@ -149,12 +149,12 @@ class PageCacheTrackerTest {
     void tracksALimitedNumberOfRanges() {
         world.directory.delete(log);
         appendBatches(300);
-        assertTrue(log.segmentCount() > PageCacheTracker.MOST_RANGES);
+        assertTrue(log.segmentCount() > PageCacheTracker.MAX_RANGES);
         world.faults = "log.read.cold"::equals;
         for (long offset = 0; offset < log.logEndOffset(); offset += RECORDS) {
             assertTrue(readWarm(offset).cold());
         }
-        assertEquals(PageCacheTracker.MOST_RANGES, disk.prefetches);
+        assertEquals(PageCacheTracker.MAX_RANGES, disk.prefetches);
         world.turn();
         assertFalse(readWarm(0).cold());
         assertTrue(readWarm(log.logEndOffset() - 1).cold());

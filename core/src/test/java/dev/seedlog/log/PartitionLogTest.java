@@ -156,7 +156,7 @@ class PartitionLogTest {
     }
 
     @Test
-    void aFollowerRefusesBatchesThatDoNotContinueTheLog() {
+    void aFollowerRejectsBatchesThatDoNotContinueTheLog() {
         PartitionLog log = withBatches(2, 5);
         UnsafeBuffer overlapping = Batches.at(5).offset(9, 3).records(2, 5);
         assertEquals(AppendStatus.UNEXPECTED_OFFSET,
@@ -168,38 +168,38 @@ class PartitionLogTest {
     }
 
     @Test
-    void recordsAreForcedTogetherWhenAcknowledgementsNeedIt() {
-        world.config = LogConfig.DEFAULT.withForcesAcknowledged(true);
+    void recordsAreFlushedTogetherWhenAcknowledgementsNeedIt() {
+        world.config = LogConfig.DEFAULT.withFlushesAcknowledged(true);
         PartitionLog log = world.create();
         LogWorld.append(log, Batches.at(1).records(3, 10), 0);
         LogWorld.append(log, Batches.at(2).records(3, 10), 0);
         world.turn();
-        assertEquals(0, log.forcedEndOffset());
+        assertEquals(0, log.flushedEndOffset());
         LogWorld.append(log, Batches.at(3).records(3, 10), 0);
         world.turn();
-        assertEquals(6, log.forcedEndOffset(), "the force does not cover later writes");
+        assertEquals(6, log.flushedEndOffset(), "the flush does not cover later writes");
         world.turns(5);
-        assertEquals(9, log.forcedEndOffset());
+        assertEquals(9, log.flushedEndOffset());
         assertEquals(9, log.recoveryPoint());
-        assertEquals(9, world.forcedEnd);
+        assertEquals(9, world.flushedEnd);
     }
 
     @Test
-    void flushMessagesAndFlushMsForce() {
+    void flushMessagesAndFlushMsFlush() {
         world.config = LogConfig.DEFAULT.withFlush(5, Long.MAX_VALUE);
         PartitionLog log = withBatches(2, 2);
         world.turns(5);
-        assertEquals(0, log.forcedEndOffset());
+        assertEquals(0, log.flushedEndOffset());
         LogWorld.append(log, Batches.at(1).records(1, 1), 3);
         world.turns(5);
-        assertEquals(5, log.forcedEndOffset());
+        assertEquals(5, log.flushedEndOffset());
         log.updateConfig(LogConfig.DEFAULT.withFlush(Long.MAX_VALUE, 500));
         LogWorld.append(log, Batches.at(1).records(1, 1), 3);
         world.turns(5);
-        assertEquals(5, log.forcedEndOffset());
+        assertEquals(5, log.flushedEndOffset());
         world.nowMs += 500;
         world.turns(5);
-        assertEquals(6, log.forcedEndOffset());
+        assertEquals(6, log.flushedEndOffset());
     }
 
     @Test

@@ -96,7 +96,7 @@ class TruncatedRecordsTest {
     @Test
     void aPowerCutDuringTheTruncationLosesNoFlushedRecord() {
         for (int seed = 0; seed < 100; seed++) {
-            logCommittedUpTo(6).requestForce();
+            logCommittedUpTo(6).requestFlush();
             writer.world.turns(10);
             writer.log.truncateTo(seed % 2);
             writer.world.turns(seed / 10);

@@ -13,8 +13,8 @@ import org.junit.jupiter.api.Test;
 
 class CommitQueueTest {
 
-    private static final Refusal TIMED_OUT = Refusal.of(ErrorCode.REQUEST_TIMED_OUT);
-    private static final Refusal LOST = Refusal.of(ErrorCode.NOT_CONTROLLER);
+    private static final Rejection TIMED_OUT = Rejection.of(ErrorCode.REQUEST_TIMED_OUT);
+    private static final Rejection LOST = Rejection.of(ErrorCode.NOT_CONTROLLER);
 
     private final CommitQueue queue = new CommitQueue(3);
     private final List<String> told = new ArrayList<>();
@@ -69,7 +69,7 @@ class CommitQueueTest {
 
     @Test
     void anErrorWaitsForTheCommitToo() {
-        queue.holdRefusal(5, 100, new Refusal(ErrorCode.TOPIC_ALREADY_EXISTS, "no"), reply("a"));
+        queue.holdRejection(5, 100, new Rejection(ErrorCode.TOPIC_ALREADY_EXISTS, "no"), reply("a"));
         assertEquals(List.of(), told);
         queue.committed(5);
 
@@ -103,13 +103,13 @@ class CommitQueueTest {
     private Reply<String> reply(String name) {
         return new Reply<>() {
             @Override
-            public void answer(String answer) {
-                told.add(answer);
+            public void respond(String response) {
+                told.add(response);
             }
 
             @Override
-            public void refuse(Refusal refusal) {
-                told.add(name + " " + refusal.error());
+            public void reject(Rejection rejection) {
+                told.add(name + " " + rejection.error());
             }
         };
     }

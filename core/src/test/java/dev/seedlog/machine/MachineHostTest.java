@@ -24,7 +24,7 @@ class MachineHostTest {
     private final MemoryLog<String> log = new MemoryLog<>();
     private final Words words = new Words();
     private final List<Throwable> failures = new ArrayList<>();
-    private final MachineHost<String> host = new MachineHost<>(words, log, MachineRefusals.COORDINATOR, clock, timers,
+    private final MachineHost<String> host = new MachineHost<>(words, log, MachineRejections.COORDINATOR, clock, timers,
             Faults.NONE, UnexpectedFailures.passedTo(failures::add), 4);
 
     @Test
@@ -35,7 +35,7 @@ class MachineHostTest {
         assertFalse(first.isDone());
         commit();
 
-        assertEquals(1, first.answer());
+        assertEquals(1, first.response());
     }
 
     @Test
@@ -45,7 +45,7 @@ class MachineHostTest {
         Recorder<Integer> second = say("b");
         commit();
 
-        assertEquals(List.of(1, 2), List.of(first.answer(), second.answer()));
+        assertEquals(List.of(1, 2), List.of(first.response(), second.response()));
     }
 
     @Test
@@ -55,9 +55,9 @@ class MachineHostTest {
         Recorder<Integer> read = submit(at -> Decision.read(words.said.size()));
         assertFalse(read.isDone());
         commit();
-        assertEquals(1, read.answer());
+        assertEquals(1, read.response());
 
-        assertEquals(1, submit(at -> Decision.read(words.said.size())).answer());
+        assertEquals(1, submit(at -> Decision.read(words.said.size())).response());
     }
 
     @Test
@@ -65,7 +65,7 @@ class MachineHostTest {
         lead();
         say("a");
 
-        assertEquals(7, submit(at -> Decision.immediate(7)).answer());
+        assertEquals(7, submit(at -> Decision.immediate(7)).response());
     }
 
     @Test
@@ -101,33 +101,33 @@ class MachineHostTest {
     void anErrorWaitsForTheCommitOfItsState() {
         lead();
         say("a");
-        Recorder<Integer> refused = submit(at -> {
-            throw new RefusedException(ErrorCode.INVALID_REQUEST, "said already");
+        Recorder<Integer> rejected = submit(at -> {
+            throw new RejectedException(ErrorCode.INVALID_REQUEST, "said already");
         });
-        assertFalse(refused.isDone());
+        assertFalse(rejected.isDone());
         commit();
 
-        assertEquals(ErrorCode.INVALID_REQUEST, refused.refusal().error());
+        assertEquals(ErrorCode.INVALID_REQUEST, rejected.rejection().error());
     }
 
     @Test
     void responsesWaitForTheCommitOfTheLoadedRecords() {
         log.append(1, List.of("old"));
         host.begin(2);
-        assertEquals(ErrorCode.COORDINATOR_LOAD_IN_PROGRESS, say("x").refusal().error());
+        assertEquals(ErrorCode.COORDINATOR_LOAD_IN_PROGRESS, say("x").rejection().error());
         host.replay("old", 0);
         host.loaded();
-        assertEquals(MachineStage.CATCHING_UP, host.stage());
-        assertEquals(ErrorCode.COORDINATOR_LOAD_IN_PROGRESS, say("x").refusal().error());
+        assertEquals(MachineState.CATCHING_UP, host.state());
+        assertEquals(ErrorCode.COORDINATOR_LOAD_IN_PROGRESS, say("x").rejection().error());
         commit();
 
-        assertEquals(MachineStage.ACTIVE, host.stage());
-        assertEquals(1, submit(at -> Decision.read(words.said.size())).answer());
+        assertEquals(MachineState.ACTIVE, host.state());
+        assertEquals(1, submit(at -> Decision.read(words.said.size())).response());
     }
 
     @Test
     void rejectsCommandsWithoutLeadership() {
-        assertEquals(ErrorCode.NOT_COORDINATOR, say("a").refusal().error());
+        assertEquals(ErrorCode.NOT_COORDINATOR, say("a").rejection().error());
     }
 
     @Test
@@ -136,9 +136,9 @@ class MachineHostTest {
         Recorder<Integer> waiting = say("a");
         host.end();
 
-        assertEquals(ErrorCode.NOT_COORDINATOR, waiting.refusal().error());
+        assertEquals(ErrorCode.NOT_COORDINATOR, waiting.rejection().error());
         assertEquals(List.of(), words.said);
-        assertEquals(MachineStage.IDLE, host.stage());
+        assertEquals(MachineState.IDLE, host.state());
     }
 
     @Test
@@ -148,9 +148,9 @@ class MachineHostTest {
         log.lose();
         Recorder<Integer> failed = say("b");
 
-        assertEquals(ErrorCode.NOT_COORDINATOR, waiting.refusal().error());
-        assertEquals(ErrorCode.NOT_COORDINATOR, failed.refusal().error());
-        assertEquals(MachineStage.IDLE, host.stage());
+        assertEquals(ErrorCode.NOT_COORDINATOR, waiting.rejection().error());
+        assertEquals(ErrorCode.NOT_COORDINATOR, failed.rejection().error());
+        assertEquals(MachineState.IDLE, host.state());
     }
 
     @Test
@@ -168,17 +168,17 @@ class MachineHostTest {
         assertEquals(List.of("a"), words.said);
         Recorder<Integer> next = say("b");
         commit();
-        assertEquals(2, next.answer());
+        assertEquals(2, next.response());
     }
 
     @Test
     void rejectedAppendsAreNotApplied() {
         lead();
-        log.refuse(Refusal.of(ErrorCode.NOT_ENOUGH_REPLICAS));
+        log.reject(Rejection.of(ErrorCode.NOT_ENOUGH_REPLICAS));
 
-        assertEquals(ErrorCode.NOT_ENOUGH_REPLICAS, say("a").refusal().error());
+        assertEquals(ErrorCode.NOT_ENOUGH_REPLICAS, say("a").rejection().error());
         assertEquals(List.of(), words.said);
-        assertEquals(0, submit(at -> Decision.read(words.said.size())).answer());
+        assertEquals(0, submit(at -> Decision.read(words.said.size())).response());
     }
 
     @Test
@@ -190,22 +190,22 @@ class MachineHostTest {
         Recorder<Integer> split = submit(at -> Decision.splittable(List.of("d", "e", "f", "g"), 1));
         commit();
 
-        assertEquals(1, fits.answer());
-        assertEquals(ErrorCode.UNKNOWN_SERVER_ERROR, tooLarge.refusal().error());
-        assertEquals(1, split.answer());
+        assertEquals(1, fits.response());
+        assertEquals(ErrorCode.UNKNOWN_SERVER_ERROR, tooLarge.rejection().error());
+        assertEquals(1, split.response());
         assertEquals(List.of(3, 3, 1), log.batchSizes());
         assertEquals(List.of("a", "b", "c", "d", "e", "f", "g"), words.said);
     }
 
     @Test
-    void aFullQueueRefusesBeforeDeciding() {
+    void aFullQueueRejectsBeforeDeciding() {
         lead();
         for (int i = 0; i < 4; i++) {
             say("w" + i);
         }
         Recorder<Integer> fifth = say("w4");
 
-        assertEquals(ErrorCode.COORDINATOR_NOT_AVAILABLE, fifth.refusal().error());
+        assertEquals(ErrorCode.COORDINATOR_NOT_AVAILABLE, fifth.rejection().error());
         assertEquals(4, words.said.size());
     }
 
@@ -217,7 +217,7 @@ class MachineHostTest {
         assertFalse(waiting.isDone());
         pass(2);
 
-        assertEquals(ErrorCode.COORDINATOR_NOT_AVAILABLE, waiting.refusal().error());
+        assertEquals(ErrorCode.COORDINATOR_NOT_AVAILABLE, waiting.rejection().error());
         assertEquals(List.of("a"), words.said);
     }
 
@@ -269,10 +269,10 @@ class MachineHostTest {
         lead();
         words.deadlineNanos = 30_000_000;
         say("a");
-        log.refuse(Refusal.of(ErrorCode.NOT_ENOUGH_REPLICAS));
+        log.reject(Rejection.of(ErrorCode.NOT_ENOUGH_REPLICAS));
         pass(30);
         assertEquals(0, timers.expire(), "the retry waits");
-        log.refuse(null);
+        log.reject(null);
         pass(100);
 
         assertEquals(List.of("a", "tick"), words.said);
@@ -296,51 +296,51 @@ class MachineHostTest {
         Recorder<Integer> second = submit(at -> {
             DecisionBuilder<String> decision = new DecisionBuilder<>(at);
             decision.append("b");
-            decision.answer(words.request, 7);
+            decision.respond(words.request, 7);
             return decision.atomic(8);
         });
         assertFalse(first.isDone(), "the response waits for the records of its decision");
         commit();
 
-        assertEquals(List.of(7, 8), List.of(first.answer(), second.answer()));
+        assertEquals(List.of(7, 8), List.of(first.response(), second.response()));
     }
 
     @Test
-    void aDeferredRequestIsRefusedWhenLeadershipIsLost() {
+    void aDeferredRequestIsRejectedWhenLeadershipIsLost() {
         lead();
         Recorder<Integer> waiting = submit(this::remembering);
         host.end();
 
-        assertEquals(ErrorCode.NOT_COORDINATOR, waiting.refusal().error());
+        assertEquals(ErrorCode.NOT_COORDINATOR, waiting.rejection().error());
     }
 
     @Test
-    void aRefusedDecisionChangesNoVolatileStateAndAnswersNothing() {
+    void aRejectedDecisionChangesNoVolatileStateAndAnswersNothing() {
         lead();
         Recorder<Integer> waiting = submit(this::remembering);
-        log.refuse(Refusal.of(ErrorCode.NOT_ENOUGH_REPLICAS));
+        log.reject(Rejection.of(ErrorCode.NOT_ENOUGH_REPLICAS));
         long request = words.request;
-        Recorder<Integer> refused = submit(at -> {
+        Recorder<Integer> rejected = submit(at -> {
             DecisionBuilder<String> decision = new DecisionBuilder<>(at);
             decision.append("b");
             decision.change(() -> words.request = 0);
-            decision.refuse(request, ErrorCode.INVALID_REQUEST);
+            decision.reject(request, ErrorCode.INVALID_REQUEST);
             return decision.atomic(8);
         });
 
-        assertTrue(refused.isRefused());
+        assertTrue(rejected.isRejected());
         assertFalse(waiting.isDone());
         assertEquals(request, words.request);
     }
 
     @Test
-    void rejectsIllegalStageTransitions() {
+    void rejectsIllegalStateTransitions() {
         assertThrows(InvariantViolation.class, host::loaded);
         host.begin(1);
         assertThrows(InvariantViolation.class, () -> host.begin(2));
         host.loaded();
         assertThrows(InvariantViolation.class, () -> host.replay("a", 0));
-        assertTrue(MachineStage.ACTIVE.canBecome(MachineStage.IDLE));
+        assertTrue(MachineState.ACTIVE.canBecome(MachineState.IDLE));
     }
 
     @Test
@@ -352,8 +352,8 @@ class MachineHostTest {
         Recorder<Integer> next = say("a");
         commit();
 
-        assertEquals(ErrorCode.UNKNOWN_SERVER_ERROR, failed.refusal().error());
-        assertEquals(1, next.answer());
+        assertEquals(ErrorCode.UNKNOWN_SERVER_ERROR, failed.rejection().error());
+        assertEquals(1, next.response());
         assertEquals(1, failures.size());
     }
 

@@ -26,7 +26,7 @@ class MachineTimersTest {
     }
 
     @Test
-    void aTimerWhoseDecisionIsRefusedStaysDueButDoesNotBlockTheOthers() {
+    void aTimerWhoseDecisionIsRejectedStaysDueButDoesNotBlockTheOthers() {
         start("a", 10);
         start("b", 20);
 

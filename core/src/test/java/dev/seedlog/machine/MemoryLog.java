@@ -9,8 +9,8 @@ public final class MemoryLog<T> implements MachineLog<T> {
     private final List<T> records = new ArrayList<>();
     private final List<Integer> batchSizes = new ArrayList<>();
     private long highWatermark;
-    private Refusal refusal;
-    private int refusedAppend = -1;
+    private Rejection rejection;
+    private int rejectedAppend = -1;
     private int appendsAsked;
     private boolean lost;
     private int maxBatchRecords = 10_000;
@@ -26,8 +26,8 @@ public final class MemoryLog<T> implements MachineLog<T> {
     }
 
     @Override
-    public Refusal admit() {
-        return appendsAsked++ == refusedAppend || refusedAppend < 0 ? refusal : null;
+    public Rejection admit() {
+        return appendsAsked++ == rejectedAppend || rejectedAppend < 0 ? rejection : null;
     }
 
     @Override
@@ -71,15 +71,15 @@ public final class MemoryLog<T> implements MachineLog<T> {
     }
 
     /** Rejects all following appends; null accepts them again. */
-    public void refuse(Refusal why) {
-        refusal = why;
-        refusedAppend = -1;
+    public void reject(Rejection why) {
+        rejection = why;
+        rejectedAppend = -1;
     }
 
     /** Rejects only one append, counted from 0. */
-    public void refuseOnly(int append, Refusal why) {
-        refusal = why;
-        refusedAppend = append;
+    public void rejectOnly(int append, Rejection why) {
+        rejection = why;
+        rejectedAppend = append;
     }
 
     /** The number of requested appends, accepted or not. */

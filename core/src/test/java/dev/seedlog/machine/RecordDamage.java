@@ -10,7 +10,7 @@ import org.agrona.ExpandableArrayBuffer;
 /** Changes bytes of records, as a failing disk or another program might. */
 public final class RecordDamage {
 
-    private static final int MOST_BYTES = 3;
+    private static final int MAX_BYTES = 3;
 
     private final SeededRandom random;
 
@@ -19,7 +19,7 @@ public final class RecordDamage {
         random = new SeededRandom(seed);
     }
 
-    /** Changes up to three bytes of the value. Returns null if the codec refuses it. */
+    /** Changes up to three bytes of the value. Returns null if the codec rejects it. */
     public <T> T change(T record, RecordCodec<T> codec) {
         ExpandableArrayBuffer keyBytes = new ExpandableArrayBuffer();
         ExpandableArrayBuffer valueBytes = new ExpandableArrayBuffer();
@@ -27,7 +27,7 @@ public final class RecordDamage {
         WireWriter value = new WireWriter().wrap(valueBytes, 0);
         codec.writeKey(record, key);
         codec.writeValue(record, value);
-        for (int left = 1 + random.nextInt(MOST_BYTES); left > 0; left--) {
+        for (int left = 1 + random.nextInt(MAX_BYTES); left > 0; left--) {
             // Small numbers are more often valid.
             int bound = random.nextInt(2) == 0 ? 9 : 256;
             valueBytes.putByte(random.nextInt(value.sizeBytes()), (byte) random.nextInt(bound));

@@ -3,19 +3,19 @@ package dev.seedlog.machine;
 /** A reply that records its result. */
 public final class Recorder<A> implements Reply<A> {
 
-    private A answer;
-    private Refusal refusal;
+    private A response;
+    private Rejection rejection;
     private int times;
 
     @Override
-    public void answer(A given) {
-        answer = given;
+    public void respond(A given) {
+        response = given;
         times++;
     }
 
     @Override
-    public void refuse(Refusal why) {
-        refusal = why;
+    public void reject(Rejection why) {
+        rejection = why;
         times++;
     }
 
@@ -28,23 +28,23 @@ public final class Recorder<A> implements Reply<A> {
     }
 
     /** Whether the request was rejected. */
-    public boolean isRefused() {
-        return isDone() && refusal != null;
+    public boolean isRejected() {
+        return isDone() && rejection != null;
     }
 
     /** The response. */
-    public A answer() {
-        if (!isDone() || refusal != null) {
-            throw new AssertionError("not answered, refused: " + refusal);
+    public A response() {
+        if (!isDone() || rejection != null) {
+            throw new AssertionError("not answered, rejected: " + rejection);
         }
-        return answer;
+        return response;
     }
 
     /** The reason of the rejection. */
-    public Refusal refusal() {
-        if (!isDone() || refusal == null) {
-            throw new AssertionError("not refused, answered: " + answer);
+    public Rejection rejection() {
+        if (!isDone() || rejection == null) {
+            throw new AssertionError("not rejected, answered: " + response);
         }
-        return refusal;
+        return rejection;
     }
 }

@@ -34,17 +34,17 @@ class ClusterFeaturesTest {
 
     @Test
     void rejectsInvalidFeatureLevels() {
-        assertRefused(ClusterFeatures.LATEST, ELR, "is not a feature and its level");
-        assertRefused(ClusterFeatures.LATEST, ELR + "=x", "is not a level");
-        assertRefused(ClusterFeatures.LATEST, ELR + "=2", "supported are levels 0 to 1");
-        assertRefused(ClusterFeatures.LATEST, "group.version=1", "supported are levels 0 to 0");
-        assertRefused(ClusterFeatures.LATEST, "metadata.version=7", "the release version decides that");
-        assertRefused(ClusterFeatures.LATEST, "kraft.version=1", "how the voters are given decides that");
-        assertRefused(ClusterFeatures.byDefault(MetadataVersion.V3_9_IV0), ELR + "=1",
+        assertRejected(ClusterFeatures.LATEST, ELR, "is not a feature and its level");
+        assertRejected(ClusterFeatures.LATEST, ELR + "=x", "is not a level");
+        assertRejected(ClusterFeatures.LATEST, ELR + "=2", "supported are levels 0 to 1");
+        assertRejected(ClusterFeatures.LATEST, "group.version=1", "supported are levels 0 to 0");
+        assertRejected(ClusterFeatures.LATEST, "metadata.version=7", "the release version decides that");
+        assertRejected(ClusterFeatures.LATEST, "kraft.version=1", "how the voters are given decides that");
+        assertRejected(ClusterFeatures.byDefault(MetadataVersion.V3_9_IV0), ELR + "=1",
                 "it needs metadata.version 4.0-IV1 or later, and this is 3.9-IV0");
     }
 
-    private static void assertRefused(ClusterFeatures features, String setting, String why) {
+    private static void assertRejected(ClusterFeatures features, String setting, String why) {
         String message = assertThrows(IllegalArgumentException.class, () -> features.with(List.of(setting)))
                 .getMessage();
         assertTrue(message.contains(why), message);

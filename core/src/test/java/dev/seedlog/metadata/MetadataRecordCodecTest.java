@@ -41,16 +41,16 @@ class MetadataRecordCodecTest {
     }
 
     @Test
-    void anUnknownTypeIsRefusedByNumberAndOffset() {
-        MetadataReplayException refused = assertThrows(MetadataReplayException.class, () -> read("016300"));
+    void anUnknownTypeIsRejectedByNumberAndOffset() {
+        MetadataReplayException rejected = assertThrows(MetadataReplayException.class, () -> read("016300"));
 
-        assertEquals(77, refused.offset());
-        assertTrue(refused.getMessage().contains("type 99"), refused.getMessage());
-        assertTrue(refused.getMessage().contains("offset 77"), refused.getMessage());
+        assertEquals(77, rejected.offset());
+        assertTrue(rejected.getMessage().contains("type 99"), rejected.getMessage());
+        assertTrue(rejected.getMessage().contains("offset 77"), rejected.getMessage());
     }
 
     @Test
-    void anUnknownVersionIsRefusedByNameAndOffset() {
+    void anUnknownVersionIsRejectedByNameAndOffset() {
         String message = assertThrows(MetadataReplayException.class, () -> read("010005")).getMessage();
 
         assertTrue(message.contains("RegisterBrokerRecord version 5") && message.contains("0 to 4"), message);

@@ -54,7 +54,7 @@ class RecordApplierTest {
 
         assertEquals(List.of(DirectoryIds.MIGRATING, DirectoryIds.MIGRATING),
                 image.topics().partition(ORDERS, 0).assignment().directories());
-        refused("2 replicas have 1 directories", PartitionRecord.builder().topicId(ORDERS).partitionId(1)
+        rejected("2 replicas have 1 directories", PartitionRecord.builder().topicId(ORDERS).partitionId(1)
                 .replicas(IntList.of(1, 2)).isr(IntList.of(1)).leader(1).directories(List.of(OTHER)).build());
     }
 
@@ -95,7 +95,7 @@ class RecordApplierTest {
         MetadataImage cleared = image;
         apply(ClearElrRecord.builder().topicName("orders").build());
         assertSame(cleared.topics().topic(ORDERS), image.topics().topic(ORDERS));
-        refused("there is no topic nothing", ClearElrRecord.builder().topicName("nothing").build());
+        rejected("there is no topic nothing", ClearElrRecord.builder().topicName("nothing").build());
     }
 
     @Test
@@ -108,13 +108,13 @@ class RecordApplierTest {
     }
 
     @Test
-    void aMetadataVersionAboveOursIsRefusedAtOnce() {
-        UnsupportedFeatureException refused = assertThrows(UnsupportedFeatureException.class,
+    void aMetadataVersionAboveOursIsRejectedAtOnce() {
+        UnsupportedFeatureException rejected = assertThrows(UnsupportedFeatureException.class,
                 () -> applier.apply(image, ImageSnapshot.feature(MetadataVersion.FEATURE, (short) 31), 4));
 
-        assertTrue(refused.getMessage().contains("metadata.version=31 (supported here: 7 to 30)"),
-                refused.getMessage());
-        assertTrue(refused.getMessage().contains("offset 4"), refused.getMessage());
+        assertTrue(rejected.getMessage().contains("metadata.version=31 (supported here: 7 to 30)"),
+                rejected.getMessage());
+        assertTrue(rejected.getMessage().contains("offset 4"), rejected.getMessage());
     }
 
     @Test
@@ -122,37 +122,37 @@ class RecordApplierTest {
         for (String feature : List.of("share.version", "group.version", "metadata.version", "from.the.moon")) {
             image = apply(ImageSnapshot.feature(feature, (short) (feature.startsWith("meta") ? 30 : 2)));
         }
-        UnsupportedFeatureException refused = assertThrows(UnsupportedFeatureException.class,
+        UnsupportedFeatureException rejected = assertThrows(UnsupportedFeatureException.class,
                 () -> image.features().checkSupported(SupportedFeatures.CURRENT));
 
-        assertTrue(refused.getMessage().endsWith("from.the.moon=2 (supported here: 0 to 0); group.version=2 (supported "
-                + "here: 0 to 0); share.version=2 (supported here: 0 to 0)"), refused.getMessage());
+        assertTrue(rejected.getMessage().endsWith("from.the.moon=2 (supported here: 0 to 0); group.version=2 (supported "
+                + "here: 0 to 0); share.version=2 (supported here: 0 to 0)"), rejected.getMessage());
     }
 
     @Test
-    void aRecordThatContradictsTheImageIsRefusedByNameAndOffset() {
+    void aRecordThatContradictsTheImageIsRejectedByNameAndOffset() {
         orders();
         broker();
-        refused("topic orders exists", TopicRecord.builder().name("orders").topicId(OTHER).build());
-        refused("is taken by topic orders", TopicRecord.builder().name("others").topicId(ORDERS).build());
-        refused("no topic with id", PartitionRecord.builder().topicId(OTHER).partitionId(0).build());
-        refused("no topic with id", RemoveTopicRecord.builder().topicId(OTHER).build());
-        refused("has no partition 9", PartitionChangeRecord.builder().topicId(ORDERS).partitionId(9).build());
-        refused("leader recovery state 5 is unknown", PartitionChangeRecord.builder().topicId(ORDERS).partitionId(0)
+        rejected("topic orders exists", TopicRecord.builder().name("orders").topicId(OTHER).build());
+        rejected("is taken by topic orders", TopicRecord.builder().name("others").topicId(ORDERS).build());
+        rejected("no topic with id", PartitionRecord.builder().topicId(OTHER).partitionId(0).build());
+        rejected("no topic with id", RemoveTopicRecord.builder().topicId(OTHER).build());
+        rejected("has no partition 9", PartitionChangeRecord.builder().topicId(ORDERS).partitionId(9).build());
+        rejected("leader recovery state 5 is unknown", PartitionChangeRecord.builder().topicId(ORDERS).partitionId(0)
                 .leaderRecoveryState((byte) 5).build());
-        refused("broker 8 is not registered", FenceBrokerRecord.builder().id(8).build());
-        refused("has epoch 3, the record 4", UnregisterBrokerRecord.builder().brokerId(7).brokerEpoch(4).build());
-        refused("fenced is 2", BrokerRegistrationChangeRecord.builder().brokerId(7).brokerEpoch(3).fenced((byte) 2)
+        rejected("broker 8 is not registered", FenceBrokerRecord.builder().id(8).build());
+        rejected("has epoch 3, the record 4", UnregisterBrokerRecord.builder().brokerId(7).brokerEpoch(4).build());
+        rejected("fenced is 2", BrokerRegistrationChangeRecord.builder().brokerId(7).brokerEpoch(3).fenced((byte) 2)
                 .build());
-        refused("no access control entry", RemoveAccessControlEntryRecord.builder().id(OTHER).build());
-        refused("no credential", RemoveUserScramCredentialRecord.builder().name("u").mechanism((byte) 1).build());
+        rejected("no access control entry", RemoveAccessControlEntryRecord.builder().id(OTHER).build());
+        rejected("no credential", RemoveUserScramCredentialRecord.builder().name("u").mechanism((byte) 1).build());
     }
 
     @Test
     void producerIdsNeverGoBack() {
         apply(ProducerIdsRecord.builder().brokerId(1).brokerEpoch(1).nextProducerId(2000).build());
 
-        refused("is lower than 2000", ProducerIdsRecord.builder().brokerId(1).brokerEpoch(1).nextProducerId(1000)
+        rejected("is lower than 2000", ProducerIdsRecord.builder().brokerId(1).brokerEpoch(1).nextProducerId(1000)
                 .build());
     }
 
@@ -188,11 +188,11 @@ class RecordApplierTest {
         return applier.apply(image, record, 0);
     }
 
-    private void refused(String why, WireMessage record) {
-        MetadataReplayException refused = assertThrows(MetadataReplayException.class,
+    private void rejected(String why, WireMessage record) {
+        MetadataReplayException rejected = assertThrows(MetadataReplayException.class,
                 () -> applier.apply(image, MetadataRecord.of(record), 12));
-        assertTrue(refused.getMessage().contains(why), refused.getMessage());
-        assertTrue(refused.getMessage().contains(record.getClass().getSimpleName() + " at offset 12"),
-                refused.getMessage());
+        assertTrue(rejected.getMessage().contains(why), rejected.getMessage());
+        assertTrue(rejected.getMessage().contains(record.getClass().getSimpleName() + " at offset 12"),
+                rejected.getMessage());
     }
 }

@@ -59,8 +59,8 @@ class SecurityChangesTest {
             acls.add(acl(i, AclOperation.WRITE));
         }
         List<String> told = changes(acls);
-        assertEquals(SecurityChanges.MOST_LINES + 1, told.size());
-        assertEquals("ACL: up to 950 more changes at once", told.get(SecurityChanges.MOST_LINES));
+        assertEquals(SecurityChanges.MAX_LINES + 1, told.size());
+        assertEquals("ACL: up to 950 more changes at once", told.get(SecurityChanges.MAX_LINES));
     }
 
     @Test

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.seedlog.env.contract.ObservedProgram;
 import dev.seedlog.machine.FakeClock;
-import dev.seedlog.machine.Refusal;
+import dev.seedlog.machine.Rejection;
 import dev.seedlog.machine.Reply;
 import dev.seedlog.metric.MetricReport;
 import dev.seedlog.wire.ErrorCode;
@@ -20,13 +20,13 @@ class ControllerMetricsTest {
     private final List<Object> replies = new ArrayList<>();
     private final Reply<String> client = new Reply<>() {
         @Override
-        public void answer(String answer) {
-            replies.add(answer);
+        public void respond(String response) {
+            replies.add(response);
         }
 
         @Override
-        public void refuse(Refusal refusal) {
-            replies.add(refusal.error());
+        public void reject(Rejection rejection) {
+            replies.add(rejection.error());
         }
     };
 
@@ -38,13 +38,13 @@ class ControllerMetricsTest {
 
     @Test
     void onlyTimeoutsCountAsTimedOut() {
-        metrics.counted(client, false).answer("done");
-        metrics.counted(client, true).refuse(Refusal.of(ErrorCode.NOT_CONTROLLER));
+        metrics.counted(client, false).respond("done");
+        metrics.counted(client, true).reject(Rejection.of(ErrorCode.NOT_CONTROLLER));
         assertEquals(0, metric("EventQueueOperationsTimedOutCount"));
-        metrics.counted(client, false).refuse(Refusal.of(ErrorCode.REQUEST_TIMED_OUT));
+        metrics.counted(client, false).reject(Rejection.of(ErrorCode.REQUEST_TIMED_OUT));
         assertEquals(1, metric("EventQueueOperationsTimedOutCount"));
         assertEquals(0, metric("TimedOutBrokerHeartbeatCount"));
-        metrics.counted(client, true).refuse(Refusal.of(ErrorCode.REQUEST_TIMED_OUT));
+        metrics.counted(client, true).reject(Rejection.of(ErrorCode.REQUEST_TIMED_OUT));
         assertEquals(2, metric("EventQueueOperationsTimedOutCount"));
         assertEquals(1, metric("TimedOutBrokerHeartbeatCount"));
         assertEquals(List.of("done", ErrorCode.NOT_CONTROLLER, ErrorCode.REQUEST_TIMED_OUT,

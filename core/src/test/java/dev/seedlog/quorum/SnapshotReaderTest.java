@@ -46,9 +46,9 @@ class SnapshotReaderTest {
     void rejectsTruncatedSnapshotsByFileName() {
         for (int length = 0; length < whole.length; length++) {
             disk.put(PATH, Arrays.copyOf(whole, length));
-            CorruptFileException refusal = assertThrows(CorruptFileException.class, () -> reader.read(PATH, 7),
+            CorruptFileException rejection = assertThrows(CorruptFileException.class, () -> reader.read(PATH, 7),
                     "with " + length + " bytes");
-            assertTrue(refusal.getMessage().contains(PATH), refusal.getMessage());
+            assertTrue(rejection.getMessage().contains(PATH), rejection.getMessage());
         }
     }
 }

@@ -49,7 +49,7 @@ class LeaderAddressTest {
         throw new AssertionError("node " + id + " is not asked");
     }
 
-    private void answer(RaftKernel kernel, RaftEffect.SendRequest asked, ErrorCode error, Endpoints endpoints) {
+    private void respond(RaftKernel kernel, RaftEffect.SendRequest asked, ErrorCode error, Endpoints endpoints) {
         kernel.step(new RaftInput.ResponseReceived(asked.correlationId(), new RaftResponse.Fetch(error,
                 new LeaderInfo(EPOCH, 1, endpoints), 0, 0, OffsetAndEpoch.NONE, SnapshotId.NONE,
                 FetchedBatches.NONE)), now);
@@ -58,7 +58,7 @@ class LeaderAddressTest {
     @Test
     void endpointsFromANodeReplaceThoseOfTheVoterSet() {
         RaftKernel observer = follower(9);
-        answer(observer, nextTo(2, observer), ErrorCode.NOT_LEADER_OR_FOLLOWER, NEW);
+        respond(observer, nextTo(2, observer), ErrorCode.NOT_LEADER_OR_FOLLOWER, NEW);
         assertEquals(NEW, observer.leaderEndpoints());
         assertEquals(NEW, nextTo(1, observer).destination(), "the address is used in the same epoch");
         assertEquals(EPOCH, observer.quorumState().epoch());
@@ -67,9 +67,9 @@ class LeaderAddressTest {
     @Test
     void endpointsFromTheLeaderTakePrecedence() {
         RaftKernel observer = follower(9);
-        answer(observer, nextTo(2, observer), ErrorCode.NOT_LEADER_OR_FOLLOWER, NEW);
-        answer(observer, nextTo(1, observer), ErrorCode.NONE, NEW);
-        answer(observer, nextTo(2, observer), ErrorCode.NOT_LEADER_OR_FOLLOWER, OLD);
+        respond(observer, nextTo(2, observer), ErrorCode.NOT_LEADER_OR_FOLLOWER, NEW);
+        respond(observer, nextTo(1, observer), ErrorCode.NONE, NEW);
+        respond(observer, nextTo(2, observer), ErrorCode.NOT_LEADER_OR_FOLLOWER, OLD);
         assertEquals(NEW, observer.leaderEndpoints());
         assertEquals(NEW, nextTo(1, observer).destination());
     }
@@ -105,7 +105,7 @@ class LeaderAddressTest {
         RaftKernel voter = follower(2);
         voter.step(new RaftInput.RequestReceived(5, new RaftRequest.BeginQuorumEpoch(TestCluster.CLUSTER_ID,
                 ReplicaKey.of(2), 1, EPOCH, both)), now);
-        answer(voter, nextTo(1, voter), ErrorCode.NONE, NEW);
+        respond(voter, nextTo(1, voter), ErrorCode.NONE, NEW);
         assertEquals(both, voter.leaderEndpoints());
     }
 

@@ -118,7 +118,7 @@ class RaftKernelTest {
         node.step(new RaftInput.TimerFired(), cluster.now);
         assertEquals(RaftRole.PROSPECTIVE, node.kernel.role());
         node.step(new RaftInput.ResponseReceived(cluster.messages.get(0).correlationId(),
-                new RaftResponse.Refused(ErrorCode.UNSUPPORTED_VERSION)), cluster.now);
+                new RaftResponse.Rejected(ErrorCode.UNSUPPORTED_VERSION)), cluster.now);
         assertEquals(RaftRole.CANDIDATE, node.kernel.role());
     }
 
@@ -152,7 +152,7 @@ class RaftKernelTest {
                 OffsetAndEpoch.NONE, SnapshotId.NONE, FetchedBatches.NONE)), 0);
         assertEquals(RaftRole.FOLLOWER, kernel.role());
         assertTrue(found.effects().stream().noneMatch(RaftEffect.SendRequest.class::isInstance),
-                "the new epoch is not forced yet");
+                "the new epoch is not flushed yet");
         RaftEffect.SendRequest follow = (RaftEffect.SendRequest) kernel.step(new RaftInput.QuorumStatePersisted(1), 0)
                 .effects().get(0);
         assertEquals(TestCluster.endpoints(2), follow.destination());

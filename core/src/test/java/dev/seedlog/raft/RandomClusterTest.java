@@ -39,13 +39,13 @@ class RandomClusterTest {
     }
 
     @Test
-    void aDriverThatCountsUnforcedRecordsIsFound() {
-        assertTrue(isFound(TestNode.Mutation.COUNTS_UNFORCED_RECORDS));
+    void aDriverThatCountsUnflushedRecordsIsFound() {
+        assertTrue(isFound(TestNode.Mutation.COUNTS_UNFLUSHED_RECORDS));
     }
 
     @Test
-    void aDriverThatSendsBeforeTheVoteIsForcedIsFound() {
-        assertTrue(isFound(TestNode.Mutation.SENDS_BEFORE_VOTE_IS_FORCED));
+    void aDriverThatSendsBeforeTheVoteIsFlushedIsFound() {
+        assertTrue(isFound(TestNode.Mutation.SENDS_BEFORE_VOTE_IS_FLUSHED));
     }
 
     @Test

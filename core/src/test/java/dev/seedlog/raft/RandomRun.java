@@ -100,7 +100,7 @@ final class RandomRun {
         } else if (dice < 970) {
             powerCut(anyNode());
         } else if (dice < 980) {
-            refuse(anyNode(), anyNode());
+            reject(anyNode(), anyNode());
         } else {
             restart(anyNode());
         }
@@ -195,7 +195,7 @@ final class RandomRun {
     }
 
     /** A node gets the notice that another one refuses connections. The notice may be outdated or wrong. */
-    private void refuse(TestNode node, TestNode peer) {
+    private void reject(TestNode node, TestNode peer) {
         if (node.isUp() && node != peer) {
             node.step(new RaftInput.PeerRefuses(peer.id()), cluster.now);
         }

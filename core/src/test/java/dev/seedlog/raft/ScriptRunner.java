@@ -15,11 +15,11 @@ import java.util.function.Predicate;
  * <pre>
  * cluster voters=3 observers=1    nodes that are down, with empty disks
  * start 1 2                       starts nodes
- * crash 1                         cuts the power of a node: only forced data remains
+ * crash 1                         cuts the power of a node: only flushed data remains
  * tick 1                          advances the clock to the node's deadline and runs its timer
  * advance 500                     advances the clock by this many milliseconds
  * timer 1                         runs the node's timer
- * quorum 1, force 1               completes the writes of the node's quorum state, of its log
+ * quorum 1, flush 1               completes the writes of the node's quorum state, of its log
  * deliver 1->2                    delivers the messages in flight; * is any node
  * drop 1->2, fail 1->2            drops them, silently or with an error for the sender
  * stabilize 1 2                   disks and the network between these nodes work until nothing happens
@@ -27,7 +27,7 @@ import java.util.function.Predicate;
  * append 1 a b, snapshot 1        requests of the state machine of a leader
  * resign 1, shutdown 1
  * refuses 2 1                     reports to node 2 that node 1 refuses connections
- * forced 1 generation=0 end=5     reports a force that was not requested
+ * flushed 1 generation=0 end=5     reports a flush that was not requested
  * vote 1 from=2 epoch=3 end=4@2   requests that no node has sent; also prevote, fetch, fetchsnapshot, begin and end
  * state                           prints the state of all nodes
  * </pre>
@@ -76,7 +76,7 @@ final class ScriptRunner {
             case "run" -> run(Long.parseLong(words[1]),
                     arguments.subList(1, arguments.size()).stream().map(Integer::valueOf).toList());
             case "state" -> cluster.nodes.values().forEach(node -> trace.add(TraceFormat.state(node)));
-            case "start", "crash", "tick", "timer", "quorum", "force", "snapshot", "resign", "shutdown" ->
+            case "start", "crash", "tick", "timer", "quorum", "flush", "snapshot", "resign", "shutdown" ->
                     arguments.forEach(id -> onNode(words[0], cluster.node(Integer.parseInt(id))));
             default -> onNode(words[0], cluster.node(Integer.parseInt(words[1])),
                     arguments.subList(1, arguments.size()));
@@ -112,7 +112,7 @@ final class ScriptRunner {
                     node.completeQuorumIo(cluster.now);
                 }
             }
-            case "force" -> {
+            case "flush" -> {
                 if (!node.logIo.isEmpty()) {
                     node.completeLogIo(cluster.now);
                 }
@@ -131,7 +131,7 @@ final class ScriptRunner {
                     arguments.size(), TestPayload.of(arguments.stream().map(v -> new TestEntry(-1, v)).toList())),
                     cluster.now);
             case "refuses" -> node.step(new RaftInput.PeerRefuses(Integer.parseInt(arguments.get(0))), cluster.now);
-            case "forced" -> node.step(new RaftInput.LogForced(Long.parseLong(named.get("generation")),
+            case "flushed" -> node.step(new RaftInput.LogFlushed(Long.parseLong(named.get("generation")),
                     Long.parseLong(named.get("end"))), cluster.now);
             case "vote", "prevote", "fetch", "fetchsnapshot", "begin", "end" -> {
                 int from = Integer.parseInt(named.get("from"));

@@ -34,8 +34,8 @@ final class TestLog implements RaftLogView {
     }
 
     @Override
-    public long forcedEndOffset() {
-        // After a restart, only the snapshot is known to be forced.
+    public long flushedEndOffset() {
+        // After a restart, only the snapshot is known to be flushed.
         return startOffset;
     }
 
@@ -99,20 +99,20 @@ final class TestLog implements RaftLogView {
         durable = new Image(Math.max(image.startOffset(), startOffset), image.entries());
     }
 
-    /** Cuts the power. Unforced data is kept, lost or kept in part. */
+    /** Cuts the power. Unflushed data is kept, lost or kept in part. */
     void powerCut(RandomSource random) {
         List<TestEntry> kept = durable.entries();
         int shared = shared(kept, entries);
         if (shared == kept.size()) {
             kept = List.copyOf(entries.subList(0, shared + random.nextInt(entries.size() - shared + 1)));
         } else if (random.nextInt(2) == 0) {
-            // A truncation that was not forced may have happened or not.
+            // A truncation that was not flushed may have happened or not.
             kept = List.copyOf(entries);
         }
         restore(new Image(Math.max(durable.startOffset(), Math.min(startOffset, kept.size())), kept));
     }
 
-    /** Cuts the power. All unforced data is lost. */
+    /** Cuts the power. All unflushed data is lost. */
     void powerCut() {
         restore(durable);
     }

@@ -9,14 +9,14 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Drives one kernel. It carries out the effects in memory, and each force waits until a test completes it. This is the
+ * Drives one kernel. It carries out the effects in memory, and each flush waits until a test completes it. This is the
  * smallest example of an embedded kernel.
  */
 final class TestNode {
 
     /** Bugs of a driver, which tests must find. */
     enum Mutation {
-        NONE, COUNTS_UNFORCED_RECORDS, SENDS_BEFORE_VOTE_IS_FORCED, FORGETS_ITS_VOTE
+        NONE, COUNTS_UNFLUSHED_RECORDS, SENDS_BEFORE_VOTE_IS_FLUSHED, FORGETS_ITS_VOTE
     }
 
     /** A pending disk operation. */
@@ -82,7 +82,7 @@ final class TestNode {
         step(new RaftInput.Start(), now);
     }
 
-    /** Ends the process. With a random source, unforced data may survive; without one it is lost. */
+    /** Ends the process. With a random source, unflushed data may survive; without one it is lost. */
     void powerCut(RandomSource random) {
         kernel = null;
         deadline = RaftOutput.NO_DEADLINE;
@@ -91,7 +91,7 @@ final class TestNode {
             quorumIo.poll().durable().run();
         }
         quorumIo.clear();
-        // A write in place may survive in part. A rename that was not forced is undone.
+        // A write in place may survive in part. A rename that was not flushed is undone.
         logIo.clear();
         if (random == null) {
             log.powerCut();
@@ -162,8 +162,8 @@ final class TestNode {
             log.entries.add(new TestEntry(append.change().epoch(), "leader-" + append.change().leaderId()));
         } else if (effect instanceof RaftEffect.AppendFetched append) {
             log.entries.addAll(((TestPayload) append.batches().payload()).entries());
-        } else if (effect instanceof RaftEffect.ForceLog force) {
-            force(force);
+        } else if (effect instanceof RaftEffect.FlushLog flush) {
+            flush(flush);
         } else if (effect instanceof RaftEffect.TruncateLog truncate) {
             generation = truncate.generation();
             log.truncateTo(truncate.endOffset());
@@ -187,7 +187,7 @@ final class TestNode {
         }
     }
 
-    /** A truncation makes the removal durable, but does not force the remaining records. */
+    /** A truncation makes the removal durable, but does not flush the remaining records. */
     private TestLog.Image durablePrefix(TestLog.Image truncated) {
         List<TestEntry> durable = log.durable().entries();
         int kept = 0;
@@ -198,12 +198,12 @@ final class TestNode {
         return new TestLog.Image(truncated.startOffset(), truncated.entries().subList(0, kept));
     }
 
-    private void force(RaftEffect.ForceLog force) {
+    private void flush(RaftEffect.FlushLog flush) {
         TestLog.Image image = log.image();
-        RaftInput done = new RaftInput.LogForced(force.generation(), force.endOffset());
-        boolean tooEarly = mutation == Mutation.COUNTS_UNFORCED_RECORDS;
-        logIo.add(new Io("force", tooEarly ? null : done, () -> {
-            if (force.generation() == generation) {
+        RaftInput done = new RaftInput.LogFlushed(flush.generation(), flush.endOffset());
+        boolean tooEarly = mutation == Mutation.COUNTS_UNFLUSHED_RECORDS;
+        logIo.add(new Io("flush", tooEarly ? null : done, () -> {
+            if (flush.generation() == generation) {
                 log.setDurable(image);
             }
         }));
@@ -214,7 +214,7 @@ final class TestNode {
 
     private void persist(RaftEffect.PersistQuorumState persist) {
         RaftInput done = new RaftInput.QuorumStatePersisted(persist.generation());
-        boolean tooEarly = mutation == Mutation.SENDS_BEFORE_VOTE_IS_FORCED;
+        boolean tooEarly = mutation == Mutation.SENDS_BEFORE_VOTE_IS_FLUSHED;
         quorumIo.add(new Io("persist", tooEarly ? null : done, () -> durableQuorum = persist.state()));
         if (tooEarly) {
             inputs.add(done);

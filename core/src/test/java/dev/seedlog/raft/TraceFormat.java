@@ -40,13 +40,13 @@ final class TraceFormat {
         } else if (effect instanceof RaftEffect.AppendVoters append) {
             return "append voters " + append.voters().voters().stream().map(voter -> voter.key().id()).toList()
                     + " at " + append.offset() + " epoch=" + append.epoch();
-        } else if (effect instanceof RaftEffect.RefuseAppend refuse) {
-            return "refuse append " + refuse.error();
+        } else if (effect instanceof RaftEffect.RejectAppend reject) {
+            return "reject append " + reject.error();
         } else if (effect instanceof RaftEffect.AppendFetched append) {
             return "append fetched " + ((TestPayload) append.batches().payload()).entries() + " at "
                     + append.batches().baseOffset();
-        } else if (effect instanceof RaftEffect.ForceLog force) {
-            return "force to " + force.endOffset() + " generation=" + force.generation();
+        } else if (effect instanceof RaftEffect.FlushLog flush) {
+            return "flush to " + flush.endOffset() + " generation=" + flush.generation();
         } else if (effect instanceof RaftEffect.TruncateLog truncate) {
             return "truncate to " + truncate.endOffset() + " generation=" + truncate.generation();
         } else if (effect instanceof RaftEffect.CommitAdvanced commit) {
@@ -96,8 +96,8 @@ final class TraceFormat {
     }
 
     static String response(RaftResponse response) {
-        if (response instanceof RaftResponse.Refused refused) {
-            return "Refused " + refused.error();
+        if (response instanceof RaftResponse.Rejected rejected) {
+            return "Rejected " + rejected.error();
         } else if (response instanceof RaftResponse.Vote vote) {
             return "Vote " + common(vote.error(), vote.leader()) + (vote.granted() ? " granted" : " rejected");
         } else if (response instanceof RaftResponse.BeginQuorumEpoch begin) {

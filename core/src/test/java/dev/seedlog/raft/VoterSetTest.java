@@ -49,7 +49,7 @@ class VoterSetTest {
     }
 
     @Test
-    void twoVotersOfOneIdAreRefused() {
+    void twoVotersOfOneIdAreRejected() {
         assertThrows(IllegalArgumentException.class, () -> set(1, 2, 1));
     }
 

@@ -44,7 +44,7 @@ class VoterUpdateTest {
         step(new RaftInput.Start());
     }
 
-    /** Processes an input. All resulting writes are forced at once. */
+    /** Processes an input. All resulting writes are flushed at once. */
     private void step(RaftInput first) {
         Queue<RaftInput> inputs = new ArrayDeque<>(List.of(first));
         while (!inputs.isEmpty()) {
@@ -52,8 +52,8 @@ class VoterUpdateTest {
                 effects.add(effect);
                 if (effect instanceof RaftEffect.PersistQuorumState persist) {
                     inputs.add(new RaftInput.QuorumStatePersisted(persist.generation()));
-                } else if (effect instanceof RaftEffect.ForceLog force) {
-                    inputs.add(new RaftInput.LogForced(force.generation(), force.endOffset()));
+                } else if (effect instanceof RaftEffect.FlushLog flush) {
+                    inputs.add(new RaftInput.LogFlushed(flush.generation(), flush.endOffset()));
                 } else if (effect instanceof RaftEffect.AppendLeaderChange append) {
                     log.entries.add(new TestEntry(append.change().epoch(), "leader"));
                 } else if (effect instanceof RaftEffect.AppendVoters append) {

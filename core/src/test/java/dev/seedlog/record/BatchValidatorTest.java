@@ -100,7 +100,7 @@ class BatchValidatorTest {
     }
 
     @Test
-    void controlBatchesAndBareProducerIdsAreRefused() {
+    void controlBatchesAndBareProducerIdsAreRejected() {
         assertEquals(BatchError.INVALID, validateChanged(b -> b.putByte(22, (byte) 0x20)).error());
         assertEquals(BatchError.INVALID, validateChanged(b -> b.putLong(43, 9, ByteOrder.BIG_ENDIAN)).error());
         assertEquals(BatchError.INVALID, validateChanged(b -> b.putByte(22, (byte) 0x10)).error());

@@ -50,7 +50,7 @@ class ControlBatchTest {
     }
 
     @Test
-    void badKeysAndMarkersAreRefused() {
+    void badKeysAndMarkersAreRejected() {
         assertThrows(BadBatchException.class, () -> ControlRecordType.of(new UnsafeBuffer(new byte[3]), 0, 3));
         UnsafeBuffer negativeVersion = new UnsafeBuffer(new byte[] {-1, 0, 0, 0});
         assertThrows(BadBatchException.class, () -> ControlRecordType.of(negativeVersion, 0, 4));

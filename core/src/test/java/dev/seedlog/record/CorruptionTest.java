@@ -16,7 +16,7 @@ class CorruptionTest {
 
     private static final int SMALL_LIMIT = 1 << 20;
 
-    private static void readOrRefuse(byte[] bytes) {
+    private static void readOrReject(byte[] bytes) {
         try {
             RecordReader reader = new RecordReader(TestBatches.CODECS, SMALL_LIMIT).wrap(TestBatches.wrap(bytes));
             while (reader.next()) {
@@ -51,7 +51,7 @@ class CorruptionTest {
                     TestBatches.validate(bad, ValidationRules.DEFAULT);
                 } else {
                     TestBatches.validate(TestBatches.sealed(bad), ValidationRules.DEFAULT);
-                    readOrRefuse(bad);
+                    readOrReject(bad);
                 }
             }
         }
@@ -59,7 +59,7 @@ class CorruptionTest {
 
     @ParameterizedTest
     @EnumSource(Compression.class)
-    void everyTruncationIsRefused(Compression compression) {
+    void everyTruncationIsRejected(Compression compression) {
         byte[] bytes = TestBatches.batch(compression, 20);
         for (int length = 0; length < bytes.length; length++) {
             BatchValidation result = TestBatches.validate(Arrays.copyOf(bytes, length), ValidationRules.DEFAULT);
@@ -69,7 +69,7 @@ class CorruptionTest {
 
     @ParameterizedTest
     @EnumSource(Compression.class)
-    void recordsThatEndEarlyAreRefused(Compression compression) {
+    void recordsThatEndEarlyAreRejected(Compression compression) {
         byte[] bytes = TestBatches.batch(compression, 20);
         int emptyTail = compression == Compression.LZ4 ? Integer.BYTES : 0;
         for (int length = 61; length < bytes.length - emptyTail; length++) {
@@ -82,7 +82,7 @@ class CorruptionTest {
 
     @ParameterizedTest
     @EnumSource(Compression.class)
-    void bytesBehindTheLastRecordAreRefused(Compression compression) {
+    void bytesBehindTheLastRecordAreRejected(Compression compression) {
         byte[] bytes = TestBatches.batch(compression, 20);
         UnsafeBuffer fewer = new UnsafeBuffer(bytes);
         fewer.putInt(57, 19, ByteOrder.BIG_ENDIAN);
@@ -104,7 +104,7 @@ class CorruptionTest {
             }
             new UnsafeBuffer(bytes).putInt(8, bytes.length - 12, ByteOrder.BIG_ENDIAN);
             assertFalse(TestBatches.validate(TestBatches.sealed(bytes), ValidationRules.DEFAULT).isValid());
-            readOrRefuse(bytes);
+            readOrReject(bytes);
         }
     }
 }

@@ -88,7 +88,7 @@ class DecompressionTest {
 
     @ParameterizedTest
     @EnumSource(value = Compression.class, names = "NONE", mode = EnumSource.Mode.EXCLUDE)
-    void aBombIsRefusedAtTheLimit(Compression compression) {
+    void aBombIsRejectedAtTheLimit(Compression compression) {
         // One record with a value of zeros: small when compressed, large when not.
         BatchBuilder builder = TestBatches.builder().begin(0, compression);
         builder.append(TestBatches.NOW, null, BufferSlice.of(new byte[64 * MEBIBYTE]));
@@ -156,7 +156,7 @@ class DecompressionTest {
     }
 
     @Test
-    void dependentLz4BlocksAreRefused() {
+    void dependentLz4BlocksAreRejected() {
         byte[] stream = compress(Compression.LZ4, plainRecords(3), 0, 20);
         stream[4] = 0x40;
         assertEquals(BatchError.INVALID,
@@ -183,7 +183,7 @@ class DecompressionTest {
     }
 
     @Test
-    void levelsOutOfRangeAreRefused() {
+    void levelsOutOfRangeAreRejected() {
         assertThrows(IllegalArgumentException.class, () -> new CompressionLevels(0, 9, 3));
         assertThrows(IllegalArgumentException.class, () -> new CompressionLevels(10, 9, 3));
         assertThrows(IllegalArgumentException.class, () -> new CompressionLevels(-1, 18, 3));

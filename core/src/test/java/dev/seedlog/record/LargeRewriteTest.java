@@ -47,10 +47,10 @@ class LargeRewriteTest {
     @Test
     void theRewriteEndsWhenTheBatchIsTooLarge() {
         long before = Allocations.ofThisThread();
-        BadBatchException refusal = assertThrows(BadBatchException.class,
+        BadBatchException rejection = assertThrows(BadBatchException.class,
                 () -> rewriter.rewrite(small, Compression.NONE, MAX_BATCH_BYTES));
         assertLittleAllocatedSince(before);
-        assertEquals(BatchError.TOO_LARGE, refusal.error());
+        assertEquals(BatchError.TOO_LARGE, rejection.error());
     }
 
     @Test

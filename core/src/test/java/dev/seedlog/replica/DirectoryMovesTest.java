@@ -196,7 +196,7 @@ class DirectoryMovesTest {
             DirectoryMoves moves = moves();
             begin(moves, replica);
             turns(moves, 30);
-            assertEquals(20, moves.copyOf(replica).forcedEndOffset());
+            assertEquals(20, moves.copyOf(replica).flushedEndOffset());
             long sizeBytes = log.sizeBytes();
             for (Uuid assigned : directories.onlineIds()) {
                 replica.assignedTo(assigned);

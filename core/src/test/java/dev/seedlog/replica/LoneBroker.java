@@ -56,7 +56,7 @@ public final class LoneBroker {
     }
 
     /** The default configuration of topics, except for these. */
-    static TopicConfigs configs(IntSupplier minInsyncReplicas, BooleanSupplier forcedAcks) {
+    static TopicConfigs configs(IntSupplier minInsyncReplicas, BooleanSupplier flushedAcks) {
         return new TopicConfigs() {
             @Override
             public LogConfig log(String topic) {
@@ -66,7 +66,7 @@ public final class LoneBroker {
             @Override
             public TopicSettings settings(String topic) {
                 return new TopicSettings(ValidationRules.DEFAULT, CompressionLevels.DEFAULT,
-                        minInsyncReplicas.getAsInt(), forcedAcks.getAsBoolean());
+                        minInsyncReplicas.getAsInt(), flushedAcks.getAsBoolean());
             }
         };
     }

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 class PendingDeleteTest {
 
     private final ReplicasFixture fixture = new ReplicasFixture().withBrokers(1, 2, 3).withTopic(1, 2, 3);
-    private final List<ErrorCode> answers = new ArrayList<>();
+    private final List<ErrorCode> responses = new ArrayList<>();
 
     @BeforeEach
     void tenRecords() {
@@ -29,9 +29,9 @@ class PendingDeleteTest {
     void waitsForAllLiveReplicas() {
         PendingDelete.Part part = delete(4);
         fetched(2, 4);
-        assertEquals(List.of(), answers);
+        assertEquals(List.of(), responses);
         fetched(3, 5);
-        assertEquals(List.of(ErrorCode.NONE), answers);
+        assertEquals(List.of(ErrorCode.NONE), responses);
         assertEquals(4, part.lowWatermark());
     }
 
@@ -42,7 +42,7 @@ class PendingDeleteTest {
         fixture.register(3, 200, true);
         fixture.change(PartitionChangeRecord.builder().isr(List.of(1, 2)));
         fixture.replicas.endTurn();
-        assertEquals(List.of(ErrorCode.NONE), answers);
+        assertEquals(List.of(ErrorCode.NONE), responses);
     }
 
     @Test
@@ -51,7 +51,7 @@ class PendingDeleteTest {
         fetched(2, 4);
         fetched(3, 3);
         fixture.passMillis(1_001);
-        assertEquals(List.of(ErrorCode.REQUEST_TIMED_OUT), answers);
+        assertEquals(List.of(ErrorCode.REQUEST_TIMED_OUT), responses);
         assertEquals(3, part.lowWatermark());
     }
 
@@ -59,13 +59,13 @@ class PendingDeleteTest {
     void theEndOfTheEpochFailsTheDeletion() {
         PendingDelete.Part part = delete(4);
         fixture.change(PartitionChangeRecord.builder().leader(2));
-        assertEquals(List.of(ErrorCode.NOT_LEADER_OR_FOLLOWER), answers);
+        assertEquals(List.of(ErrorCode.NOT_LEADER_OR_FOLLOWER), responses);
         assertEquals(-1, part.lowWatermark());
     }
 
     private PendingDelete.Part delete(long offset) {
         PendingDelete.Part[] part = new PendingDelete.Part[1];
-        PendingDelete pending = new PendingDelete(() -> answers.add(part[0].error()));
+        PendingDelete pending = new PendingDelete(() -> responses.add(part[0].error()));
         fixture.leader().deleteRecordsBefore(offset);
         part[0] = pending.add(fixture.leader(), offset);
         pending.begin(fixture.timers, 1_000_000_000L);

@@ -61,8 +61,8 @@ final class ReplicasFixture {
     final Replicas replicas;
     private final LogDirectories directories;
     int minInsyncReplicas = 1;
-    boolean forcedAcks;
-    private final TopicConfigs configs = LoneBroker.configs(() -> minInsyncReplicas, () -> forcedAcks);
+    boolean flushedAcks;
+    private final TopicConfigs configs = LoneBroker.configs(() -> minInsyncReplicas, () -> flushedAcks);
     final AppendTools tools = new AppendTools(clock, new Codecs(CodecInstances.pureJava()),
             new TurnBudget(Integer.MAX_VALUE, timers, Faults.NONE, Probes.NONE),
             new ProducerBudget(Integer.MAX_VALUE, clock));
@@ -156,7 +156,7 @@ final class ReplicasFixture {
             }
 
             @Override
-            public void onForced(PartitionLog log) {
+            public void onFlushed(PartitionLog log) {
             }
 
             @Override

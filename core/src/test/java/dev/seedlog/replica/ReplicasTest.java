@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 class ReplicasTest {
 
     private final ReplicasFixture fixture = new ReplicasFixture();
-    private final List<ErrorCode> answers = new ArrayList<>();
+    private final List<ErrorCode> responses = new ArrayList<>();
 
     @Test
     void aPartitionThatThisBrokerLeadsIsServed() {
@@ -52,23 +52,23 @@ class ReplicasTest {
         fixture.withTopic(1);
         for (Acks acks : Acks.values()) {
             produce(acks);
-            assertEquals(List.of(), answers, acks + " before the turn ends");
+            assertEquals(List.of(), responses, acks + " before the turn ends");
             fixture.replicas.endTurn();
-            assertEquals(List.of(ErrorCode.NONE), answers, acks + " after the turn");
-            answers.clear();
+            assertEquals(List.of(ErrorCode.NONE), responses, acks + " after the turn");
+            responses.clear();
         }
         assertEquals(9, fixture.leader().highWatermark());
     }
 
     @Test
-    void withForcedAcknowledgementsTheForceIsWaitedFor() {
-        fixture.forcedAcks = true;
+    void withFlushedAcknowledgementsTheFlushIsWaitedFor() {
+        fixture.flushedAcks = true;
         fixture.withTopic(1);
         produce(Acks.LEADER);
         produce(Acks.ALL);
         produce(Acks.NONE);
         fixture.replicas.endTurn();
-        assertEquals(List.of(ErrorCode.NONE), answers, "only acks=0 does not wait");
+        assertEquals(List.of(ErrorCode.NONE), responses, "only acks=0 does not wait");
         assertEquals(0, fixture.leader().highWatermark());
     }
 
@@ -79,42 +79,42 @@ class ReplicasTest {
         fixture.replicas.endTurn();
         fixture.change(PartitionChangeRecord.builder().leader(1));
         assertEquals(1, fixture.leader().leaderEpoch());
-        assertEquals(List.of(), answers);
+        assertEquals(List.of(), responses);
         fixture.leader().followerFetched(2, 102, 3, 0);
         fixture.replicas.endTurn();
-        assertEquals(List.of(ErrorCode.NONE), answers);
+        assertEquals(List.of(ErrorCode.NONE), responses);
     }
 
     @Test
     void anIsrChangeAbortsNoRequests() {
-        fixture.forcedAcks = true;
+        fixture.flushedAcks = true;
         fixture.withTopic(1, 2);
         produce(Acks.ALL);
         fixture.replicas.endTurn();
         fixture.change(PartitionChangeRecord.builder().isr(List.of(1)));
-        assertEquals(List.of(), answers);
+        assertEquals(List.of(), responses);
         assertEquals(0, fixture.leader().leaderEpoch());
     }
 
     @Test
     void lossOfLeadershipAbortsPendingRequests() {
-        fixture.forcedAcks = true;
+        fixture.flushedAcks = true;
         fixture.withTopic(1, 2);
         produce(Acks.ALL);
         fixture.replicas.endTurn();
         fixture.change(PartitionChangeRecord.builder().leader(2));
-        assertEquals(List.of(ErrorCode.NOT_LEADER_OR_FOLLOWER), answers);
+        assertEquals(List.of(ErrorCode.NOT_LEADER_OR_FOLLOWER), responses);
         assertEquals(ErrorCode.NOT_LEADER_OR_FOLLOWER, fixture.replica().unavailable());
     }
 
     @Test
     void aDeletedTopicAbortsPendingRequestsAndIsRemoved() {
-        fixture.forcedAcks = true;
+        fixture.flushedAcks = true;
         fixture.withTopic(1);
         produce(Acks.ALL);
         fixture.replicas.endTurn();
         fixture.removeTopic();
-        assertEquals(List.of(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION), answers);
+        assertEquals(List.of(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION), responses);
         assertNull(fixture.replica());
         assertEquals(List.of(), fixture.replicas.all());
     }
@@ -139,13 +139,13 @@ class ReplicasTest {
 
     @Test
     void anOfflineDirectoryAbortsPendingRequests() {
-        fixture.forcedAcks = true;
+        fixture.flushedAcks = true;
         fixture.withTopic(1);
         produce(Acks.ALL);
         fixture.replicas.endTurn();
         fixture.world.directory.health().goOffline("a test", null);
         fixture.replicas.directoryOffline(fixture.world.directory);
-        assertEquals(List.of(ErrorCode.KAFKA_STORAGE_ERROR), answers);
+        assertEquals(List.of(ErrorCode.KAFKA_STORAGE_ERROR), responses);
         fixture.change(PartitionChangeRecord.builder().leader(1));
         assertEquals(ErrorCode.KAFKA_STORAGE_ERROR, fixture.replica().unavailable());
     }
@@ -284,14 +284,14 @@ class ReplicasTest {
 
     @Test
     void aProduceThatTakesTooLongIsAnsweredWithATimeoutOnce() {
-        fixture.forcedAcks = true;
+        fixture.flushedAcks = true;
         fixture.withTopic(1);
         produce(Acks.ALL);
         fixture.replicas.endTurn();
         fixture.passMillis(1_001);
-        assertEquals(List.of(ErrorCode.REQUEST_TIMED_OUT), answers);
+        assertEquals(List.of(ErrorCode.REQUEST_TIMED_OUT), responses);
         fixture.change(PartitionChangeRecord.builder().leader(1));
-        assertEquals(1, answers.size());
+        assertEquals(1, responses.size());
     }
 
     @Test
@@ -313,7 +313,7 @@ class ReplicasTest {
     private void produce(Acks acks) {
         PendingProduce[] pending = new PendingProduce[1];
         PendingProduce.Part[] part = new PendingProduce.Part[1];
-        pending[0] = new PendingProduce(acks, () -> answers.add(part[0].error()));
+        pending[0] = new PendingProduce(acks, () -> responses.add(part[0].error()));
         part[0] = pending[0].add(fixture.leader(), fixture.append(acks, 3));
         pending[0].begin(fixture.timers, 1_000_000_000L);
     }

@@ -11,7 +11,7 @@ import dev.seedlog.log.Batches;
 import dev.seedlog.metric.MetricReport;
 import dev.seedlog.replica.leader.Acks;
 import dev.seedlog.replica.leader.AppendOutcome;
-import dev.seedlog.replica.leader.IsrAnswer;
+import dev.seedlog.replica.leader.IsrResponse;
 import dev.seedlog.replica.leader.IsrProposal;
 import dev.seedlog.replica.leader.PendingProduce;
 import dev.seedlog.wire.ErrorCode;
@@ -27,17 +27,17 @@ import org.junit.jupiter.api.Test;
 class ReplicatedLeaderTest {
 
     private final ReplicasFixture fixture = new ReplicasFixture().withBrokers(1, 2, 3);
-    private final List<ErrorCode> answers = new ArrayList<>();
+    private final List<ErrorCode> responses = new ArrayList<>();
 
     @Test
     void acksAllWaitsForAllThatAreInSync() {
         fixture.withTopic(1, 2, 3);
         produce(3);
         fetched(2, 3);
-        assertEquals(List.of(), answers);
+        assertEquals(List.of(), responses);
         assertEquals(0, fixture.leader().highWatermark());
         fetched(3, 3);
-        assertEquals(List.of(ErrorCode.NONE), answers);
+        assertEquals(List.of(ErrorCode.NONE), responses);
         assertEquals(3, fixture.leader().highWatermark());
     }
 
@@ -50,9 +50,9 @@ class ReplicatedLeaderTest {
         fetched(2, 3);
         fixture.leader().shrinkIsr();
         assertEquals(List.of(1, 2), proposed());
-        assertEquals(List.of(), answers, "the ISR change is not confirmed yet");
+        assertEquals(List.of(), responses, "the ISR change is not confirmed yet");
         commit(IntList.of(1, 2), 1);
-        assertEquals(List.of(ErrorCode.NONE), answers);
+        assertEquals(List.of(ErrorCode.NONE), responses);
     }
 
     @Test
@@ -99,9 +99,9 @@ class ReplicatedLeaderTest {
         fetched(2, 0);
         assertEquals(List.of(1, 2), proposed());
         produce(2);
-        assertEquals(List.of(), answers);
+        assertEquals(List.of(), responses);
         fetched(2, 2);
-        assertEquals(List.of(ErrorCode.NONE), answers);
+        assertEquals(List.of(ErrorCode.NONE), responses);
     }
 
     @Test
@@ -153,12 +153,12 @@ class ReplicatedLeaderTest {
         produce(1);
         fixture.change(PartitionChangeRecord.builder().isr(List.of(1)));
         fixture.replicas.endTurn();
-        assertEquals(List.of(), answers);
+        assertEquals(List.of(), responses);
         assertEquals(0, fixture.leader().highWatermark());
         assertEquals(ErrorCode.NOT_ENOUGH_REPLICAS, fixture.append(Acks.ALL, 1).error());
         fixture.change(PartitionChangeRecord.builder().isr(List.of(1, 2)));
         fetched(2, 1);
-        assertEquals(List.of(ErrorCode.NONE), answers);
+        assertEquals(List.of(ErrorCode.NONE), responses);
     }
 
     @Test
@@ -170,7 +170,7 @@ class ReplicatedLeaderTest {
         fixture.leader().shrinkIsr();
         fixture.leader().followerFetched(2, 102, 1, 0);
         commit(IntList.of(1), 1);
-        assertEquals(List.of(ErrorCode.NOT_ENOUGH_REPLICAS_AFTER_APPEND), answers);
+        assertEquals(List.of(ErrorCode.NOT_ENOUGH_REPLICAS_AFTER_APPEND), responses);
     }
 
     @Test
@@ -178,7 +178,7 @@ class ReplicatedLeaderTest {
         fixture.withTopic(1, 2);
         fixture.change(PartitionChangeRecord.builder().isr(List.of(1)));
         fetched(2, 0);
-        fixture.proposals.remove(0).answer().refused(ErrorCode.INELIGIBLE_REPLICA);
+        fixture.proposals.remove(0).response().rejected(ErrorCode.INELIGIBLE_REPLICA);
         fetched(2, 0);
         assertEquals(List.of(1, 2), proposed(), "the next fetch causes a new proposal");
     }
@@ -188,7 +188,7 @@ class ReplicatedLeaderTest {
         fixture.withTopic(1, 2);
         fixture.change(PartitionChangeRecord.builder().isr(List.of(1)));
         fetched(2, 0);
-        fixture.proposals.remove(0).answer().refused(ErrorCode.INVALID_UPDATE_VERSION);
+        fixture.proposals.remove(0).response().rejected(ErrorCode.INVALID_UPDATE_VERSION);
         fetched(2, 0);
         assertEquals(List.of(), fixture.proposals);
         fixture.change(PartitionChangeRecord.builder().isr(List.of(1)));
@@ -201,7 +201,7 @@ class ReplicatedLeaderTest {
         fixture.withTopic(1, 2);
         fixture.change(PartitionChangeRecord.builder().isr(List.of(1)));
         fetched(2, 0);
-        fixture.proposals.remove(0).answer().refused(ErrorCode.INELIGIBLE_REPLICA);
+        fixture.proposals.remove(0).response().rejected(ErrorCode.INELIGIBLE_REPLICA);
         MetricReport report = new MetricReport();
         fixture.tools.isrChanges().report(report);
         assertEquals(1, ObservedProgram.numbers(report).get(
@@ -216,8 +216,8 @@ class ReplicatedLeaderTest {
         IsrProposal old = fixture.proposals.remove(0);
         fixture.change(PartitionChangeRecord.builder().leader(2));
         assertNull(fixture.leader());
-        old.answer().committed(state(IntList.of(1, 2), 2));
-        old.answer().refused(ErrorCode.NOT_CONTROLLER);
+        old.response().committed(state(IntList.of(1, 2), 2));
+        old.response().rejected(ErrorCode.NOT_CONTROLLER);
         assertTrue(fixture.proposals.isEmpty());
     }
 
@@ -227,12 +227,12 @@ class ReplicatedLeaderTest {
         fixture.withTopic(1, 2, 3);
         fixture.change(PartitionChangeRecord.builder().isr(List.of(1)));
         fetched(2, 0);
-        IsrAnswer first = fixture.proposals.remove(0).answer();
+        IsrResponse first = fixture.proposals.remove(0).response();
         fixture.change(PartitionChangeRecord.builder().isr(List.of(1, 2)));
         fetched(3, 0);
         assertEquals(List.of(1, 2, 3), proposed());
         first.committed(state(IntList.of(1, 2), 2));
-        first.refused(ErrorCode.INELIGIBLE_REPLICA);
+        first.rejected(ErrorCode.INELIGIBLE_REPLICA);
         fixture.passMillis(ReplicasFixture.LAG_MS + 1);
         produce(2);
         fetched(2, 2);
@@ -255,12 +255,12 @@ class ReplicatedLeaderTest {
     }
 
     @Test
-    void withForcedAcknowledgementsTheLeadersOwnForceCountsToo() {
-        fixture.forcedAcks = true;
+    void withFlushedAcknowledgementsTheLeadersOwnFlushCountsToo() {
+        fixture.flushedAcks = true;
         fixture.withTopic(1, 2);
         produce(2);
         fetched(2, 2);
-        assertEquals(List.of(), answers);
+        assertEquals(List.of(), responses);
         assertEquals(0, fixture.leader().highWatermark());
     }
 
@@ -297,17 +297,17 @@ class ReplicatedLeaderTest {
         produceInSequence(0);
         fetched(2, 1);
         produceInSequence(5);
-        assertEquals(List.of(ErrorCode.NONE), answers);
+        assertEquals(List.of(ErrorCode.NONE), responses);
         assertEquals(List.of(1, 2), proposed());
         produceInSequence(7);
         commit(IntList.of(1, 2), 0);
-        assertEquals(List.of(ErrorCode.NONE, ErrorCode.OUT_OF_ORDER_SEQUENCE_NUMBER), answers,
+        assertEquals(List.of(ErrorCode.NONE, ErrorCode.OUT_OF_ORDER_SEQUENCE_NUMBER), responses,
                 "the first response may be older than the second request");
         commit(IntList.of(1, 2), 0);
-        assertEquals(3, answers.size());
+        assertEquals(3, responses.size());
         produceInSequence(9);
         fixture.change(PartitionChangeRecord.builder().leader(2));
-        assertEquals(ErrorCode.NOT_LEADER_OR_FOLLOWER, answers.get(3));
+        assertEquals(ErrorCode.NOT_LEADER_OR_FOLLOWER, responses.get(3));
     }
 
     private void produceInSequence(int sequence) {
@@ -323,7 +323,7 @@ class ReplicatedLeaderTest {
     private void produce(AppendOutcome outcome) {
         PendingProduce[] pending = new PendingProduce[1];
         PendingProduce.Part[] part = new PendingProduce.Part[1];
-        pending[0] = new PendingProduce(Acks.ALL, () -> answers.add(part[0].error()));
+        pending[0] = new PendingProduce(Acks.ALL, () -> responses.add(part[0].error()));
         part[0] = pending[0].add(fixture.leader(), outcome);
         pending[0].begin(fixture.timers, 1_000_000_000_000L);
         fixture.replicas.endTurn();
@@ -340,7 +340,7 @@ class ReplicatedLeaderTest {
     }
 
     private void commit(IntList isr, int partitionEpoch) {
-        fixture.proposals.remove(0).answer().committed(state(isr, partitionEpoch));
+        fixture.proposals.remove(0).response().committed(state(isr, partitionEpoch));
         fixture.replicas.endTurn();
     }
 

@@ -7,7 +7,7 @@ import dev.seedlog.machine.RecordDamage;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Records with changed bytes: either the codec refuses them, or the coordinator continues with their states. */
+/** Records with changed bytes: either the codec rejects them, or the coordinator continues with their states. */
 class DamagedTransactionRecordsTest {
 
     private static final int RECORDS = 5_000;

@@ -25,16 +25,16 @@ class ProducerFencingTest {
     void aNewProducerFencesTheLast() {
         Producer second = story.init();
         assertEquals(first.next(), second);
-        assertEquals(ErrorCode.PRODUCER_FENCED, story.add(first, TransactionStory.ORDERS).refusal().error());
-        assertEquals(ErrorCode.PRODUCER_FENCED, story.initAgain(first).refusal().error());
+        assertEquals(ErrorCode.PRODUCER_FENCED, story.add(first, TransactionStory.ORDERS).rejection().error());
+        assertEquals(ErrorCode.PRODUCER_FENCED, story.initAgain(first).rejection().error());
     }
 
     /** Seed 20261225306609: the request waited 16 s for producer ids, and its retry was successful meanwhile. */
     @Test
     void anInitThatWaitedForProducerIdsFencesNoProducer() {
         story.add(first, TransactionStory.ORDERS);
-        assertEquals(ErrorCode.COORDINATOR_LOAD_IN_PROGRESS, story.initAfterWaiting().refusal().error());
-        assertEquals(first.next(), story.end(first, true).answer());
+        assertEquals(ErrorCode.COORDINATOR_LOAD_IN_PROGRESS, story.initAfterWaiting().rejection().error());
+        assertEquals(first.next(), story.end(first, true).response());
     }
 
     @Test
@@ -48,10 +48,10 @@ class ProducerFencingTest {
         story.add(first, TransactionStory.ORDERS);
         assertConcurrent(story.initAgain(null));
         assertEquals(first.next(), story.markers.get(0).producer());
-        assertEquals(ErrorCode.CONCURRENT_TRANSACTIONS, story.initAgain(null).refusal().error());
-        assertEquals(ErrorCode.PRODUCER_FENCED, story.endInPlace(first, true).refusal().error());
-        assertEquals(ErrorCode.PRODUCER_FENCED, story.end(first, true).refusal().error());
-        assertEquals(ErrorCode.PRODUCER_FENCED, story.end(first, false).refusal().error(),
+        assertEquals(ErrorCode.CONCURRENT_TRANSACTIONS, story.initAgain(null).rejection().error());
+        assertEquals(ErrorCode.PRODUCER_FENCED, story.endInPlace(first, true).rejection().error());
+        assertEquals(ErrorCode.PRODUCER_FENCED, story.end(first, true).rejection().error());
+        assertEquals(ErrorCode.PRODUCER_FENCED, story.end(first, false).rejection().error(),
                 "an abort would return a new epoch");
         story.writeMarkers();
         assertEquals(first.next().next(), story.init());
@@ -61,9 +61,9 @@ class ProducerFencingTest {
     void aProducerContinuesWithTheNextEpoch() {
         Producer second = TransactionStory.producer(story.initAgain(first));
         assertEquals(first.next(), second);
-        assertEquals(second, TransactionStory.producer(story.initAgain(first)), "its answer was lost");
+        assertEquals(second, TransactionStory.producer(story.initAgain(first)), "its response was lost");
         story.add(second, TransactionStory.ORDERS);
-        assertEquals(ErrorCode.PRODUCER_FENCED, story.initAgain(first).refusal().error(), "a delayed copy");
+        assertEquals(ErrorCode.PRODUCER_FENCED, story.initAgain(first).rejection().error(), "a delayed copy");
         assertEquals("Ongoing", story.state());
     }
 
@@ -92,12 +92,12 @@ class ProducerFencingTest {
             producer = story.init();
         }
         story.hasIds = false;
-        assertEquals(ErrorCode.COORDINATOR_LOAD_IN_PROGRESS, story.initAgain(null).refusal().error());
+        assertEquals(ErrorCode.COORDINATOR_LOAD_IN_PROGRESS, story.initAgain(null).rejection().error());
         story.hasIds = true;
         Producer next = TransactionStory.producer(story.initAgain(producer));
         assertNotEquals(first.id(), next.id());
         assertEquals(0, next.epoch());
-        assertEquals(next, TransactionStory.producer(story.initAgain(producer)), "its answer was lost");
+        assertEquals(next, TransactionStory.producer(story.initAgain(producer)), "its response was lost");
     }
 
     @Test
@@ -108,9 +108,9 @@ class ProducerFencingTest {
         story.pass(2 * TransactionStory.TIMEOUT_CHECK_MS);
         assertEquals("PrepareAbort", story.state());
         story.writeMarkers();
-        assertEquals(ErrorCode.PRODUCER_FENCED, story.endInPlace(first, true).refusal().error());
-        assertEquals(ErrorCode.INVALID_TXN_STATE, story.end(first, true).refusal().error());
-        assertEquals(first.next(), story.end(first, false).answer(), "the repeated abort returns the next epoch");
+        assertEquals(ErrorCode.PRODUCER_FENCED, story.endInPlace(first, true).rejection().error());
+        assertEquals(ErrorCode.INVALID_TXN_STATE, story.end(first, true).rejection().error());
+        assertEquals(first.next(), story.end(first, false).response(), "the repeated abort returns the next epoch");
     }
 
     @Test
@@ -139,7 +139,7 @@ class ProducerFencingTest {
     void aTimeoutHasToBeWithinTheMaximum() {
         for (int timeoutMs : new int[] {-1, 0, TransactionStory.MAX_TIMEOUT_MS + 1}) {
             assertEquals(ErrorCode.INVALID_TRANSACTION_TIMEOUT, story.submit(coordinator ->
-                    coordinator.init(TransactionStory.ID, timeoutMs, null)).refusal().error());
+                    coordinator.init(TransactionStory.ID, timeoutMs, null)).rejection().error());
         }
     }
 
@@ -155,7 +155,7 @@ class ProducerFencingTest {
         story.pass(2 * TransactionStory.EXPIRATION_CHECK_MS);
         assertEquals("none", story.state());
         assertEquals(ErrorCode.INVALID_PRODUCER_ID_MAPPING,
-                story.add(first, TransactionStory.ORDERS).refusal().error());
+                story.add(first, TransactionStory.ORDERS).rejection().error());
         assertEquals(first.id() + 1, story.init().id());
     }
 
@@ -172,10 +172,10 @@ class ProducerFencingTest {
     }
 
     private int listed(ListTransactionsRequest request) {
-        return story.submit(coordinator -> coordinator.list(new TransactionFilter(request))).answer().size();
+        return story.submit(coordinator -> coordinator.list(new TransactionFilter(request))).response().size();
     }
 
     private static void assertConcurrent(Recorder<InitProducerIdResponse> reply) {
-        assertEquals(ErrorCode.CONCURRENT_TRANSACTIONS.code(), reply.answer().errorCode());
+        assertEquals(ErrorCode.CONCURRENT_TRANSACTIONS.code(), reply.response().errorCode());
     }
 }

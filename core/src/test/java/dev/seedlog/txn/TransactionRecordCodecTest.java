@@ -61,7 +61,7 @@ class TransactionRecordCodecTest {
     }
 
     @Test
-    void aCorruptRecordIsRefused() {
+    void aCorruptRecordIsRejected() {
         byte[] value = value(EMPTY);
         int status = 2 + Long.BYTES + Short.BYTES + Integer.BYTES;
         assertEquals(TransactionState.EMPTY.id(), value[status]);

@@ -9,7 +9,7 @@ import dev.seedlog.env.UnexpectedFailures;
 import dev.seedlog.machine.Command;
 import dev.seedlog.machine.FakeClock;
 import dev.seedlog.machine.MachineHost;
-import dev.seedlog.machine.MachineRefusals;
+import dev.seedlog.machine.MachineRejections;
 import dev.seedlog.machine.MemoryLog;
 import dev.seedlog.machine.Producer;
 import dev.seedlog.machine.Recorder;
@@ -81,11 +81,11 @@ final class TransactionStory {
     }
 
     static Producer producer(Recorder<InitProducerIdResponse> reply) {
-        InitProducerIdResponse answer = reply.answer();
-        if (answer.errorCode() != 0) {
-            throw new AssertionError("refused: " + ErrorCode.forCode(answer.errorCode()));
+        InitProducerIdResponse response = reply.response();
+        if (response.errorCode() != 0) {
+            throw new AssertionError("rejected: " + ErrorCode.forCode(response.errorCode()));
         }
-        return new Producer(answer.producerId(), answer.producerEpoch());
+        return new Producer(response.producerId(), response.producerEpoch());
     }
 
     Recorder<ErrorCode> add(Producer producer, TopicPartition... partitions) {
@@ -112,7 +112,7 @@ final class TransactionStory {
     /** The state as an administrator sees it; "none" if the id is unknown. */
     String state() {
         var reply = submit(coordinator -> coordinator.describe(ID));
-        return reply.isRefused() ? "none" : reply.answer().transactionState();
+        return reply.isRejected() ? "none" : reply.response().transactionState();
     }
 
     void holdCommits() {
@@ -160,7 +160,7 @@ final class TransactionStory {
                 markers.clear();
             }
         }, Probes.NONE, TestBudgets.unlimited(clock));
-        host = new MachineHost<>(machine, log, MachineRefusals.COORDINATOR, clock, timers, Faults.NONE,
+        host = new MachineHost<>(machine, log, MachineRejections.COORDINATOR, clock, timers, Faults.NONE,
                 UnexpectedFailures.forbidden(), 10_000);
         host.begin(++epoch);
         for (int i = 0; i < log.records().size(); i++) {

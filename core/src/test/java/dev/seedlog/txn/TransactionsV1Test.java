@@ -23,7 +23,7 @@ class TransactionsV1Test {
         for (boolean committed : new boolean[] {true, false}) {
             story.add(producer, TransactionStory.ORDERS);
             story.add(producer, TransactionStory.REFUNDS);
-            assertEquals(producer, story.endInPlace(producer, committed).answer());
+            assertEquals(producer, story.endInPlace(producer, committed).response());
             Transaction prepared = story.markers.get(0);
             assertEquals(producer, prepared.producer());
             assertEquals(committed, prepared.isCommitted());
@@ -34,15 +34,15 @@ class TransactionsV1Test {
     }
 
     @Test
-    void theSameOutcomeAgainIsAnsweredAndAnotherIsRefused() {
-        assertEquals(ErrorCode.INVALID_TXN_STATE, story.endInPlace(producer, true).refusal().error(), "no begin");
+    void theSameOutcomeAgainIsAnsweredAndAnotherIsRejected() {
+        assertEquals(ErrorCode.INVALID_TXN_STATE, story.endInPlace(producer, true).rejection().error(), "no begin");
         story.add(producer, TransactionStory.ORDERS);
         story.endInPlace(producer, true);
-        assertEquals(ErrorCode.CONCURRENT_TRANSACTIONS, story.endInPlace(producer, true).refusal().error());
-        assertEquals(ErrorCode.INVALID_TXN_STATE, story.endInPlace(producer, false).refusal().error());
+        assertEquals(ErrorCode.CONCURRENT_TRANSACTIONS, story.endInPlace(producer, true).rejection().error());
+        assertEquals(ErrorCode.INVALID_TXN_STATE, story.endInPlace(producer, false).rejection().error());
         story.writeMarkers();
-        assertEquals(producer, story.endInPlace(producer, true).answer());
-        assertEquals(ErrorCode.INVALID_TXN_STATE, story.endInPlace(producer, false).refusal().error());
+        assertEquals(producer, story.endInPlace(producer, true).response());
+        assertEquals(ErrorCode.INVALID_TXN_STATE, story.endInPlace(producer, false).rejection().error());
     }
 
     /** A deposed coordinator cannot commit records, so it does not confirm what its successor may have changed. */
@@ -53,14 +53,14 @@ class TransactionsV1Test {
         Recorder<ErrorCode> added = story.add(producer, TransactionStory.ORDERS);
         assertFalse(added.isDone());
         story.commit();
-        assertEquals(ErrorCode.NONE, added.answer());
+        assertEquals(ErrorCode.NONE, added.response());
         story.endInPlace(producer, true);
         story.writeMarkers();
         story.holdCommits();
         Recorder<Producer> ended = story.endInPlace(producer, true);
         assertFalse(ended.isDone());
         story.commit();
-        assertEquals(producer, ended.answer());
+        assertEquals(producer, ended.response());
     }
 
     /** Otherwise a deposed coordinator would verify a late batch after its successor has aborted the transaction. */
@@ -72,18 +72,18 @@ class TransactionsV1Test {
                 TransactionStory.ID, producer, List.of(TransactionStory.ORDERS, TransactionStory.REFUNDS)));
         assertFalse(verified.isDone());
         story.commit();
-        assertEquals(Set.of(TransactionStory.ORDERS), verified.answer());
+        assertEquals(Set.of(TransactionStory.ORDERS), verified.response());
     }
 
     @Test
     void rejectsAnUnknownProducer() {
         Producer newer = producer.next();
         Producer other = new Producer(producer.id() + 1, producer.epoch());
-        assertEquals(ErrorCode.PRODUCER_FENCED, story.add(newer, TransactionStory.ORDERS).refusal().error());
+        assertEquals(ErrorCode.PRODUCER_FENCED, story.add(newer, TransactionStory.ORDERS).rejection().error());
         assertEquals(ErrorCode.INVALID_PRODUCER_ID_MAPPING,
-                story.endInPlace(other, true).refusal().error());
+                story.endInPlace(other, true).rejection().error());
         assertEquals(ErrorCode.INVALID_PRODUCER_ID_MAPPING, story.submit(coordinator ->
-                coordinator.end("unknown", producer, true, false)).refusal().error());
+                coordinator.end("unknown", producer, true, false)).rejection().error());
     }
 
     /** Late markers of one transaction must not complete the next one, which has the same producer epoch. */
@@ -107,7 +107,7 @@ class TransactionsV1Test {
         assertEquals(List.of(), story.markers);
         story.failOver();
         story.commit();
-        assertEquals(ErrorCode.NOT_COORDINATOR, end.refusal().error());
+        assertEquals(ErrorCode.NOT_COORDINATOR, end.rejection().error());
         assertEquals(List.of(), story.markers, "the decision was lost");
         assertEquals("Ongoing", story.state());
     }

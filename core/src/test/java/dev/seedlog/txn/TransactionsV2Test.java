@@ -24,7 +24,7 @@ class TransactionsV2Test {
     void eachTransactionHasAnEpochOfItsOwn() {
         assertEquals(new Producer(1_000, (short) 0), first);
         story.add(first, TransactionStory.ORDERS);
-        Producer second = story.end(first, true).answer();
+        Producer second = story.end(first, true).response();
         assertEquals(first.next(), second);
         assertEquals("PrepareCommit", story.state());
         assertEquals(second, story.markers.get(0).producer(), "the markers fence the first epoch");
@@ -32,7 +32,7 @@ class TransactionsV2Test {
         assertEquals("CompleteCommit", story.state());
 
         story.add(second, TransactionStory.ORDERS);
-        assertEquals(second.next(), story.end(second, false).answer());
+        assertEquals(second.next(), story.end(second, false).response());
         story.writeMarkers();
         assertEquals("CompleteAbort", story.state());
     }
@@ -41,50 +41,50 @@ class TransactionsV2Test {
     @Test
     void aDelayedEndDoesNotEndTheNextTransaction() {
         story.add(first, TransactionStory.ORDERS);
-        Producer second = story.end(first, true).answer();
+        Producer second = story.end(first, true).response();
         story.writeMarkers();
         story.add(second, TransactionStory.REFUNDS);
 
-        assertEquals(ErrorCode.PRODUCER_FENCED, story.end(first, true).refusal().error());
-        assertEquals(ErrorCode.PRODUCER_FENCED, story.end(first, false).refusal().error());
+        assertEquals(ErrorCode.PRODUCER_FENCED, story.end(first, true).rejection().error());
+        assertEquals(ErrorCode.PRODUCER_FENCED, story.end(first, false).rejection().error());
         assertEquals("Ongoing", story.state());
     }
 
     @Test
     void aRepeatedEndIsAcknowledged() {
         story.add(first, TransactionStory.ORDERS);
-        Producer second = story.end(first, true).answer();
-        assertEquals(second, story.end(first, true).answer(), "while markers are written");
+        Producer second = story.end(first, true).response();
+        assertEquals(second, story.end(first, true).response(), "while markers are written");
         story.writeMarkers();
-        assertEquals(second, story.end(first, true).answer(), "afterwards");
+        assertEquals(second, story.end(first, true).response(), "afterwards");
         story.failOver();
-        assertEquals(second, story.end(first, true).answer(), "by the next coordinator");
-        assertEquals(ErrorCode.INVALID_TXN_STATE, story.end(first, false).refusal().error(), "it was committed");
+        assertEquals(second, story.end(first, true).response(), "by the next coordinator");
+        assertEquals(ErrorCode.INVALID_TXN_STATE, story.end(first, false).rejection().error(), "it was committed");
         assertEquals(List.of(), story.markers);
     }
 
     @Test
     void anAbortWithoutPartitionsRaisesTheEpochAtOnce() {
-        Producer second = story.end(first, false).answer();
+        Producer second = story.end(first, false).response();
         assertEquals("CompleteAbort", story.state());
         assertEquals(first.next(), second);
-        assertEquals(ErrorCode.PRODUCER_FENCED, story.add(first, TransactionStory.ORDERS).refusal().error(),
+        assertEquals(ErrorCode.PRODUCER_FENCED, story.add(first, TransactionStory.ORDERS).rejection().error(),
                 "a partition that a delayed batch wants to add");
-        assertEquals(ErrorCode.INVALID_TXN_STATE, story.end(second, true).refusal().error());
+        assertEquals(ErrorCode.INVALID_TXN_STATE, story.end(second, true).rejection().error());
         assertEquals(List.of(), story.markers);
     }
 
     @Test
     void theNextTransactionWaitsForTheMarkersOfTheLast() {
         story.add(first, TransactionStory.ORDERS);
-        Producer second = story.end(first, true).answer();
+        Producer second = story.end(first, true).response();
         Recorder<ErrorCode> orders = story.add(second, TransactionStory.ORDERS);
         Recorder<ErrorCode> refunds = story.add(second, TransactionStory.REFUNDS);
         assertFalse(orders.isDone());
-        assertEquals(ErrorCode.CONCURRENT_TRANSACTIONS, story.end(second, false).refusal().error());
-        assertEquals(ErrorCode.PRODUCER_FENCED, story.add(first, TransactionStory.ORDERS).refusal().error());
+        assertEquals(ErrorCode.CONCURRENT_TRANSACTIONS, story.end(second, false).rejection().error());
+        assertEquals(ErrorCode.PRODUCER_FENCED, story.add(first, TransactionStory.ORDERS).rejection().error());
         story.writeMarkers();
-        assertEquals(List.of(ErrorCode.NONE, ErrorCode.NONE), List.of(orders.answer(), refunds.answer()));
+        assertEquals(List.of(ErrorCode.NONE, ErrorCode.NONE), List.of(orders.response(), refunds.response()));
         assertEquals("Ongoing", story.state());
         story.end(second, true);
         assertEquals(Set.of(TransactionStory.ORDERS, TransactionStory.REFUNDS), story.markers.get(0).partitions());
@@ -93,13 +93,13 @@ class TransactionsV2Test {
     @Test
     void aPartitionWaitsOnlyShortlyForMarkers() {
         story.add(first, TransactionStory.ORDERS);
-        Producer second = story.end(first, true).answer();
+        Producer second = story.end(first, true).response();
         Recorder<ErrorCode> waiting = story.add(second, TransactionStory.ORDERS);
         story.pass(30);
-        assertEquals(ErrorCode.CONCURRENT_TRANSACTIONS, waiting.refusal().error());
+        assertEquals(ErrorCode.CONCURRENT_TRANSACTIONS, waiting.rejection().error());
         Recorder<ErrorCode> abandoned = story.add(second, TransactionStory.ORDERS);
         story.failOver();
-        assertEquals(ErrorCode.NOT_COORDINATOR, abandoned.refusal().error());
+        assertEquals(ErrorCode.NOT_COORDINATOR, abandoned.rejection().error());
         story.writeMarkers();
         assertEquals("CompleteCommit", story.state(), "no partition was added");
     }
@@ -109,17 +109,17 @@ class TransactionsV2Test {
     void theLastEpochIsFollowedByAnotherId() {
         Producer last = exhaust();
         story.add(last, TransactionStory.ORDERS);
-        Producer next = story.end(last, true).answer();
+        Producer next = story.end(last, true).response();
         assertEquals(0, next.epoch());
         assertTrue(next.id() != last.id(), "the producer gets a new id");
         assertEquals(last.next(), story.markers.get(0).producer(), "the markers have the old id");
-        assertEquals(ErrorCode.CONCURRENT_TRANSACTIONS, story.end(next, false).refusal().error());
-        assertEquals(next, story.end(last, true).answer());
+        assertEquals(ErrorCode.CONCURRENT_TRANSACTIONS, story.end(next, false).rejection().error());
+        assertEquals(next, story.end(last, true).response());
         story.writeMarkers();
-        assertEquals(next, story.end(last, true).answer(), "the answer was lost");
+        assertEquals(next, story.end(last, true).response(), "the response was lost");
         story.failOver();
-        assertEquals(next, story.end(last, true).answer(), "by the next coordinator");
-        assertEquals(ErrorCode.NONE, story.add(next, TransactionStory.ORDERS).answer());
+        assertEquals(next, story.end(last, true).response(), "by the next coordinator");
+        assertEquals(ErrorCode.NONE, story.add(next, TransactionStory.ORDERS).response());
     }
 
     @Test
@@ -127,20 +127,20 @@ class TransactionsV2Test {
         Producer last = exhaust();
         story.add(last, TransactionStory.ORDERS);
         story.hasIds = false;
-        assertEquals(ErrorCode.COORDINATOR_LOAD_IN_PROGRESS, story.end(last, true).refusal().error());
+        assertEquals(ErrorCode.COORDINATOR_LOAD_IN_PROGRESS, story.end(last, true).rejection().error());
         story.pass(TransactionStory.TIMEOUT_MS + TransactionStory.TIMEOUT_CHECK_MS);
         assertEquals("Ongoing", story.state());
         story.hasIds = true;
         story.pass(TransactionStory.TIMEOUT_CHECK_MS);
         assertEquals("PrepareAbort", story.state());
-        assertEquals(0, story.end(last, false).answer().epoch(), "no client gets the epoch that fences");
+        assertEquals(0, story.end(last, false).response().epoch(), "no client gets the epoch that fences");
     }
 
     /** Aborts without partitions, until no client may have a higher epoch. */
     private Producer exhaust() {
         Producer producer = first;
         while (!producer.isExhausted()) {
-            producer = story.end(producer, false).answer();
+            producer = story.end(producer, false).response();
         }
         return producer;
     }
@@ -148,12 +148,12 @@ class TransactionsV2Test {
     @Test
     void aPartitionIsVerifiedForItsTransactionOnly() {
         story.add(first, TransactionStory.ORDERS);
-        assertEquals(Set.of(TransactionStory.ORDERS), verify(first).answer());
-        Producer second = story.end(first, true).answer();
-        assertEquals(ErrorCode.PRODUCER_FENCED, verify(first).refusal().error());
-        assertEquals(ErrorCode.CONCURRENT_TRANSACTIONS, verify(second).refusal().error());
+        assertEquals(Set.of(TransactionStory.ORDERS), verify(first).response());
+        Producer second = story.end(first, true).response();
+        assertEquals(ErrorCode.PRODUCER_FENCED, verify(first).rejection().error());
+        assertEquals(ErrorCode.CONCURRENT_TRANSACTIONS, verify(second).rejection().error());
         story.writeMarkers();
-        assertEquals(Set.of(), verify(second).answer());
+        assertEquals(Set.of(), verify(second).response());
     }
 
     private Recorder<SortedSet<TopicPartition>> verify(Producer producer) {
@@ -170,7 +170,7 @@ class TransactionsV2Test {
         assertEquals(new Producer(7, (short) 2), new Transaction("payments", value).endedBy());
     }
 
-    /** The marker then has the producer's own epoch, which partitions refuse in the second protocol. */
+    /** The marker then has the producer's own epoch, which partitions reject in the second protocol. */
     @Test
     void theFirstProtocolEndsATransactionThatBeganInTheSecondOne() {
         TransactionLogValue value = TransactionLogValue.builder().producerId(7).producerEpoch((short) 3)

@@ -32,7 +32,7 @@ class WireListsTest {
     }
 
     @Test
-    void nullIsKeptAsAListAndRefusedAsAnElement() {
+    void nullIsKeptAsAListAndRejectedAsAnElement() {
         assertNull(FixedList.copyOf(null));
         assertNull(IntList.copyOf(null));
         assertThrows(NullPointerException.class, () -> FixedList.copyOf(Arrays.asList("a", null)));

@@ -18,7 +18,7 @@ class WireReaderTest {
         return new WireReader().wrap(new UnsafeBuffer(bytes), 0, bytes.length);
     }
 
-    private static void refused(String expected, Runnable read) {
+    private static void rejected(String expected, Runnable read) {
         WireFormatException error = assertThrows(WireFormatException.class, read::run);
         assertTrue(error.getMessage().startsWith(FIELD + " at byte "), error.getMessage());
         assertTrue(error.getMessage().contains(expected), error.getMessage());
@@ -34,37 +34,37 @@ class WireReaderTest {
 
     @Test
     void lengthsAreComparedWithTheRemainingBytes() {
-        refused("needs 32767 bytes, and 1 are left", () -> bytes("7fff 61").readString(false, true, FIELD));
-        refused("needs 2147483647 bytes", () -> bytes("7fffffff").readBytes(false, true, FIELD));
-        refused("needs 5 bytes, and 0 are left", () -> bytes("06").readRecords(true, true, FIELD));
-        refused("2147483647 elements do not fit", () -> bytes("7fffffff").readInt32List(false, true, FIELD));
-        refused("2 elements do not fit", () -> bytes("03 00000001 000000").readInt32List(true, true, FIELD));
-        refused("a tagged field of 3 bytes is longer", () -> bytes("03 0000").beginTag(FIELD));
-        refused("2 tagged fields do not fit", () -> bytes("02 0000 00").readTagCount(FIELD));
+        rejected("needs 32767 bytes, and 1 are left", () -> bytes("7fff 61").readString(false, true, FIELD));
+        rejected("needs 2147483647 bytes", () -> bytes("7fffffff").readBytes(false, true, FIELD));
+        rejected("needs 5 bytes, and 0 are left", () -> bytes("06").readRecords(true, true, FIELD));
+        rejected("2147483647 elements do not fit", () -> bytes("7fffffff").readInt32List(false, true, FIELD));
+        rejected("2 elements do not fit", () -> bytes("03 00000001 000000").readInt32List(true, true, FIELD));
+        rejected("a tagged field of 3 bytes is longer", () -> bytes("03 0000").beginTag(FIELD));
+        rejected("2 tagged fields do not fit", () -> bytes("02 0000 00").readTagCount(FIELD));
     }
 
     @Test
-    void negativeLengthsOtherThanThatOfNullAreRefused() {
+    void negativeLengthsOtherThanThatOfNullAreRejected() {
         assertNull(bytes("ffff").readString(false, true, FIELD));
         assertNull(bytes("00").readString(true, true, FIELD));
-        refused("is null, which this version does not allow", () -> bytes("ffff").readString(false, false, FIELD));
-        refused("is null, which this version does not allow", () -> bytes("00").readBytes(true, false, FIELD));
-        refused("length -2 is negative", () -> bytes("fffe").readString(false, true, FIELD));
-        refused("length -2147483648 is negative", () -> bytes("80000000").readCount(false, true, 1, FIELD));
+        rejected("is null, which this version does not allow", () -> bytes("ffff").readString(false, false, FIELD));
+        rejected("is null, which this version does not allow", () -> bytes("00").readBytes(true, false, FIELD));
+        rejected("length -2 is negative", () -> bytes("fffe").readString(false, true, FIELD));
+        rejected("length -2147483648 is negative", () -> bytes("80000000").readCount(false, true, 1, FIELD));
     }
 
     @Test
     void varintsAreBounded() {
-        refused("a varint is longer than 5 bytes", () -> bytes("ffffffffff01").readUnsignedVarint(FIELD));
-        refused("length 4294967294 is too large", () -> bytes("ffffffff0f").readBytes(true, true, FIELD));
-        refused("tag 4294967295 is too large", () -> bytes("ffffffff0f").readTag(FIELD));
-        refused("a tagged field of 4294967295 bytes", () -> bytes("ffffffff0f").beginTag(FIELD));
+        rejected("a varint is longer than 5 bytes", () -> bytes("ffffffffff01").readUnsignedVarint(FIELD));
+        rejected("length 4294967294 is too large", () -> bytes("ffffffff0f").readBytes(true, true, FIELD));
+        rejected("tag 4294967295 is too large", () -> bytes("ffffffff0f").readTag(FIELD));
+        rejected("a tagged field of 4294967295 bytes", () -> bytes("ffffffff0f").beginTag(FIELD));
     }
 
     /** Otherwise a coordinator could not write the name of its group. */
     @Test
     void aStringThatCannotBeWrittenAgainIsRejected() {
-        refused("a string of 11000 bytes is not valid UTF-8", () -> bytes("2af8" + "ff".repeat(11_000))
+        rejected("a string of 11000 bytes is not valid UTF-8", () -> bytes("2af8" + "ff".repeat(11_000))
                 .readString(false, false, FIELD));
         assertEquals(10_000, bytes("2710" + "ff".repeat(10_000)).readString(false, false, FIELD).length());
     }
@@ -76,7 +76,7 @@ class WireReaderTest {
         frame[0] = (byte) 0x81;
         frame[1] = (byte) 0x80;
         frame[2] = 0x02;
-        refused("is longer than 32767", () -> new WireReader().wrap(new UnsafeBuffer(frame), 0, frame.length)
+        rejected("is longer than 32767", () -> new WireReader().wrap(new UnsafeBuffer(frame), 0, frame.length)
                 .readString(true, true, FIELD));
     }
 
@@ -84,11 +84,11 @@ class WireReaderTest {
     void aTaggedFieldIsReadExactly() {
         WireReader beyond = bytes("01 0000");
         beyond.beginTag(FIELD);
-        refused("needs 2 bytes, and 1 are left", () -> beyond.readInt16(FIELD));
+        rejected("needs 2 bytes, and 1 are left", () -> beyond.readInt16(FIELD));
         WireReader left = bytes("02 0000");
         int outer = left.beginTag(FIELD);
         left.readInt8(FIELD);
-        refused("a tagged field is 1 bytes longer than its value", () -> left.endTag(outer, FIELD));
+        rejected("a tagged field is 1 bytes longer than its value", () -> left.endTag(outer, FIELD));
     }
 
     @Test

@@ -133,18 +133,18 @@ class WireWriterTest {
     }
 
     @Test
-    void numbersOutOfRangeAndLongStringsAreRefusedByName() {
-        refused(() -> out.writeUint16(65_536, FIELD));
-        refused(() -> out.writeUint16(-1, FIELD));
-        refused(() -> out.writeUint32(1L << 32, FIELD));
-        refused(() -> out.writeString(true, true, "x".repeat(32_768), FIELD));
-        refused(() -> out.writeString(false, true, "\u20ac".repeat(10_923), FIELD));
-        refused(() -> out.writeString(false, false, null, FIELD));
-        refused(() -> out.writeUuid(null, FIELD));
+    void numbersOutOfRangeAndLongStringsAreRejectedByName() {
+        rejected(() -> out.writeUint16(65_536, FIELD));
+        rejected(() -> out.writeUint16(-1, FIELD));
+        rejected(() -> out.writeUint32(1L << 32, FIELD));
+        rejected(() -> out.writeString(true, true, "x".repeat(32_768), FIELD));
+        rejected(() -> out.writeString(false, true, "\u20ac".repeat(10_923), FIELD));
+        rejected(() -> out.writeString(false, false, null, FIELD));
+        rejected(() -> out.writeUuid(null, FIELD));
         assertEquals(0, out.sizeBytes());
     }
 
-    private static void refused(Runnable write) {
+    private static void rejected(Runnable write) {
         WireEncodingException error = assertThrows(WireEncodingException.class, write::run);
         assertTrue(error.getMessage().startsWith(FIELD + ": "), error.getMessage());
     }
@@ -156,7 +156,7 @@ class WireWriterTest {
         assertEquals(1, out.writeUnknownTags(List.of(three, nine), 0, 5, FIELD));
         assertEquals(2, out.writeUnknownTags(List.of(three, nine), 1, Integer.MAX_VALUE, FIELD));
         assertArrayEquals(new byte[] {3, 1, 1, 9, 0}, new BufferSlice(buffer, 0, 5).toByteArray());
-        refused(() -> out.writeUnknownTags(List.of(three), 0, 3, FIELD));
+        rejected(() -> out.writeUnknownTags(List.of(three), 0, 3, FIELD));
     }
 
     @Test

@@ -26,9 +26,9 @@ public record Finding(String subject, Violation earliest, int count, long lowest
             case "hole" -> "lost " + counted("record") + " but not those behind";
             case "duplicate" -> "has " + counted("record") + " twice";
             case "inconsistent-offsets" -> "showed different records at " + counted("offset");
-            case "offset-out-of-range" -> "refused a valid position " + counted("time");
+            case "offset-out-of-range" -> "rejected a valid position " + counted("time");
             case "nonmonotonic-latest" -> "answered a lower end offset than before " + counted("time");
-            case "G1a" -> "showed " + counted("record") + " that it had refused";
+            case "G1a" -> "showed " + counted("record") + " that it had rejected";
             default -> null;
         };
         if (all == null) {

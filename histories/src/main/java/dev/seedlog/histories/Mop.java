@@ -10,18 +10,18 @@ public sealed interface Mop {
      *
      * @param key the partition
      * @param value the value, which is unique in the partition
-     * @param offset its offset, {@link #UNKNOWN} or {@link #UNANSWERED}
+     * @param offset its offset, {@link #UNKNOWN} or {@link #NO_RESPONSE}
      */
     record Send(int key, long value, long offset) implements Mop {
 
         /** The record was appended, but the response had no offset: {@code [:send key [nil value]]}. */
         public static final long UNKNOWN = -1;
         /** There was no response: {@code [:send key value]}. */
-        public static final long UNANSWERED = -2;
+        public static final long NO_RESPONSE = -2;
 
         /** A record before it is sent. */
         public Send(int key, long value) {
-            this(key, value, UNANSWERED);
+            this(key, value, NO_RESPONSE);
         }
     }
 
@@ -29,16 +29,16 @@ public sealed interface Mop {
      * Polls records. The result does not name partitions without records, as in Kafka's consumers. Jepsen's Kafka
      * workload fails on a partition that is named but has no record in the whole history.
      *
-     * @param answer the records by partition, or null without a response
+     * @param response the records by partition, or null without a response
      */
-    record Poll(List<Polled> answer) implements Mop {
+    record Poll(List<Polled> response) implements Mop {
 
         /** A poll before its response. */
-        public static final Poll UNANSWERED = new Poll(null);
+        public static final Poll NO_RESPONSE = new Poll(null);
 
         /** Removes partitions without records. */
         public Poll {
-            answer = answer == null ? null : answer.stream().filter(polled -> polled.size() > 0).toList();
+            response = response == null ? null : response.stream().filter(polled -> polled.size() > 0).toList();
         }
     }
 

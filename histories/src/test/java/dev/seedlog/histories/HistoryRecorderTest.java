@@ -57,7 +57,7 @@ class HistoryRecorderTest {
     @Test
     void openOperationsOfACrashedClientAreUnknown() {
         Lane lane = recorder.lane();
-        lane.invoke(F.POLL, OpValue.mops(Mop.Poll.UNANSWERED));
+        lane.invoke(F.POLL, OpValue.mops(Mop.Poll.NO_RESPONSE));
         lane.crash();
         lane.crash();
         assertEquals(List.of(F.POLL, F.POLL, F.CRASH, F.CRASH), ops.stream().map(Op::f).toList());
@@ -93,7 +93,7 @@ class HistoryRecorderTest {
     }
 
     @Test
-    void moreLanesThanAnnouncedAreRefused() {
+    void moreLanesThanAnnouncedAreRejected() {
         for (int i = 0; i < 10; i++) {
             recorder.lane();
         }

@@ -43,11 +43,11 @@ public final class LocalCluster implements AutoCloseable {
 
     /** The difference between the ports for clients and those of controllers. */
     static final int CONTROLLER_PORT_OFFSET = 1_000;
-    private static final int MOST_REPLICAS = 3;
+    private static final int MAX_REPLICAS = 3;
     private static final String HOST = "localhost:";
     private static final String READY = "ready ";
     private static final long STOP_SECONDS = 60;
-    private static final int MOST_NODES = 100;
+    private static final int MAX_NODES = 100;
     private static final int LARGEST_PORT = 65_535;
 
     private final Ports ports;
@@ -74,8 +74,8 @@ public final class LocalCluster implements AutoCloseable {
          * @throws ConfigException if they are invalid
          */
         public Ports {
-            if (nodes < 1 || nodes > MOST_NODES) {
-                throw new ConfigException("--nodes " + nodes + ": it must be between 1 and " + MOST_NODES);
+            if (nodes < 1 || nodes > MAX_NODES) {
+                throw new ConfigException("--nodes " + nodes + ": it must be between 1 and " + MAX_NODES);
             }
             if (base < 1 || base + CONTROLLER_PORT_OFFSET + detour + nodes > LARGEST_PORT) {
                 throw new ConfigException("--base-port " + base + ": it must be at least 1, and leave room for those of"
@@ -175,7 +175,7 @@ public final class LocalCluster implements AutoCloseable {
         Path data = folder(node).resolve("data");
         Files.createDirectories(folder(node));
         // With three replicas and two of them in sync, any single node may fail.
-        int replicas = Math.min(ports.nodes(), MOST_REPLICAS);
+        int replicas = Math.min(ports.nodes(), MAX_REPLICAS);
         List<String> lines = new ArrayList<>(List.of(
                 "# Written by 'seedlog' at each start of a local cluster.",
                 "node.id=" + node,

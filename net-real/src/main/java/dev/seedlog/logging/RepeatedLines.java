@@ -7,7 +7,7 @@ import java.util.Map;
 final class RepeatedLines {
 
     private static final long INTERVAL_MILLIS = 60_000;
-    private static final int MOST_KNOWN = 200;
+    private static final int MAX_KNOWN = 200;
 
     private static final class Line {
         private long printedMillis;
@@ -19,7 +19,7 @@ final class RepeatedLines {
 
         @Override
         protected boolean removeEldestEntry(Map.Entry<String, Line> eldest) {
-            return size() > MOST_KNOWN;
+            return size() > MAX_KNOWN;
         }
     };
 

@@ -25,8 +25,8 @@ public final class MonitorServer implements AutoCloseable {
     private static final long LONGEST_TURN_MS = 30_000;
     private static final long PROBE_TIMEOUT_MS = 800;
     private static final long SCRAPE_TIMEOUT_MS = 8_000;
-    private static final int MOST_EXCHANGES = 32;
-    private static final int MOST_SCRAPES = 4;
+    private static final int MAX_EXCHANGES = 32;
+    private static final int MAX_SCRAPES = 4;
 
     /** The seconds that a client may take to send its request, and to read the response. */
     private static final List<String> TIME_LIMITS =
@@ -34,7 +34,7 @@ public final class MonitorServer implements AutoCloseable {
     private static final String LONGEST_SECONDS = "30";
 
     private final HttpServer server;
-    private final MonitorThreads threads = new MonitorThreads(MOST_EXCHANGES, MOST_SCRAPES);
+    private final MonitorThreads threads = new MonitorThreads(MAX_EXCHANGES, MAX_SCRAPES);
     private final MonitoredNode node;
 
     private MonitorServer(HttpServer server, MonitoredNode node) {
@@ -71,23 +71,23 @@ public final class MonitorServer implements AutoCloseable {
     private void handle(HttpExchange exchange) throws IOException {
         try (exchange) {
             if (!exchange.getRequestMethod().equals("GET")) {
-                answer(exchange, METHOD_NOT_ALLOWED, "only GET is supported\n");
+                respond(exchange, METHOD_NOT_ALLOWED, "only GET is supported\n");
                 return;
             }
             switch (exchange.getRequestURI().getPath()) {
                 case "/metrics" -> scrape(exchange);
-                case "/healthz" -> answer(exchange, node.isAlive(LONGEST_TURN_MS),
+                case "/healthz" -> respond(exchange, node.isAlive(LONGEST_TURN_MS),
                         "an event loop is blocked");
-                case "/readyz" -> answer(exchange, node.isReady(PROBE_TIMEOUT_MS),
+                case "/readyz" -> respond(exchange, node.isReady(PROBE_TIMEOUT_MS),
                         "the broker is not unfenced, or the controller does not follow the metadata log");
-                default -> answer(exchange, NOT_FOUND, "there are /metrics, /healthz and /readyz\n");
+                default -> respond(exchange, NOT_FOUND, "there are /metrics, /healthz and /readyz\n");
             }
         }
     }
 
     private void scrape(HttpExchange exchange) throws IOException {
         if (!threads.beginScrape()) {
-            answer(exchange, UNAVAILABLE, MOST_SCRAPES + " scrapes are running, which is the limit\n");
+            respond(exchange, UNAVAILABLE, MAX_SCRAPES + " scrapes are running, which is the limit\n");
             return;
         }
         try {
@@ -100,7 +100,7 @@ public final class MonitorServer implements AutoCloseable {
     private void writeMetrics(HttpExchange exchange) throws IOException {
         MetricReport report = node.report(SCRAPE_TIMEOUT_MS);
         if (report == null) {
-            answer(exchange, UNAVAILABLE, "the node does not react\n");
+            respond(exchange, UNAVAILABLE, "the node does not react\n");
             return;
         }
         JvmMetrics.addTo(report);
@@ -111,11 +111,11 @@ public final class MonitorServer implements AutoCloseable {
         }
     }
 
-    private static void answer(HttpExchange exchange, boolean holds, String otherwise) throws IOException {
-        answer(exchange, holds ? OK : UNAVAILABLE, holds ? "ok\n" : otherwise + "\n");
+    private static void respond(HttpExchange exchange, boolean holds, String otherwise) throws IOException {
+        respond(exchange, holds ? OK : UNAVAILABLE, holds ? "ok\n" : otherwise + "\n");
     }
 
-    private static void answer(HttpExchange exchange, int status, String text) throws IOException {
+    private static void respond(HttpExchange exchange, int status, String text) throws IOException {
         byte[] body = text.getBytes(StandardCharsets.UTF_8);
         exchange.getResponseHeaders().set("Content-Type", "text/plain; charset=utf-8");
         exchange.sendResponseHeaders(status, body.length);

@@ -18,8 +18,8 @@ final class MonitorThreads implements Executor, AutoCloseable {
     private static final long IDLE_SECONDS = 60;
 
     private final ThreadPoolExecutor threads;
-    private final int mostExchanges;
-    private final int mostScrapes;
+    private final int maxExchanges;
+    private final int maxScrapes;
 
     /** The exchanges that are no scrapes, the oldest first. */
     private final Set<Exchange> interruptible = new LinkedHashSet<>();
@@ -28,13 +28,13 @@ final class MonitorThreads implements Executor, AutoCloseable {
     /**
      * Starts no thread yet.
      *
-     * @param mostExchanges the number of threads
-     * @param mostScrapes how many of them scrapes can use; less than all
+     * @param maxExchanges the number of threads
+     * @param maxScrapes how many of them scrapes can use; less than all
      */
-    MonitorThreads(int mostExchanges, int mostScrapes) {
-        this.mostExchanges = mostExchanges;
-        this.mostScrapes = mostScrapes;
-        this.threads = new ThreadPoolExecutor(mostExchanges, mostExchanges, IDLE_SECONDS, TimeUnit.SECONDS,
+    MonitorThreads(int maxExchanges, int maxScrapes) {
+        this.maxExchanges = maxExchanges;
+        this.maxScrapes = maxScrapes;
+        this.threads = new ThreadPoolExecutor(maxExchanges, maxExchanges, IDLE_SECONDS, TimeUnit.SECONDS,
                 new LinkedBlockingQueue<>(), task -> {
                     Thread thread = new Thread(task, "monitor");
                     thread.setDaemon(true);
@@ -45,7 +45,7 @@ final class MonitorThreads implements Executor, AutoCloseable {
 
     @Override
     public synchronized void execute(Runnable task) {
-        if (interruptible.size() + scrapes >= mostExchanges) {
+        if (interruptible.size() + scrapes >= maxExchanges) {
             Iterator<Exchange> oldest = interruptible.iterator();
             oldest.next().interrupt();
             oldest.remove();
@@ -57,7 +57,7 @@ final class MonitorThreads implements Executor, AutoCloseable {
 
     /** Protects the exchange of this thread from interrupts until {@link #endScrape()}; false at the limit. */
     synchronized boolean beginScrape() {
-        if (scrapes == mostScrapes || !interruptible.removeIf(Exchange::isOfThisThread)) {
+        if (scrapes == maxScrapes || !interruptible.removeIf(Exchange::isOfThisThread)) {
             return false;
         }
         scrapes++;

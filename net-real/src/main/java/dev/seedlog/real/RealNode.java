@@ -57,7 +57,7 @@ public final class RealNode implements AutoCloseable {
     private RealNode(RealNodeOptions options, NodeListener listener) throws IOException {
         this.options = options;
         this.listener = listener;
-        this.services = new NodeServices(new DiskLanes(options.name(), options.forceThreads()), new OpenFiles(),
+        this.services = new NodeServices(new DiskLanes(options.name(), options.flushThreads()), new OpenFiles(),
                 new NetworkServices(options.name()));
         this.loops = new ShardLoop[options.shards()];
         this.threads = new Thread[options.shards()];
@@ -159,17 +159,17 @@ public final class RealNode implements AutoCloseable {
      * @return null if a shard does not answer in time
      */
     public MetricReport report(long timeoutMs) {
-        List<CompletableFuture<MetricReport>> answers = new ArrayList<>();
+        List<CompletableFuture<MetricReport>> responses = new ArrayList<>();
         for (ShardLoop loop : loops) {
-            answers.add(loop.report());
+            responses.add(loop.report());
         }
         MetricReport all = new MetricReport();
         long deadlineNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMs);
-        for (CompletableFuture<MetricReport> answer : answers) {
-            MetricReport report = await(answer, deadlineNanos);
+        for (CompletableFuture<MetricReport> response : responses) {
+            MetricReport report = await(response, deadlineNanos);
             if (report != null) {
                 all.addAll(report);
-            } else if (!answer.isCompletedExceptionally()) {
+            } else if (!response.isCompletedExceptionally()) {
                 return null;
             }
         }
@@ -186,10 +186,10 @@ public final class RealNode implements AutoCloseable {
                 System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMs)));
     }
 
-    /** The answer of a shard; null if it does not arrive in time. */
-    private <T> T await(CompletableFuture<T> answer, long deadlineNanos) {
+    /** The response of a shard; null if it does not arrive in time. */
+    private <T> T await(CompletableFuture<T> response, long deadlineNanos) {
         try {
-            return answer.get(Math.max(0, deadlineNanos - System.nanoTime()), TimeUnit.NANOSECONDS);
+            return response.get(Math.max(0, deadlineNanos - System.nanoTime()), TimeUnit.NANOSECONDS);
         } catch (TimeoutException e) {
             LOG.debug("A shard of {} did not report in time", options.name());
         } catch (ExecutionException e) {

@@ -11,18 +11,18 @@ import dev.seedlog.real.network.SocketSettings;
  * @param mailboxSlots the limit of unanswered requests from one shard to another
  * @param receiveSlabBytes the size of a shard's receive buffer, and the limit for each turn
  * @param sendLimitBytes the limit of queued bytes of a connection
- * @param forceThreads the number of threads for flushes
+ * @param flushThreads the number of threads for flushes
  * @param sockets the socket options
  * @param fileAccess the permissions of new files and directories
  */
 public record RealNodeOptions(String name, int shards, int mailboxSlots, int receiveSlabBytes, int sendLimitBytes,
-                              int forceThreads, SocketSettings sockets, FileAccess fileAccess) {
+                              int flushThreads, SocketSettings sockets, FileAccess fileAccess) {
 
     private static final int KIBI = 1024;
     /**
      * File systems commit concurrent flushes together: 8,000 small flushes take 2.9 s with 2 threads, 0.5 s with 16.
      */
-    private static final int FORCE_THREADS = 16;
+    private static final int FLUSH_THREADS = 16;
 
     /** Checks that every size is positive. */
     public RealNodeOptions {
@@ -30,48 +30,48 @@ public record RealNodeOptions(String name, int shards, int mailboxSlots, int rec
         requirePositive("mailboxSlots", mailboxSlots);
         requirePositive("receiveSlabBytes", receiveSlabBytes);
         requirePositive("sendLimitBytes", sendLimitBytes);
-        requirePositive("forceThreads", forceThreads);
+        requirePositive("flushThreads", flushThreads);
     }
 
     /** The defaults: one shard, 1,024 mailbox slots, a receive buffer and a send limit of 1 MiB, 16 flush threads. */
     public static RealNodeOptions named(String name) {
-        return new RealNodeOptions(name, 1, KIBI, KIBI * KIBI, KIBI * KIBI, FORCE_THREADS,
+        return new RealNodeOptions(name, 1, KIBI, KIBI * KIBI, KIBI * KIBI, FLUSH_THREADS,
                 SocketSettings.DEFAULT, FileAccess.OWNER);
     }
 
     /** These options with another number of shards. */
     public RealNodeOptions withShards(int newShards) {
-        return new RealNodeOptions(name, newShards, mailboxSlots, receiveSlabBytes, sendLimitBytes, forceThreads,
+        return new RealNodeOptions(name, newShards, mailboxSlots, receiveSlabBytes, sendLimitBytes, flushThreads,
                 sockets, fileAccess);
     }
 
     /** These options with other mailboxes. */
     public RealNodeOptions withMailboxSlots(int newSlots) {
-        return new RealNodeOptions(name, shards, newSlots, receiveSlabBytes, sendLimitBytes, forceThreads, sockets,
+        return new RealNodeOptions(name, shards, newSlots, receiveSlabBytes, sendLimitBytes, flushThreads, sockets,
                 fileAccess);
     }
 
     /** These options with another receive buffer. */
     public RealNodeOptions withReceiveSlabBytes(int newBytes) {
-        return new RealNodeOptions(name, shards, mailboxSlots, newBytes, sendLimitBytes, forceThreads, sockets,
+        return new RealNodeOptions(name, shards, mailboxSlots, newBytes, sendLimitBytes, flushThreads, sockets,
                 fileAccess);
     }
 
     /** These options with another send limit. */
     public RealNodeOptions withSendLimitBytes(int newBytes) {
-        return new RealNodeOptions(name, shards, mailboxSlots, receiveSlabBytes, newBytes, forceThreads, sockets,
+        return new RealNodeOptions(name, shards, mailboxSlots, receiveSlabBytes, newBytes, flushThreads, sockets,
                 fileAccess);
     }
 
     /** These options with other socket options. */
     public RealNodeOptions withSockets(SocketSettings newSockets) {
-        return new RealNodeOptions(name, shards, mailboxSlots, receiveSlabBytes, sendLimitBytes, forceThreads,
+        return new RealNodeOptions(name, shards, mailboxSlots, receiveSlabBytes, sendLimitBytes, flushThreads,
                 newSockets, fileAccess);
     }
 
     /** These options with other permissions of new files. */
     public RealNodeOptions withFileAccess(FileAccess newAccess) {
-        return new RealNodeOptions(name, shards, mailboxSlots, receiveSlabBytes, sendLimitBytes, forceThreads, sockets,
+        return new RealNodeOptions(name, shards, mailboxSlots, receiveSlabBytes, sendLimitBytes, flushThreads, sockets,
                 newAccess);
     }
 

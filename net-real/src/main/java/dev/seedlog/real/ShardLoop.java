@@ -97,16 +97,16 @@ final class ShardLoop {
 
     /** Asks between two turns. The result stays incomplete if the loop has ended. */
     private <T> CompletableFuture<T> ask(Supplier<T> question) {
-        CompletableFuture<T> answer = new CompletableFuture<>();
+        CompletableFuture<T> response = new CompletableFuture<>();
         questions.post(() -> {
             try {
-                answer.complete(question.get());
+                response.complete(question.get());
             } catch (RuntimeException e) {
                 // The query changed no state, so the shard can continue.
-                answer.completeExceptionally(e);
+                response.completeExceptionally(e);
             }
         });
-        return answer;
+        return response;
     }
 
     private MetricReport ownReport() {

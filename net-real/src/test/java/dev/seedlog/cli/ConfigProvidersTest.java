@@ -56,18 +56,18 @@ class ConfigProvidersTest {
     @Test
     void missingAndForbiddenReferencesPreventTheStart() throws IOException {
         Path file = Files.writeString(directory.resolve("secrets.properties"), "a=1");
-        assertRefused("the file has no entry 'b'", "${file:" + file + ":b}");
-        assertRefused("there is no file", "${dir:" + directory + ":missing}");
-        assertRefused("the environment variable is not set", "${env:MISSING}");
-        assertRefused("is not within allowed.paths=/run", "${file:" + file + ":a}",
+        assertRejected("the file has no entry 'b'", "${file:" + file + ":b}");
+        assertRejected("there is no file", "${dir:" + directory + ":missing}");
+        assertRejected("the environment variable is not set", "${env:MISSING}");
+        assertRejected("is not within allowed.paths=/run", "${file:" + file + ":a}",
                 "config.providers.file.param.allowed.paths", "/run");
-        assertRefused("does not match allowlist.pattern=KAFKA_.*", "${env:STORE_PASSWORD}",
+        assertRejected("does not match allowlist.pattern=KAFKA_.*", "${env:STORE_PASSWORD}",
                 "config.providers.env.param.allowlist.pattern", "KAFKA_.*");
-        assertRefused("it must be FileConfigProvider", "x", "config.providers.env.class", "org.example.Vault");
+        assertRejected("it must be FileConfigProvider", "x", "config.providers.env.class", "org.example.Vault");
     }
 
-    private static void assertRefused(String why, String value, String... more) {
-        ConfigException refused = assertThrows(ConfigException.class, () -> resolve(value, more));
-        assertTrue(refused.getMessage().contains(why), refused.getMessage());
+    private static void assertRejected(String why, String value, String... more) {
+        ConfigException rejected = assertThrows(ConfigException.class, () -> resolve(value, more));
+        assertTrue(rejected.getMessage().contains(why), rejected.getMessage());
     }
 }

@@ -74,12 +74,12 @@ class StderrLoggerTest {
     @Test
     void equalLinesArePrintedOnceAMinuteWithTheirCount() {
         RepeatedLines lines = new RepeatedLines();
-        assertEquals("no answer", lines.admit("no answer", 1_000));
-        assertNull(lines.admit("no answer", 2_000));
-        assertNull(lines.admit("no answer", 60_999));
+        assertEquals("no response", lines.admit("no response", 1_000));
+        assertNull(lines.admit("no response", 2_000));
+        assertNull(lines.admit("no response", 60_999));
         assertEquals("another", lines.admit("another", 60_999));
-        assertEquals("no answer (and 2 times more since it was last logged)", lines.admit("no answer", 61_000));
-        assertEquals("no answer", lines.admit("no answer", 121_000));
+        assertEquals("no response (and 2 times more since it was last logged)", lines.admit("no response", 61_000));
+        assertEquals("no response", lines.admit("no response", 121_000));
     }
 
     @Test

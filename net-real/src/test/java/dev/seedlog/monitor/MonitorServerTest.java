@@ -51,13 +51,13 @@ class MonitorServerTest {
     @Test
     void prometheusGetsTheMetricsOfNodeAndJvm() throws Exception {
         node.topics = List.of("orders");
-        HttpResponse<String> answer = ask("GET", "/metrics");
-        assertEquals(200, answer.statusCode());
+        HttpResponse<String> response = ask("GET", "/metrics");
+        assertEquals(200, response.statusCode());
         assertEquals("text/plain; version=0.0.4; charset=utf-8",
-                answer.headers().firstValue("Content-Type").orElseThrow());
-        List<String> lines = answer.body().lines().toList();
-        assertTrue(lines.contains("kafka_server_replicamanager_leadercount 1"), answer.body());
-        assertTrue(lines.contains("kafka_log_log_size{topic=\"orders\"} 1"), answer.body());
+                response.headers().firstValue("Content-Type").orElseThrow());
+        List<String> lines = response.body().lines().toList();
+        assertTrue(lines.contains("kafka_server_replicamanager_leadercount 1"), response.body());
+        assertTrue(lines.contains("kafka_log_log_size{topic=\"orders\"} 1"), response.body());
         for (String name : List.of("jvm_memory_used_bytes{area=\"heap\"} ", "jvm_gc_collection_seconds_count{",
                 "jvm_threads_current ", "process_cpu_seconds_total ", "process_open_fds ")) {
             assertTrue(lines.stream().anyMatch(line -> line.startsWith(name)), name);
@@ -83,14 +83,14 @@ class MonitorServerTest {
     }
 
     @Test
-    void otherRequestsAreRefused() throws Exception {
+    void otherRequestsAreRejected() throws Exception {
         assertEquals(404, statusOf("/"));
         assertEquals(404, statusOf("/metrics/"));
         assertEquals(405, ask("POST", "/metrics").statusCode());
     }
 
     @Test
-    void scrapesAboveTheLimitAreRefusedAndProbesAreAnswered() throws Exception {
+    void scrapesAboveTheLimitAreRejectedAndProbesAreAnswered() throws Exception {
         node.reportable = new CountDownLatch(1);
         HttpClient client = HttpClient.newHttpClient();
         List<CompletableFuture<HttpResponse<String>>> scrapes = new ArrayList<>();
@@ -103,9 +103,9 @@ class MonitorServerTest {
         done.await();
         assertEquals(200, statusOf("/healthz"));
         assertEquals(200, statusOf("/readyz"));
-        HttpResponse<String> refused = ask("GET", "/metrics");
-        assertEquals(503, refused.statusCode());
-        assertEquals("4 scrapes are running, which is the limit\n", refused.body());
+        HttpResponse<String> rejected = ask("GET", "/metrics");
+        assertEquals(503, rejected.statusCode());
+        assertEquals("4 scrapes are running, which is the limit\n", rejected.body());
         node.reportable.countDown();
         List<Integer> statuses = scrapes.stream().map(scrape -> scrape.join().statusCode()).sorted().toList();
         assertEquals(List.of(200, 200, 200, 200, 503, 503, 503, 503, 503, 503), statuses);

@@ -139,17 +139,17 @@ class KernelSocketsTest extends WorldTest {
 
     @Test
     void aCloseDeliversSentBytesToASlowPeer() throws Exception {
-        byte[] answer = pattern(100_000, 6);
+        byte[] response = pattern(100_000, 6);
         try (Socket socket = client(4096)) {
             run(server, env -> serverEnd.afterBytesDo(peer -> {
-                peer.connection().trySend(message(answer));
+                peer.connection().trySend(message(response));
                 peer.connection().closeAfterSends(CloseReason.PROTOCOL_ERROR);
             }));
             socket.getOutputStream().write(1);
             world().runUntil("it answered", () -> serverEnd.arrivals() == 1);
             socket.getOutputStream().write(new byte[1000]);
             world().runFor(50_000_000);
-            assertArrayEquals(answer, socket.getInputStream().readNBytes(answer.length));
+            assertArrayEquals(response, socket.getInputStream().readNBytes(response.length));
             assertEquals(-1, socket.getInputStream().read());
         }
         assertEquals(1, serverEnd.arrivals());
@@ -158,11 +158,11 @@ class KernelSocketsTest extends WorldTest {
 
     @Test
     void onlyTheNewestClosedConnectionsWaitForPeersThatDoNotRead() throws IOException {
-        int answerBytes = 8_000_000;
-        byte[] answer = new byte[answerBytes];
+        int responseBytes = 8_000_000;
+        byte[] response = new byte[responseBytes];
         try (Socket first = client(4096)) {
             run(server, env -> {
-                serverEnd.connection().trySend(message(answer));
+                serverEnd.connection().trySend(message(response));
                 serverEnd.connection().closeAfterSends(CloseReason.AUTHENTICATION_FAILED);
             });
             List<Socket> later = new ArrayList<>();
@@ -172,7 +172,7 @@ class KernelSocketsTest extends WorldTest {
                 world().runUntil("it was accepted", () -> serverEnd.connection() != before);
                 run(server, env -> serverEnd.connection().closeAfterSends(CloseReason.AUTHENTICATION_FAILED));
             }
-            assertTrue(first.getInputStream().readNBytes(answerBytes).length < answerBytes);
+            assertTrue(first.getInputStream().readNBytes(responseBytes).length < responseBytes);
             for (Socket socket : later) {
                 socket.close();
             }

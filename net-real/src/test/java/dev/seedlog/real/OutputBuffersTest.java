@@ -100,11 +100,11 @@ class OutputBuffersTest extends WorldTest {
             taken++;
         }
         for (int round = 0; round < 50; round++) {
-            byte[] answer = pattern(9_000, round);
-            int before = round * answer.length;
-            run(sender, env -> assertTrue(fast.trySend(message(answer))));
-            world().runUntil("the other is served", () -> served.receivedBytes() == before + answer.length);
-            assertArrayEquals(answer, Arrays.copyOfRange(served.received(), before, before + answer.length));
+            byte[] response = pattern(9_000, round);
+            int before = round * response.length;
+            run(sender, env -> assertTrue(fast.trySend(message(response))));
+            world().runUntil("the other is served", () -> served.receivedBytes() == before + response.length);
+            assertArrayEquals(response, Arrays.copyOfRange(served.received(), before, before + response.length));
         }
         run(receiver, env -> stuck.connection().resumeReads());
         int total = taken * piece.length;

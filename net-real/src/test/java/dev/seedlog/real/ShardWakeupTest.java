@@ -41,15 +41,15 @@ class ShardWakeupTest {
         world.close();
     }
 
-    private record Mail(Runnable answer) implements ShardMessage {
+    private record Mail(Runnable response) implements ShardMessage {
     }
 
-    /** Answers each byte after a message from another shard, or after a force. */
-    private final class Answering extends QuietProgram {
+    /** Answers each byte after a message from another shard, or after a flush. */
+    private final class Responding extends QuietProgram {
         private final boolean byDisk;
-        private Runnable answer;
+        private Runnable response;
 
-        Answering(ShardEnv env, NodeControl control, boolean byDisk) {
+        Responding(ShardEnv env, NodeControl control, boolean byDisk) {
             super(env, control);
             this.byDisk = byDisk;
             programs.add(this);
@@ -66,13 +66,13 @@ class ShardWakeupTest {
             return new ConnectionHandler() {
                 @Override
                 public void onBytes(DirectBuffer buffer, int offset, int length) {
-                    answer = () -> connection.trySend(new Outbound().add(new UnsafeBuffer(new byte[] {42}), 0, 1));
+                    response = () -> connection.trySend(new Outbound().add(new UnsafeBuffer(new byte[] {42}), 0, 1));
                     if (byDisk) {
                         DiskFile file = env.disk().open(node.scratchDirectory() + "/f", OpenMode.CREATE);
-                        file.force((generation, end, failure) -> answer.run());
+                        file.flush((generation, end, failure) -> response.run());
                         file.close();
                     } else {
-                        assertTrue(env.shards().trySend(1, new Mail(answer)));
+                        assertTrue(env.shards().trySend(1, new Mail(response)));
                     }
                 }
 
@@ -89,12 +89,12 @@ class ShardWakeupTest {
             if (shards.self() == 1) {
                 shards.reply(fromShard, message);
             } else {
-                ((Mail) message).answer().run();
+                ((Mail) message).response().run();
             }
         }
     }
 
-    private void answersEachByte() throws IOException {
+    private void respondsToEachByte() throws IOException {
         world.runUntil("it is ready", () -> node.bootstrap() != null);
         try (Socket socket = new Socket(node.host(), node.bootstrap().port())) {
             socket.setSoTimeout(TIMEOUT_MS);
@@ -109,19 +109,19 @@ class ShardWakeupTest {
 
     @Test
     void mailWakesItsReceiverAndTheReplyItsSender() throws IOException {
-        node.start(2, (env, control) -> new Answering(env, control, false));
-        answersEachByte();
+        node.start(2, (env, control) -> new Responding(env, control, false));
+        respondsToEachByte();
     }
 
     @Test
-    void aForcedFileWakesItsShard() throws IOException {
-        node.start(1, (env, control) -> new Answering(env, control, true));
-        answersEachByte();
+    void aFlushedFileWakesItsShard() throws IOException {
+        node.start(1, (env, control) -> new Responding(env, control, true));
+        respondsToEachByte();
     }
 
     @Test
     void aStopWakesSleepingShards() {
-        node.start(3, (env, control) -> new Answering(env, control, false));
+        node.start(3, (env, control) -> new Responding(env, control, false));
         world.runUntil("it is ready", () -> node.bootstrap() != null);
         world.runFor(SETTLE_NANOS);
         node.stop();
@@ -131,7 +131,7 @@ class ShardWakeupTest {
 
     @Test
     void aNodeWithoutWorkTakesNoTurns() {
-        node.start(2, (env, control) -> new Answering(env, control, false));
+        node.start(2, (env, control) -> new Responding(env, control, false));
         world.runUntil("it is ready", () -> node.bootstrap() != null && programs.size() == 2);
         world.runFor(SETTLE_NANOS);
         int before = programs.get(0).turns.get() + programs.get(1).turns.get();

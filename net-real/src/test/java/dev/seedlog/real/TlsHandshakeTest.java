@@ -98,25 +98,25 @@ class TlsHandshakeTest extends WorldTest {
     }
 
     @Test
-    void aClientWithoutARequiredCertificateIsRefused() {
+    void aClientWithoutARequiredCertificateIsRejected() {
         assertEquals(false, connects(certificates.config(certificates.node(), "ssl.client.auth", "required"),
                 certificates.config(null)));
     }
 
     @Test
-    void anExpiredCertificateIsRefused() {
+    void anExpiredCertificateIsRejected() {
         assertEquals(false, connects(certificates.config(certificates.expired()), certificates.config(null)));
     }
 
     @Test
-    void aSelfSignedCertificateIsRefused() {
+    void aSelfSignedCertificateIsRejected() {
         assertEquals(false, connects(certificates.config(certificates.selfSigned(),
                 "ssl.endpoint.identification.algorithm", ""), certificates.config(null)));
     }
 
     @ParameterizedTest
     @CsvSource({"https, false", "'', true"})
-    void aCertificateOfAnotherHostIsRefusedIfHostsAreVerified(String verify, boolean accepted) {
+    void aCertificateOfAnotherHostIsRejectedIfHostsAreVerified(String verify, boolean accepted) {
         assertEquals(accepted, connects(certificates.config(certificates.elsewhere()),
                 certificates.config(null, "ssl.endpoint.identification.algorithm", verify)));
     }
@@ -136,10 +136,10 @@ class TlsHandshakeTest extends WorldTest {
     @ParameterizedTest
     @CsvSource({"ssl.protocol", "ssl.provider", "ssl.keymanager.algorithm", "ssl.trustmanager.algorithm",
         "ssl.secure.random.implementation", "ssl.enabled.protocols", "ssl.cipher.suites"})
-    void anUnknownAlgorithmIsRefusedAtTheStart(String key) {
-        NetworkException refused = assertThrows(NetworkException.class,
+    void anUnknownAlgorithmIsRejectedAtTheStart(String key) {
+        NetworkException rejected = assertThrows(NetworkException.class,
                 () -> listen(certificates.config(certificates.node(), key, "Unheard-of")));
-        assertTrue(refused.getMessage().contains("Unheard-of"), refused.getMessage());
+        assertTrue(rejected.getMessage().contains("Unheard-of"), rejected.getMessage());
     }
 
     /** Connects to a server that accepts the connection, but reads nothing. */
@@ -190,7 +190,7 @@ class TlsHandshakeTest extends WorldTest {
     }
 
     @Test
-    void renegotiationIsRefused() throws Exception {
+    void renegotiationIsRejected() throws Exception {
         HostPort at = listen(certificates.config(certificates.node(), "ssl.enabled.protocols", "TLSv1.2"));
         SSLContext trusting = SSLContext.getInstance("TLS");
         trusting.init(null, new TrustManager[] {new TrustsAll()}, null);
@@ -203,7 +203,7 @@ class TlsHandshakeTest extends WorldTest {
                 socket.getInputStream().read();
             });
         }
-        world().runUntil("it was refused", serverEnd::closed);
+        world().runUntil("it was rejected", serverEnd::closed);
         assertEquals(List.of(CloseReason.TLS_FAILED), serverEnd.closings());
     }
 
@@ -227,7 +227,7 @@ class TlsHandshakeTest extends WorldTest {
             for (int i = 0; i < 10_000 && !serverEnd.closed(); i++) {
                 socket.startHandshake();
             }
-            world().runUntil("it was refused", serverEnd::closed);
+            world().runUntil("it was rejected", serverEnd::closed);
         }
         assertEquals(List.of(CloseReason.TLS_FAILED), serverEnd.closings());
     }
@@ -251,7 +251,7 @@ class TlsHandshakeTest extends WorldTest {
             byte[] header = {(byte) (afterHandshake ? 23 : 22), 3, 3, 0x75, 0x30, 1, 0, 0x75, 0x2C, 3, 3};
             System.arraycopy(header, 0, record, 0, header.length);
             socket.getOutputStream().write(record);
-            world().runUntil("it was refused", serverEnd::closed);
+            world().runUntil("it was rejected", serverEnd::closed);
             client.close();
         }
         assertEquals(List.of(CloseReason.TLS_FAILED), serverEnd.closings());

@@ -49,7 +49,7 @@ class WildcardCertificateTest extends WorldTest {
     }
 
     private boolean isAccepted() {
-        world().runUntil("the client has sent a byte or refused", () -> serverEnd.receivedBytes() == 1
+        world().runUntil("the client has sent a byte or rejected", () -> serverEnd.receivedBytes() == 1
                 || serverEnd.closings().contains(CloseReason.TLS_FAILED));
         return serverEnd.receivedBytes() == 1;
     }

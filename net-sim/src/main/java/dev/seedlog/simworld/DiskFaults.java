@@ -15,13 +15,13 @@ public final class DiskFaults {
     private Predicate<String> where = path -> true;
     private int readPermille;
     private int writePermille;
-    private int forcePermille;
+    private int flushPermille;
     private int misdirectPermille;
     private int slowFactor = 1;
     private boolean stuck;
     private Runnable unstuck = () -> { };
     private long failed;
-    private boolean forcesFailed;
+    private boolean flushesFailed;
     private long mayFail = Long.MAX_VALUE;
 
     DiskFaults(RandomSource random, Hits hits, Consumer<String> report) {
@@ -58,8 +58,8 @@ public final class DiskFaults {
      * Makes flushes fail with this probability, in thousandths. Data of a failed flush never becomes durable, even if
      * later flushes succeed.
      */
-    public DiskFaults failForces(int permille) {
-        forcePermille = permille;
+    public DiskFaults failFlushes(int permille) {
+        flushPermille = permille;
         return this;
     }
 
@@ -93,7 +93,7 @@ public final class DiskFaults {
         where = path -> true;
         readPermille = 0;
         writePermille = 0;
-        forcePermille = 0;
+        flushPermille = 0;
         misdirectPermille = 0;
         slowFactor = 1;
         mayFail = Long.MAX_VALUE;
@@ -109,18 +109,18 @@ public final class DiskFaults {
      * Whether a flush has failed since the machine's boot or the replacement of the disk. Later flushes may be false
      * then.
      */
-    public boolean forcesFailed() {
-        return forcesFailed;
+    public boolean flushesFailed() {
+        return flushesFailed;
     }
 
     /** Whether a flush has failed, or may fail by an error that has begun. */
-    public boolean forcesMayFail() {
-        return forcesFailed || forcePermille > 0;
+    public boolean flushesMayFail() {
+        return flushesFailed || flushPermille > 0;
     }
 
     /** Forgets failed flushes. */
     void forget() {
-        forcesFailed = false;
+        flushesFailed = false;
     }
 
     /** Records a write to the full disk. */
@@ -161,9 +161,9 @@ public final class DiskFaults {
         return fails(path, writePermille, Hits.Kind.FAILED_WRITE);
     }
 
-    boolean failsForce(String path) {
-        boolean fails = fails(path, forcePermille, Hits.Kind.FAILED_FORCE);
-        forcesFailed |= fails;
+    boolean failsFlush(String path) {
+        boolean fails = fails(path, flushPermille, Hits.Kind.FAILED_FLUSH);
+        flushesFailed |= fails;
         return fails;
     }
 

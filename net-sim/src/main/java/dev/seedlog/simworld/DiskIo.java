@@ -48,9 +48,9 @@ final class DiskIo {
     }
 
     /** The error of a flush of this path, or null. */
-    DiskException failureOfForce(String path) {
-        return disk.faults().failsForce(path)
-                ? new DiskException(Kind.FORCE_FAILED, path, "cannot force", null) : null;
+    DiskException failureOfFlush(String path) {
+        return disk.faults().failsFlush(path)
+                ? new DiskException(Kind.FLUSH_FAILED, path, "cannot flush", null) : null;
     }
 
     /** The error of a prefetch of this path, or null. */
@@ -69,7 +69,7 @@ final class DiskIo {
             if (process.alive()) {
                 Runnable news = operation.end();
                 input.add(() -> {
-                    trace.note(Trace.Kind.FORCED, 0, 0);
+                    trace.note(Trace.Kind.FLUSHED, 0, 0);
                     news.run();
                 });
             }

@@ -10,16 +10,16 @@ final class Draws {
     private Draws() {
     }
 
-    /** A number from {@code least} to {@code most}, both included. */
-    static long between(RandomSource random, long least, long most) {
-        if (most <= least) {
-            return least;
+    /** A number from {@code min} to {@code max}, both included. */
+    static long between(RandomSource random, long min, long max) {
+        if (max <= min) {
+            return min;
         }
-        long span = most - least + 1;
+        long span = max - min + 1;
         if (span > 0 && span <= Integer.MAX_VALUE) {
-            return least + random.nextInt((int) span);
+            return min + random.nextInt((int) span);
         }
-        return least + Long.remainderUnsigned(random.nextLong(), span);
+        return min + Long.remainderUnsigned(random.nextLong(), span);
     }
 
     /** True with this probability, in thousandths. Draws nothing for 0 and 1000. */

@@ -35,15 +35,15 @@ public final class Hits {
         /** Bytes were sent in a small piece. */
         CHUNKED,
         /** A flush or prefetch was slow. */
-        SLOW_FORCE,
+        SLOW_FLUSH,
         /** A flush or prefetch was blocked. */
-        STUCK_FORCE,
+        STUCK_FLUSH,
         /** A read failed. */
         FAILED_READ,
         /** A write failed. */
         FAILED_WRITE,
         /** A flush failed. */
-        FAILED_FORCE,
+        FAILED_FLUSH,
         /** A write to the full disk failed. */
         DISK_FULL,
         /** A write was misdirected. */

@@ -6,7 +6,7 @@ import dev.seedlog.env.DiskException;
 import dev.seedlog.env.DiskException.Kind;
 import dev.seedlog.env.DiskFile;
 import dev.seedlog.env.FileRegion;
-import dev.seedlog.env.ForceDone;
+import dev.seedlog.env.FlushDone;
 import org.agrona.MutableDirectBuffer;
 
 /** An open file of a shard. */
@@ -124,20 +124,20 @@ final class OpenFile implements DiskFile {
     }
 
     @Override
-    public void force(ForceDone done) {
+    public void flush(FlushDone done) {
         checkOpen();
         long generation = truncationGeneration();
         long end = file.size();
-        long baseline = file.beginForce();
-        io.trace().note(Trace.Kind.FORCE, end, generation, path);
+        long baseline = file.beginFlush();
+        io.trace().note(Trace.Kind.FLUSH, end, generation, path);
         io.whenReleased(() -> {
-            DiskException failure = io.failureOfForce(path);
+            DiskException failure = io.failureOfFlush(path);
             if (failure == null) {
-                file.forced(baseline);
+                file.flushed(baseline);
             } else {
-                file.forceFailed(baseline);
+                file.flushFailed(baseline);
             }
-            return () -> done.onForced(generation, end, failure);
+            return () -> done.onFlushed(generation, end, failure);
         });
     }
 

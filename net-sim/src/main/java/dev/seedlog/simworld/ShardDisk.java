@@ -107,7 +107,7 @@ final class ShardDisk implements Disk {
     }
 
     @Override
-    public void forceDirectory(String path, DiskDone done) {
+    public void flushDirectory(String path, DiskDone done) {
         SimDirectory directory = disk.directory(path);
         long upTo = directory.lastChange();
         List<SimFile> files = new ArrayList<>();
@@ -120,13 +120,13 @@ final class ShardDisk implements Disk {
                 }
             });
         }
-        io.trace().note(Trace.Kind.FORCE, upTo, 0, path);
+        io.trace().note(Trace.Kind.FLUSH, upTo, 0, path);
         io.whenReleased(() -> {
-            DiskException failure = io.failureOfForce(path);
+            DiskException failure = io.failureOfFlush(path);
             if (failure == null) {
-                directory.forced(upTo);
+                directory.flushed(upTo);
                 for (int i = 0; i < files.size(); i++) {
-                    files.get(i).directoryForced(cutTails.get(i));
+                    files.get(i).directoryFlushed(cutTails.get(i));
                 }
             }
             return () -> done.onDone(failure);

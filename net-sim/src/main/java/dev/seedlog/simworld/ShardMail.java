@@ -26,7 +26,7 @@ final class ShardMail implements Shards {
     private ShardProgram program;
 
     /** A message; {@code answered} is the number of requests that it replies to, 0 for a request. */
-    private record Mail(int to, ShardMessage message, int answered) {
+    private record Mail(int to, ShardMessage message, int responded) {
     }
 
     /** The mailbox of the shard {@code self}. {@code mailboxes} are those of all shards, including later ones. */
@@ -106,12 +106,12 @@ final class ShardMail implements Shards {
     private void arrived(int from, Mail mail) {
         if (process.alive()) {
             input.add(() -> {
-                if (mail.answered > 0) {
-                    unanswered[from] -= mail.answered;
+                if (mail.responded > 0) {
+                    unanswered[from] -= mail.responded;
                 } else {
                     owed[from]++;
                 }
-                trace.note(Trace.Kind.MAIL, from, mail.answered);
+                trace.note(Trace.Kind.MAIL, from, mail.responded);
                 program.onMail(from, mail.message);
             });
         }

@@ -11,7 +11,7 @@ final class SimDirectory extends Inode {
 
     private final NavigableMap<String, Inode> entries = new TreeMap<>();
     private final NavigableMap<String, Inode> durable = new TreeMap<>();
-    private final List<Change> unforced = new ArrayList<>();
+    private final List<Change> unflushed = new ArrayList<>();
 
     /** A change of names, perhaps in two directories. A power failure keeps or undoes it completely. */
     static final class Operation {
@@ -55,33 +55,33 @@ final class SimDirectory extends Inode {
     /** Changes the inode of a name. */
     void change(Operation operation, String name, Inode after) {
         Inode before = after == null ? entries.remove(name) : entries.put(name, after);
-        unforced.add(new Change(operation, name, before, after));
+        unflushed.add(new Change(operation, name, before, after));
     }
 
     /** Undoes this directory's part of its last operation. */
     void undo(Operation operation) {
-        for (int i = unforced.size() - 1; i >= 0; i--) {
-            Change change = unforced.get(i);
+        for (int i = unflushed.size() - 1; i >= 0; i--) {
+            Change change = unflushed.get(i);
             if (change.operation == operation) {
                 if (change.before == null) {
                     entries.remove(change.name);
                 } else {
                     entries.put(change.name, change.before);
                 }
-                unforced.remove(i);
+                unflushed.remove(i);
             }
         }
     }
 
     /** The last change that a flush covers if it is requested now. */
     long lastChange() {
-        return unforced.isEmpty() ? -1 : unforced.get(unforced.size() - 1).operation.number;
+        return unflushed.isEmpty() ? -1 : unflushed.get(unflushed.size() - 1).operation.number;
     }
 
     /** Completes a flush: the changes up to this one are durable. */
-    void forced(long upTo) {
-        while (!unforced.isEmpty() && unforced.get(0).operation.number <= upTo) {
-            Change change = unforced.remove(0);
+    void flushed(long upTo) {
+        while (!unflushed.isEmpty() && unflushed.get(0).operation.number <= upTo) {
+            Change change = unflushed.remove(0);
             change.operation.decided = true;
             change.operation.kept = true;
             apply(change);
@@ -89,16 +89,16 @@ final class SimDirectory extends Inode {
     }
 
     /** Makes all entries durable, for the initial content of a world. */
-    void forceNow() {
-        forced(Long.MAX_VALUE);
+    void flushNow() {
+        flushed(Long.MAX_VALUE);
     }
 
     /** Adds the numbers of the unflushed changes in this directory and below. */
-    void collectUnforced(List<Long> numbers) {
-        unforced.forEach(change -> numbers.add(change.operation.number));
+    void collectUnflushed(List<Long> numbers) {
+        unflushed.forEach(change -> numbers.add(change.operation.number));
         for (Inode inode : entries.values()) {
             if (inode instanceof SimDirectory directory) {
-                directory.collectUnforced(numbers);
+                directory.collectUnflushed(numbers);
             }
         }
     }
@@ -111,14 +111,14 @@ final class SimDirectory extends Inode {
      * @param losses counts the undone operations
      */
     void powerCut(RandomSource random, long keptUpTo, DiskLosses losses) {
-        for (Change change : unforced) {
+        for (Change change : unflushed) {
             if (change.operation.kept(random, keptUpTo)) {
                 apply(change);
             } else {
                 losses.entryUndone();
             }
         }
-        unforced.clear();
+        unflushed.clear();
         entries.clear();
         entries.putAll(durable);
         for (Inode inode : entries.values()) {

@@ -84,10 +84,10 @@ public final class SimDisk {
     public void provide(String directory) {
         makeDirectories(directory, new ArrayList<>());
         SimDirectory at = root;
-        at.forceNow();
+        at.flushNow();
         for (String name : names(directory)) {
             at = (SimDirectory) at.entries().get(name);
-            at.forceNow();
+            at.flushNow();
         }
     }
 
@@ -95,7 +95,7 @@ public final class SimDisk {
     public void wipe() {
         root.entries().keySet().stream().toList()
                 .forEach(name -> root.change(new SimDirectory.Operation(++operations), name, null));
-        root.forceNow();
+        root.flushNow();
         usedBytes = 0;
     }
 
@@ -105,7 +105,7 @@ public final class SimDisk {
         note(Trace.Kind.DISK_FAULT, -1, 1);
         SimDirectory parent = parent(directory);
         parent.change(new SimDirectory.Operation(++operations), lastName(directory), null);
-        parent.forceNow();
+        parent.flushNow();
         usedBytes = sizeOf(root);
     }
 
@@ -121,7 +121,7 @@ public final class SimDisk {
             note(Trace.Kind.DISK_FAULT, -1, 2);
             SimDirectory parent = parent(directory);
             parent.change(new SimDirectory.Operation(++operations), lastName(directory), copyOf(backup));
-            parent.forceNow();
+            parent.flushNow();
             usedBytes = sizeOf(root);
         };
     }
@@ -130,7 +130,7 @@ public final class SimDisk {
         SimDirectory copy = new SimDirectory();
         original.entries().forEach((name, inode) -> copy.change(new SimDirectory.Operation(++operations), name,
                 inode instanceof SimDirectory below ? copyOf(below) : copyOf((SimFile) inode)));
-        copy.forceNow();
+        copy.flushNow();
         return copy;
     }
 
@@ -151,7 +151,7 @@ public final class SimDisk {
     }
 
     private static void replace(SimDirectory directory) {
-        directory.forceNow();
+        directory.flushNow();
         directory.entries().values().forEach(inode -> {
             if (inode instanceof SimDirectory below) {
                 replace(below);
@@ -231,7 +231,7 @@ public final class SimDisk {
         usedBytes -= file(path).size();
         SimDirectory parent = parent(path);
         parent.change(new SimDirectory.Operation(nextOperation()), lastName(path), null);
-        parent.forceNow();
+        parent.flushNow();
     }
 
     /** Removes all bytes of a file. The file must not be open. */
@@ -239,7 +239,7 @@ public final class SimDisk {
         lose(path);
         SimDirectory parent = parent(path);
         parent.change(new SimDirectory.Operation(nextOperation()), lastName(path), new SimFile());
-        parent.forceNow();
+        parent.flushNow();
     }
 
     /** The content of a file in the page cache. */
@@ -334,11 +334,11 @@ public final class SimDisk {
     /** The duration of a flush or prefetch. */
     long delay() {
         SimOptions.DiskOptions options = context.options().disk();
-        long delay = Draws.between(random, options.minForceNanos(), options.maxForceNanos());
+        long delay = Draws.between(random, options.minFlushNanos(), options.maxFlushNanos());
         if (faults.slowFactor() > 1) {
-            context.hits().hit(Hits.Kind.SLOW_FORCE);
+            context.hits().hit(Hits.Kind.SLOW_FLUSH);
         }
-        int slower = faults.slowFactor() * (Draws.chance(random, options.slowForcePermille()) ? 20 : 1);
+        int slower = faults.slowFactor() * (Draws.chance(random, options.slowFlushPermille()) ? 20 : 1);
         return Math.min(delay * slower, LONGEST_DELAY_NANOS);
     }
 
@@ -346,7 +346,7 @@ public final class SimDisk {
     void later(Runnable end) {
         context.in(delay(), () -> {
             if (faults.stuck()) {
-                context.hits().hit(Hits.Kind.STUCK_FORCE);
+                context.hits().hit(Hits.Kind.STUCK_FLUSH);
                 stuck.add(end);
             } else {
                 end.run();
@@ -373,12 +373,12 @@ public final class SimDisk {
     }
 
     void powerCut() {
-        List<Long> unforced = new ArrayList<>();
-        root.collectUnforced(unforced);
-        unforced.sort(null);
+        List<Long> unflushed = new ArrayList<>();
+        root.collectUnflushed(unflushed);
+        unflushed.sort(null);
         boolean journaled = random.nextInt(2) == 0;
-        int kept = journaled ? random.nextInt(unforced.size() + 1) : 0;
-        long keptUpTo = journaled ? kept == 0 ? 0 : unforced.get(kept - 1) : -1;
+        int kept = journaled ? random.nextInt(unflushed.size() + 1) : 0;
+        long keptUpTo = journaled ? kept == 0 ? 0 : unflushed.get(kept - 1) : -1;
         root.powerCut(random, keptUpTo, losses);
         stuck.clear();
         faults.forget();

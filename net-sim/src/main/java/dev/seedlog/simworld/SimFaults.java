@@ -11,7 +11,7 @@ import java.util.TreeMap;
  */
 public final class SimFaults implements Faults {
 
-    private static final int MOST_OFTEN_PERMILLE = 200;
+    private static final int MAX_OFTEN_PERMILLE = 200;
 
     private final RandomSource random;
     private final int existsPermille;
@@ -65,7 +65,7 @@ public final class SimFaults implements Faults {
         if (path == null) {
             path = new Path(random.fork(id));
             path.permille = Draws.chance(path.random, existsPermille)
-                    ? (int) Draws.between(path.random, 1, MOST_OFTEN_PERMILLE) : 0;
+                    ? (int) Draws.between(path.random, 1, MAX_OFTEN_PERMILLE) : 0;
             paths.put(id, path);
         }
         return path;

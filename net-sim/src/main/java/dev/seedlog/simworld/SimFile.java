@@ -33,7 +33,7 @@ final class SimFile extends Inode {
     private long durableSize;
     private long sizeAtLastBaseline;
     private CutTail cutTail;
-    private boolean forcesLie;
+    private boolean flushesLie;
     private DiskLock lock;
     private final List<Damage> damages = new ArrayList<>(0);
 
@@ -63,8 +63,8 @@ final class SimFile extends Inode {
         private final long from;
         private final byte[] bytes;
         private final long firstBaselineThatKnows;
-        private boolean fileForced;
-        private boolean directoryForced;
+        private boolean fileFlushed;
+        private boolean directoryFlushed;
 
         private CutTail(long from, byte[] bytes, long firstBaselineThatKnows) {
             this.from = from;
@@ -186,7 +186,7 @@ final class SimFile extends Inode {
      *
      * @return the number of its baseline
      */
-    long beginForce() {
+    long beginFlush() {
         baselines++;
         sizeAtLastBaseline = size;
         asked.add(new Baseline(baselines, size));
@@ -194,7 +194,7 @@ final class SimFile extends Inode {
     }
 
     /** Completes a flush: its baseline is durable, unless an earlier flush has failed. */
-    void forced(long number) {
+    void flushed(long number) {
         Baseline done = null;
         for (Baseline baseline : asked) {
             if (baseline.number == number) {
@@ -202,7 +202,7 @@ final class SimFile extends Inode {
             }
         }
         asked.removeIf(baseline -> baseline.number == number);
-        if (done == null || forcesLie || number < durableBaseline) {
+        if (done == null || flushesLie || number < durableBaseline) {
             return;
         }
         durableBaseline = number;
@@ -212,7 +212,7 @@ final class SimFile extends Inode {
             return bySector.isEmpty();
         });
         if (cutTail != null && number >= cutTail.firstBaselineThatKnows) {
-            cutTail.fileForced = true;
+            cutTail.fileFlushed = true;
             forgetTailIfDurable();
         }
     }
@@ -221,9 +221,9 @@ final class SimFile extends Inode {
      * Records a failed flush. The unflushed data never becomes durable, although later flushes succeed: the operating
      * system marks pages as clean even if it could not write them.
      */
-    void forceFailed(long number) {
+    void flushFailed(long number) {
         asked.removeIf(baseline -> baseline.number == number);
-        forcesLie = true;
+        flushesLie = true;
     }
 
     /** The state of truncations that a flush of the directory covers, or null. */
@@ -232,15 +232,15 @@ final class SimFile extends Inode {
     }
 
     /** A flush of the directory has ended, which was requested in this state. */
-    void directoryForced(Object tailThen) {
+    void directoryFlushed(Object tailThen) {
         if (cutTail != null && cutTail == tailThen) {
-            cutTail.directoryForced = true;
+            cutTail.directoryFlushed = true;
             forgetTailIfDurable();
         }
     }
 
     private void forgetTailIfDurable() {
-        if (cutTail.fileForced && cutTail.directoryForced) {
+        if (cutTail.fileFlushed && cutTail.directoryFlushed) {
             cutTail = null;
         }
     }
@@ -284,7 +284,7 @@ final class SimFile extends Inode {
         durableSize = size;
         sizeAtLastBaseline = size;
         cutTail = null;
-        forcesLie = false;
+        flushesLie = false;
     }
 
     /** Flips bits of a byte permanently. */

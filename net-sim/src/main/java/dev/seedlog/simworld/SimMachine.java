@@ -15,7 +15,7 @@ final class SimMachine {
     private final SimDisk disk;
     private SimClock clock;
     private boolean powered = true;
-    private boolean refusing;
+    private boolean rejecting;
     private int boots = 1;
 
     /** Observes what happens to a machine and so to its processes. */
@@ -63,12 +63,12 @@ final class SimMachine {
     }
 
     /** Whether all new connections are refused. */
-    boolean refusing() {
-        return refusing;
+    boolean rejecting() {
+        return rejecting;
     }
 
-    void setRefusing(boolean refuse) {
-        refusing = refuse;
+    void setRefusing(boolean reject) {
+        rejecting = reject;
     }
 
     void observe(Observer observer) {

@@ -139,12 +139,12 @@ public final class SimNode {
      * Runs an action at a random moment after a probe was hit. A later call replaces an earlier one. The action is
      * dropped if the process ends before.
      *
-     * @param mostTimes the probe must have been hit at most this often in this world
+     * @param maxTimes the probe must have been hit at most this often in this world
      * @param withinNanos the longest delay
      */
-    public void afterRarePath(int mostTimes, long withinNanos, Runnable what) {
+    public void afterRarePath(int maxTimes, long withinNanos, Runnable what) {
         if (running()) {
-            process.dieAfterRarePath(mostTimes, withinNanos, what);
+            process.dieAfterRarePath(maxTimes, withinNanos, what);
         }
     }
 

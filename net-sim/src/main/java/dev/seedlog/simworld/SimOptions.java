@@ -35,12 +35,12 @@ public record SimOptions(NetworkOptions network, DiskOptions disk, TurnOptions t
     /**
      * Disks.
      *
-     * @param minForceNanos the fastest force or prefetch
-     * @param maxForceNanos the slowest, when the disk is well
-     * @param slowForcePermille how likely a force takes twenty times as long, in thousandths
+     * @param minFlushNanos the fastest flush or prefetch
+     * @param maxFlushNanos the slowest, when the disk is well
+     * @param slowFlushPermille how likely a flush takes twenty times as long, in thousandths
      * @param capacityBytes how much fits
      */
-    public record DiskOptions(long minForceNanos, long maxForceNanos, int slowForcePermille, long capacityBytes) {
+    public record DiskOptions(long minFlushNanos, long maxFlushNanos, int slowFlushPermille, long capacityBytes) {
     }
 
     /**
@@ -71,8 +71,8 @@ public record SimOptions(NetworkOptions network, DiskOptions disk, TurnOptions t
         NetworkOptions network = new NetworkOptions(latency, latency * (2 + random.nextInt(6)),
                 pick(random, 0, 20, 100), pick(random, 0, 0, 100, 500), pick(random, 12_500, 125_000, 1_250_000),
                 pick(random, 4 * 1024, 64 * 1024, 256 * 1024), pick(random, 16 * 1024, 256 * 1024, 1024 * 1024));
-        long force = 50 * MICRO * (1 + random.nextInt(100));
-        DiskOptions disk = new DiskOptions(force, force * (1 + random.nextInt(8)), pick(random, 0, 5, 50), 1L << 33);
+        long flush = 50 * MICRO * (1 + random.nextInt(100));
+        DiskOptions disk = new DiskOptions(flush, flush * (1 + random.nextInt(8)), pick(random, 0, 5, 50), 1L << 33);
         TurnOptions turns = new TurnOptions(2 * MICRO, MICRO * pick(random, 10, 50, 500),
                 MICRO * pick(random, 5, 50), pick(random, 0, 10, 50), pick(random, 4, 64, 1024));
         return new SimOptions(network, disk, turns, pick(random, 0, 250, 500), 0);

@@ -24,7 +24,7 @@ final class SimProcess {
     }
 
     /** An action to run soon after a rare path has run. */
-    private record RarePathDeath(int mostTimes, long withinNanos, Runnable how) {
+    private record RarePathDeath(int maxTimes, long withinNanos, Runnable how) {
     }
 
     private final SimContext context;
@@ -155,14 +155,14 @@ final class SimProcess {
         });
     }
 
-    void dieAfterRarePath(int mostTimes, long withinNanos, Runnable how) {
-        dieAfterRarePath = new RarePathDeath(mostTimes, withinNanos, how);
+    void dieAfterRarePath(int maxTimes, long withinNanos, Runnable how) {
+        dieAfterRarePath = new RarePathDeath(maxTimes, withinNanos, how);
     }
 
     /** The program hit a probe that was hit this often in the world. */
     void rarePathRan(long times) {
         RarePathDeath death = dieAfterRarePath;
-        if (death != null && times <= death.mostTimes) {
+        if (death != null && times <= death.maxTimes) {
             dieAfterRarePath = null;
             dieWithin(death.withinNanos, death.how);
         }

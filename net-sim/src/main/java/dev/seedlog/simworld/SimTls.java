@@ -15,7 +15,7 @@ final class SimTls {
 
     /**
      * Whether a connection is established. Both configurations are null without TLS. A client without it is only
-     * refused when it sends something.
+     * rejected when it sends something.
      */
     static boolean agree(TlsConfig server, TlsConfig client) {
         return client == null || server != null

@@ -82,7 +82,7 @@ final class TcpNetwork {
     /** The listener that a connection to a port reaches, or null. */
     SimListener reach(SimMachine machine, int port) {
         SimListener listener = listeners.get(key(machine, port));
-        if (listener != null && machine.refusing()) {
+        if (listener != null && machine.rejecting()) {
             context.hits().hit(Hits.Kind.REFUSED);
             return null;
         }

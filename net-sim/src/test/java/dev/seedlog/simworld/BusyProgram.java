@@ -29,7 +29,7 @@ final class BusyProgram implements ShardProgram {
     private final Timer timer;
     private DiskFile file;
     private Connection connection;
-    private boolean forcing;
+    private boolean flushing;
 
     private record Word(long value) implements ShardMessage {
     }
@@ -61,9 +61,9 @@ final class BusyProgram implements ShardProgram {
 
     @Override
     public void endTurn() {
-        if (!forcing && env.random().nextInt(20) == 0) {
-            forcing = true;
-            file.force((generation, end, failure) -> forcing = false);
+        if (!flushing && env.random().nextInt(20) == 0) {
+            flushing = true;
+            file.flush((generation, end, failure) -> flushing = false);
         }
     }
 
@@ -96,7 +96,7 @@ final class BusyProgram implements ShardProgram {
     /** Answers with the received bytes. */
     private final class Echo implements ConnectionHandler {
         private final Connection accepted;
-        private final Outbound answer = new Outbound();
+        private final Outbound response = new Outbound();
 
         private Echo(Connection accepted) {
             this.accepted = accepted;
@@ -105,7 +105,7 @@ final class BusyProgram implements ShardProgram {
         @Override
         public void onBytes(DirectBuffer buffer, int offset, int length) {
             write(buffer, offset, length);
-            accepted.trySend(answer.clear().add(buffer, offset, length));
+            accepted.trySend(response.clear().add(buffer, offset, length));
         }
 
         @Override

@@ -53,7 +53,7 @@ class DeterminismTest {
                     case 4 -> world.network().clog(node, other, 50 * Stages.MILLI);
                     case 5 -> world.network().reset(node, other);
                     case 6 -> node.clock().setDrift(random.nextInt(1000));
-                    case 7 -> node.disk().faults().failForces(random.nextInt(100));
+                    case 7 -> node.disk().faults().failFlushes(random.nextInt(100));
                     default -> node.powerCutInWritingTurn();
                 }
                 world.in(30 * Stages.MILLI, () -> {

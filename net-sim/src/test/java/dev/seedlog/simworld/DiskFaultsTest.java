@@ -71,29 +71,29 @@ class DiskFaultsTest {
     }
 
     @Test
-    void stuckForcesCompleteAfterTheRepair() {
-        boolean[] forced = new boolean[1];
+    void stuckFlushesCompleteAfterTheRepair() {
+        boolean[] flushed = new boolean[1];
         node.disk().faults().stick();
         stage.run(node, env -> env.disk().open(PATH, OpenMode.CREATE)
-                .force((generation, end, failure) -> forced[0] = true));
+                .flush((generation, end, failure) -> flushed[0] = true));
         stage.world.runFor(100 * Stages.SECOND);
-        assertEquals(false, forced[0]);
+        assertEquals(false, flushed[0]);
         node.disk().faults().clear();
         stage.world.runFor(Stages.SECOND);
-        assertTrue(forced[0]);
+        assertTrue(flushed[0]);
     }
 
-    /** Seed 24108764: a force that began on a slow disk ended half a minute after the disk had recovered. */
+    /** Seed 24108764: a flush that began on a slow disk ended half a minute after the disk had recovered. */
     @Test
-    void slowForcesEndWithinSeconds() {
-        boolean[] forced = new boolean[1];
+    void slowFlushesEndWithinSeconds() {
+        boolean[] flushed = new boolean[1];
         node.disk().faults().slow(1_000_000);
         stage.run(node, env -> env.disk().open(PATH, OpenMode.CREATE)
-                .force((generation, end, failure) -> forced[0] = true));
+                .flush((generation, end, failure) -> flushed[0] = true));
         stage.world.runFor(9 * Stages.SECOND);
-        assertEquals(false, forced[0]);
+        assertEquals(false, flushed[0]);
         stage.world.runFor(2 * Stages.SECOND);
-        assertTrue(forced[0]);
+        assertTrue(flushed[0]);
     }
 
     @Test
@@ -147,7 +147,7 @@ class DiskFaultsTest {
         stage.run(node, env -> {
             DiskFile file = env.disk().open(PATH, OpenMode.CREATE);
             Files.append(file, sound);
-            file.force((generation, end, failure) -> env.disk().forceDirectory("/data", problem -> { }));
+            file.flush((generation, end, failure) -> env.disk().flushDirectory("/data", problem -> { }));
         });
         stage.world.runFor(Stages.SECOND);
         for (int cut = 0; cut < 8; cut++) {

@@ -90,7 +90,7 @@ class FaultHitsTest {
     }
 
     @Test
-    void countsSilencedBytesAndRefusedConnects() {
+    void countsSilencedBytesAndRejectedConnects() {
         world.network().silence(client, server);
         assertEquals(0, hits(Kind.HALF_OPEN));
         stage.send(client, connection, 1);
@@ -153,8 +153,8 @@ class FaultHitsTest {
     }
 
     @Test
-    void aDiskCopyIsDurableAfterAFailedForce() {
-        assertFalse(isThereAfterAPowerCut(false), "later forces lie");
+    void aDiskCopyIsDurableAfterAFailedFlush() {
+        assertFalse(isThereAfterAPowerCut(false), "later flushes lie");
         assertTrue(isThereAfterAPowerCut(true));
     }
 
@@ -166,19 +166,19 @@ class FaultHitsTest {
             DiskFile[] file = new DiskFile[1];
             other.run(node, env -> {
                 file[0] = env.disk().open(PATH, OpenMode.CREATE);
-                env.disk().forceDirectory("/data", failure -> { });
+                env.disk().flushDirectory("/data", failure -> { });
                 file[0].write(0, new BufferSlice[] {BufferSlice.of(Stages.filled(600, 1))}, 1);
-                node.disk().faults().failForces(1_000).where(PATH::equals).atMost(1);
-                file[0].force((generation, end, failure) -> { });
+                node.disk().faults().failFlushes(1_000).where(PATH::equals).atMost(1);
+                file[0].flush((generation, end, failure) -> { });
             });
             other.world.runFor(Stages.SECOND);
-            assertTrue(node.disk().faults().forcesFailed());
-            other.run(node, env -> file[0].force((generation, end, failure) -> assertEquals(null, failure)));
+            assertTrue(node.disk().faults().flushesFailed());
+            other.run(node, env -> file[0].flush((generation, end, failure) -> assertEquals(null, failure)));
             other.world.runFor(Stages.SECOND);
             node.kill();
             if (copied) {
                 node.disk().replace();
-                assertFalse(node.disk().faults().forcesFailed());
+                assertFalse(node.disk().faults().flushesFailed());
             }
             node.powerCut();
             byte[] left = node.disk().content(PATH);

@@ -147,22 +147,22 @@ class KillTest {
     }
 
     @Test
-    void aPowerCutBeforeAForceDropsTheForce() {
+    void aPowerCutBeforeAFlushDropsTheFlush() {
         TreeSet<String> outcomes = new TreeSet<>();
         for (int seed = 0; seed < SEEDS; seed++) {
             Stages.Stage stage = new Stages.Stage(seed);
             SimNode node = stage.node("a");
-            boolean[] forced = new boolean[1];
+            boolean[] flushed = new boolean[1];
             node.powerCutInWritingTurn();
             stage.submit(node, 0, env -> {
                 DiskFile file = env.disk().open("/data/f", OpenMode.CREATE_NEW);
                 Files.append(file, Stages.filled(100, 1));
-                file.force((generation, end, failure) -> forced[0] = true);
+                file.flush((generation, end, failure) -> flushed[0] = true);
             });
             assertTrue(stage.world.runUntil(() -> !node.running(), Stages.SECOND));
             assertFalse(node.powered());
             stage.world.runFor(Stages.SECOND);
-            assertFalse(forced[0], "the killed process gets no completion");
+            assertFalse(flushed[0], "the killed process gets no completion");
             outcomes.add(node.disk().names("/data", true).toString());
         }
         assertEquals(2, outcomes.size(), outcomes.toString());

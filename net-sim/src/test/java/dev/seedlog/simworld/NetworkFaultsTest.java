@@ -30,7 +30,7 @@ class NetworkFaultsTest {
         connection = stage.connected(client, server, clientEnd, serverEnd);
     }
 
-    private void answer(int value) {
+    private void respond(int value) {
         stage.run(server, env -> serverEnd.connection().trySend(Stages.message(value)));
     }
 
@@ -38,7 +38,7 @@ class NetworkFaultsTest {
     void aBlockedDirectionDelaysMessagesUntilItIsOpened() {
         world.network().block(client, server);
         stage.send(client, connection, 1, 2);
-        answer(3);
+        respond(3);
         world.runFor(20 * Stages.SECOND);
         assertEquals(0, serverEnd.receivedBytes());
         assertEquals(1, clientEnd.receivedBytes(), "the other direction is open");
@@ -54,7 +54,7 @@ class NetworkFaultsTest {
     void aPartitionIsTwoWayAndHeals() {
         world.network().partition(List.of(client), List.of(server));
         stage.send(client, connection, 1);
-        answer(2);
+        respond(2);
         world.runFor(Stages.SECOND);
         assertEquals(0, serverEnd.receivedBytes() + clientEnd.receivedBytes());
         world.network().heal();
@@ -91,7 +91,7 @@ class NetworkFaultsTest {
     void aSilencedConnectionLosesBytesWithoutAnError() {
         world.network().silence(client, server);
         stage.send(client, connection, 1);
-        answer(2);
+        respond(2);
         world.runFor(60 * Stages.SECOND);
         assertEquals(0, serverEnd.receivedBytes() + clientEnd.receivedBytes());
         assertFalse(clientEnd.closed() || serverEnd.closed());

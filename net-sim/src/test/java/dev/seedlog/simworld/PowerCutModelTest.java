@@ -12,7 +12,7 @@ import java.util.List;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 
-/** Compares a file after random operations and a power cut with all of its states since its last force. */
+/** Compares a file after random operations and a power cut with all of its states since its last flush. */
 class PowerCutModelTest {
 
     private static final int RUNS = 3000;
@@ -23,7 +23,7 @@ class PowerCutModelTest {
     private byte[] now = new byte[0];
 
     @Test
-    void unforcedBytesKeepAFormerValueOrAreZero() {
+    void unflushedBytesKeepAFormerValueOrAreZero() {
         for (int seed = 0; seed < RUNS; seed++) {
             RandomSource random = new SeededRandom(seed);
             SimFile file = new SimFile();
@@ -50,11 +50,11 @@ class PowerCutModelTest {
                 now = Arrays.copyOf(now, size);
             }
             case 1 -> {
-                // The file and its directory are forced: from now on only this version and later ones are possible.
-                long number = file.beginForce();
+                // The file and its directory are flushed: from now on only this version and later ones are possible.
+                long number = file.beginFlush();
                 Object tail = file.cutTail();
-                file.directoryForced(tail);
-                file.forced(number);
+                file.directoryFlushed(tail);
+                file.flushed(number);
                 versions.clear();
             }
             case 2, 3 -> write(file, random, now.length);

@@ -43,14 +43,14 @@ class PowerCutTest {
         stage.run(stage.world.nodes().get(0), code);
     }
 
-    private static void forced(Stages.Stage stage, Consumer<ShardEnv> writing, String... paths) {
+    private static void flushed(Stages.Stage stage, Consumer<ShardEnv> writing, String... paths) {
         int[] done = new int[1];
         on(stage, env -> {
             writing.accept(env);
             for (String path : paths) {
-                env.disk().open(path, OpenMode.READ).force((generation, end, failure) -> done[0]++);
+                env.disk().open(path, OpenMode.READ).flush((generation, end, failure) -> done[0]++);
             }
-            env.disk().forceDirectory("/data", failure -> done[0]++);
+            env.disk().flushDirectory("/data", failure -> done[0]++);
         });
         assertTrue(stage.world.runUntil(() -> done[0] == paths.length + 1, Stages.SECOND));
     }
@@ -68,9 +68,9 @@ class PowerCutTest {
     }
 
     @Test
-    void forcedBytesStayAndAppendedOnesMayBeKeptDroppedTornOrCutAway() {
+    void flushedBytesStayAndAppendedOnesMayBeKeptDroppedTornOrCutAway() {
         Map<String, Integer> counts = outcomes(stage -> {
-            forced(stage, env -> create(env, FILE, Stages.filled(1300, 1)), FILE);
+            flushed(stage, env -> create(env, FILE, Stages.filled(1300, 1)), FILE);
             on(stage, env -> append(env, FILE, Stages.filled(3000, 2)));
         }, (disk, seed) -> {
             byte[] content = disk.content(FILE);
@@ -94,7 +94,7 @@ class PowerCutTest {
     @Test
     void overwrittenBytesAreOldOrNewSectorBySector() {
         Map<String, Integer> counts = outcomes(stage -> {
-            forced(stage, env -> create(env, FILE, Stages.filled(4096, 1)), FILE);
+            flushed(stage, env -> create(env, FILE, Stages.filled(4096, 1)), FILE);
             on(stage, env -> {
                 DiskFile file = env.disk().open(FILE, OpenMode.READ_WRITE);
                 Files.write(file, 600, Stages.filled(2000, 2));
@@ -120,14 +120,14 @@ class PowerCutTest {
     }
 
     @Test
-    void aForceCoversOnlyEarlierWrites() {
+    void aFlushCoversOnlyEarlierWrites() {
         Map<String, Integer> counts = outcomes(stage -> {
             int[] done = new int[1];
-            forced(stage, env -> create(env, FILE, Stages.filled(512, 1)), FILE);
+            flushed(stage, env -> create(env, FILE, Stages.filled(512, 1)), FILE);
             on(stage, env -> {
                 DiskFile file = env.disk().open(FILE, OpenMode.READ_WRITE);
                 Files.write(file, 0, Stages.filled(512, 2));
-                file.force((generation, end, failure) -> done[0]++);
+                file.flush((generation, end, failure) -> done[0]++);
                 Files.write(file, 0, Stages.filled(512, 3));
             });
             assertTrue(stage.world.runUntil(() -> done[0] == 1, Stages.SECOND));
@@ -142,12 +142,12 @@ class PowerCutTest {
     }
 
     @Test
-    void anUnforcedNameMayVanishEvenIfItsBytesAreForced() {
+    void anUnflushedNameMayVanishEvenIfItsBytesAreFlushed() {
         Map<String, Integer> counts = outcomes(stage -> {
             int[] done = new int[1];
             on(stage, env -> {
                 create(env, FILE, Stages.filled(10, 1));
-                env.disk().open(FILE, OpenMode.READ).force((generation, end, failure) -> done[0]++);
+                env.disk().open(FILE, OpenMode.READ).flush((generation, end, failure) -> done[0]++);
             });
             assertTrue(stage.world.runUntil(() -> done[0] == 1, Stages.SECOND));
         }, (disk, seed) -> disk.names("/data", true).isEmpty() ? "gone" : "there");
@@ -157,7 +157,7 @@ class PowerCutTest {
     @Test
     void aRenameHappensWhollyOrNotAtAll() {
         Map<String, Integer> counts = outcomes(stage -> {
-            forced(stage, env -> {
+            flushed(stage, env -> {
                 create(env, FILE, Stages.filled(10, 1));
                 create(env, FILE + ".tmp", Stages.filled(10, 2));
             }, FILE, FILE + ".tmp");
@@ -167,9 +167,9 @@ class PowerCutTest {
     }
 
     @Test
-    void anUnforcedRenameKeepsOneOfBothNames() {
+    void anUnflushedRenameKeepsOneOfBothNames() {
         outcomes(stage -> {
-            forced(stage, env -> create(env, FILE + ".tmp", Stages.filled(10, 2)), FILE + ".tmp");
+            flushed(stage, env -> create(env, FILE + ".tmp", Stages.filled(10, 2)), FILE + ".tmp");
             on(stage, env -> env.disk().rename(FILE + ".tmp", FILE));
             SimDisk disk = stage.world.nodes().get(0).disk();
             assertEquals(0, disk.durableContent(FILE).length);
@@ -178,13 +178,13 @@ class PowerCutTest {
     }
 
     @Test
-    void aForcedDirectoryKeepsItsNames() {
+    void aFlushedDirectoryKeepsItsNames() {
         Map<String, Integer> counts = outcomes(stage -> {
-            forced(stage, env -> {
+            flushed(stage, env -> {
                 create(env, FILE, Stages.filled(10, 1));
                 create(env, FILE + ".old", Stages.filled(10, 2));
             }, FILE);
-            forced(stage, env -> {
+            flushed(stage, env -> {
                 env.disk().delete(FILE + ".old");
                 env.disk().rename(FILE, FILE + ".new");
             });
@@ -195,28 +195,28 @@ class PowerCutTest {
     @Test
     void aDeletionMayBeUndone() {
         Map<String, Integer> counts = outcomes(stage -> {
-            forced(stage, env -> create(env, FILE, Stages.filled(10, 1)), FILE);
+            flushed(stage, env -> create(env, FILE, Stages.filled(10, 1)), FILE);
             on(stage, env -> env.disk().delete(FILE));
         }, (disk, seed) -> disk.names("/data", true).isEmpty() ? "gone" : "content " + disk.content(FILE)[9]);
         assertEquals(List.of("content 1", "gone"), List.copyOf(counts.keySet()));
     }
 
     @Test
-    void aTruncationMayBeUndoneUntilFileAndDirectoryAreForced() {
+    void aTruncationMayBeUndoneUntilFileAndDirectoryAreFlushed() {
         Consumer<Stages.Stage> truncating = stage -> {
-            forced(stage, env -> create(env, FILE, Stages.filled(3000, 1)), FILE);
+            flushed(stage, env -> create(env, FILE, Stages.filled(3000, 1)), FILE);
             on(stage, env -> env.disk().open(FILE, OpenMode.READ_WRITE).truncate(1000));
         };
         assertEquals(List.of("1000", "3000"), List.copyOf(outcomes(truncating, PowerCutTest::sizeOfOnes).keySet()));
         assertEquals(List.of("1000", "3000"), List.copyOf(outcomes(stage -> {
             truncating.accept(stage);
             int[] done = new int[1];
-            on(stage, env -> env.disk().open(FILE, OpenMode.READ).force((generation, end, failure) -> done[0]++));
+            on(stage, env -> env.disk().open(FILE, OpenMode.READ).flush((generation, end, failure) -> done[0]++));
             assertTrue(stage.world.runUntil(() -> done[0] == 1, Stages.SECOND));
         }, PowerCutTest::sizeOfOnes).keySet()));
         assertEquals(List.of("1000"), List.copyOf(outcomes(stage -> {
             truncating.accept(stage);
-            forced(stage, env -> { }, FILE);
+            flushed(stage, env -> { }, FILE);
         }, PowerCutTest::sizeOfOnes).keySet()));
     }
 
@@ -227,23 +227,23 @@ class PowerCutTest {
     }
 
     @Test
-    void afterAFailedForceNoLaterOneMakesAnythingDurable() {
+    void afterAFailedFlushNoLaterOneMakesAnythingDurable() {
         Map<String, Integer> counts = outcomes(stage -> {
             SimDisk disk = stage.world.nodes().get(0).disk();
-            forced(stage, env -> create(env, FILE, Stages.filled(512, 1)), FILE);
+            flushed(stage, env -> create(env, FILE, Stages.filled(512, 1)), FILE);
             String[] heard = new String[2];
-            disk.faults().failForces(1000);
+            disk.faults().failFlushes(1000);
             on(stage, env -> {
                 DiskFile file = env.disk().open(FILE, OpenMode.READ_WRITE);
                 Files.write(file, 0, Stages.filled(512, 2));
-                file.force((generation, end, failure) -> heard[0] = String.valueOf(failure));
+                file.flush((generation, end, failure) -> heard[0] = String.valueOf(failure));
             });
             assertTrue(stage.world.runUntil(() -> heard[0] != null, Stages.SECOND));
             disk.faults().clear();
             on(stage, env -> env.disk().open(FILE, OpenMode.READ_WRITE)
-                    .force((generation, end, failure) -> heard[1] = String.valueOf(failure)));
+                    .flush((generation, end, failure) -> heard[1] = String.valueOf(failure)));
             assertTrue(stage.world.runUntil(() -> heard[1] != null, Stages.SECOND));
-            assertTrue(heard[0].contains("FORCE_FAILED"), heard[0]);
+            assertTrue(heard[0].contains("FLUSH_FAILED"), heard[0]);
             assertEquals("null", heard[1]);
         }, (disk, seed) -> "all " + disk.content(FILE)[0]);
         assertTrue(counts.containsKey("all 1"), counts.toString());
@@ -283,7 +283,7 @@ class PowerCutTest {
     void countsLostOperations() {
         long[] totals = new long[6];
         outcomes(stage -> {
-            forced(stage, env -> create(env, FILE, Stages.filled(3000, 1)), FILE);
+            flushed(stage, env -> create(env, FILE, Stages.filled(3000, 1)), FILE);
             on(stage, env -> {
                 DiskFile file = env.disk().open(FILE, OpenMode.READ_WRITE);
                 file.truncate(1000);
@@ -308,7 +308,7 @@ class PowerCutTest {
     @Test
     void aReplacementRemovesLeftoversOfACrashedOne() {
         Map<String, Integer> counts = outcomes(stage -> {
-            forced(stage, env -> create(env, FILE + ".tmp", Stages.filled(900, 1)), FILE + ".tmp");
+            flushed(stage, env -> create(env, FILE + ".tmp", Stages.filled(900, 1)), FILE + ".tmp");
             on(stage, env -> FileReplacement.start(env.disk(), "/data", "file", Stages.filled(300, 2), failure -> { }));
             SimDisk disk = stage.world.nodes().get(0).disk();
             assertTrue(stage.world.runUntil(() -> disk.names("/data", false).contains("file"), Stages.SECOND));

@@ -85,7 +85,7 @@ final class JavaDefaults {
         if (type.isJavaPrimitive()) {
             return value + " != " + literal();
         }
-        // A null that is not allowed counts as set, so that the writer gets to see and refuse it.
+        // A null that is not allowed counts as set, so that the writer gets to see and reject it.
         String orNull = value + " == null || ";
         if (type.array()) {
             return orNull + "!" + value + ".isEmpty()";

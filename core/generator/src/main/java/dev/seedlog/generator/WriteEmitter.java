@@ -43,7 +43,7 @@ final class WriteEmitter {
     }
 
     private void emitField(FieldDefinition field) {
-        emitRefusal(field);
+        emitRejection(field);
         String condition = field.untagged().condition(struct.possible());
         if (condition.equals("true")) {
             emitValue(field, emission.flexible(struct, field), "out.writePresence(");
@@ -55,7 +55,7 @@ final class WriteEmitter {
     }
 
     /** Where a version lacks the field, losing a value of it would be silent. */
-    private void emitRefusal(FieldDefinition field) {
+    private void emitRejection(FieldDefinition field) {
         String present = field.versions().condition(struct.possible());
         if (field.ignorable() || present.equals("true")) {
             return;

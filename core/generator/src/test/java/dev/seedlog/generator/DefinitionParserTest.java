@@ -28,7 +28,7 @@ class DefinitionParserTest {
         return parse(field).root().fields().get(0);
     }
 
-    private static void assertRefused(String expected, String fields) {
+    private static void assertRejected(String expected, String fields) {
         DefinitionException error = assertThrows(DefinitionException.class, () -> parse(fields));
         assertTrue(error.getMessage().startsWith(FILE + ": " + expected), error.getMessage());
     }
@@ -90,30 +90,30 @@ class DefinitionParserTest {
 
     @Test
     void errorsNameTheFileAndTheField() {
-        assertRefused("SampleRequest.Id: unknown type 'int31'",
+        assertRejected("SampleRequest.Id: unknown type 'int31'",
                 "{ \"name\": \"Id\", \"type\": \"int31\", \"versions\": \"0+\" }");
-        assertRefused("SampleRequest.Id: has no type", "{ \"name\": \"Id\", \"versions\": \"0+\" }");
-        assertRefused("SampleRequest.Id: has no versions", "{ \"name\": \"Id\", \"type\": \"int32\" }");
-        assertRefused("SampleRequest.Id: versions: '3-1' ends before it begins",
+        assertRejected("SampleRequest.Id: has no type", "{ \"name\": \"Id\", \"versions\": \"0+\" }");
+        assertRejected("SampleRequest.Id: has no versions", "{ \"name\": \"Id\", \"type\": \"int32\" }");
+        assertRejected("SampleRequest.Id: versions: '3-1' ends before it begins",
                 "{ \"name\": \"Id\", \"type\": \"int32\", \"versions\": \"3-1\" }");
-        assertRefused("SampleRequest.Id: a field of type int32 cannot be null",
+        assertRejected("SampleRequest.Id: a field of type int32 cannot be null",
                 "{ \"name\": \"Id\", \"type\": \"int32\", \"versions\": \"0+\", \"nullableVersions\": \"0+\" }");
-        assertRefused("SampleRequest.flags: there is no structure Flag",
+        assertRejected("SampleRequest.flags: there is no structure Flag",
                 "{ \"name\": \"Flags\", \"type\": \"Flag\", \"versions\": \"0+\" }");
-        assertRefused("SampleRequest.id is there twice",
+        assertRejected("SampleRequest.id is there twice",
                 "{ \"name\": \"Id\", \"type\": \"int32\", \"versions\": \"0+\" },"
                 + "{ \"name\": \"id\", \"type\": \"int32\", \"versions\": \"0+\" }");
-        assertRefused("SampleRequest.Id: arrays of bool are not supported",
+        assertRejected("SampleRequest.Id: arrays of bool are not supported",
                 "{ \"name\": \"Id\", \"type\": \"[]bool\", \"versions\": \"0+\" }");
     }
 
     @Test
     void aDefaultMustFitItsType() {
         String field = "{ \"name\": \"Id\", \"type\": \"%s\", \"versions\": \"0+\", \"default\": \"%s\" }";
-        assertRefused("SampleRequest.Id: '300' cannot be its default", field.formatted("int8", "300"));
-        assertRefused("SampleRequest.Id: '-1' cannot be its default", field.formatted("uint16", "-1"));
-        assertRefused("SampleRequest.Id: 'perhaps' cannot be its default", field.formatted("bool", "perhaps"));
-        assertRefused("SampleRequest.Id: is null by default, but not nullable", field.formatted("string", "null"));
+        assertRejected("SampleRequest.Id: '300' cannot be its default", field.formatted("int8", "300"));
+        assertRejected("SampleRequest.Id: '-1' cannot be its default", field.formatted("uint16", "-1"));
+        assertRejected("SampleRequest.Id: 'perhaps' cannot be its default", field.formatted("bool", "perhaps"));
+        assertRejected("SampleRequest.Id: is null by default, but not nullable", field.formatted("string", "null"));
         assertEquals("2147483647", new JavaDefaults(onlyField(field.formatted("int32", "0x7fffffff"))).literal());
     }
 
@@ -121,11 +121,11 @@ class DefinitionParserTest {
     void tagsAreWithoutGapsAndOpenEnded() {
         String field = "{ \"name\": \"%s\", \"type\": \"int32\", \"versions\": \"3+\", \"taggedVersions\": \"%s\","
                 + " \"tag\": %s }";
-        assertRefused("SampleRequest: tags must be 0, 1, 2 and so on, but are [0, 2]",
+        assertRejected("SampleRequest: tags must be 0, 1, 2 and so on, but are [0, 2]",
                 field.formatted("A", "3+", "2") + "," + field.formatted("B", "3+", "0"));
-        assertRefused("SampleRequest.A: has a tag, so its taggedVersions (3-4)", field.formatted("A", "3-4", "0"));
-        assertRefused("SampleRequest.A: tag '-1' is not a number from 0", field.formatted("A", "3+", "-1"));
-        assertRefused("SampleRequest.A: has taggedVersions and no tag",
+        assertRejected("SampleRequest.A: has a tag, so its taggedVersions (3-4)", field.formatted("A", "3-4", "0"));
+        assertRejected("SampleRequest.A: tag '-1' is not a number from 0", field.formatted("A", "3+", "-1"));
+        assertRejected("SampleRequest.A: has taggedVersions and no tag",
                 "{ \"name\": \"A\", \"type\": \"int32\", \"versions\": \"3+\", \"taggedVersions\": \"3+\" }");
     }
 

@@ -18,7 +18,7 @@ class VersionsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "all", "-1", "3-", "+", "1-2-3", "99999"})
-    void anythingElseIsRefused(String text) {
+    void anythingElseIsRejected(String text) {
         assertThrows(IllegalArgumentException.class, () -> Versions.parse(text));
     }
 

@@ -119,13 +119,13 @@ class WireGeneratorTest {
     }
 
     @Test
-    void aRequestWithoutResponseIsRefused() throws IOException {
+    void aRequestWithoutResponseIsRejected() throws IOException {
         Files.delete(definitions.resolve("PingResponse.json"));
         assertThrows(DefinitionException.class, this::generate);
     }
 
     @Test
-    void anEmptyDirectoryIsRefused() throws IOException {
+    void anEmptyDirectoryIsRejected() throws IOException {
         Path empty = Files.createDirectory(folder.resolve("empty"));
         assertThrows(DefinitionException.class,
                 () -> WireGenerator.main(new String[] {output.toString(), "raft=" + empty}));

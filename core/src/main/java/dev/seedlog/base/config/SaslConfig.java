@@ -21,7 +21,7 @@ public final class SaslConfig {
             "org.apache.kafka.common.security.oauthbearer.secured.OAuthBearerLoginCallbackHandler");
 
     /** The beginnings of options that Kafka's login modules know and this node does not support, with the reasons. */
-    private static final List<Map.Entry<String, String>> REFUSED_OPTIONS = List.of(
+    private static final List<Map.Entry<String, String>> REJECTED_OPTIONS = List.of(
             Map.entry("unsecured", "tokens without a signature are not accepted"),
             Map.entry("extension_", "this node sends no SASL extensions"),
             Map.entry("tokenauth", "this node does not log in with delegation tokens"));
@@ -122,9 +122,9 @@ public final class SaslConfig {
         }
         if (entry.module().equals(mechanism.loginModule())) {
             for (String option : entry.options().keySet()) {
-                for (Map.Entry<String, String> refused : REFUSED_OPTIONS) {
-                    if (option.startsWith(refused.getKey())) {
-                        throw ofMechanism.invalid(key, refused.getValue() + "; remove the option " + option);
+                for (Map.Entry<String, String> rejected : REJECTED_OPTIONS) {
+                    if (option.startsWith(rejected.getKey())) {
+                        throw ofMechanism.invalid(key, rejected.getValue() + "; remove the option " + option);
                     }
                 }
             }

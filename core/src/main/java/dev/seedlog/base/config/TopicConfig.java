@@ -141,12 +141,12 @@ public final class TopicConfig {
     }
 
     private void check() {
-        long least = getLong(TopicConfigKeys.MIN_COMPACTION_LAG_MS);
-        long most = getLong(TopicConfigKeys.MAX_COMPACTION_LAG_MS);
-        if (least > most) {
+        long min = getLong(TopicConfigKeys.MIN_COMPACTION_LAG_MS);
+        long max = getLong(TopicConfigKeys.MAX_COMPACTION_LAG_MS);
+        if (min > max) {
             throw new ConfigException("Topic configurations contradict each other: "
-                    + TopicConfigKeys.MIN_COMPACTION_LAG_MS + "=" + least + " exceeds "
-                    + TopicConfigKeys.MAX_COMPACTION_LAG_MS + "=" + most);
+                    + TopicConfigKeys.MIN_COMPACTION_LAG_MS + "=" + min + " exceeds "
+                    + TopicConfigKeys.MAX_COMPACTION_LAG_MS + "=" + max);
         }
         if (getBoolean(TopicConfigKeys.REMOTE_STORAGE_ENABLE)) {
             throw new ConfigException("Invalid value 'true' for configuration "

@@ -99,15 +99,15 @@ public final class JsonObject {
     /**
      * The value of an integer member.
      *
-     * @throws JsonException if it is missing, is not an integer, or is not between {@code least} and {@code most}
+     * @throws JsonException if it is missing, is not an integer, or is not between {@code min} and {@code max}
      */
-    public long number(String name, long least, long most) {
+    public long number(String name, long min, long max) {
         Object value = required(name);
         if (!(value instanceof Long number)) {
             throw new JsonException("'" + name + "' is not a whole number");
         }
-        if (number < least || number > most) {
-            throw new JsonException("'" + name + "' is " + number + ", and not between " + least + " and " + most);
+        if (number < min || number > max) {
+            throw new JsonException("'" + name + "' is " + number + ", and not between " + min + " and " + max);
         }
         return number;
     }

@@ -83,7 +83,7 @@ public final class ClassicGroups implements Groups {
     /**
      * Validates the member of an OffsetCommit request, and renews its session.
      *
-     * @throws dev.seedlog.machine.RefusedException if it may not commit
+     * @throws dev.seedlog.machine.RejectedException if it may not commit
      */
     public void requireCommitPermission(OffsetCommitRequest request, short version,
                                         DecisionBuilder<GroupRecord> decision) {
@@ -93,7 +93,7 @@ public final class ClassicGroups implements Groups {
     /**
      * Validates the member of a TxnOffsetCommit request.
      *
-     * @throws dev.seedlog.machine.RefusedException if it may not commit
+     * @throws dev.seedlog.machine.RejectedException if it may not commit
      */
     public void requireTransactionalCommitPermission(OffsetCommitRequest request) {
         commitPermission.requireInTransaction(request);

@@ -2,7 +2,7 @@ package dev.seedlog.group.classic;
 
 import dev.seedlog.group.GroupRecord;
 import dev.seedlog.machine.DecisionBuilder;
-import dev.seedlog.machine.RefusedException;
+import dev.seedlog.machine.RejectedException;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.message.OffsetCommitRequest;
 
@@ -26,26 +26,26 @@ final class CommitPermission {
         if (group == null) {
             if (generation > NO_GENERATION) {
                 // The group does not have this generation, so the member has to join again.
-                throw new RefusedException(version >= FIRST_VERSION_WITH_GROUP_NOT_FOUND
+                throw new RejectedException(version >= FIRST_VERSION_WITH_GROUP_NOT_FOUND
                         ? ErrorCode.GROUP_ID_NOT_FOUND : ErrorCode.ILLEGAL_GENERATION, null);
             }
             return;
         }
         if (group.is(GroupState.DEAD)) {
-            throw new RefusedException(ErrorCode.COORDINATOR_NOT_AVAILABLE, null);
+            throw new RejectedException(ErrorCode.COORDINATOR_NOT_AVAILABLE, null);
         }
         if (generation <= NO_GENERATION && group.is(GroupState.EMPTY)) {
             return;
         }
         if (generation <= NO_GENERATION && request.memberId().isEmpty() && request.groupInstanceId() == null) {
-            throw new RefusedException(ErrorCode.UNKNOWN_MEMBER_ID, null);
+            throw new RejectedException(ErrorCode.UNKNOWN_MEMBER_ID, null);
         }
         Member member = groups.require(group, request.memberId(), request.groupInstanceId());
         if (generation != group.generation()) {
-            throw new RefusedException(ErrorCode.ILLEGAL_GENERATION, null);
+            throw new RejectedException(ErrorCode.ILLEGAL_GENERATION, null);
         }
         if (group.is(GroupState.COMPLETING_REBALANCE)) {
-            throw new RefusedException(ErrorCode.REBALANCE_IN_PROGRESS, null);
+            throw new RejectedException(ErrorCode.REBALANCE_IN_PROGRESS, null);
         }
         rebalance.renewSession(group, member, decision);
     }
@@ -59,12 +59,12 @@ final class CommitPermission {
         ClassicGroup group = groups.find(request.groupId());
         if (group == null) {
             if (generation > NO_GENERATION) {
-                throw new RefusedException(ErrorCode.ILLEGAL_GENERATION, null);
+                throw new RejectedException(ErrorCode.ILLEGAL_GENERATION, null);
             }
             return;
         }
         if (group.is(GroupState.DEAD)) {
-            throw new RefusedException(ErrorCode.COORDINATOR_NOT_AVAILABLE, null);
+            throw new RejectedException(ErrorCode.COORDINATOR_NOT_AVAILABLE, null);
         }
         boolean isAnonymous = generation <= NO_GENERATION
                 && (group.is(GroupState.EMPTY) || request.memberId().isEmpty() && request.groupInstanceId() == null);
@@ -73,7 +73,7 @@ final class CommitPermission {
         }
         groups.require(group, request.memberId(), request.groupInstanceId());
         if (generation != group.generation()) {
-            throw new RefusedException(ErrorCode.ILLEGAL_GENERATION, null);
+            throw new RejectedException(ErrorCode.ILLEGAL_GENERATION, null);
         }
     }
 }

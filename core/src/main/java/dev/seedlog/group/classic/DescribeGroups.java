@@ -23,12 +23,12 @@ final class DescribeGroups {
      * (KIP-1043).
      */
     DescribeGroupsResponse.DescribedGroup describe(String groupId, boolean knowsNotFound) {
-        var answer = DescribeGroupsResponse.DescribedGroup.builder().groupId(groupId);
+        var response = DescribeGroupsResponse.DescribedGroup.builder().groupId(groupId);
         ClassicGroup group = groups.find(groupId);
         if (group == null) {
-            answer.groupState(GroupState.DEAD.text());
-            return knowsNotFound ? answer.errorCode(ErrorCode.GROUP_ID_NOT_FOUND.code())
-                    .errorMessage("Group " + groupId + " not found.").build() : answer.build();
+            response.groupState(GroupState.DEAD.text());
+            return knowsNotFound ? response.errorCode(ErrorCode.GROUP_ID_NOT_FOUND.code())
+                    .errorMessage("Group " + groupId + " not found.").build() : response.build();
         }
         boolean stable = group.is(GroupState.STABLE);
         List<DescribeGroupsResponse.DescribedGroupMember> members = new ArrayList<>(group.size());
@@ -39,7 +39,7 @@ final class DescribeGroups {
                     .memberMetadata(stable ? member.metadata(group.protocol()) : BufferSlice.EMPTY)
                     .memberAssignment(stable ? member.assignment() : BufferSlice.EMPTY).build());
         }
-        return answer.groupState(group.state().text())
+        return response.groupState(group.state().text())
                 .protocolType(group.protocolType() == null ? "" : group.protocolType())
                 .protocolData(stable ? group.protocol() : "").members(members).build();
     }

@@ -3,7 +3,7 @@ package dev.seedlog.group.classic;
 import dev.seedlog.group.GroupRecord;
 import dev.seedlog.machine.DecisionBuilder;
 import dev.seedlog.machine.Growth;
-import dev.seedlog.machine.RefusedException;
+import dev.seedlog.machine.RejectedException;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.coordinator.GroupMetadataValue;
 import java.util.Collection;
@@ -88,12 +88,12 @@ final class GroupStore {
     /**
      * The member in a request.
      *
-     * @throws RefusedException if it does not exist, or if another member has its instance id
+     * @throws RejectedException if it does not exist, or if another member has its instance id
      */
     Member require(String groupId, String memberId, String instanceId) {
         ClassicGroup group = byId.get(groupId);
         if (group == null) {
-            throw new RefusedException(ErrorCode.UNKNOWN_MEMBER_ID, null);
+            throw new RejectedException(ErrorCode.UNKNOWN_MEMBER_ID, null);
         }
         return require(group, memberId, instanceId);
     }
@@ -103,16 +103,16 @@ final class GroupStore {
         if (instanceId != null) {
             Member staticMember = group.staticMember(instanceId);
             if (staticMember == null) {
-                throw new RefusedException(ErrorCode.UNKNOWN_MEMBER_ID, null);
+                throw new RejectedException(ErrorCode.UNKNOWN_MEMBER_ID, null);
             }
             if (!staticMember.id().equals(memberId)) {
-                throw new RefusedException(ErrorCode.FENCED_INSTANCE_ID, null);
+                throw new RejectedException(ErrorCode.FENCED_INSTANCE_ID, null);
             }
             return staticMember;
         }
         Member member = group.member(memberId);
         if (member == null) {
-            throw new RefusedException(ErrorCode.UNKNOWN_MEMBER_ID, null);
+            throw new RejectedException(ErrorCode.UNKNOWN_MEMBER_ID, null);
         }
         return member;
     }

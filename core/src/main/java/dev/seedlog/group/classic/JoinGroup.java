@@ -6,7 +6,7 @@ import dev.seedlog.group.GroupRecord;
 import dev.seedlog.machine.Decision;
 import dev.seedlog.machine.DecisionBuilder;
 import dev.seedlog.machine.DecisionPoint;
-import dev.seedlog.machine.RefusedException;
+import dev.seedlog.machine.RejectedException;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.message.JoinGroupResponse;
 import java.util.LinkedHashMap;
@@ -37,10 +37,10 @@ final class JoinGroup {
     Decision<GroupRecord, JoinGroupResponse> decide(JoinCommand command, String uuid, DecisionPoint at) {
         if (command.sessionTimeoutMs() < config.minSessionTimeoutMs()
                 || command.sessionTimeoutMs() > config.maxSessionTimeoutMs()) {
-            throw refused(ErrorCode.INVALID_SESSION_TIMEOUT);
+            throw rejected(ErrorCode.INVALID_SESSION_TIMEOUT);
         }
         if (groups.find(command.groupId()) == null && !command.memberId().isEmpty()) {
-            throw refused(ErrorCode.UNKNOWN_MEMBER_ID);
+            throw rejected(ErrorCode.UNKNOWN_MEMBER_ID);
         }
         DecisionBuilder<GroupRecord> decision = new DecisionBuilder<>(at);
         ClassicGroup group = groups.draftOrNew(command.groupId(), decision);
@@ -48,12 +48,12 @@ final class JoinGroup {
             return decision.atomic(rejectFullGroup(group, command, decision));
         }
         if (command.protocols().size() > MAX_PROTOCOLS || !group.accepts(command.protocolType(), command.protocols())) {
-            throw refused(ErrorCode.INCONSISTENT_GROUP_PROTOCOL);
+            throw rejected(ErrorCode.INCONSISTENT_GROUP_PROTOCOL);
         }
-        JoinGroupResponse answer = command.memberId().isEmpty()
+        JoinGroupResponse response = command.memberId().isEmpty()
                 ? joinNew(group, command, uuid, decision) : joinKnown(group, command, decision);
         rebalance.completeIfAllJoined(group, decision);
-        return answer == null ? decision.deferred() : decision.atomic(answer);
+        return response == null ? decision.deferred() : decision.atomic(response);
     }
 
     /** The response; null if the new member waits for the next generation. */
@@ -89,7 +89,7 @@ final class JoinGroup {
             case COMPLETING_REBALANCE -> {
                 if (isUnchanged) {
                     // The member did not receive the last response. The generation need not end because of that.
-                    return Rebalance.joinAnswer(group, member);
+                    return Rebalance.joinResponse(group, member);
                 }
                 rejoin(member, command, decision);
                 rebalance.start(group, command.describe("member " + member.id() + " changed its subscription"),
@@ -97,7 +97,7 @@ final class JoinGroup {
             }
             case STABLE -> {
                 if (isUnchanged && !group.isLeader(member)) {
-                    return Rebalance.joinAnswer(group, member);
+                    return Rebalance.joinResponse(group, member);
                 }
                 // The leader joins again for a new assignment, because the metadata of its topics has changed.
                 rejoin(member, command, decision);
@@ -105,7 +105,7 @@ final class JoinGroup {
                         : "member " + member.id() + " changed its subscription";
                 rebalance.start(group, command.describe(change), decision);
             }
-            case EMPTY, DEAD -> throw refused(ErrorCode.UNKNOWN_MEMBER_ID);
+            case EMPTY, DEAD -> throw rejected(ErrorCode.UNKNOWN_MEMBER_ID);
         }
         return null;
     }
@@ -134,7 +134,7 @@ final class JoinGroup {
         rebalance.renewSession(group, successor, decision);
         if (group.is(GroupState.STABLE) && group.preferredProtocol().equals(group.protocol())) {
             decision.append(group.toRecord(assignments(group), decision.at().epochMillis()));
-            return answerInPlace(group, command, successor, oldLeaderId);
+            return respondInPlace(group, command, successor, oldLeaderId);
         }
         successor.waitForJoin(decision.at().request());
         if (!group.is(GroupState.PREPARING_REBALANCE)) {
@@ -147,18 +147,18 @@ final class JoinGroup {
      * The response to a static member that replaces its earlier process. A restarted leader skips the assignment;
      * in old versions, the response does not name it as the leader (KIP-814).
      */
-    private static JoinGroupResponse answerInPlace(ClassicGroup group, JoinCommand command, Member successor,
+    private static JoinGroupResponse respondInPlace(ClassicGroup group, JoinCommand command, Member successor,
                                                    String oldLeaderId) {
-        JoinGroupResponse answer = Rebalance.joinAnswer(group, successor);
-        return command.canSkipAssignment() ? answer.toBuilder().skipAssignment(group.isLeader(successor)).build()
-                : answer.toBuilder().leader(oldLeaderId).members(List.of()).build();
+        JoinGroupResponse response = Rebalance.joinResponse(group, successor);
+        return command.canSkipAssignment() ? response.toBuilder().skipAssignment(group.isLeader(successor)).build()
+                : response.toBuilder().leader(oldLeaderId).members(List.of()).build();
     }
 
     private static void rejoin(Member member, JoinCommand command, DecisionBuilder<GroupRecord> decision) {
         updateMember(member, command);
         if (member.isJoining()) {
             // The earlier request has probably lost its connection. If not, the member joins again with the same id.
-            decision.refuse(member.waitingJoin(), ErrorCode.REBALANCE_IN_PROGRESS);
+            decision.reject(member.waitingJoin(), ErrorCode.REBALANCE_IN_PROGRESS);
         }
         member.waitForJoin(decision.at().request());
     }
@@ -197,7 +197,7 @@ final class JoinGroup {
         return assignments;
     }
 
-    private static RefusedException refused(ErrorCode error) {
-        return new RefusedException(error, null);
+    private static RejectedException rejected(ErrorCode error) {
+        return new RejectedException(error, null);
     }
 }

@@ -4,7 +4,7 @@ import dev.seedlog.group.GroupRecord;
 import dev.seedlog.machine.Decision;
 import dev.seedlog.machine.DecisionBuilder;
 import dev.seedlog.machine.DecisionPoint;
-import dev.seedlog.machine.RefusedException;
+import dev.seedlog.machine.RejectedException;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.message.LeaveGroupRequest;
 import dev.seedlog.wire.message.LeaveGroupResponse;
@@ -28,20 +28,20 @@ final class LeaveGroup {
         DecisionBuilder<GroupRecord> decision = new DecisionBuilder<>(at);
         ClassicGroup group = groups.draft(groupId, decision);
         if (group == null || group.is(GroupState.DEAD)) {
-            throw new RefusedException(ErrorCode.UNKNOWN_MEMBER_ID, null);
+            throw new RejectedException(ErrorCode.UNKNOWN_MEMBER_ID, null);
         }
-        List<LeaveGroupResponse.MemberResponse> answers = new ArrayList<>(leavers.size());
+        List<LeaveGroupResponse.MemberResponse> responses = new ArrayList<>(leavers.size());
         int removed = 0;
         for (LeaveGroupRequest.MemberIdentity leaver : leavers) {
             ErrorCode error = remove(group, leaver, decision);
             removed += error == ErrorCode.NONE ? 1 : 0;
-            answers.add(LeaveGroupResponse.MemberResponse.builder().memberId(leaver.memberId())
+            responses.add(LeaveGroupResponse.MemberResponse.builder().memberId(leaver.memberId())
                     .groupInstanceId(leaver.groupInstanceId()).errorCode(error.code()).build());
         }
         if (removed > 0 && !group.is(GroupState.EMPTY)) {
             rebalance.start(group, describe(leavers, removed), decision);
         }
-        return decision.atomic(LeaveGroupResponse.builder().members(answers).build());
+        return decision.atomic(LeaveGroupResponse.builder().members(responses).build());
     }
 
     private static String describe(List<LeaveGroupRequest.MemberIdentity> leavers, int removed) {

@@ -114,21 +114,21 @@ final class Rebalance {
     /** Removes a member and rejects its waiting requests. */
     void remove(ClassicGroup group, Member member, ErrorCode why, DecisionBuilder<GroupRecord> decision) {
         cancel(GroupTimer.session(group, member.id()), decision);
-        refuseWaiting(member, why, decision);
+        rejectWaiting(member, why, decision);
         group.remove(member);
     }
 
     /** Replaces a static member that has restarted, and fences its old member id (KIP-345). */
     void replace(ClassicGroup group, Member old, Member successor, DecisionBuilder<GroupRecord> decision) {
         cancel(GroupTimer.session(group, old.id()), decision);
-        refuseWaiting(old, ErrorCode.FENCED_INSTANCE_ID, decision);
+        rejectWaiting(old, ErrorCode.FENCED_INSTANCE_ID, decision);
         successor.assign(old.assignment());
         successor.synced(old.synced());
         group.replace(old, successor);
     }
 
     /** The JoinGroup response for the current generation. */
-    static JoinGroupResponse joinAnswer(ClassicGroup group, Member member) {
+    static JoinGroupResponse joinResponse(ClassicGroup group, Member member) {
         List<JoinGroupResponse.JoinGroupResponseMember> all = new ArrayList<>();
         if (group.isLeader(member)) {
             for (Member each : group.members()) {
@@ -141,7 +141,7 @@ final class Rebalance {
     }
 
     /** The SyncGroup response with the member's assignment. */
-    static SyncGroupResponse syncAnswer(ClassicGroup group, Member member) {
+    static SyncGroupResponse syncResponse(ClassicGroup group, Member member) {
         return SyncGroupResponse.builder().protocolType(group.protocolType()).protocolName(group.protocol())
                 .assignment(member.assignment()).build();
     }
@@ -151,7 +151,7 @@ final class Rebalance {
             if (member.isSyncing()) {
                 // Members need not send heartbeats while a request waits.
                 renewSession(group, member, decision);
-                refuseSync(member, ErrorCode.REBALANCE_IN_PROGRESS, decision);
+                rejectSync(member, ErrorCode.REBALANCE_IN_PROGRESS, decision);
             }
             if (group.is(GroupState.COMPLETING_REBALANCE)) {
                 member.assign(BufferSlice.EMPTY);
@@ -214,7 +214,7 @@ final class Rebalance {
         for (Member member : group.members()) {
             renewSession(group, member, decision);
             if (member.isJoining()) {
-                decision.answer(member.waitingJoin(), joinAnswer(group, member));
+                decision.respond(member.waitingJoin(), joinResponse(group, member));
                 member.waitForJoin(DecisionPoint.NO_REQUEST);
             }
         }
@@ -259,17 +259,17 @@ final class Rebalance {
         start(group, "session of member " + memberId + " expired", decision);
     }
 
-    private static void refuseWaiting(Member member, ErrorCode why, DecisionBuilder<GroupRecord> decision) {
-        refuseSync(member, why, decision);
+    private static void rejectWaiting(Member member, ErrorCode why, DecisionBuilder<GroupRecord> decision) {
+        rejectSync(member, why, decision);
         if (member.isJoining()) {
-            decision.refuse(member.waitingJoin(), why);
+            decision.reject(member.waitingJoin(), why);
             member.waitForJoin(DecisionPoint.NO_REQUEST);
         }
     }
 
-    private static void refuseSync(Member member, ErrorCode why, DecisionBuilder<GroupRecord> decision) {
+    private static void rejectSync(Member member, ErrorCode why, DecisionBuilder<GroupRecord> decision) {
         if (member.isSyncing()) {
-            decision.refuse(member.waitingSync(), why);
+            decision.reject(member.waitingSync(), why);
             member.waitForSync(DecisionPoint.NO_REQUEST);
         }
     }

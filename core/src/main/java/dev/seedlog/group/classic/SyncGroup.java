@@ -6,7 +6,7 @@ import dev.seedlog.group.GroupRecord;
 import dev.seedlog.machine.Decision;
 import dev.seedlog.machine.DecisionBuilder;
 import dev.seedlog.machine.DecisionPoint;
-import dev.seedlog.machine.RefusedException;
+import dev.seedlog.machine.RejectedException;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.message.HeartbeatRequest;
 import dev.seedlog.wire.message.SyncGroupRequest;
@@ -40,11 +40,11 @@ final class SyncGroup {
         requireProtocol(group.protocolType(), request.protocolType());
         requireProtocol(group.protocol(), request.protocolName());
         return switch (group.state()) {
-            case EMPTY, DEAD -> throw new RefusedException(ErrorCode.UNKNOWN_MEMBER_ID, null);
-            case PREPARING_REBALANCE -> throw new RefusedException(ErrorCode.REBALANCE_IN_PROGRESS, null);
+            case EMPTY, DEAD -> throw new RejectedException(ErrorCode.UNKNOWN_MEMBER_ID, null);
+            case PREPARING_REBALANCE -> throw new RejectedException(ErrorCode.REBALANCE_IN_PROGRESS, null);
             case COMPLETING_REBALANCE -> {
                 if (member.isSyncing()) {
-                    decision.refuse(member.waitingSync(), ErrorCode.REBALANCE_IN_PROGRESS);
+                    decision.reject(member.waitingSync(), ErrorCode.REBALANCE_IN_PROGRESS);
                 }
                 member.waitForSync(at.request());
                 member.synced(true);
@@ -57,7 +57,7 @@ final class SyncGroup {
                 rebalance.renewSession(group, member, decision);
                 rebalance.synced(group, member, decision);
                 // The assignment may not be committed yet, so the response waits for that.
-                yield decision.read(Rebalance.syncAnswer(group, member));
+                yield decision.read(Rebalance.syncResponse(group, member));
             }
         };
     }
@@ -67,7 +67,7 @@ final class SyncGroup {
         Member member = groups.require(request.groupId(), request.memberId(), request.groupInstanceId());
         ClassicGroup group = groups.find(request.groupId());
         if (group.is(GroupState.EMPTY)) {
-            throw new RefusedException(ErrorCode.UNKNOWN_MEMBER_ID, null);
+            throw new RejectedException(ErrorCode.UNKNOWN_MEMBER_ID, null);
         }
         requireGeneration(group, request.generationId());
         DecisionBuilder<GroupRecord> decision = new DecisionBuilder<>(at);
@@ -86,7 +86,7 @@ final class SyncGroup {
         for (Member member : group.members()) {
             member.assign(assignments.getOrDefault(member.id(), BufferSlice.EMPTY));
             if (member.isSyncing()) {
-                decision.answer(member.waitingSync(), Rebalance.syncAnswer(group, member));
+                decision.respond(member.waitingSync(), Rebalance.syncResponse(group, member));
                 member.waitForSync(DecisionPoint.NO_REQUEST);
                 rebalance.renewSession(group, member, decision);
                 rebalance.synced(group, member, decision);
@@ -96,13 +96,13 @@ final class SyncGroup {
 
     private static void requireGeneration(ClassicGroup group, int generation) {
         if (generation != group.generation()) {
-            throw new RefusedException(ErrorCode.ILLEGAL_GENERATION, null);
+            throw new RejectedException(ErrorCode.ILLEGAL_GENERATION, null);
         }
     }
 
     private static void requireProtocol(String expected, String named) {
         if (named != null && expected != null && !named.equals(expected)) {
-            throw new RefusedException(ErrorCode.INCONSISTENT_GROUP_PROTOCOL, null);
+            throw new RejectedException(ErrorCode.INCONSISTENT_GROUP_PROTOCOL, null);
         }
     }
 }

@@ -12,7 +12,7 @@ import dev.seedlog.machine.Decision;
 import dev.seedlog.machine.DecisionBuilder;
 import dev.seedlog.machine.DecisionPoint;
 import dev.seedlog.machine.MachineTimers;
-import dev.seedlog.machine.RefusedException;
+import dev.seedlog.machine.RejectedException;
 import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.TopicImage;
 import dev.seedlog.wire.ErrorCode;
@@ -80,10 +80,10 @@ public final class GroupExpiration {
     public Decision<GroupRecord, OffsetDeleteResponse> deleteOffsets(OffsetDeleteRequest request, DecisionPoint at) {
         Group group = groups.find(request.groupId());
         if (group == null) {
-            throw new RefusedException(ErrorCode.GROUP_ID_NOT_FOUND, null);
+            throw new RejectedException(ErrorCode.GROUP_ID_NOT_FOUND, null);
         }
         if (!group.isEmpty() && !group.isConsumerGroup()) {
-            throw new RefusedException(ErrorCode.NON_EMPTY_GROUP, null);
+            throw new RejectedException(ErrorCode.NON_EMPTY_GROUP, null);
         }
         DecisionBuilder<GroupRecord> decision = new DecisionBuilder<>(at);
         Set<TopicPartition> deleted = new TreeSet<>();

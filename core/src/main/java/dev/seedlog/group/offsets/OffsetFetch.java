@@ -41,7 +41,7 @@ public final class OffsetFetch {
             List<OffsetFetchResponse.OffsetFetchResponsePartitions> partitions = new ArrayList<>();
             topic.getValue().forEach((partition, offset) -> partitions.add(
                     requireStable && pending.contains(groupId, topic.getKey(), partition)
-                            ? unstable(partition) : answer(partition, offset)));
+                            ? unstable(partition) : respond(partition, offset)));
             topics.add(OffsetFetchResponse.OffsetFetchResponseTopics.builder().name(topic.getKey())
                     .partitions(partitions).build());
         }
@@ -56,7 +56,7 @@ public final class OffsetFetch {
             for (int i = 0; i < topic.partitionIndexes().size(); i++) {
                 int partition = topic.partitionIndexes().get(i);
                 partitions.add(requireStable && pending.contains(request.groupId(), topic.name(), partition)
-                        ? unstable(partition) : answer(partition, find(request.groupId(), topic, partition)));
+                        ? unstable(partition) : respond(partition, find(request.groupId(), topic, partition)));
             }
             topics.add(OffsetFetchResponse.OffsetFetchResponseTopics.builder().name(topic.name())
                     .topicId(topic.topicId()).partitions(partitions).build());
@@ -71,14 +71,14 @@ public final class OffsetFetch {
     }
 
     private static OffsetFetchResponse.OffsetFetchResponsePartitions unstable(int partition) {
-        return answer(partition, null).toBuilder().errorCode(ErrorCode.UNSTABLE_OFFSET_COMMIT.code()).build();
+        return respond(partition, null).toBuilder().errorCode(ErrorCode.UNSTABLE_OFFSET_COMMIT.code()).build();
     }
 
-    private static OffsetFetchResponse.OffsetFetchResponsePartitions answer(int partition, CommittedOffset offset) {
-        var answer = OffsetFetchResponse.OffsetFetchResponsePartitions.builder().partitionIndex(partition);
+    private static OffsetFetchResponse.OffsetFetchResponsePartitions respond(int partition, CommittedOffset offset) {
+        var response = OffsetFetchResponse.OffsetFetchResponsePartitions.builder().partitionIndex(partition);
         return offset == null
-                ? answer.committedOffset(NOTHING_COMMITTED).committedLeaderEpoch(NO_EPOCH).metadata("").build()
-                : answer.committedOffset(offset.offset()).committedLeaderEpoch(offset.leaderEpoch())
+                ? response.committedOffset(NOTHING_COMMITTED).committedLeaderEpoch(NO_EPOCH).metadata("").build()
+                : response.committedOffset(offset.offset()).committedLeaderEpoch(offset.leaderEpoch())
                         .metadata(offset.metadata()).build();
     }
 }

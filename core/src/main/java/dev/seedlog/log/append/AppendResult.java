@@ -12,7 +12,7 @@ package dev.seedlog.log.append;
 public record AppendResult(AppendStatus status, long baseOffset, long lastOffset, long timestampMs) {
 
     /** The result of a rejected append. */
-    public static AppendResult refused(AppendStatus status) {
+    public static AppendResult rejected(AppendStatus status) {
         return new AppendResult(status, -1, -1, -1);
     }
 

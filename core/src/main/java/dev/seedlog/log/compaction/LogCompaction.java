@@ -24,8 +24,8 @@ import org.slf4j.LoggerFactory;
  */
 final class LogCompaction implements OngoingCompaction {
 
-    /** The steps. MAPPING, COPYING and SWAPPING may lead to ABANDONED, and every stage to STOPPED. */
-    enum Stage {
+    /** The steps. MAPPING, COPYING and SWAPPING may lead to ABANDONED, and every state to STOPPED. */
+    enum State {
         /** Maps keys to offsets. Then COPYING. */
         MAPPING,
         /** Copies a group of segments into one. Then SWAPPING. */
@@ -52,7 +52,7 @@ final class LogCompaction implements OngoingCompaction {
     private final List<Segment> segments = new ArrayList<>();
     private final List<List<Segment>> groups = new ArrayList<>();
     private CleanedTransactions transactions = new CleanedTransactions(aborted -> { });
-    private Stage stage = Stage.MAPPING;
+    private State state = State.MAPPING;
     private int segmentNumber;
     private int position;
     private boolean segmentBegun;
@@ -98,23 +98,23 @@ final class LogCompaction implements OngoingCompaction {
     boolean advance() {
         try {
             log.context().health().check();
-            return switch (stage) {
+            return switch (state) {
                 case MAPPING -> map();
                 case COPYING -> copy();
                 case SWAPPING -> swap();
                 default -> false;
             };
         } catch (DiskException e) {
-            if (e.kind() == DiskException.Kind.NO_SPACE && stage == Stage.COPYING) {
+            if (e.kind() == DiskException.Kind.NO_SPACE && state == State.COPYING) {
                 // The log is unchanged, and there may be enough space the next time.
                 LOGGER.warn("{} is not compacted: {}", log.directory(), e.getMessage());
                 abandon();
                 return false;
             }
-            end(Stage.ABANDONED);
+            end(State.ABANDONED);
             throw log.context().health().fail("compacting " + log.directory(), e);
         } catch (LogDirectoryOffline e) {
-            end(Stage.ABANDONED);
+            end(State.ABANDONED);
             throw e;
         } catch (CorruptFileException | BadBatchException e) {
             if (warmSegment != null) {
@@ -180,7 +180,7 @@ final class LogCompaction implements OngoingCompaction {
         if (chunk.position() == 0) {
             throw new CorruptFileException(segment.file().path(), "at position " + position + ": " + chunk.problem());
         }
-        if (stage == Stage.COPYING) {
+        if (state == State.COPYING) {
             tools.metrics().read(chunk.position());
         }
         position += chunk.position();
@@ -249,7 +249,7 @@ final class LogCompaction implements OngoingCompaction {
         groups.addAll(grouped());
         transactions = new CleanedTransactions(aborted -> output.segment().noteAborted(aborted));
         tools.filter().begin(log, mappedEndOffset, range.endOffset());
-        stage = Stage.COPYING;
+        state = State.COPYING;
         beginGroup();
     }
 
@@ -289,7 +289,7 @@ final class LogCompaction implements OngoingCompaction {
             output.segment().seal();
             output.segment().inheritAge(group.get(group.size() - 1));
             swap = new SegmentSwap(log, group, output.segment(), range.endOffset(), tools::wake);
-            stage = Stage.SWAPPING;
+            state = State.SWAPPING;
             swap.begin(group.get(0) == segments.get(0));
             return false;
         }
@@ -339,38 +339,38 @@ final class LogCompaction implements OngoingCompaction {
         swap = null;
         output = null;
         if (abandoning) {
-            end(Stage.ABANDONED);
+            end(State.ABANDONED);
             return false;
         }
         if (!groups.isEmpty()) {
-            stage = Stage.COPYING;
+            state = State.COPYING;
             beginGroup();
             return true;
         }
         LOGGER.debug("compacted {} up to offset {}: {} bytes, {} before", log.directory(), mappedEndOffset,
                 logSizeBytes(), sizeBefore);
-        stage = Stage.RECORDING;
+        state = State.RECORDING;
         log.context().checkpoints().cleaned(log.partition(), mappedEndOffset, this::onRecorded);
         return false;
     }
 
     private void onRecorded(DiskException problem) {
-        if (stage != Stage.RECORDING) {
+        if (state != State.RECORDING) {
             return;
         }
-        end(Stage.DONE);
+        end(State.DONE);
         if (problem != null) {
             log.context().health().fail("writing a checkpoint", problem);
         }
         tools.wake();
     }
 
-    private void end(Stage last) {
-        stage = last;
+    private void end(State last) {
+        state = last;
         log.endCompaction();
         tools.release();
         try {
-            if (last != Stage.STOPPED && log.context().health().isOnline() && !log.isTruncating()) {
+            if (last != State.STOPPED && log.context().health().isOnline() && !log.isTruncating()) {
                 log.resumeRetention();
             }
         } catch (LogDirectoryOffline e) {
@@ -385,13 +385,13 @@ final class LogCompaction implements OngoingCompaction {
             abandoning = true;
             return;
         }
-        if (stage == Stage.RECORDING || hasEnded()) {
+        if (state == State.RECORDING || hasEnded()) {
             return;
         }
         Segment unfinished = output == null ? null : output.segment();
         output = null;
         swap = null;
-        end(Stage.ABANDONED);
+        end(State.ABANDONED);
         try {
             if (unfinished != null) {
                 unfinished.delete();
@@ -411,7 +411,7 @@ final class LogCompaction implements OngoingCompaction {
         if (output != null && (swap == null || swap.isUndecided())) {
             output.segment().close();
         }
-        end(Stage.STOPPED);
+        end(State.STOPPED);
         tools.wake();
     }
 
@@ -423,16 +423,16 @@ final class LogCompaction implements OngoingCompaction {
 
     /** Whether the compaction is complete. */
     boolean isDone() {
-        return stage == Stage.DONE;
+        return state == State.DONE;
     }
 
     boolean hasEnded() {
-        return stage == Stage.DONE || stage == Stage.ABANDONED || stage == Stage.STOPPED;
+        return state == State.DONE || state == State.ABANDONED || state == State.STOPPED;
     }
 
     /** Whether it waits for a truncation, which does not call back. */
     boolean mustLookAgain() {
-        return stage == Stage.SWAPPING && swap.waitsForTruncation();
+        return state == State.SWAPPING && swap.waitsForTruncation();
     }
 
     /** The reason why the log cannot be compacted, or null. */
@@ -458,6 +458,6 @@ final class LogCompaction implements OngoingCompaction {
 
     @Override
     public String toString() {
-        return "compaction of " + log.directory() + ", " + stage + (swap == null ? "" : " " + swap);
+        return "compaction of " + log.directory() + ", " + state + (swap == null ? "" : " " + swap);
     }
 }

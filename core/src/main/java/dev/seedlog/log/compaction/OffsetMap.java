@@ -20,8 +20,8 @@ final class OffsetMap {
     private static final int HIGH_AT = 8;
     private static final int OFFSET_AT = 16;
     private static final int MIN_SLOTS = 16;
-    private static final double LEAST_LOAD = 0.01;
-    private static final double MOST_LOAD = 0.95;
+    private static final double MIN_LOAD = 0.01;
+    private static final double MAX_LOAD = 0.95;
 
     private final IntFunction<ByteBuffer> memory;
     private UnsafeBuffer[] pages = new UnsafeBuffer[0];
@@ -40,9 +40,9 @@ final class OffsetMap {
      * @param loadFactor the part of the slots that may be used
      */
     void begin(long expectedKeys, long limitBytes, double loadFactor) {
-        long most = Math.min((long) Integer.MAX_VALUE, Math.max(MIN_SLOTS, limitBytes / SLOT_BYTES));
-        double load = Math.max(LEAST_LOAD, Math.min(MOST_LOAD, loadFactor));
-        slots = Math.max(MIN_SLOTS, Math.min(most, (long) (expectedKeys / load) + 1));
+        long max = Math.min((long) Integer.MAX_VALUE, Math.max(MIN_SLOTS, limitBytes / SLOT_BYTES));
+        double load = Math.max(MIN_LOAD, Math.min(MAX_LOAD, loadFactor));
+        slots = Math.max(MIN_SLOTS, Math.min(max, (long) (expectedKeys / load) + 1));
         maxKeys = Math.max(1, (long) (slots * load));
         keys = 0;
         pages = new UnsafeBuffer[(int) ((slots + SLOTS_IN_PAGE - 1) / SLOTS_IN_PAGE)];

@@ -15,10 +15,10 @@ import java.util.List;
  */
 final class SegmentSwap {
 
-    /** Each stage names the files that are being flushed, and leads to the next. */
-    enum Stage {
+    /** Each state names the files that are being flushed, and leads to the next. */
+    enum State {
         /** The compacted files, named {@code .cleaned}: after a crash, recovery deletes them. */
-        FORCING,
+        FLUSHING,
         /** Their names with {@code .swap}: once these are durable, recovery completes the swap. */
         COMMITTING,
         /** The {@code .deleted} names of the replaced files. Readers see the compacted segment. */
@@ -35,20 +35,20 @@ final class SegmentSwap {
     private final List<Segment> replaced;
     private final Segment cleaned;
     private final long endOffset;
-    private final Runnable onForced;
-    private Stage stage = Stage.FORCING;
-    private int forcing;
+    private final Runnable onFlushed;
+    private State state = State.FLUSHING;
+    private int flushing;
 
     /**
      * @param endOffset the end of the compacted range
-     * @param onForced called in a later turn, whenever {@link #advance} can continue
+     * @param onFlushed called in a later turn, whenever {@link #advance} can continue
      */
-    SegmentSwap(CompactableLog log, List<Segment> replaced, Segment cleaned, long endOffset, Runnable onForced) {
+    SegmentSwap(CompactableLog log, List<Segment> replaced, Segment cleaned, long endOffset, Runnable onFlushed) {
         this.log = log;
         this.replaced = replaced;
         this.cleaned = cleaned;
         this.endOffset = endOffset;
-        this.onForced = onForced;
+        this.onFlushed = onFlushed;
     }
 
     /**
@@ -62,21 +62,21 @@ final class SegmentSwap {
         List<DiskFile> files = new ArrayList<>(4);
         files.add(cleaned.file());
         cleaned.addIndexFiles(files);
-        forcing = files.size() + (first ? 3 : 2);
+        flushing = files.size() + (first ? 3 : 2);
         log.unlistMerged(replaced, this::onOperation);
         for (DiskFile file : files) {
-            file.force((generation, end, failure) -> onOperation(failure));
+            file.flush((generation, end, failure) -> onOperation(failure));
         }
-        log.context().disk().forceDirectory(log.directory(), this::onOperation);
+        log.context().disk().flushDirectory(log.directory(), this::onOperation);
         if (first) {
             log.checkpoint(this::onOperation);
         }
     }
 
-    private void forceDirectory(Stage next) {
-        stage = next;
-        forcing = 1;
-        log.context().disk().forceDirectory(log.directory(), this::onOperation);
+    private void flushDirectory(State next) {
+        state = next;
+        flushing = 1;
+        log.context().disk().flushDirectory(log.directory(), this::onOperation);
     }
 
     private void onOperation(DiskException failure) {
@@ -84,46 +84,46 @@ final class SegmentSwap {
         if (failure != null && !log.isClosed()) {
             log.context().health().fail("compacting " + log.directory(), failure);
         }
-        if (--forcing == 0 || failure != null) {
-            onForced.run();
+        if (--flushing == 0 || failure != null) {
+            onFlushed.run();
         }
     }
 
     /**
      * Takes the next step if the last one is durable.
      *
-     * @return whether it did; if not, {@code onForced} will be called, or a truncation must end first
+     * @return whether it did; if not, {@code onFlushed} will be called, or a truncation must end first
      */
     boolean advance() {
-        if (forcing > 0) {
+        if (flushing > 0) {
             return false;
         }
-        switch (stage) {
-            case FORCING -> {
+        switch (state) {
+            case FLUSHING -> {
                 cleaned.renameIndexes(LogFileNames.SWAP);
                 cleaned.renameLog(LogFileNames.SWAP);
-                forceDirectory(Stage.COMMITTING);
+                flushDirectory(State.COMMITTING);
             }
             case COMMITTING -> {
                 if (log.isTruncating()) {
                     return false;
                 }
                 log.replaceSegments(replaced, cleaned, endOffset);
-                forceDirectory(Stage.RETIRING);
+                flushDirectory(State.RETIRING);
             }
             case RETIRING -> {
                 if (isInPlace()) {
                     cleaned.renameLog("");
                 }
-                forceDirectory(Stage.NAMING_BATCHES);
+                flushDirectory(State.NAMING_BATCHES);
             }
             case NAMING_BATCHES -> {
                 if (isInPlace()) {
                     cleaned.renameIndexes("");
                 }
-                forceDirectory(Stage.NAMING_INDEXES);
+                flushDirectory(State.NAMING_INDEXES);
             }
-            case NAMING_INDEXES -> stage = Stage.DONE;
+            case NAMING_INDEXES -> state = State.DONE;
             default -> { }
         }
         return true;
@@ -136,20 +136,20 @@ final class SegmentSwap {
 
     /** Whether the log still has the old segments. */
     boolean isUndecided() {
-        return stage == Stage.FORCING || stage == Stage.COMMITTING;
+        return state == State.FLUSHING || state == State.COMMITTING;
     }
 
     boolean isDone() {
-        return stage == Stage.DONE;
+        return state == State.DONE;
     }
 
     /** Whether it waits for a truncation, which does not call back. */
     boolean waitsForTruncation() {
-        return forcing == 0 && stage == Stage.COMMITTING;
+        return flushing == 0 && state == State.COMMITTING;
     }
 
     @Override
     public String toString() {
-        return stage + (forcing > 0 ? ", " + forcing + " forces on their way" : "");
+        return state + (flushing > 0 ? ", " + flushing + " flushes on their way" : "");
     }
 }

@@ -26,7 +26,7 @@ public final class LogConfig implements Cloneable {
     private boolean deletes = true;
     private boolean compacts;
     private CompactionConfig compaction = CompactionConfig.DEFAULT;
-    private boolean forcesAcknowledged;
+    private boolean flushesAcknowledged;
     private long producerIdExpirationMs = DAY_MS;
 
     private LogConfig() {
@@ -173,13 +173,13 @@ public final class LogConfig implements Cloneable {
      * {@code seedlog.fsync.acks}: whether records are flushed before they are acknowledged. Then each write causes a
      * flush.
      */
-    public boolean forcesAcknowledged() {
-        return forcesAcknowledged;
+    public boolean flushesAcknowledged() {
+        return flushesAcknowledged;
     }
 
-    /** With another {@link #forcesAcknowledged()}. */
-    public LogConfig withForcesAcknowledged(boolean forces) {
-        return with(copy -> copy.forcesAcknowledged = forces);
+    /** With another {@link #flushesAcknowledged()}. */
+    public LogConfig withFlushesAcknowledged(boolean flushes) {
+        return with(copy -> copy.flushesAcknowledged = flushes);
     }
 
     /** {@code producer.id.expiration.ms}. */

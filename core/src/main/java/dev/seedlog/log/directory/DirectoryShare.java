@@ -65,9 +65,9 @@ public final class DirectoryShare implements DirectoryCheckpoints, LogStore {
      *
      * @param directoryId the directory's own id
      * @param found the logs of this shard
-     * @param mostOpenFiles the number of unused log files that stay open
+     * @param maxOpenFiles the number of unused log files that stay open
      */
-    public DirectoryShare(ShardEnv env, String path, Uuid directoryId, FoundLogs found, int mostOpenFiles,
+    public DirectoryShare(ShardEnv env, String path, Uuid directoryId, FoundLogs found, int maxOpenFiles,
                           DirectoryOwner owner, Listener listener) {
         this.directoryId = directoryId;
         this.owner = owner;
@@ -75,7 +75,7 @@ public final class DirectoryShare implements DirectoryCheckpoints, LogStore {
         this.cleaned = new TreeMap<>(found.cleanedUpTo());
         this.names = found.names();
         this.health = new DirectoryHealth(path, reason -> onOffline(listener, reason), owner::failed);
-        this.context = new LogContext(env, health, this, mostOpenFiles);
+        this.context = new LogContext(env, health, this, maxOpenFiles);
         this.deleter = new LogDeleter(context, () -> !closing && health.isOnline(), this::forget);
         this.reportTimer = env.timers().create("log offset report", this::reportInTime);
         reportTimer.startIn(REPORT_INTERVAL_NANOS);
@@ -95,9 +95,9 @@ public final class DirectoryShare implements DirectoryCheckpoints, LogStore {
 
     @Override
     public LogRecovery recover(TopicPartition partition, LogConfig config, PartitionLog.Listener logListener,
-                               Runnable onForced) {
+                               Runnable onFlushed) {
         return new LogRecovery(LogLocation.in(context, partition, names.getOrDefault(partition, partition.toString())),
-                config, unloaded.getOrDefault(partition, RecoveryHints.UNKNOWN), turnWrites, logListener, onForced);
+                config, unloaded.getOrDefault(partition, RecoveryHints.UNKNOWN), turnWrites, logListener, onFlushed);
     }
 
     @Override

@@ -139,14 +139,14 @@ public final class DurabilityMarker {
      *
      * @param registered the currently registered process; null if there is none, or if this one reports lost data: then
      *     the marker only covers records from now on
-     * @param acksForced whether every acknowledged record is flushed from now on
+     * @param acksFlushed whether every acknowledged record is flushed from now on
      */
-    void begin(Uuid incarnation, Uuid registered, boolean acksForced, DiskDone done) {
+    void begin(Uuid incarnation, Uuid registered, boolean acksFlushed, DiskDone done) {
         List<Uuid> incarnations = new ArrayList<>(registered == null ? List.of() : kept.incarnationsFrom(registered));
         incarnations.add(incarnation);
         history.add(incarnation);
         // Records that earlier runs left only in the page cache are still not durable.
-        kept = new DurabilityRecord(disk.bootId(), acksForced && (registered == null || kept.durable()),
+        kept = new DurabilityRecord(disk.bootId(), acksFlushed && (registered == null || kept.durable()),
                 registered == null ? CleanShutdownMarker.NO_EPOCH : kept.stoppedAtBrokerEpoch(), incarnations);
         write(kept, done);
     }
@@ -177,7 +177,7 @@ public final class DurabilityMarker {
             // An empty file still shows that Seedlog has used the directory.
             SmallFiles.emptyIfExists(disk, path());
         } catch (DiskException e) {
-            LOGGER.error("{} could not be emptied; it must be before the next start, because a force failed", path(),
+            LOGGER.error("{} could not be emptied; it must be before the next start, because a flush failed", path(),
                     e);
         }
     }

@@ -23,7 +23,7 @@ record DurabilityRecord(String bootId, boolean durable, long stoppedAtBrokerEpoc
     static final DurabilityRecord NONE = new DurabilityRecord("", false, CleanShutdownMarker.NO_EPOCH, List.of());
 
     /** The most stored processes. Only registrations that fail one after the other could exceed this. */
-    private static final int MOST_INCARNATIONS = 100;
+    private static final int MAX_INCARNATIONS = 100;
     private static final String VERSION = "version";
     private static final String CURRENT_VERSION = "1";
     private static final String BOOT_ID = "boot.id";
@@ -44,7 +44,7 @@ record DurabilityRecord(String bootId, boolean durable, long stoppedAtBrokerEpoc
     }
 
     private static List<Uuid> newest(List<Uuid> ids) {
-        return List.copyOf(ids.subList(Math.max(0, ids.size() - MOST_INCARNATIONS), ids.size()));
+        return List.copyOf(ids.subList(Math.max(0, ids.size() - MAX_INCARNATIONS), ids.size()));
     }
 
     DurabilityRecord withHistory(List<Uuid> processes) {

@@ -81,7 +81,7 @@ public final class LogDeleter {
 
     /** Flushes the new name first. Otherwise a power failure could restore the old name with some of the files. */
     private void deleteRenamed(String directory) {
-        whileOpen(directory, () -> context.disk().forceDirectory(context.health().directory(),
+        whileOpen(directory, () -> context.disk().flushDirectory(context.health().directory(),
                 failure -> whileOpen(directory, () -> {
                     if (failure != null) {
                         throw failure;

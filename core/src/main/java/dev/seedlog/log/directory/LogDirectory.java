@@ -39,8 +39,8 @@ import org.slf4j.LoggerFactory;
  */
 public final class LogDirectory implements DirectoryCheckpoints, LogStore {
 
-    /** The stages of a directory. Each leads to the next one, and all but CLOSED may lead to OFFLINE. */
-    public enum Stage {
+    /** The states of a directory. Each leads to the next one, and all but CLOSED may lead to OFFLINE. */
+    public enum State {
         /** It is being locked and identified, and its clean shutdown marker removed. */
         OPENING,
         /** Logs can be loaded, created and used. */
@@ -86,7 +86,7 @@ public final class LogDirectory implements DirectoryCheckpoints, LogStore {
     private final Timer highWatermarksTimer;
     private final List<TopicPartition> partitions = new ArrayList<>();
     private PartitionDirectories found;
-    private Stage stage = Stage.OPENING;
+    private State state = State.OPENING;
     private DiskLock lock;
     private MetaProperties identity;
     private boolean stoppedCleanly;
@@ -99,16 +99,16 @@ public final class LogDirectory implements DirectoryCheckpoints, LogStore {
     private Runnable onClosed;
 
     /** Creates a directory that is not open yet, with the default intervals. */
-    public LogDirectory(ShardEnv env, String path, int mostOpenFiles, Listener listener) {
-        this(env, path, mostOpenFiles, CheckpointIntervals.DEFAULT, listener);
+    public LogDirectory(ShardEnv env, String path, int maxOpenFiles, Listener listener) {
+        this(env, path, maxOpenFiles, CheckpointIntervals.DEFAULT, listener);
     }
 
     /**
      * Creates a directory that is not open yet.
      *
-     * @param mostOpenFiles the number of unused log files that stay open
+     * @param maxOpenFiles the number of unused log files that stay open
      */
-    public LogDirectory(ShardEnv env, String path, int mostOpenFiles, CheckpointIntervals intervals,
+    public LogDirectory(ShardEnv env, String path, int maxOpenFiles, CheckpointIntervals intervals,
                         Listener listener) {
         this.env = env;
         this.path = path;
@@ -116,9 +116,9 @@ public final class LogDirectory implements DirectoryCheckpoints, LogStore {
         this.run = new DurabilityMarker(env.disk(), path);
         this.health = new DirectoryHealth(path, this::onOffline, reason -> run.withdraw());
         this.directoryEpoch = new DirectoryEpoch(env.disk(), health);
-        this.context = new LogContext(env, health, this, mostOpenFiles);
+        this.context = new LogContext(env, health, this, maxOpenFiles);
         this.offsets = new DirectoryOffsets(env.disk(), path);
-        this.deleter = new LogDeleter(context, () -> stage == Stage.OPEN, this::forget);
+        this.deleter = new LogDeleter(context, () -> state == State.OPEN, this::forget);
         this.intervals = intervals;
         this.pointsTimer = env.timers().create("recovery point checkpoint", this::writePointsInTime);
         this.startsTimer = env.timers().create("log start checkpoint", this::writeStartsInTime);
@@ -167,7 +167,7 @@ public final class LogDirectory implements DirectoryCheckpoints, LogStore {
             } else if (!complete) {
                 run.keep(this::onOpeningStep);
             } else {
-                env.disk().forceDirectory(path, this::onOpeningStep);
+                env.disk().flushDirectory(path, this::onOpeningStep);
             }
         } catch (DiskException e) {
             releaseLock();
@@ -197,7 +197,7 @@ public final class LogDirectory implements DirectoryCheckpoints, LogStore {
         }
         try {
             env.disk().delete(path + "/" + LogFileNames.CLEAN_SHUTDOWN);
-            env.disk().forceDirectory(path, this::onOpeningStep);
+            env.disk().flushDirectory(path, this::onOpeningStep);
         } catch (DiskException e) {
             health.fail("opening", e);
         }
@@ -225,7 +225,7 @@ public final class LogDirectory implements DirectoryCheckpoints, LogStore {
     private void onOpeningStep(DiskException failure) {
         if (failure != null) {
             health.fail("opening", failure);
-        } else if (--opening == 0 && stage == Stage.OPENING) {
+        } else if (--opening == 0 && state == State.OPENING) {
             if (outdated) {
                 forgetMissingLogs();
                 return;
@@ -233,7 +233,7 @@ public final class LogDirectory implements DirectoryCheckpoints, LogStore {
             if (!deleteLeftovers()) {
                 return;
             }
-            stage = Stage.OPEN;
+            state = State.OPEN;
             startInterval(pointsTimer, intervals.recoveryPointsNanos());
             startInterval(startsTimer, intervals.logStartsNanos());
             highWatermarksTimer.startIn(HIGH_WATERMARKS_INTERVAL_NANOS);
@@ -296,9 +296,9 @@ public final class LogDirectory implements DirectoryCheckpoints, LogStore {
     /** Prepares to load a log on this shard. When it is READY it must be given to {@link #add}. */
     @Override
     public LogRecovery recover(TopicPartition partition, LogConfig config, PartitionLog.Listener logListener,
-                               Runnable onForced) {
+                               Runnable onFlushed) {
         return new LogRecovery(LogLocation.in(context, partition, nameOf(partition)), config, hintsFor(partition),
-                turnWrites, logListener, onForced);
+                turnWrites, logListener, onFlushed);
     }
 
     /**
@@ -328,7 +328,7 @@ public final class LogDirectory implements DirectoryCheckpoints, LogStore {
     /** Includes a log in the checkpoints from now on. */
     @Override
     public void add(PartitionLog log) {
-        Invariant.check(stage != Stage.CLOSING && stage != Stage.CLOSED, "log-directory-stage", log.partition(),
+        Invariant.check(state != State.CLOSING && state != State.CLOSED, "log-directory-state", log.partition(),
                 "a log is added to a directory that is closing");
         offsets.add(log);
         partitions.remove(log.partition());
@@ -422,7 +422,7 @@ public final class LogDirectory implements DirectoryCheckpoints, LogStore {
     private void onCheckpoint(DiskException failure, Timer timer, long intervalNanos) {
         if (failure != null) {
             health.fail("writing a checkpoint", failure);
-        } else if (stage == Stage.OPEN) {
+        } else if (state == State.OPEN) {
             startInterval(timer, env.faults().at("log.checkpoint") ? intervalNanos / OFTEN : intervalNanos);
         }
     }
@@ -443,8 +443,8 @@ public final class LogDirectory implements DirectoryCheckpoints, LogStore {
      */
     public void closeCleanly(long epoch, Runnable closed) {
         health.check();
-        Invariant.check(stage == Stage.OPEN, "log-directory-stage", "only an open directory is closed");
-        stage = Stage.CLOSING;
+        Invariant.check(state == State.OPEN, "log-directory-state", "only an open directory is closed");
+        state = State.CLOSING;
         run.abandon();
         directoryEpoch.abandon();
         pointsTimer.stop();
@@ -466,7 +466,7 @@ public final class LogDirectory implements DirectoryCheckpoints, LogStore {
     private void onFinalCheckpoint(DiskException failure) {
         if (failure != null) {
             health.fail("writing a checkpoint", failure);
-        } else if (--closing == 0 && stage == Stage.CLOSING) {
+        } else if (--closing == 0 && state == State.CLOSING) {
             if (partitions.isEmpty()) {
                 inOrder(() -> FileReplacement.start(env.disk(), path, LogFileNames.CLEAN_SHUTDOWN,
                         CleanShutdownMarker.encode(brokerEpoch), this::onMarker));
@@ -481,15 +481,15 @@ public final class LogDirectory implements DirectoryCheckpoints, LogStore {
         try {
             step.run();
         } catch (DiskException e) {
-            health.fail(stage == Stage.OPENING ? "opening" : "writing the checkpoints", e);
+            health.fail(state == State.OPENING ? "opening" : "writing the checkpoints", e);
         }
     }
 
     private void onMarker(DiskException failure) {
         if (failure != null) {
             health.fail("writing the marker of a clean stop", failure);
-        } else if (stage == Stage.CLOSING) {
-            stage = Stage.CLOSED;
+        } else if (state == State.CLOSING) {
+            state = State.CLOSED;
             releaseLock();
             onClosed.run();
         }
@@ -503,7 +503,7 @@ public final class LogDirectory implements DirectoryCheckpoints, LogStore {
     }
 
     private void onOffline(LogDirectoryOffline reason) {
-        stage = Stage.OFFLINE;
+        state = State.OFFLINE;
         env.probes().hit("log.directory.offline");
         pointsTimer.stop();
         startsTimer.stop();
@@ -511,9 +511,9 @@ public final class LogDirectory implements DirectoryCheckpoints, LogStore {
         listener.onOffline(this, reason);
     }
 
-    /** The current stage. */
-    public Stage stage() {
-        return stage;
+    /** The current state. */
+    public State state() {
+        return state;
     }
 
     @Override
@@ -552,11 +552,11 @@ public final class LogDirectory implements DirectoryCheckpoints, LogStore {
      * before.
      *
      * @param registered the currently registered process; null if there is none, or if this one reports lost data
-     * @param acksForced whether every record is flushed before it is acknowledged
+     * @param acksFlushed whether every record is flushed before it is acknowledged
      */
-    public void beginRun(Uuid incarnation, Uuid registered, boolean acksForced, Runnable done) {
+    public void beginRun(Uuid incarnation, Uuid registered, boolean acksFlushed, Runnable done) {
         try {
-            run.begin(incarnation, registered, acksForced, failure -> {
+            run.begin(incarnation, registered, acksFlushed, failure -> {
                 if (failure != null) {
                     health.fail("beginning a run", failure);
                 }

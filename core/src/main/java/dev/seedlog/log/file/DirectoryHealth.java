@@ -15,9 +15,9 @@ public final class DirectoryHealth {
 
     private final String directory;
     private final Consumer<LogDirectoryOffline> onOffline;
-    private final Consumer<LogDirectoryOffline> onForceFailed;
+    private final Consumer<LogDirectoryOffline> onFlushFailed;
     private LogDirectoryOffline offline;
-    private boolean forceFailed;
+    private boolean flushFailed;
 
     /** Creates the state of an online directory. {@code onOffline} is called when it goes offline. */
     public DirectoryHealth(String directory, Consumer<LogDirectoryOffline> onOffline) {
@@ -28,13 +28,13 @@ public final class DirectoryHealth {
      * Creates the state of an online directory.
      *
      * @param onOffline called when it goes offline
-     * @param onForceFailed called once if a flush fails, before {@code onOffline} or later
+     * @param onFlushFailed called once if a flush fails, before {@code onOffline} or later
      */
     public DirectoryHealth(String directory, Consumer<LogDirectoryOffline> onOffline,
-                           Consumer<LogDirectoryOffline> onForceFailed) {
+                           Consumer<LogDirectoryOffline> onFlushFailed) {
         this.directory = directory;
         this.onOffline = onOffline;
-        this.onForceFailed = onForceFailed;
+        this.onFlushFailed = onFlushFailed;
     }
 
     /** The directory's path. */
@@ -79,9 +79,9 @@ public final class DirectoryHealth {
 
     /** Takes the directory offline after another shard has done so and logged the reason. */
     public void wentOffline(LogDirectoryOffline reason) {
-        if (!forceFailed && isFailureOfForce(reason)) {
-            forceFailed = true;
-            onForceFailed.accept(reason);
+        if (!flushFailed && isFailureOfFlush(reason)) {
+            flushFailed = true;
+            onFlushFailed.accept(reason);
         }
         if (offline == null) {
             offline = reason;
@@ -89,9 +89,9 @@ public final class DirectoryHealth {
         }
     }
 
-    private static boolean isFailureOfForce(Throwable cause) {
+    private static boolean isFailureOfFlush(Throwable cause) {
         for (Throwable each = cause; each != null; each = each.getCause()) {
-            if (each instanceof DiskException failure && failure.kind() == DiskException.Kind.FORCE_FAILED) {
+            if (each instanceof DiskException failure && failure.kind() == DiskException.Kind.FLUSH_FAILED) {
                 return true;
             }
         }

@@ -13,11 +13,11 @@ import dev.seedlog.env.DiskFile;
 public final class FileReplacement {
 
     /** The steps. Each one leads to the next; FAILED can follow the first two. */
-    enum Stage {
-        /** The new content is written under the temporary name and being forced. */
-        FORCING_FILE,
-        /** The file has its name; the directory is being forced. */
-        FORCING_DIRECTORY,
+    enum State {
+        /** The new content is written under the temporary name and being flushed. */
+        FLUSHING_FILE,
+        /** The file has its name; the directory is being flushed. */
+        FLUSHING_DIRECTORY,
         /** The new content is durable. */
         DONE,
         /** A step failed. Either content may be valid. */
@@ -31,7 +31,7 @@ public final class FileReplacement {
     private final String path;
     private final DiskDone done;
     private DiskFile file;
-    private Stage stage = Stage.FORCING_FILE;
+    private State state = State.FLUSHING_FILE;
 
     private FileReplacement(Disk disk, String directory, String path, DiskDone done) {
         this.disk = disk;
@@ -48,7 +48,7 @@ public final class FileReplacement {
     public static FileReplacement start(Disk disk, String directory, String name, byte[] content, DiskDone done) {
         FileReplacement replacement = new FileReplacement(disk, directory, directory + "/" + name, done);
         replacement.file = SmallFiles.writeTemporary(disk, replacement.path, content);
-        replacement.file.force((generation, end, failure) -> replacement.onFileForced(failure));
+        replacement.file.flush((generation, end, failure) -> replacement.onFileFlushed(failure));
         return replacement;
     }
 
@@ -57,46 +57,46 @@ public final class FileReplacement {
      * and the replacement would change the wrong file.
      */
     public void abandon() {
-        if (stage == Stage.FORCING_FILE || stage == Stage.FORCING_DIRECTORY) {
-            stage = Stage.ABANDONED;
+        if (state == State.FLUSHING_FILE || state == State.FLUSHING_DIRECTORY) {
+            state = State.ABANDONED;
         }
     }
 
-    private void onFileForced(DiskException failure) {
-        if (stage == Stage.ABANDONED) {
+    private void onFileFlushed(DiskException failure) {
+        if (state == State.ABANDONED) {
             file.close();
             return;
         }
-        Invariant.check(stage == Stage.FORCING_FILE, "log-replacement-stage", "a file is forced once");
+        Invariant.check(state == State.FLUSHING_FILE, "log-replacement-state", "a file is flushed once");
         file.close();
         if (failure != null) {
-            end(Stage.FAILED, failure);
+            end(State.FAILED, failure);
             return;
         }
         try {
             disk.rename(path + LogFileNames.TEMPORARY, path);
-            stage = Stage.FORCING_DIRECTORY;
-            disk.forceDirectory(directory, this::onDirectoryForced);
+            state = State.FLUSHING_DIRECTORY;
+            disk.flushDirectory(directory, this::onDirectoryFlushed);
         } catch (DiskException e) {
-            end(Stage.FAILED, e);
+            end(State.FAILED, e);
         }
     }
 
-    private void onDirectoryForced(DiskException failure) {
-        if (stage == Stage.ABANDONED) {
+    private void onDirectoryFlushed(DiskException failure) {
+        if (state == State.ABANDONED) {
             return;
         }
-        Invariant.check(stage == Stage.FORCING_DIRECTORY, "log-replacement-stage", "a directory is forced once");
-        end(failure == null ? Stage.DONE : Stage.FAILED, failure);
+        Invariant.check(state == State.FLUSHING_DIRECTORY, "log-replacement-state", "a directory is flushed once");
+        end(failure == null ? State.DONE : State.FAILED, failure);
     }
 
     /** Whether the replacement has ended. */
     public boolean isComplete() {
-        return stage != Stage.FORCING_FILE && stage != Stage.FORCING_DIRECTORY;
+        return state != State.FLUSHING_FILE && state != State.FLUSHING_DIRECTORY;
     }
 
-    private void end(Stage last, DiskException failure) {
-        stage = last;
+    private void end(State last, DiskException failure) {
+        state = last;
         done.onDone(failure);
     }
 }

@@ -56,9 +56,9 @@ public final class ProducerStates {
         if (origin == AppendOrigin.CLIENT && known != null && isDuplicate(known, batch)) {
             return AppendStatus.DUPLICATE;
         }
-        AppendStatus refusal = refusalOf(known, batch, origin);
-        if (refusal != null) {
-            return refusal;
+        AppendStatus rejection = rejectionOf(known, batch, origin);
+        if (rejection != null) {
+            return rejection;
         }
         ProducerEntry entry = entryToChange(batch.producerId());
         entry.enterEpoch(batch.producerEpoch());
@@ -89,7 +89,7 @@ public final class ProducerStates {
         return true;
     }
 
-    private static AppendStatus refusalOf(ProducerEntry known, RecordBatch batch, AppendOrigin origin) {
+    private static AppendStatus rejectionOf(ProducerEntry known, RecordBatch batch, AppendOrigin origin) {
         if (known == null || origin == AppendOrigin.REPLICATION) {
             return null;
         }

@@ -39,9 +39,9 @@ public final class LogRecovery {
 
     /**
      * The next step. Each leads to the one below it; CHECKING leads to REPLAYING too. LISTING, CHECKING and SALVAGING
-     * may go to FORCING and back. FAILED is reached from all but READY.
+     * may go to FLUSHING and back. FAILED is reached from all but READY.
      */
-    public enum Stage {
+    public enum State {
         /** Reads the directory and deletes leftover files. */
         LISTING,
         /** Opens the segments and checks their indexes. */
@@ -53,7 +53,7 @@ public final class LogRecovery {
         /** Rebuilds the producer state. */
         REPLAYING,
         /** Flushes the changes. */
-        FORCING,
+        FLUSHING,
         /** The log can be used. */
         READY,
         /** The log cannot be loaded: {@link #failure()}. */
@@ -71,21 +71,21 @@ public final class LogRecovery {
     private final SegmentRecovery segments;
     private final TurnWrites turnWrites;
     private final PartitionLog.Listener listener;
-    private final Runnable onForced;
-    private Stage stage = Stage.LISTING;
-    private Stage afterForcing = Stage.READY;
+    private final Runnable onFlushed;
+    private State state = State.LISTING;
+    private State afterFlushing = State.READY;
     /** The directory was flushed. Set when that begins; nothing else happens before it ends. */
     private boolean namesDurable;
     private ProducerReplay replay;
-    private int forcing;
+    private int flushing;
     private PartitionLog loaded;
     private RuntimeException failure;
 
     /**
-     * @param onForced called in the turn when {@link #advance()} can continue after {@link Stage#FORCING}
+     * @param onFlushed called in the turn when {@link #advance()} can continue after {@link State#FLUSHING}
      */
     public LogRecovery(LogLocation location, LogConfig config, RecoveryHints hints, TurnWrites turnWrites,
-                       PartitionLog.Listener listener, Runnable onForced) {
+                       PartitionLog.Listener listener, Runnable onFlushed) {
         this.location = location;
         this.log = new LogDraft(location, config);
         this.hints = hints;
@@ -97,23 +97,23 @@ public final class LogRecovery {
         this.segments = new SegmentRecovery(log, hints, listing, missing, missingSegments, damage, changes);
         this.turnWrites = turnWrites;
         this.listener = listener;
-        this.onForced = onForced;
+        this.onFlushed = onFlushed;
     }
 
     /**
      * Does a limited part of the work.
      *
-     * @return the next stage. In FORCING, the caller waits for {@code onForced} before the next call
+     * @return the next state. In FLUSHING, the caller waits for {@code onFlushed} before the next call
      */
-    public Stage advance() {
+    public State advance() {
         try {
-            switch (stage) {
+            switch (state) {
                 case LISTING -> list();
                 case OPENING -> open();
                 case CHECKING -> check();
                 case SALVAGING -> salvage();
                 case REPLAYING -> replay();
-                case FORCING -> finishForcing();
+                case FLUSHING -> finishFlushing();
                 default -> { }
             }
         } catch (DiskException e) {
@@ -121,13 +121,13 @@ public final class LogRecovery {
         } catch (CorruptFileException | LogDirectoryOffline e) {
             fail(e);
         }
-        return stage;
+        return state;
     }
 
     private void fail(RuntimeException why) {
         LOGGER.error("cannot load log {}: {}", log.directory, why.getMessage());
         failure = why;
-        stage = Stage.FAILED;
+        state = State.FAILED;
         segments.close();
     }
 
@@ -135,12 +135,12 @@ public final class LogRecovery {
         List<DirectoryEntry> entries = log.context.disk().list(log.directory);
         LeftoverFiles.Step leftovers = LeftoverFiles.clear(log.context.disk(), log.directory, entries,
                 log.context.scan(), namesDurable);
-        if (leftovers == LeftoverFiles.Step.FORCE_AND_GO_ON) {
-            stage = Stage.FORCING;
-            afterForcing = Stage.LISTING;
+        if (leftovers == LeftoverFiles.Step.FLUSH_AND_GO_ON) {
+            state = State.FLUSHING;
+            afterFlushing = State.LISTING;
             namesDurable = true;
-            forcing = 2;
-            log.context.disk().forceDirectory(log.directory, this::onForced);
+            flushing = 2;
+            log.context.disk().flushDirectory(log.directory, this::onFlushed);
             return;
         }
         if (leftovers == LeftoverFiles.Step.CHANGED) {
@@ -148,18 +148,18 @@ public final class LogRecovery {
             entries = log.context.disk().list(log.directory);
         }
         listing.read(entries);
-        stage = Stage.OPENING;
+        state = State.OPENING;
     }
 
     private void open() {
         if (segments.open()) {
-            stage = Stage.CHECKING;
+            state = State.CHECKING;
         }
     }
 
     private void check() {
         switch (segments.check()) {
-            case DAMAGED_TAIL -> stage = Stage.SALVAGING;
+            case DAMAGED_TAIL -> state = State.SALVAGING;
             case DONE -> endChecking();
             case MORE -> { }
         }
@@ -175,33 +175,33 @@ public final class LogRecovery {
             return;
         }
         segments.truncateTail();
-        stage = Stage.CHECKING;
+        state = State.CHECKING;
     }
 
     /**
      * Flushes copies of batches, and records a loss of data durably, before recovery removes the evidence.
      *
-     * @return false if there is nothing to wait for; else this stage continues when all is durable
+     * @return false if there is nothing to wait for; else this state continues when all is durable
      */
     private boolean waitsForDisk(List<DiskFile> copies) {
         boolean notesLoss = missing.takeNews();
         if (!missing.mark(log) && copies.isEmpty() && !notesLoss) {
             return false;
         }
-        afterForcing = stage;
-        stage = Stage.FORCING;
-        forcing = copies.size() + (notesLoss ? 3 : 2);
+        afterFlushing = state;
+        state = State.FLUSHING;
+        flushing = copies.size() + (notesLoss ? 3 : 2);
         for (DiskFile copy : copies) {
-            copy.force((generation, end, problem) -> {
+            copy.flush((generation, end, problem) -> {
                 copy.close();
-                onForced(problem);
+                onFlushed(problem);
             });
         }
-        log.context.disk().forceDirectory(log.directory, this::onForced);
+        log.context.disk().flushDirectory(log.directory, this::onFlushed);
         if (notesLoss) {
-            log.context.checkpoints().recordsLost(this::onForced);
+            log.context.checkpoints().recordsLost(this::onFlushed);
         }
-        finishForcing();
+        finishFlushing();
         return true;
     }
 
@@ -231,7 +231,7 @@ public final class LogRecovery {
         log.snapshots.deleteStrays(log.segments);
         damage.addMarkedHoles();
         replay = beginReplay(segments.checked());
-        stage = Stage.REPLAYING;
+        state = State.REPLAYING;
     }
 
     /** Starts to rebuild the producer state, from the newest snapshot before the checked segments. */
@@ -253,28 +253,28 @@ public final class LogRecovery {
         }
         segments.onProducersReplayed();
         loaded = location.open(result(), log.config, turnWrites, listener);
-        stage = Stage.FORCING;
-        afterForcing = Stage.READY;
+        state = State.FLUSHING;
+        afterFlushing = State.READY;
         if (changes.isTruncationMarked()) {
             // The last process may have died before it flushed a truncation: a power cut must not undo it later.
             changes.onDirectoryChanged();
             changes.add(log.segments.active().file());
         }
-        forcing = 1;
+        flushing = 1;
         if (log.logEndOffset < hints.heldUpTo()) {
             // The checkpoints must not cover records that are appended from now on.
-            forcing++;
-            log.context.checkpoints().checkpoint(log.partition, loaded.checkpointedOffsets(), this::onForced);
+            flushing++;
+            log.context.checkpoints().checkpoint(log.partition, loaded.checkpointedOffsets(), this::onFlushed);
         }
         if (changes.isDirectoryChanged()) {
-            forcing++;
-            log.context.disk().forceDirectory(log.directory, this::onForced);
+            flushing++;
+            log.context.disk().flushDirectory(log.directory, this::onFlushed);
         }
         for (DiskFile file : changes.files()) {
-            forcing++;
-            file.force((generation, end, problem) -> onForced(problem));
+            flushing++;
+            file.flush((generation, end, problem) -> onFlushed(problem));
         }
-        finishForcing();
+        finishFlushing();
     }
 
     private RecoveredState result() {
@@ -286,43 +286,43 @@ public final class LogRecovery {
                 new RecoveredState.Unflushed(mayBeNew, !listing.trustsAll(), sealed, replay.missing()));
     }
 
-    private void onForced(DiskException problem) {
-        if (stage != Stage.FORCING) {
+    private void onFlushed(DiskException problem) {
+        if (state != State.FLUSHING) {
             return;
         }
         if (problem != null) {
-            fail(log.context.health().fail("forcing " + log.directory, problem));
-            onForced.run();
+            fail(log.context.health().fail("flushing " + log.directory, problem));
+            onFlushed.run();
             return;
         }
-        if (--forcing == 1) {
-            onForced.run();
+        if (--flushing == 1) {
+            onFlushed.run();
         }
     }
 
-    private void finishForcing() {
-        if (forcing == 1) {
-            if (afterForcing == Stage.READY && loaded.lowerCleanedOffset(this::onForced)) {
-                forcing++;
+    private void finishFlushing() {
+        if (flushing == 1) {
+            if (afterFlushing == State.READY && loaded.lowerCleanedOffset(this::onFlushed)) {
+                flushing++;
                 return;
             }
-            stage = afterForcing;
-            if (stage == Stage.READY) {
+            state = afterFlushing;
+            if (state == State.READY) {
                 segments.replaceIndexes();
                 if (changes.isTruncationMarked()) {
                     TruncationMarker.remove(log.context.disk(), log.directory);
                 }
                 damage.removeOutdatedMarkers();
                 if (loaded.recoveryPoint() == LogOffsets.NOT_KNOWN) {
-                    loaded.requestForce();
+                    loaded.requestFlush();
                 }
             }
         }
     }
 
-    /** The next stage. */
-    public Stage stage() {
-        return stage;
+    /** The next state. */
+    public State state() {
+        return state;
     }
 
     /** The log, once READY. */

@@ -24,7 +24,7 @@ public record RecoveryHints(long recoveryPoint, long logStartOffset, long highWa
     /** It is unknown whether the log was ever compacted, and up to which offset. */
     public static final long NOT_KNOWN = Long.MAX_VALUE;
     /** The most offsets that a power failure can remove. Older records were flushed long before. */
-    private static final long MOST_OFFSETS_LOST = Integer.MAX_VALUE / 2;
+    private static final long MAX_OFFSETS_LOST = Integer.MAX_VALUE / 2;
     /** Nothing is known, so recovery reads and checks the whole log. */
     public static final RecoveryHints UNKNOWN =
             new RecoveryHints(0, 0, 0, false, false, NOT_KNOWN, false, false);
@@ -131,6 +131,6 @@ public record RecoveryHints(long recoveryPoint, long logStartOffset, long highWa
     boolean isSegmentLostBefore(long baseOffset, long expectedOffset, boolean isCopy) {
         long missing = baseOffset - expectedOffset;
         return machineWasBooted && !clean && missing > 0
-                && (isCopy || pointsKnown && baseOffset > recoveryPoint && missing <= MOST_OFFSETS_LOST);
+                && (isCopy || pointsKnown && baseOffset > recoveryPoint && missing <= MAX_OFFSETS_LOST);
     }
 }

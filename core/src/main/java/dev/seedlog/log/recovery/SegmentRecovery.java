@@ -173,7 +173,7 @@ final class SegmentRecovery {
     private void beginCut(Segment segment) {
         if (hints.clean() || check.endOffset() < hints.recoveryPoint()) {
             throw new CorruptFileException(segment.file().path(), "at position " + check.position() + ", offset "
-                    + check.endOffset() + ": " + check.problem() + ". These records were forced to the disk, so they"
+                    + check.endOffset() + ": " + check.problem() + ". These records were flushed to the disk, so they"
                     + " are damaged, not torn by a crash; restore the file, or delete the partition's directory and let"
                     + " it be replicated again");
         }

@@ -34,16 +34,16 @@ public final class LogContext {
      * @param env the shard's environment
      * @param health whether the directory is online
      * @param checkpoints makes recovery points and log starts durable
-     * @param mostOpenFiles the number of unused files that stay open
+     * @param maxOpenFiles the number of unused files that stay open
      */
-    public LogContext(ShardEnv env, DirectoryHealth health, DirectoryCheckpoints checkpoints, int mostOpenFiles) {
+    public LogContext(ShardEnv env, DirectoryHealth health, DirectoryCheckpoints checkpoints, int maxOpenFiles) {
         this.env = env;
         this.health = health;
         this.checkpoints = checkpoints;
         this.random = env.random().fork("log");
         this.scan = new BatchScan(env.faults());
-        this.openFiles = new OpenLogFiles(mostOpenFiles);
-        this.rolls = new PendingRolls(mostOpenFiles);
+        this.openFiles = new OpenLogFiles(maxOpenFiles);
+        this.rolls = new PendingRolls(maxOpenFiles);
         this.segments = new SegmentBudget(env.shards() == null ? Shards.DEFAULT_MEMORY_BYTES
                 : env.shards().memoryBytes() / env.shards().count(), env.clock());
         this.flushes = new MetricTimer(env.clock()::nanoTime);

@@ -5,7 +5,7 @@ import dev.seedlog.env.DiskDone;
 import dev.seedlog.env.DiskException;
 import dev.seedlog.env.DiskFile;
 import dev.seedlog.env.FileRegion;
-import dev.seedlog.env.ForceDone;
+import dev.seedlog.env.FlushDone;
 import dev.seedlog.env.OpenMode;
 import org.agrona.MutableDirectBuffer;
 
@@ -22,8 +22,8 @@ final class LogFile extends OpenLogFiles.Entry implements DiskFile {
     /** Truncations that were done through earlier descriptors. */
     private long earlierTruncations;
     private long changes;
-    private long forcedChanges;
-    private boolean forcing;
+    private long flushedChanges;
+    private boolean flushing;
     private boolean used;
     private boolean closed;
 
@@ -59,12 +59,12 @@ final class LogFile extends OpenLogFiles.Entry implements DiskFile {
 
     @Override
     boolean closeIfIdle() {
-        if (used || forcing) {
+        if (used || flushing) {
             used = false;
             return false;
         }
-        if (changes > forcedChanges) {
-            forceToClose();
+        if (changes > flushedChanges) {
+            flushToClose();
             return false;
         }
         closeForNow();
@@ -72,24 +72,24 @@ final class LogFile extends OpenLogFiles.Entry implements DiskFile {
     }
 
     /** Whether all writes are flushed. */
-    boolean isForced() {
-        return changes == forcedChanges;
+    boolean isFlushed() {
+        return changes == flushedChanges;
     }
 
-    private void forceToClose() {
-        forcing = true;
+    private void flushToClose() {
+        flushing = true;
         try {
-            force((generation, end, failure) -> onForcedToClose(failure));
+            flush((generation, end, failure) -> onFlushedToClose(failure));
         } catch (DiskException e) {
-            onForcedToClose(e);
+            onFlushedToClose(e);
         }
         used = false;
     }
 
-    private void onForcedToClose(DiskException failure) {
-        forcing = false;
+    private void onFlushedToClose(DiskException failure) {
+        flushing = false;
         if (failure != null) {
-            context.health().fail("forcing " + path, failure);
+            context.health().fail("flushing " + path, failure);
         }
     }
 
@@ -137,14 +137,14 @@ final class LogFile extends OpenLogFiles.Entry implements DiskFile {
     }
 
     @Override
-    public void force(ForceDone done) {
+    public void flush(FlushDone done) {
         long covered = changes;
         long earlier = earlierTruncations;
-        file().force((generation, end, failure) -> {
+        file().flush((generation, end, failure) -> {
             if (failure == null) {
-                forcedChanges = Math.max(forcedChanges, covered);
+                flushedChanges = Math.max(flushedChanges, covered);
             }
-            done.onForced(earlier + generation, end, failure);
+            done.onFlushed(earlier + generation, end, failure);
         });
     }
 

@@ -12,7 +12,7 @@ import java.util.List;
  */
 final class OpenLogFiles {
 
-    private static final int MOST_LOOKED_AT = 8;
+    private static final int MAX_LOOKED_AT = 8;
 
     /** A file that can be closed for a while. */
     abstract static class Entry {
@@ -42,7 +42,7 @@ final class OpenLogFiles {
     void opened(Entry file) {
         file.place = open.size();
         open.add(file);
-        for (int looked = 0; looked < MOST_LOOKED_AT && open.size() > limit; looked++) {
+        for (int looked = 0; looked < MAX_LOOKED_AT && open.size() > limit; looked++) {
             hand = hand < open.size() ? hand : 0;
             Entry candidate = open.get(hand);
             if (candidate == file || !candidate.closeIfIdle()) {

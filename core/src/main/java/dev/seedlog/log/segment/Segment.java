@@ -400,14 +400,14 @@ public final class Segment {
     }
 
     /** Whether the file of batches is flushed. */
-    public boolean isForced() {
-        return file.isForced();
+    public boolean isFlushed() {
+        return file.isFlushed();
     }
 
     /** Adds the files with unflushed writes. */
-    public void addUnforced(List<DiskFile> files) {
+    public void addUnflushed(List<DiskFile> files) {
         for (LogFile each : new LogFile[] {file, offsetIndex.file(), timeIndex.file(), transactionIndex.file()}) {
-            if (each != null && !each.isForced()) {
+            if (each != null && !each.isFlushed()) {
                 files.add(each);
             }
         }

@@ -68,14 +68,14 @@ public final class BeginQuorumEpochMessages {
     }
 
     /** A response with an error for the whole request. */
-    public static BeginQuorumEpochResponse refusal(ErrorCode error) {
+    public static BeginQuorumEpochResponse rejection(ErrorCode error) {
         return BeginQuorumEpochResponse.ofError(error);
     }
 
     /** The received response; empty if it is not about the metadata log. */
     public static Optional<RaftResponse> received(BeginQuorumEpochResponse response, String listener) {
         if (response.errorCode() != ErrorCode.NONE.code()) {
-            return Optional.of(new RaftResponse.Refused(ErrorCode.forCode(response.errorCode())));
+            return Optional.of(new RaftResponse.Rejected(ErrorCode.forCode(response.errorCode())));
         }
         BeginQuorumEpochResponse.PartitionData partition = MetadataPartition.in(response.topics(),
                 BeginQuorumEpochResponse.TopicData::topicName, BeginQuorumEpochResponse.TopicData::partitions,

@@ -76,14 +76,14 @@ public final class EndQuorumEpochMessages {
     }
 
     /** A response with an error for the whole request. */
-    public static EndQuorumEpochResponse refusal(ErrorCode error) {
+    public static EndQuorumEpochResponse rejection(ErrorCode error) {
         return EndQuorumEpochResponse.ofError(error);
     }
 
     /** The received response; empty if it is not about the metadata log. */
     public static Optional<RaftResponse> received(EndQuorumEpochResponse response, String listener) {
         if (response.errorCode() != ErrorCode.NONE.code()) {
-            return Optional.of(new RaftResponse.Refused(ErrorCode.forCode(response.errorCode())));
+            return Optional.of(new RaftResponse.Rejected(ErrorCode.forCode(response.errorCode())));
         }
         EndQuorumEpochResponse.PartitionData partition = MetadataPartition.in(response.topics(),
                 EndQuorumEpochResponse.TopicData::topicName, EndQuorumEpochResponse.TopicData::partitions,

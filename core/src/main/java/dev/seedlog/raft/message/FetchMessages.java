@@ -94,7 +94,7 @@ public final class FetchMessages {
     }
 
     /** A response with an error for the whole request. */
-    public static FetchResponse refusal(ErrorCode error) {
+    public static FetchResponse rejection(ErrorCode error) {
         return FetchResponse.ofError(error);
     }
 
@@ -106,7 +106,7 @@ public final class FetchMessages {
     public static Optional<RaftResponse> received(FetchResponse response, String listener, short version,
                                                   FetchedBatchReader batches) {
         if (response.errorCode() != ErrorCode.NONE.code()) {
-            return Optional.of(new RaftResponse.Refused(ErrorCode.forCode(response.errorCode())));
+            return Optional.of(new RaftResponse.Rejected(ErrorCode.forCode(response.errorCode())));
         }
         FetchResponse.FetchableTopicResponse topic = MetadataPartition.only(response.responses());
         FetchResponse.PartitionData partition = topic == null || !isMetadata(topic.topic(), topic.topicId(), version)

@@ -72,14 +72,14 @@ public final class FetchSnapshotMessages {
     }
 
     /** A response with an error for the whole request. */
-    public static FetchSnapshotResponse refusal(ErrorCode error) {
+    public static FetchSnapshotResponse rejection(ErrorCode error) {
         return FetchSnapshotResponse.ofError(error);
     }
 
     /** The received response; empty if it is not about the metadata log. */
     public static Optional<RaftResponse> received(FetchSnapshotResponse response, String listener) {
         if (response.errorCode() != ErrorCode.NONE.code()) {
-            return Optional.of(new RaftResponse.Refused(ErrorCode.forCode(response.errorCode())));
+            return Optional.of(new RaftResponse.Rejected(ErrorCode.forCode(response.errorCode())));
         }
         FetchSnapshotResponse.PartitionSnapshot partition = MetadataPartition.in(response.topics(),
                 FetchSnapshotResponse.TopicSnapshot::name, FetchSnapshotResponse.TopicSnapshot::partitions,

@@ -64,14 +64,14 @@ public final class VoteMessages {
     }
 
     /** A response with an error for the whole request. */
-    public static VoteResponse refusal(ErrorCode error) {
+    public static VoteResponse rejection(ErrorCode error) {
         return VoteResponse.ofError(error);
     }
 
     /** The received response; empty if it is not about the metadata log. */
     public static Optional<RaftResponse> received(VoteResponse response, String listener) {
         if (response.errorCode() != ErrorCode.NONE.code()) {
-            return Optional.of(new RaftResponse.Refused(ErrorCode.forCode(response.errorCode())));
+            return Optional.of(new RaftResponse.Rejected(ErrorCode.forCode(response.errorCode())));
         }
         VoteResponse.PartitionData partition = MetadataPartition.in(response.topics(),
                 VoteResponse.TopicData::topicName, VoteResponse.TopicData::partitions,

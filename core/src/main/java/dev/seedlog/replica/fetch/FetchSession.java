@@ -219,7 +219,7 @@ public final class FetchSession implements FollowerLiveness, Waiter {
     }
 
     /** Removes a request that is complete. Without waiting requests, only idle partitions are watched. */
-    void answered(Waiter request) {
+    void responded(Waiter request) {
         waiting.remove(request);
         if (waiting.isEmpty()) {
             active.values().forEach(SessionPartition::unwatch);

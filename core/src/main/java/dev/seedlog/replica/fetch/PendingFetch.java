@@ -111,7 +111,7 @@ public final class PendingFetch implements Waiter {
     public void abandon() {
         if (!done) {
             end();
-            session.answered(this);
+            session.responded(this);
             others.forEach(OtherShard::release);
         }
     }
@@ -219,7 +219,7 @@ public final class PendingFetch implements Waiter {
             }
             restIfRead(partition);
         }
-        session.answered(this);
+        session.responded(this);
         receiver.onComplete(returned, otherShardsNanos);
     }
 

@@ -15,7 +15,7 @@ import dev.seedlog.record.RecordBatch;
  * diverges.
  *
  * <p>Invariants: the fetch offset is the log end offset, and everything before it is held by this replica. So there is
- * no fetch during a truncation, nor, with forced acknowledgements, before the log is flushed. The log is only truncated
+ * no fetch during a truncation, nor, with flushed acknowledgements, before the log is flushed. The log is only truncated
  * to offsets from the current leader, never to this broker's own high watermark. A log with damage is fetched at its
  * first damaged range instead ({@link FollowerRepair}).
  */
@@ -28,7 +28,7 @@ public final class FollowedPartition {
     private final int leaderEpoch;
     private final boolean beganInSync;
     private final BatchCursor cursor = new BatchCursor();
-    private FollowerStage stage = FollowerStage.FETCHING;
+    private PartitionFetchState state = PartitionFetchState.FETCHING;
     private BufferSlice appendAfterTruncation;
     /** Null unless the log has damage. */
     private FollowerRepair repair;
@@ -55,7 +55,7 @@ public final class FollowedPartition {
         this.log = log;
         this.leaderEpoch = leaderEpoch;
         if (!log.isAppendable()) {
-            stage = FollowerStage.TRUNCATING;
+            state = PartitionFetchState.TRUNCATING;
         } else if (log.missingFrom() >= 0) {
             truncateFullyAndStartAt(log.missingFrom());
         } else if (log.leaderEpochs().latestEpoch() < 0 && log.logEndOffset() > log.highWatermark()) {
@@ -66,7 +66,7 @@ public final class FollowedPartition {
             log.truncateTo(log.logEndOffset());
         }
         beginRepair();
-        forceIfItCounts();
+        flushIfItCounts();
     }
 
     private void beginRepair() {
@@ -84,9 +84,9 @@ public final class FollowedPartition {
         return repair == null ? log.logEndOffset() : repair.fetchOffset();
     }
 
-    private void forceIfItCounts() {
-        if (stage == FollowerStage.FETCHING && isForcing()) {
-            log.requestForce();
+    private void flushIfItCounts() {
+        if (state == PartitionFetchState.FETCHING && isFlushing()) {
+            log.requestFlush();
         }
     }
 
@@ -107,24 +107,24 @@ public final class FollowedPartition {
         return leaderEpoch;
     }
 
-    FollowerStage stage() {
-        return stage;
+    PartitionFetchState state() {
+        return state;
     }
 
-    void become(FollowerStage next) {
-        Invariant.check(stage.next().contains(next), "replica-follower-stage", log.partition(),
-                "follower stage changed from " + stage + " to " + next);
-        stage = next;
+    void become(PartitionFetchState next) {
+        Invariant.check(state.next().contains(next), "replica-follower-state", log.partition(),
+                "follower state changed from " + state + " to " + next);
+        state = next;
     }
 
     /** Whether the partition can be fetched. */
     boolean isReady() {
-        return stage == FollowerStage.FETCHING && !throttled && !isForcing() && (repair == null || repair.isFetching());
+        return state == PartitionFetchState.FETCHING && !throttled && !isFlushing() && (repair == null || repair.isFetching());
     }
 
     /** Whether the partition waits for a flush or a truncation. */
     boolean isAtDisk() {
-        return stage == FollowerStage.TRUNCATING || stage == FollowerStage.FETCHING && isForcing();
+        return state == PartitionFetchState.TRUNCATING || state == PartitionFetchState.FETCHING && isFlushing();
     }
 
     /** Whether the replication throttle excludes the partition from fetches. */
@@ -150,8 +150,8 @@ public final class FollowedPartition {
     }
 
     /** Whether the log has to be flushed before the next fetch. */
-    boolean isForcing() {
-        return log.config().forcesAcknowledged() && log.forcedEndOffset() < log.logEndOffset();
+    boolean isFlushing() {
+        return log.config().flushesAcknowledged() && log.flushedEndOffset() < log.logEndOffset();
     }
 
     /** The epoch of the last record, or -1. During a repair it is that of the wanted record, which the log had. */
@@ -182,8 +182,8 @@ public final class FollowedPartition {
     }
 
     /** Whether the response to the current fetch continues this log. */
-    boolean isAnsweredBySession() {
-        return inSession && stage == FollowerStage.FETCHING && sessionOffset == fetchOffset();
+    boolean isServedBySession() {
+        return inSession && state == PartitionFetchState.FETCHING && sessionOffset == fetchOffset();
     }
 
     long retryAtNanos() {
@@ -191,7 +191,7 @@ public final class FollowedPartition {
     }
 
     void backOffUntil(long nanos) {
-        become(FollowerStage.BACKING_OFF);
+        become(PartitionFetchState.BACKING_OFF);
         retryAtNanos = nanos;
     }
 
@@ -259,7 +259,7 @@ public final class FollowedPartition {
             // has to start with the batch. Its own records belong to a former leader or were deleted.
             appendAfterTruncation = BufferSlice.of(batches.toByteArray());
             log.truncateFullyAndStartAt(first.baseOffset());
-            become(FollowerStage.TRUNCATING);
+            become(PartitionFetchState.TRUNCATING);
             return null;
         }
         AppendStatus status = log.appendAsFollower(batches.buffer(), batches.offset(), batches.lengthBytes()).status();
@@ -284,7 +284,7 @@ public final class FollowedPartition {
         if (committedEnd > log.highWatermark()) {
             log.highWatermark(committedEnd);
         }
-        if (stage == FollowerStage.FETCHING && leaderStartOffset > log.logStartOffset()) {
+        if (state == PartitionFetchState.FETCHING && leaderStartOffset > log.logStartOffset()) {
             log.deleteRecordsBefore(Math.min(leaderStartOffset, log.highWatermark()));
         }
     }
@@ -319,8 +319,8 @@ public final class FollowedPartition {
      * Truncates the log. There is no fetch until the truncation is durable. If it fails, the directory goes offline.
      */
     void truncateTo(long endOffset) {
-        FollowerStage next = log.truncateTo(endOffset) ? FollowerStage.TRUNCATING : FollowerStage.FETCHING;
-        if (stage != FollowerStage.FAILED && stage != next) {
+        PartitionFetchState next = log.truncateTo(endOffset) ? PartitionFetchState.TRUNCATING : PartitionFetchState.FETCHING;
+        if (state != PartitionFetchState.FAILED && state != next) {
             become(next);
         }
     }
@@ -328,24 +328,24 @@ public final class FollowedPartition {
     /** Removes all records, because the leader's log starts after the end of this one. */
     void truncateFullyAndStartAt(long offset) {
         log.truncateFullyAndStartAt(offset);
-        if (stage != FollowerStage.FAILED) {
-            become(FollowerStage.TRUNCATING);
+        if (state != PartitionFetchState.FAILED) {
+            become(PartitionFetchState.TRUNCATING);
         }
     }
 
     /** The truncation is durable. */
     void onAppendable() {
-        if (stage != FollowerStage.TRUNCATING) {
+        if (state != PartitionFetchState.TRUNCATING) {
             return;
         }
-        become(FollowerStage.FETCHING);
+        become(PartitionFetchState.FETCHING);
         beginRepair();
         if (appendAfterTruncation != null) {
             BufferSlice batches = appendAfterTruncation;
             appendAfterTruncation = null;
             log.appendAsFollower(batches.buffer(), batches.offset(), batches.lengthBytes());
         }
-        forceIfItCounts();
+        flushIfItCounts();
     }
 
     @Override

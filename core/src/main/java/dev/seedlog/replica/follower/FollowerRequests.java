@@ -24,7 +24,7 @@ final class FollowerRequests {
 
     /** Builds a fetch. The partitions in it are marked as known to the session. */
     FetchRequest fetch(long brokerEpoch, int sessionId, int sessionEpoch, List<FollowedPartition> wanted,
-                       List<PartitionKey> forgotten, int mostWaitMs) {
+                       List<PartitionKey> forgotten, int maxWaitMs) {
         Map<Uuid, List<FetchPartition>> byTopic = new LinkedHashMap<>();
         for (FollowedPartition partition : wanted) {
             byTopic.computeIfAbsent(partition.topicId(), id -> new ArrayList<>()).add(position(partition));
@@ -43,7 +43,7 @@ final class FollowerRequests {
         return FetchRequest.builder()
                 .replicaState(FetchRequest.ReplicaState.builder().replicaId(settings.brokerId())
                         .replicaEpoch(brokerEpoch).build())
-                .maxWaitMs(Math.min(settings.waitMs(), mostWaitMs))
+                .maxWaitMs(Math.min(settings.waitMs(), maxWaitMs))
                 .minBytes(settings.minBytes()).maxBytes(settings.responseMaxBytes())
                 .sessionId(sessionId).sessionEpoch(sessionEpoch).topics(topics).forgottenTopicsData(forgottenTopics)
                 .build();

@@ -80,7 +80,7 @@ final class FollowerSession {
     }
 
     /** Records a successful response with the leader's session id. */
-    void answered(int sessionId, Collection<FollowedPartition> all) {
+    void responded(int sessionId, Collection<FollowedPartition> all) {
         if (sessionId == NONE) {
             reset(all);
         } else {

@@ -46,24 +46,24 @@ final class OffsetLocator {
 
     /** Starts the search for a partition. */
     void locate(FollowedPartition partition) {
-        partition.become(FollowerStage.LOCATING);
+        partition.become(PartitionFetchState.LOCATING);
         ask(partition, LATEST);
     }
 
     private void ask(FollowedPartition partition, long timestamp) {
         if (!connection.send(Api.LIST_OFFSETS, requests.offset(partition, timestamp), 0,
-                new Answer(partition, timestamp))) {
+                new Receiver(partition, timestamp))) {
             listener.onNotLocated(partition, ErrorCode.NETWORK_EXCEPTION);
         }
     }
 
-    private void take(FollowedPartition partition, long timestamp, ListOffsetsPartitionResponse answer) {
-        ErrorCode error = ErrorCode.forCode(answer.errorCode());
+    private void take(FollowedPartition partition, long timestamp, ListOffsetsPartitionResponse response) {
+        ErrorCode error = ErrorCode.forCode(response.errorCode());
         if (error != ErrorCode.NONE) {
             listener.onNotLocated(partition, error);
             return;
         }
-        long offset = answer.offset();
+        long offset = response.offset();
         long end = partition.log().logEndOffset();
         if (timestamp == LATEST && offset >= 0 && offset < end) {
             partition.truncateTo(offset);
@@ -76,7 +76,7 @@ final class OffsetLocator {
         } else if (partition.repair() != null && offset > partition.fetchOffset()) {
             // The leader has deleted the damaged records.
             partition.repair().probeFrom(offset);
-            partition.become(FollowerStage.FETCHING);
+            partition.become(PartitionFetchState.FETCHING);
             listener.onLocated(partition);
         } else {
             // The leader's log has changed, and the offset is in range now.
@@ -85,11 +85,11 @@ final class OffsetLocator {
     }
 
     /** Handles the ListOffsets response. */
-    private final class Answer implements ResponseHandler {
+    private final class Receiver implements ResponseHandler {
         private final FollowedPartition partition;
         private final long timestamp;
 
-        private Answer(FollowedPartition partition, long timestamp) {
+        private Receiver(FollowedPartition partition, long timestamp) {
             this.partition = partition;
             this.timestamp = timestamp;
         }
@@ -101,7 +101,7 @@ final class OffsetLocator {
                 throw new WireFormatException("ListOffsets response", body.position(),
                         "not exactly the requested partition");
             }
-            if (partition.stage() != FollowerStage.LOCATING) {
+            if (partition.state() != PartitionFetchState.LOCATING) {
                 return;
             }
             try {
@@ -116,7 +116,7 @@ final class OffsetLocator {
 
         @Override
         public void onLost(CloseReason why) {
-            if (partition.stage() == FollowerStage.LOCATING) {
+            if (partition.state() == PartitionFetchState.LOCATING) {
                 listener.onNotLocated(partition, ErrorCode.NETWORK_EXCEPTION);
             }
         }

@@ -43,7 +43,7 @@ final class ReplicaFetcher {
 
     private static final Logger LOG = LoggerFactory.getLogger(ReplicaFetcher.class);
     /** The time that a fetch waits for a flush. After that the other partitions continue without the slow one. */
-    private static final long FORCE_PATIENCE_NANOS = Nanos.ofMillis(100);
+    private static final long FLUSH_PATIENCE_NANOS = Nanos.ofMillis(100);
 
     private final ShardEnv env;
     private final FollowerSettings settings;
@@ -56,12 +56,12 @@ final class ReplicaFetcher {
     private final Meter requests;
     private final Meter fetchedBytes;
     private final Timer backoffTimer;
-    private final Timer forcePatience;
+    private final Timer flushPatience;
     private final Map<PartitionKey, FollowedPartition> partitions = new LinkedHashMap<>();
     private final Set<PartitionKey> changed = new LinkedHashSet<>();
     private final Set<FollowedPartition> touched = new LinkedHashSet<>();
     private final List<FollowedPartition> settling = new ArrayList<>();
-    private final Set<FollowedPartition> forcing = new LinkedHashSet<>();
+    private final Set<FollowedPartition> flushing = new LinkedHashSet<>();
     private final Set<FollowedPartition> backingOff = new LinkedHashSet<>();
     private boolean inFlight;
 
@@ -87,7 +87,7 @@ final class ReplicaFetcher {
         this.throttle = new FollowerThrottle(throttle, env.timers());
         this.backoffTimer = env.timers().create("follower backoff", this::endBackoffs);
         // The end of the turn sends a fetch.
-        this.forcePatience = env.timers().create("follower force", forcing::clear);
+        this.flushPatience = env.timers().create("follower flush", flushing::clear);
     }
 
     /** Sets the leader's address after a registration. */
@@ -117,10 +117,10 @@ final class ReplicaFetcher {
 
     private void forget(FollowedPartition partition) {
         touched.remove(partition);
-        forcing.remove(partition);
+        flushing.remove(partition);
         backingOff.remove(partition);
-        if (partition.stage() != FollowerStage.FAILED) {
-            partition.become(FollowerStage.FAILED);
+        if (partition.state() != PartitionFetchState.FAILED) {
+            partition.become(PartitionFetchState.FAILED);
         }
     }
 
@@ -149,14 +149,14 @@ final class ReplicaFetcher {
         new ArrayList<>(partitions.values()).forEach(this::remove);
         connection.stop();
         backoffTimer.stop();
-        forcePatience.stop();
+        flushPatience.stop();
         throttle.stop();
     }
 
     /** More of a log is flushed. */
-    void onForced(FollowedPartition partition) {
-        if (!partition.isForcing()) {
-            forcing.remove(partition);
+    void onFlushed(FollowedPartition partition) {
+        if (!partition.isFlushing()) {
+            flushing.remove(partition);
             changed.add(PartitionKey.of(partition));
         }
     }
@@ -183,7 +183,7 @@ final class ReplicaFetcher {
             }
         }
         settling.clear();
-        if (inFlight || !forcing.isEmpty() || partitions.isEmpty() || !connection.isUsable()) {
+        if (inFlight || !flushing.isEmpty() || partitions.isEmpty() || !connection.isUsable()) {
             return;
         }
         throttle.holdBack(partitions, changed);
@@ -191,7 +191,7 @@ final class ReplicaFetcher {
         if (request == null) {
             return;
         }
-        inFlight = connection.send(Api.FETCH, request, Nanos.ofMillis(settings.waitMs()), new Answer());
+        inFlight = connection.send(Api.FETCH, request, Nanos.ofMillis(settings.waitMs()), new Receiver());
         if (inFlight) {
             requests.mark();
         } else {
@@ -207,10 +207,10 @@ final class ReplicaFetcher {
             unusable(partition, e);
             return;
         }
-        if (partition.stage() == FollowerStage.FETCHING && partition.isForcing()) {
-            forcing.add(partition);
-            if (!forcePatience.armed()) {
-                forcePatience.startIn(FORCE_PATIENCE_NANOS);
+        if (partition.state() == PartitionFetchState.FETCHING && partition.isFlushing()) {
+            flushing.add(partition);
+            if (!flushPatience.armed()) {
+                flushPatience.startIn(FLUSH_PATIENCE_NANOS);
             }
         }
     }
@@ -231,12 +231,12 @@ final class ReplicaFetcher {
                 FollowedPartition partition =
                         partitions.get(new PartitionKey(topic.topicId(), data.partitionIndex()));
                 // A partition whose position has changed since the request is fetched again.
-                if (partition != null && partition.isAnsweredBySession()) {
+                if (partition != null && partition.isServedBySession()) {
                     takeOrFail(partition, data);
                 }
             }
         }
-        session.answered(response.sessionId(), partitions.values());
+        session.responded(response.sessionId(), partitions.values());
     }
 
     private void takeOrFail(FollowedPartition partition, FetchResponse.PartitionData data) {
@@ -263,7 +263,7 @@ final class ReplicaFetcher {
             env.probes().hit("replica.diverged");
             partition.truncate(new EpochEnd(data.divergingEpoch().epoch(), data.divergingEpoch().endOffset()),
                     data.logStartOffset());
-            if (partition.stage() == FollowerStage.FETCHING && !partition.movedInSession()) {
+            if (partition.state() == PartitionFetchState.FETCHING && !partition.movedInSession()) {
                 backOff(partition, "diverged from the leader, which returned no truncation offset");
             }
         } else {
@@ -295,7 +295,7 @@ final class ReplicaFetcher {
     private void fail(FollowedPartition partition, ErrorCode error) {
         if (error == ErrorCode.FENCED_LEADER_EPOCH) {
             // The partition has a later leader epoch. The metadata will contain it.
-            partition.become(FollowerStage.FAILED);
+            partition.become(PartitionFetchState.FAILED);
         } else {
             backOff(partition, error.toString());
         }
@@ -318,7 +318,7 @@ final class ReplicaFetcher {
             long left = partition.retryAtNanos() - now;
             if (left <= 0) {
                 backingOff.remove(partition);
-                partition.become(FollowerStage.FETCHING);
+                partition.become(PartitionFetchState.FETCHING);
                 changed.add(PartitionKey.of(partition));
             } else {
                 next = Math.min(next, left);
@@ -331,14 +331,14 @@ final class ReplicaFetcher {
 
     private void unusable(FollowedPartition partition, LogDirectoryOffline problem) {
         LOG.warn("Partition {}: stopped fetching: {}", partition, problem.getMessage());
-        if (partition.stage() != FollowerStage.FAILED) {
-            partition.become(FollowerStage.FAILED);
+        if (partition.state() != PartitionFetchState.FAILED) {
+            partition.become(PartitionFetchState.FAILED);
         }
         changed.add(PartitionKey.of(partition));
     }
 
     /** Handles the Fetch response. */
-    private final class Answer implements ResponseHandler {
+    private final class Receiver implements ResponseHandler {
         @Override
         public void onResponse(WireReader body, short version) {
             inFlight = false;

@@ -31,7 +31,7 @@ public interface ReplicaFetcherManager {
         }
 
         @Override
-        public void onForced(PartitionLog log) {
+        public void onFlushed(PartitionLog log) {
         }
 
         @Override
@@ -74,7 +74,7 @@ public interface ReplicaFetcherManager {
     void unfollow(PartitionLog log);
 
     /** More of a log is flushed. */
-    void onForced(PartitionLog log);
+    void onFlushed(PartitionLog log);
 
     /** The truncation of a log is durable. */
     void onAppendable(PartitionLog log);

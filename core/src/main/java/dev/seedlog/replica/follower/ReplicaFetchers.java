@@ -84,7 +84,7 @@ public final class ReplicaFetchers implements ReplicaFetcherManager {
     @Override
     public boolean isRefetchable(PartitionLog log) {
         Followed followed = byLog.get(log);
-        return followed != null && followed.partition.stage() == FollowerStage.FETCHING
+        return followed != null && followed.partition.state() == PartitionFetchState.FETCHING
                 && followed.partition.repair() != null && followed.partition.repair().isRefetchable();
     }
 
@@ -97,10 +97,10 @@ public final class ReplicaFetchers implements ReplicaFetcherManager {
     }
 
     @Override
-    public void onForced(PartitionLog log) {
+    public void onFlushed(PartitionLog log) {
         Followed followed = byLog.get(log);
         if (followed != null) {
-            followed.fetcher.onForced(followed.partition);
+            followed.fetcher.onFlushed(followed.partition);
         }
     }
 
@@ -147,7 +147,7 @@ public final class ReplicaFetchers implements ReplicaFetcherManager {
         long failed = 0;
         for (Followed followed : byLog.values()) {
             maxLag = Math.max(maxLag, followed.partition.lag());
-            failed += followed.partition.stage() == FollowerStage.FAILED ? 1 : 0;
+            failed += followed.partition.state() == PartitionFetchState.FAILED ? 1 : 0;
         }
         byLeader.forEach((leader, fetcher) -> fetcher.report(report, leader, eachPartition));
         FetcherMetrics.report(report, "ReplicaFetcherManager", "Replica", maxLag, failed);

@@ -18,15 +18,15 @@ public record AppendOutcome(ErrorCode error, String message, List<RecordDefect> 
                             long endOffset, long appendTimeMs) {
 
     /** The batch needs more than a slice of the {@link TurnBudget}. It was neither appended nor rejected. */
-    public static final AppendOutcome UNFINISHED = refused(ErrorCode.OPERATION_NOT_ATTEMPTED, null);
+    public static final AppendOutcome UNFINISHED = rejected(ErrorCode.OPERATION_NOT_ATTEMPTED, null);
 
     static final long NONE = -1;
 
-    static AppendOutcome refused(ErrorCode error, String message) {
+    static AppendOutcome rejected(ErrorCode error, String message) {
         return new AppendOutcome(error, message, List.of(), NONE, NONE, NONE);
     }
 
-    static AppendOutcome refused(ErrorCode error, String message, List<RecordDefect> defects) {
+    static AppendOutcome rejected(ErrorCode error, String message, List<RecordDefect> defects) {
         return new AppendOutcome(error, message, List.copyOf(defects), NONE, NONE, NONE);
     }
 

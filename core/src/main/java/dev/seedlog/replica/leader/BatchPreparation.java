@@ -71,7 +71,7 @@ final class BatchPreparation {
                 rewrite(untilWork - validator.work());
             }
         } catch (BadBatchException e) {
-            rejection = AppendOutcome.refused(e.error().errorCode(), e.getMessage());
+            rejection = AppendOutcome.rejected(e.error().errorCode(), e.getMessage());
         }
         long work = validator.work() + (rewriter == null ? 0 : rewriter.work());
         budget.spend(work - spentWork);
@@ -85,7 +85,7 @@ final class BatchPreparation {
             return;
         }
         if (!validation.isValid()) {
-            rejection = AppendOutcome.refused(validation.error().errorCode(), validation.message(),
+            rejection = AppendOutcome.rejected(validation.error().errorCode(), validation.message(),
                     validation.defects());
         } else if (validation.rewriteNeeded()) {
             rewriter = new BatchRewriter(codecs, settings.compressionLevels(), settings.rules().maxDecompressedBytes());

@@ -22,8 +22,8 @@ public final class DeferredAppends {
     private static final long MAX_ABANDONED_BYTES = 8L * 1024 * 1024;
     /** The estimated memory of a batch of a closed connection, apart from its records. */
     private static final int WAITING_BYTES = 1024;
-    private static final AppendOutcome DENIED = AppendOutcome.refused(ErrorCode.TOPIC_AUTHORIZATION_FAILED, null);
-    private static final AppendOutcome FAILED = AppendOutcome.refused(ErrorCode.UNKNOWN_SERVER_ERROR, null);
+    private static final AppendOutcome DENIED = AppendOutcome.rejected(ErrorCode.TOPIC_AUTHORIZATION_FAILED, null);
+    private static final AppendOutcome FAILED = AppendOutcome.rejected(ErrorCode.UNKNOWN_SERVER_ERROR, null);
 
     private final AppendTools tools;
     private final Grants grants;

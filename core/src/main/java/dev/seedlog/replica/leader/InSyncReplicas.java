@@ -164,17 +164,17 @@ final class InSyncReplicas {
      * The smallest end offset of the maximal ISR and of followers that are about to join it. Without the latter, a
      * follower might never catch up with an advancing high watermark.
      *
-     * @param ownEnd the leader's end offset; with forced acknowledgements, the flushed one
+     * @param ownEnd the leader's end offset; with flushed acknowledgements, the flushed one
      * @param logEnd the leader's log end offset
      */
-    long leastEnd(long ownEnd, long logEnd) {
-        long least = ownEnd;
+    long minEnd(long ownEnd, long logEnd) {
+        long min = ownEnd;
         for (FollowerProgress follower : followers.values()) {
-            if (follower.endOffset() < least && counts(follower, logEnd)) {
-                least = follower.endOffset();
+            if (follower.endOffset() < min && counts(follower, logEnd)) {
+                min = follower.endOffset();
             }
         }
-        return least;
+        return min;
     }
 
     /** Whether the high watermark waits for a follower. */
@@ -197,14 +197,14 @@ final class InSyncReplicas {
     }
 
     /** The smallest log start offset of all live replicas, including the leader. */
-    long leastStart(long ownStart) {
-        long least = ownStart;
+    long minStart(long ownStart) {
+        long min = ownStart;
         for (FollowerProgress follower : followers.values()) {
             if (context.brokers().isActive(follower.brokerId())) {
-                least = Math.min(least, follower.startOffset());
+                min = Math.min(min, follower.startOffset());
             }
         }
-        return least;
+        return min;
     }
 
     /**

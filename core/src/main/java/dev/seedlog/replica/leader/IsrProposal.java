@@ -11,8 +11,8 @@ import java.util.List;
  * @param partitionEpoch the partition epoch that the change is based on; the controller rejects it if there is a newer
  *     one
  * @param isr the members with their broker epochs (KIP-903)
- * @param answer receives the result, once
+ * @param response receives the result, once
  */
 public record IsrProposal(Uuid topicId, int partition, int leaderEpoch, int partitionEpoch, List<BrokerState> isr,
-                          IsrAnswer answer) {
+                          IsrResponse response) {
 }

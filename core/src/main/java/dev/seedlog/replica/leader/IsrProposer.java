@@ -73,7 +73,7 @@ final class IsrProposer {
     }
 
     /** Receives the result of an AlterPartition request. */
-    private final class Proposed implements IsrAnswer {
+    private final class Proposed implements IsrResponse {
         private final long proves = requestedChecks;
         private final IntList wanted = replicas().proposed();
 
@@ -94,7 +94,7 @@ final class IsrProposer {
         }
 
         @Override
-        public void refused(ErrorCode error) {
+        public void rejected(ErrorCode error) {
             context.tools().isrChanges().failed();
             if (!isPending()) {
                 return;

@@ -41,7 +41,7 @@ final class LeaderAppender {
     AppendOutcome continueAppend(BatchPreparation preparation, Acks acks, TransactionVerification verification) {
         if (leader.isEpochEnded()) {
             // Not counted: the topic may be deleted, and its metrics with it.
-            return AppendOutcome.refused(leader.ended(), null);
+            return AppendOutcome.rejected(leader.ended(), null);
         }
         AppendOutcome outcome;
         if (acks == Acks.ALL && !leader.hasMinInsyncReplicas()) {
@@ -57,9 +57,9 @@ final class LeaderAppender {
     private AppendOutcome append(BatchPreparation prepared, TransactionVerification verification) {
         BufferSlice stored = prepared.stored(tools.mutableBatch());
         RecordBatch batch = tools.batch().wrap(stored.buffer(), stored.offset());
-        ErrorCode refusal = batch.isTransactional() ? refusalOf(batch, verification) : null;
-        if (refusal != null) {
-            return AppendOutcome.refused(refusal, null);
+        ErrorCode rejection = batch.isTransactional() ? rejectionOf(batch, verification) : null;
+        if (rejection != null) {
+            return AppendOutcome.rejected(rejection, null);
         }
         AppendOutcome overLimit = batch.hasProducerId() && !log.producers().isKnown(batch.producerId())
                 ? tools.producers().rejectionOfNewProducer(log) : null;
@@ -75,17 +75,17 @@ final class LeaderAppender {
 
     private AppendOutcome notEnoughInSync() {
         InSyncReplicas replicas = leader.replicas();
-        return AppendOutcome.refused(ErrorCode.NOT_ENOUGH_REPLICAS, replicas.committedCount() + " of "
+        return AppendOutcome.rejected(ErrorCode.NOT_ENOUGH_REPLICAS, replicas.committedCount() + " of "
                 + replicas.replicaCount() + " replicas are in sync, fewer than min.insync.replicas="
                 + leader.settings().minInsyncReplicas() + " wants");
     }
 
-    private ErrorCode refusalOf(RecordBatch batch, TransactionVerification verification) {
+    private ErrorCode rejectionOf(RecordBatch batch, TransactionVerification verification) {
         if (log.producers().hasTransaction(batch.producerId(), batch.producerEpoch())) {
             return null;
         }
         return verification == null ? ErrorCode.INVALID_TXN_STATE
-                : verification.refusalOf(batch, log.producers().isKnown(batch.producerId()));
+                : verification.rejectionOf(batch, log.producers().isKnown(batch.producerId()));
     }
 
     boolean isTransactional(BufferSlice records) {
@@ -119,7 +119,7 @@ final class LeaderAppender {
                 return AppendOutcome.inLog(AppendOutcome.NONE, log.queuedEndOffset(), AppendOutcome.NONE);
             }
             if (status != AppendStatus.APPENDED) {
-                return AppendOutcome.refused(ErrorCode.forCode(status.errorCode()), null);
+                return AppendOutcome.rejected(ErrorCode.forCode(status.errorCode()), null);
             }
         }
         AppendOutcome outcome = queue(marker.toBatch(tools.builder(), tools.clock().epochMillis()),
@@ -141,14 +141,14 @@ final class LeaderAppender {
             AppendResult result = log.appendAsLeader((MutableDirectBuffer) batch.buffer(), batch.offset(),
                     batch.lengthBytes(), leader.leaderEpoch(), origin);
             if (!result.isInLog()) {
-                return AppendOutcome.refused(ErrorCode.forCode(result.status().errorCode()), null);
+                return AppendOutcome.rejected(ErrorCode.forCode(result.status().errorCode()), null);
             }
             boolean stamped = logAppendTime || result.status() == AppendStatus.DUPLICATE
                     && leader.settings().rules().timestampType() == TimestampType.LOG_APPEND_TIME;
             return AppendOutcome.inLog(result.baseOffset(), result.lastOffset() + 1,
                     stamped ? result.timestampMs() : -1);
         } catch (LogDirectoryOffline e) {
-            return AppendOutcome.refused(ErrorCode.KAFKA_STORAGE_ERROR, e.getMessage());
+            return AppendOutcome.rejected(ErrorCode.KAFKA_STORAGE_ERROR, e.getMessage());
         } catch (RuntimeException | StackOverflowError e) {
             throw InvariantViolation.interrupted("an append to " + log.partition(), e);
         }

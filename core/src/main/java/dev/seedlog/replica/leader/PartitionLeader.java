@@ -48,8 +48,8 @@ public final class PartitionLeader extends ServedPartition {
         this.appender = new LeaderAppender(this, log, tools);
         this.proposer = new IsrProposer(this, log, context);
         begin(image);
-        if (settings.forcedAcks() && log.forcedEndOffset() < log.logEndOffset()) {
-            log.requestForce();
+        if (settings.flushedAcks() && log.flushedEndOffset() < log.logEndOffset()) {
+            log.requestFlush();
         }
     }
 
@@ -122,7 +122,7 @@ public final class PartitionLeader extends ServedPartition {
     }
 
     /**
-     * The verification that a producer's records have to wait for; null if they can be appended, or refused, at once.
+     * The verification that a producer's records have to wait for; null if they can be appended, or rejected, at once.
      *
      * @param hasOwnEpoch whether each transaction of the producer has an epoch of its own (KIP-890, part 2)
      */
@@ -173,8 +173,8 @@ public final class PartitionLeader extends ServedPartition {
      *
      * @throws LogDirectoryOffline if the log's directory is offline
      */
-    public LogRead readForFollower(long offset, int mostBytes, boolean minOneBatch) {
-        return log.readWarm(offset, mostBytes, minOneBatch, log.logEndOffset());
+    public LogRead readForFollower(long offset, int maxBytes, boolean minOneBatch) {
+        return log.readWarm(offset, maxBytes, minOneBatch, log.logEndOffset());
     }
 
     /** Validates a follower's offset without returning records. */
@@ -286,14 +286,14 @@ public final class PartitionLeader extends ServedPartition {
 
     /** The low watermark: the smallest log start offset of all live replicas. */
     public long lowWatermark() {
-        return replicas.leastStart(log.logStartOffset());
+        return replicas.minStart(log.logStartOffset());
     }
 
     /** Whether records up to {@code endOffset} can be acknowledged. */
     boolean acknowledges(long endOffset, Acks acks) {
         return switch (acks) {
             case ALL -> highWatermark() >= endOffset;
-            case LEADER -> (settings.forcedAcks() ? log.forcedEndOffset() : log.logEndOffset()) >= endOffset;
+            case LEADER -> (settings.flushedAcks() ? log.flushedEndOffset() : log.logEndOffset()) >= endOffset;
             case NONE -> log.logEndOffset() >= endOffset;
         };
     }
@@ -383,12 +383,12 @@ public final class PartitionLeader extends ServedPartition {
         if (!hasMinInsyncReplicas()) {
             return false;
         }
-        long end = settings.forcedAcks() ? log.forcedEndOffset() : log.logEndOffset();
-        long least = replicas.leastEnd(end, log.logEndOffset());
-        if (least <= before) {
+        long end = settings.flushedAcks() ? log.flushedEndOffset() : log.logEndOffset();
+        long min = replicas.minEnd(end, log.logEndOffset());
+        if (min <= before) {
             return false;
         }
-        log.highWatermark(least);
+        log.highWatermark(min);
         long moved = log.highWatermark();
         Invariant.check(moved <= end, "replica-high-watermark", log.partition(),
                 "the high watermark %d is above the leader's end offset %d", moved, end);

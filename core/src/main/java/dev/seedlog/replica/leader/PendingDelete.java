@@ -47,7 +47,7 @@ public final class PendingDelete extends PendingParts<PendingDelete.Part> {
     }
 
     /** Adds a partition with an error. */
-    public Part addRefused(ErrorCode error) {
+    public Part addRejected(ErrorCode error) {
         return add(new Part(null, NONE, error));
     }
 

@@ -52,8 +52,8 @@ public final class PendingProduce extends PendingParts<PendingProduce.Part> {
     }
 
     /** Adds a partition that does not exist here. */
-    public Part addRefused(ErrorCode error, String message) {
-        return add(new Part(null, AppendOutcome.refused(error, message), false));
+    public Part addRejected(ErrorCode error, String message) {
+        return add(new Part(null, AppendOutcome.rejected(error, message), false));
     }
 
     @Override

@@ -14,7 +14,7 @@ import dev.seedlog.replica.metrics.TopicMeter;
 /** Counts the appends of producers and why they failed. */
 final class ProduceMetrics {
 
-    /** In every format. A refused batch may end before its header does. */
+    /** In every format. A rejected batch may end before its header does. */
     private static final int MAGIC_AT = RecordBatch.SIZE_UP_TO_MAGIC_BYTES - 1;
 
     private static final double MS_PER_MICRO = 1e-3;

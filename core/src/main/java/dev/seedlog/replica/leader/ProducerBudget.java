@@ -58,7 +58,7 @@ public final class ProducerBudget {
         String remedy = "; reuse producers, lower producer.id.expiration.ms, or raise "
                 + BrokerConfigKeys.SEEDLOG_PRODUCER_STATE_MAX_BYTES;
         warnings.add(clock.nanoTime(), message, remedy);
-        return AppendOutcome.refused(ErrorCode.THROTTLING_QUOTA_EXCEEDED, message + remedy);
+        return AppendOutcome.rejected(ErrorCode.THROTTLING_QUOTA_EXCEEDED, message + remedy);
     }
 
     private void countIfStale() {

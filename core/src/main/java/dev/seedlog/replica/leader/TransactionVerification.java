@@ -11,7 +11,7 @@ import java.util.function.Consumer;
  * The question whether a partition belongs to a producer's open transaction (KIP-890). The transaction coordinator is
  * asked before the first batch of a transaction in a partition. This batch and those after it wait here, in order.
  *
- * <p>A marker that is written meanwhile makes the answer void, because it may have ended this transaction
+ * <p>A marker that is written meanwhile makes the response void, because it may have ended this transaction
  * (KAFKA-14884). With an epoch for each transaction, a marker of the previous one does not invalidate the verification
  * (KAFKA-18575).
  */
@@ -91,17 +91,17 @@ public final class TransactionVerification {
         isVoid = !hasOwnEpoch;
     }
 
-    /** Whether the answer counts no more. */
+    /** Whether the response counts no more. */
     boolean isVoid() {
         return isVoid;
     }
 
     /**
      * Why the first batch of the transaction cannot be appended though the coordinator agrees; null if it can. A batch
-     * before it may have been refused and is sent again. Where the transaction has its own epoch, sequences begin at 0
+     * before it may have been rejected and is sent again. Where the transaction has its own epoch, sequences begin at 0
      * (KAFKA-18202). The log checks the sequences of a known producer, whose lowest one may be a delayed duplicate.
      */
-    ErrorCode refusalOf(RecordBatch batch, boolean isProducerKnown) {
+    ErrorCode rejectionOf(RecordBatch batch, boolean isProducerKnown) {
         // A deferred batch may come after the verification has finished. No marker has voided it since.
         if (isVoid || isFinished && !hasOwnEpoch) {
             return ErrorCode.INVALID_TXN_STATE;

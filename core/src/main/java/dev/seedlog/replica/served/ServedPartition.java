@@ -48,8 +48,8 @@ public abstract class ServedPartition {
      * @param committedOnly whether the reader uses read_committed, and stops at the last stable offset
      * @throws dev.seedlog.log.file.LogDirectoryOffline if the log's directory is offline
      */
-    public final LogRead read(long offset, int mostBytes, boolean minOneBatch, boolean committedOnly) {
-        return log.readForConsumer(offset, mostBytes, minOneBatch, readableEnd(committedOnly));
+    public final LogRead read(long offset, int maxBytes, boolean minOneBatch, boolean committedOnly) {
+        return log.readForConsumer(offset, maxBytes, minOneBatch, readableEnd(committedOnly));
     }
 
     /** Adds a request to notify when the partition changes or the leader epoch ends. */

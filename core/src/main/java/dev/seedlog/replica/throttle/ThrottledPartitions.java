@@ -12,7 +12,7 @@ import java.util.TreeSet;
 record ThrottledPartitions(boolean all, Set<Integer> numbers) {
 
     private static final String ALL = "*";
-    private static final int MOST_DIGITS = 9;
+    private static final int MAX_DIGITS = 9;
 
     /** Parses the topic's configuration: {@code *}, or {@code PARTITION:BROKER,...}. */
     static ThrottledPartitions of(String list, int brokerId) {
@@ -21,7 +21,7 @@ record ThrottledPartitions(boolean all, Set<Integer> numbers) {
             String replica = item.trim();
             int colon = replica.indexOf(':');
             // Longer numbers are no valid partitions.
-            if (colon > 0 && colon <= MOST_DIGITS && replica.substring(colon + 1).equals(String.valueOf(brokerId))) {
+            if (colon > 0 && colon <= MAX_DIGITS && replica.substring(colon + 1).equals(String.valueOf(brokerId))) {
                 numbers.add(Integer.parseInt(replica.substring(0, colon)));
             }
         }

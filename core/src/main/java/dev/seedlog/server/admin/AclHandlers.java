@@ -27,16 +27,16 @@ final class AclHandlers {
     }
 
     static void create(RequestContext context, CreateAclsRequest request) {
-        CreateAclsResponse.AclCreationResult refused = CreateAclsResponse.AclCreationResult.builder()
+        CreateAclsResponse.AclCreationResult rejected = CreateAclsResponse.AclCreationResult.builder()
                 .errorCode(ERROR).errorMessage(MESSAGE).build();
         context.respond(CreateAclsResponse.builder()
-                .results(Collections.nCopies(request.creations().size(), refused)).build());
+                .results(Collections.nCopies(request.creations().size(), rejected)).build());
     }
 
     static void delete(RequestContext context, DeleteAclsRequest request) {
-        DeleteAclsResponse.DeleteAclsFilterResult refused = DeleteAclsResponse.DeleteAclsFilterResult.builder()
+        DeleteAclsResponse.DeleteAclsFilterResult rejected = DeleteAclsResponse.DeleteAclsFilterResult.builder()
                 .errorCode(ERROR).errorMessage(MESSAGE).build();
         context.respond(DeleteAclsResponse.builder()
-                .filterResults(Collections.nCopies(request.filters().size(), refused)).build());
+                .filterResults(Collections.nCopies(request.filters().size(), rejected)).build());
     }
 }

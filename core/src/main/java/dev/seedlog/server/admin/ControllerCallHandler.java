@@ -35,6 +35,6 @@ final class ControllerCallHandler<Q extends WireMessage, A extends WireMessage> 
     @Override
     public void handle(RequestContext context, Q request) {
         controller.submit(new ClientCall<>(call, context), context.version(), request, call.timeoutMs(request),
-                MachineReplies.of(context, refusal -> call.refused(request, context.version(), refusal)));
+                MachineReplies.of(context, rejection -> call.rejected(request, context.version(), rejection)));
     }
 }

@@ -1,7 +1,7 @@
 package dev.seedlog.server.admin;
 
-import dev.seedlog.machine.Refusal;
-import dev.seedlog.machine.RefusedException;
+import dev.seedlog.machine.Rejection;
+import dev.seedlog.machine.RejectedException;
 import dev.seedlog.metadata.MetadataView;
 import dev.seedlog.metadata.QuotaEntity;
 import dev.seedlog.request.RequestContext;
@@ -43,8 +43,8 @@ final class DescribeClientQuotasHandler {
                 }
             });
             context.respond(DescribeClientQuotasResponse.builder().entries(entries).build());
-        } catch (RefusedException e) {
-            context.respond(failed(e.refusal()));
+        } catch (RejectedException e) {
+            context.respond(failed(e.rejection()));
         }
     }
 
@@ -53,12 +53,12 @@ final class DescribeClientQuotasHandler {
         for (ComponentData component : request.components()) {
             requireValid(component);
             if (filter.put(component.entityType(), component) != null) {
-                throw new RefusedException(ErrorCode.INVALID_REQUEST,
+                throw new RejectedException(ErrorCode.INVALID_REQUEST,
                         "Entity type " + component.entityType() + " is more than once in the filter.");
             }
         }
         if (filter.containsKey(QuotaEntity.IP) && filter.size() > 1) {
-            throw new RefusedException(ErrorCode.INVALID_REQUEST,
+            throw new RejectedException(ErrorCode.INVALID_REQUEST,
                     "A filter of IP addresses cannot be combined with one of users or client ids.");
         }
         return filter;
@@ -68,15 +68,15 @@ final class DescribeClientQuotasHandler {
         switch (component.entityType()) {
             case QuotaEntity.USER, QuotaEntity.CLIENT_ID, QuotaEntity.IP -> {
             }
-            case "" -> throw new RefusedException(ErrorCode.INVALID_REQUEST, "Invalid empty entity type.");
-            default -> throw new RefusedException(ErrorCode.UNSUPPORTED_VERSION,
+            case "" -> throw new RejectedException(ErrorCode.INVALID_REQUEST, "Invalid empty entity type.");
+            default -> throw new RejectedException(ErrorCode.UNSUPPORTED_VERSION,
                     "Unsupported entity type " + component.entityType() + ".");
         }
         if (component.matchType() < EXACT || component.matchType() > ANY) {
-            throw new RefusedException(ErrorCode.INVALID_REQUEST, "Unknown match type " + component.matchType() + ".");
+            throw new RejectedException(ErrorCode.INVALID_REQUEST, "Unknown match type " + component.matchType() + ".");
         }
         if ((component.matchType() == EXACT) != (component.match() != null)) {
-            throw new RefusedException(ErrorCode.INVALID_REQUEST,
+            throw new RejectedException(ErrorCode.INVALID_REQUEST,
                     "A name must be given to match it exactly, and only then.");
         }
     }
@@ -111,11 +111,11 @@ final class DescribeClientQuotasHandler {
 
     /** The response if the whole request fails. */
     static WireMessage failed(DescribeClientQuotasRequest request, short version, ErrorCode error) {
-        return failed(Refusal.of(error));
+        return failed(Rejection.of(error));
     }
 
-    private static WireMessage failed(Refusal refusal) {
-        return DescribeClientQuotasResponse.builder().errorCode(refusal.error().code())
-                .errorMessage(refusal.message()).entries(null).build();
+    private static WireMessage failed(Rejection rejection) {
+        return DescribeClientQuotasResponse.builder().errorCode(rejection.error().code())
+                .errorMessage(rejection.message()).entries(null).build();
     }
 }

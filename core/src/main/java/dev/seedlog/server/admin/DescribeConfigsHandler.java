@@ -1,7 +1,7 @@
 package dev.seedlog.server.admin;
 
 import dev.seedlog.controller.TopicNames;
-import dev.seedlog.machine.RefusedException;
+import dev.seedlog.machine.RejectedException;
 import dev.seedlog.metadata.ConfigResource;
 import dev.seedlog.metadata.ConfigsImage;
 import dev.seedlog.metadata.MetadataImage;
@@ -83,7 +83,7 @@ final class DescribeConfigsHandler {
                 DescribeConfigsRequest.DescribeConfigsResource resource = request.resources().get(results.size());
                 budget.spend(WORK_PER_CONFIG);
                 results.add(context.holdsTooMuch()
-                        ? refused(resource, ErrorCode.MESSAGE_TOO_LARGE, ResultCollector.RESPONSE_FULL)
+                        ? rejected(resource, ErrorCode.MESSAGE_TOO_LARGE, ResultCollector.RESPONSE_FULL)
                         : context.holdPart(describe(image, resource, request)));
             }
             context.respond(DescribeConfigsResponse.builder().results(results).build());
@@ -98,29 +98,29 @@ final class DescribeConfigsHandler {
             case ConfigResource.TOPIC:
                 String problem = TopicNames.problem(name);
                 if (problem != null) {
-                    return refused(resource, ErrorCode.INVALID_TOPIC_EXCEPTION, problem);
+                    return rejected(resource, ErrorCode.INVALID_TOPIC_EXCEPTION, problem);
                 }
                 return image.topics().topic(name) == null
-                        ? refused(resource, ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, "")
+                        ? rejected(resource, ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, "")
                         : described(resource, describer.topic(configs, name), request);
             case ConfigResource.BROKER:
                 if (name.isEmpty()) {
                     return described(resource, describer.allBrokers(configs), request);
                 }
                 return name.equals(String.valueOf(brokerId)) ? described(resource, describer.broker(configs), request)
-                        : refused(resource, ErrorCode.INVALID_REQUEST, "Unexpected broker id, expected " + brokerId
+                        : rejected(resource, ErrorCode.INVALID_REQUEST, "Unexpected broker id, expected " + brokerId
                                 + " or empty string, but received " + name);
             case ConfigResource.GROUP:
-                return name.isEmpty() ? refused(resource, ErrorCode.INVALID_REQUEST, "Group name must not be empty")
+                return name.isEmpty() ? rejected(resource, ErrorCode.INVALID_REQUEST, "Group name must not be empty")
                         : described(resource, describer.group(configs, name), request);
             case ConfigResource.CLIENT_METRICS:
-                return name.isEmpty() ? refused(resource, ErrorCode.INVALID_REQUEST,
+                return name.isEmpty() ? rejected(resource, ErrorCode.INVALID_REQUEST,
                         "Client metrics subscription name must not be empty")
                         : described(resource, describer.clientMetrics(configs, name), request);
             case ConfigResource.BROKER_LOGGER:
                 return levels(resource);
             default:
-                return refused(resource, ErrorCode.INVALID_REQUEST,
+                return rejected(resource, ErrorCode.INVALID_REQUEST,
                         "Configurations of resources of type " + resource.resourceType() + " are not served");
         }
     }
@@ -137,8 +137,8 @@ final class DescribeConfigsHandler {
                             .value(level).configSource(ConfigSource.DYNAMIC_BROKER_LOGGER.id()).build());
                 }
             });
-        } catch (RefusedException e) {
-            return refused(resource, e.refusal().error(), e.refusal().message());
+        } catch (RejectedException e) {
+            return rejected(resource, e.rejection().error(), e.rejection().message());
         }
         return DescribeConfigsResponse.DescribeConfigsResult.builder().resourceType(resource.resourceType())
                 .resourceName(resource.resourceName()).configs(configs).build();
@@ -179,7 +179,7 @@ final class DescribeConfigsHandler {
                 .documentation(request.includeDocumentation() ? each.key().documentation() : null).build();
     }
 
-    private static DescribeConfigsResponse.DescribeConfigsResult refused(
+    private static DescribeConfigsResponse.DescribeConfigsResult rejected(
             DescribeConfigsRequest.DescribeConfigsResource resource, ErrorCode error, String message) {
         return DescribeConfigsResponse.DescribeConfigsResult.builder().resourceType(resource.resourceType())
                 .resourceName(resource.resourceName()).errorCode(error.code()).errorMessage(message).build();

@@ -27,11 +27,11 @@ import java.util.TreeSet;
 final class DescribeTopicPartitionsHandler {
 
     private final MetadataView metadata;
-    private final int mostPartitions;
+    private final int maxPartitions;
 
     DescribeTopicPartitionsHandler(MetadataView metadata, Config config) {
         this.metadata = metadata;
-        this.mostPartitions = config.getInt(BrokerConfigKeys.MAX_REQUEST_PARTITION_SIZE_LIMIT);
+        this.maxPartitions = config.getInt(BrokerConfigKeys.MAX_REQUEST_PARTITION_SIZE_LIMIT);
     }
 
     void handle(RequestContext context, DescribeTopicPartitionsRequest request) {
@@ -45,10 +45,10 @@ final class DescribeTopicPartitionsHandler {
         }
         if (cursor != null && (cursor.partitionIndex() < 0
                 || !request.topics().isEmpty() && !names.contains(cursor.topicName()))) {
-            context.respond(refused(names));
+            context.respond(rejected(names));
             return;
         }
-        int left = Math.max(1, Math.min(mostPartitions, request.responsePartitionLimit()));
+        int left = Math.max(1, Math.min(maxPartitions, request.responsePartitionLimit()));
         List<DescribeTopicPartitionsResponse.DescribeTopicPartitionsResponseTopic> topics = new ArrayList<>();
         DescribeTopicPartitionsResponse.Cursor next = null;
         for (String name : cursor == null ? names : names.tailSet(cursor.topicName())) {
@@ -79,7 +79,7 @@ final class DescribeTopicPartitionsHandler {
     }
 
     /** Rejects a cursor that does not belong to the requested topics. */
-    private static DescribeTopicPartitionsResponse refused(Collection<String> names) {
+    private static DescribeTopicPartitionsResponse rejected(Collection<String> names) {
         List<DescribeTopicPartitionsResponse.DescribeTopicPartitionsResponseTopic> topics = new ArrayList<>();
         names.forEach(name -> topics.add(failed(name, ErrorCode.INVALID_REQUEST, false)));
         return DescribeTopicPartitionsResponse.builder().topics(topics).build();

@@ -35,7 +35,7 @@ public final class EnvelopeHandler {
     /**
      * Creates the handler.
      *
-     * @param apis the APIs that brokers may forward, with all stages
+     * @param apis the APIs that brokers may forward, with all states
      * @param isActive whether this node is the active controller
      */
     public EnvelopeHandler(ApiTable apis, BooleanSupplier isActive, RequestFailures failures) {

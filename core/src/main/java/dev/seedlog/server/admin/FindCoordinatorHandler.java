@@ -49,9 +49,9 @@ final class FindCoordinatorHandler {
             }
         }
         if (missing.isEmpty()) {
-            context.respond(answer(context, request));
+            context.respond(respond(context, request));
         } else {
-            autoCreation.create(null, missing, context.guardTask(() -> context.respond(answer(context, request))));
+            autoCreation.create(null, missing, context.guardTask(() -> context.respond(respond(context, request))));
         }
     }
 
@@ -71,7 +71,7 @@ final class FindCoordinatorHandler {
         return topics.stream().filter(topic -> topic.keyType() == keyType).findFirst().orElse(null);
     }
 
-    private FindCoordinatorResponse answer(RequestContext context, FindCoordinatorRequest request) {
+    private FindCoordinatorResponse respond(RequestContext context, FindCoordinatorRequest request) {
         String listener = context.connection().listenerName();
         if (context.version() < FIRST_VERSION_WITH_MANY_KEYS) {
             FindCoordinatorResponse.Coordinator found = find(request.keyType(), request.key(), listener);
@@ -90,8 +90,8 @@ final class FindCoordinatorHandler {
     private FindCoordinatorResponse.Coordinator find(byte keyType, String key, String listener) {
         CoordinatorTopic internal = ofType(keyType);
         if (internal == null) {
-            return keyType == SHARE ? refused(key, ErrorCode.UNSUPPORTED_VERSION, "share groups are not served")
-                    : refused(key, ErrorCode.INVALID_REQUEST, "there is no coordinator of type " + keyType);
+            return keyType == SHARE ? rejected(key, ErrorCode.UNSUPPORTED_VERSION, "share groups are not served")
+                    : rejected(key, ErrorCode.INVALID_REQUEST, "there is no coordinator of type " + keyType);
         }
         MetadataImage image = metadata.image();
         TopicImage topic = image.topics().topic(internal.name());
@@ -107,10 +107,10 @@ final class FindCoordinatorHandler {
     }
 
     private static FindCoordinatorResponse.Coordinator unavailable(String key) {
-        return refused(key, ErrorCode.COORDINATOR_NOT_AVAILABLE, ErrorCode.COORDINATOR_NOT_AVAILABLE.message());
+        return rejected(key, ErrorCode.COORDINATOR_NOT_AVAILABLE, ErrorCode.COORDINATOR_NOT_AVAILABLE.message());
     }
 
-    private static FindCoordinatorResponse.Coordinator refused(String key, ErrorCode error, String message) {
+    private static FindCoordinatorResponse.Coordinator rejected(String key, ErrorCode error, String message) {
         return FindCoordinatorResponse.Coordinator.builder().key(key).nodeId(NO_NODE).port(NO_NODE)
                 .errorCode(error.code()).errorMessage(message).build();
     }
@@ -121,6 +121,6 @@ final class FindCoordinatorHandler {
                 ? FindCoordinatorResponse.builder().errorCode(error.code()).errorMessage(error.message())
                         .nodeId(NO_NODE).port(NO_NODE).build()
                 : FindCoordinatorResponse.builder().coordinators(request.coordinatorKeys().stream()
-                        .map(key -> refused(key, error, error.message())).toList()).build();
+                        .map(key -> rejected(key, error, error.message())).toList()).build();
     }
 }

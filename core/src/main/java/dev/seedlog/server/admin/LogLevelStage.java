@@ -1,7 +1,7 @@
 package dev.seedlog.server.admin;
 
-import dev.seedlog.machine.Refusal;
-import dev.seedlog.machine.RefusedException;
+import dev.seedlog.machine.Rejection;
+import dev.seedlog.machine.RejectedException;
 import dev.seedlog.metadata.ConfigResource;
 import dev.seedlog.request.RequestContext;
 import dev.seedlog.request.RequestHandler;
@@ -78,22 +78,22 @@ public final class LogLevelStage implements RequestStage {
     }
 
     private AlterConfigsResourceResponse alter(AlterConfigsResource resource, boolean validateOnly) {
-        Refusal result = Refusal.of(ErrorCode.NONE);
+        Rejection result = Rejection.of(ErrorCode.NONE);
         try {
             Map<String, String> changes = new LinkedHashMap<>();
             for (AlterableConfig config : resource.configs()) {
                 if (config.configOperation() != SET && config.configOperation() != DELETE) {
-                    throw new RefusedException(ErrorCode.INVALID_REQUEST,
+                    throw new RejectedException(ErrorCode.INVALID_REQUEST,
                             "Levels can only be set or deleted, not " + config.configOperation() + ".");
                 }
                 if (changes.containsKey(config.name()) || config.configOperation() == SET && config.value() == null) {
-                    throw new RefusedException(ErrorCode.INVALID_REQUEST, config.name() + " needs one level.");
+                    throw new RejectedException(ErrorCode.INVALID_REQUEST, config.name() + " needs one level.");
                 }
                 changes.put(config.name(), config.configOperation() == DELETE ? null : config.value());
             }
             loggers.alter(resource.resourceName(), changes, validateOnly);
-        } catch (RefusedException e) {
-            result = e.refusal();
+        } catch (RejectedException e) {
+            result = e.rejection();
         }
         return AlterConfigsResourceResponse.builder().resourceType(resource.resourceType())
                 .resourceName(resource.resourceName()).errorCode(result.error().code()).errorMessage(result.message())

@@ -63,14 +63,14 @@ final class MetadataHandler {
             }
         }
         if (missing.isEmpty()) {
-            context.respond(answer(context, request));
+            context.respond(respond(context, request));
         } else {
             autoCreation.create(context, List.copyOf(missing),
-                    context.guardTask(() -> context.respond(answer(context, request))));
+                    context.guardTask(() -> context.respond(respond(context, request))));
         }
     }
 
-    private MetadataResponse answer(RequestContext context, MetadataRequest request) {
+    private MetadataResponse respond(RequestContext context, MetadataRequest request) {
         MetadataImage image = metadata.image();
         List<MetadataResponse.MetadataResponseBroker> brokers = new ArrayList<>();
         String listener = context.connection().listenerName();

@@ -6,7 +6,7 @@ import dev.seedlog.controller.CreateTopicsHandler;
 import dev.seedlog.env.Timer;
 import dev.seedlog.env.Timers;
 import dev.seedlog.forwarding.ControllerGateway;
-import dev.seedlog.machine.Refusal;
+import dev.seedlog.machine.Rejection;
 import dev.seedlog.machine.Reply;
 import dev.seedlog.metadata.MetadataView;
 import dev.seedlog.request.RequestContext;
@@ -80,9 +80,9 @@ final class TopicAutoCreation {
         int timeoutMs = client == null ? TIMEOUT_MS : MAX_WAIT_MS;
         controller.submit(call, request, timeoutMs, new Reply<CreateTopicsResponse>() {
             @Override
-            public void answer(CreateTopicsResponse answer) {
+            public void respond(CreateTopicsResponse response) {
                 List<String> created = new ArrayList<>();
-                for (CreateTopicsResponse.CreatableTopicResult topic : answer.topics()) {
+                for (CreateTopicsResponse.CreatableTopicResult topic : response.topics()) {
                     // Another request may have created it at the same time.
                     if (topic.errorCode() == ErrorCode.NONE.code()
                             || topic.errorCode() == ErrorCode.TOPIC_ALREADY_EXISTS.code()) {
@@ -95,7 +95,7 @@ final class TopicAutoCreation {
             }
 
             @Override
-            public void refuse(Refusal refusal) {
+            public void reject(Rejection rejection) {
                 creation.goOn();
             }
         });

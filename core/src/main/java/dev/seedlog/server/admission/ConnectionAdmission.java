@@ -12,7 +12,7 @@ public interface ConnectionAdmission {
         /** Accepted above {@code max.connections}: a connection of another listener must be closed for it. */
         TAKEN_FOR_ANOTHER,
         /** Rejected, because a limit is reached. */
-        REFUSED,
+        REJECTED,
         /** The decision follows. */
         LATER
     }

@@ -51,12 +51,12 @@ public final class ConnectionCounts implements ConnectionAdmission {
 
     private Map<String, Integer> byAddress(Map<String, Integer> byHost) {
         Map<String, Integer> found = new LinkedHashMap<>();
-        byHost.forEach((host, most) -> network.findAddresses(host, addresses -> {
+        byHost.forEach((host, max) -> network.findAddresses(host, addresses -> {
             if (addresses.isEmpty()) {
                 LOG.warn("max.connections.per.ip.overrides: the host name {} cannot be resolved; its limit of {}"
-                        + " connections is ignored", host, most);
+                        + " connections is ignored", host, max);
             }
-            addresses.forEach(address -> found.put(address, most));
+            addresses.forEach(address -> found.put(address, max));
         }));
         return found;
     }
@@ -65,14 +65,14 @@ public final class ConnectionCounts implements ConnectionAdmission {
     Decision admit(String listener, String address) {
         if (!hasDescriptor(listener)) {
             descriptorRejections++;
-            return Decision.REFUSED;
+            return Decision.REJECTED;
         }
-        boolean full = all >= limits.mostConnections();
+        boolean full = all >= limits.maxConnections();
         if (full && !limits.listeners().isProtected(listener)
                 || perListener.getOrDefault(listener, 0) >= limits.listeners().of(listener)
                 || perAddress.getOrDefault(address, 0)
-                        >= exceptions.getOrDefault(address, limits.mostConnectionsPerAddress())) {
-            return Decision.REFUSED;
+                        >= exceptions.getOrDefault(address, limits.maxConnectionsPerAddress())) {
+            return Decision.REJECTED;
         }
         all++;
         perListener.merge(listener, 1, Integer::sum);

@@ -8,16 +8,16 @@ import java.util.Map;
  * The limits for client connections.
  *
  * @param largestRequestBytes {@code socket.request.max.bytes}
- * @param mostConnections {@code max.connections}
+ * @param maxConnections {@code max.connections}
  * @param listeners the limits of single listeners
- * @param mostConnectionsPerAddress {@code max.connections.per.ip}
+ * @param maxConnectionsPerAddress {@code max.connections.per.ip}
  * @param connectionsPerAddress {@code max.connections.per.ip.overrides}, by host name or address
  * @param timeouts the time limits of a connection
- * @param mostRequestsInFlight {@code queued.max.requests}, here for each connection
+ * @param maxRequestsInFlight {@code queued.max.requests}, here for each connection
  */
-public record ConnectionLimits(int largestRequestBytes, int mostConnections, ListenerLimits listeners,
-                               int mostConnectionsPerAddress, Map<String, Integer> connectionsPerAddress,
-                               ConnectionTimeouts timeouts, int mostRequestsInFlight) {
+public record ConnectionLimits(int largestRequestBytes, int maxConnections, ListenerLimits listeners,
+                               int maxConnectionsPerAddress, Map<String, Integer> connectionsPerAddress,
+                               ConnectionTimeouts timeouts, int maxRequestsInFlight) {
 
     private static final int DEFAULT_REQUESTS_IN_FLIGHT = 500;
 
@@ -27,9 +27,9 @@ public record ConnectionLimits(int largestRequestBytes, int mostConnections, Lis
     }
 
     /** Limits without overrides, with the default for queued requests and no timeouts but the idle one. */
-    public ConnectionLimits(int largestRequestBytes, int mostConnections, int mostConnectionsPerAddress,
+    public ConnectionLimits(int largestRequestBytes, int maxConnections, int maxConnectionsPerAddress,
                             long idleTimeoutMs) {
-        this(largestRequestBytes, mostConnections, ListenerLimits.NONE, mostConnectionsPerAddress,
+        this(largestRequestBytes, maxConnections, ListenerLimits.NONE, maxConnectionsPerAddress,
                 Collections.emptyMap(),
                 new ConnectionTimeouts(idleTimeoutMs, Long.MAX_VALUE, Long.MAX_VALUE, Long.MAX_VALUE),
                 DEFAULT_REQUESTS_IN_FLIGHT);

@@ -77,12 +77,12 @@ public final class ConnectionRates implements ConnectionAdmission {
     @Override
     public Decision ask(String listener, String address, Consumer<Decision> later) {
         Decision counted = counts.admit(listener, address);
-        if (counted == Decision.REFUSED || limits == ConnectionRateLimits.NONE) {
+        if (counted == Decision.REJECTED || limits == ConnectionRateLimits.NONE) {
             return counted;
         }
-        long refusedNanos = waitOfAddress(address);
-        if (refusedNanos > 0) {
-            return refuseIn(refusedNanos, listener, address, later);
+        long rejectedNanos = waitOfAddress(address);
+        if (rejectedNanos > 0) {
+            return rejectIn(rejectedNanos, listener, address, later);
         }
         long delayNanos = waitOfListener(listener);
         if (delayNanos <= LONGEST_DELAY_NANOS && !limits.isProtected(listener)) {
@@ -92,18 +92,18 @@ public final class ConnectionRates implements ConnectionAdmission {
             return counted;
         }
         if (delayNanos > LONGEST_DELAY_NANOS) {
-            return refuseIn(delayNanos, listener, address, later);
+            return rejectIn(delayNanos, listener, address, later);
         }
         decideIn(delayNanos, counted, later);
         return Decision.LATER;
     }
 
-    private Decision refuseIn(long nanos, String listener, String address, Consumer<Decision> later) {
+    private Decision rejectIn(long nanos, String listener, String address, Consumer<Decision> later) {
         counts.left(listener, address);
         if (!counts.keepRejected()) {
-            return Decision.REFUSED;
+            return Decision.REJECTED;
         }
-        decideIn(Math.min(nanos, windows.lengthNanos()), Decision.REFUSED, decision -> {
+        decideIn(Math.min(nanos, windows.lengthNanos()), Decision.REJECTED, decision -> {
             counts.rejectedClosed();
             later.accept(decision);
         });

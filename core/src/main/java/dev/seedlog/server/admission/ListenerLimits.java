@@ -7,23 +7,23 @@ import java.util.Map;
 /**
  * The limits that depend on the listener of a connection.
  *
- * @param mostConnections {@code listener.name.NAME.max.connections} by the name of the listener
+ * @param maxConnections {@code listener.name.NAME.max.connections} by the name of the listener
  * @param protectedListener the listener that may exceed {@code max.connections} of the node, or null; see {@link
  *     dev.seedlog.base.config.NodeConfig#protectedListener()}
  */
-public record ListenerLimits(Map<String, Integer> mostConnections, String protectedListener) {
+public record ListenerLimits(Map<String, Integer> maxConnections, String protectedListener) {
 
     /** No limits. */
     public static final ListenerLimits NONE = new ListenerLimits(Collections.emptyMap(), null);
 
     /** Copies the map. */
     public ListenerLimits {
-        mostConnections = Collections.unmodifiableMap(new LinkedHashMap<>(mostConnections));
+        maxConnections = Collections.unmodifiableMap(new LinkedHashMap<>(maxConnections));
     }
 
     /** The most connections of a listener. */
     public int of(String listener) {
-        return mostConnections.getOrDefault(listener, Integer.MAX_VALUE);
+        return maxConnections.getOrDefault(listener, Integer.MAX_VALUE);
     }
 
     /** Whether a listener may exceed the limit of the node. */

@@ -7,7 +7,7 @@ import dev.seedlog.base.config.ConfigType;
 import dev.seedlog.base.config.NodeConfig;
 import dev.seedlog.base.config.TopicConfig;
 import dev.seedlog.controller.ConfigSchema;
-import dev.seedlog.machine.RefusedException;
+import dev.seedlog.machine.RejectedException;
 import dev.seedlog.metadata.ConfigResource;
 import dev.seedlog.metadata.ConfigsImage;
 import dev.seedlog.wire.ErrorCode;
@@ -53,7 +53,7 @@ public final class BrokerConfigSchema implements ConfigSchema {
                         + " are not served");
             }
         } catch (ConfigException e) {
-            throw new RefusedException(ErrorCode.INVALID_CONFIG, e.getMessage());
+            throw new RejectedException(ErrorCode.INVALID_CONFIG, e.getMessage());
         }
         warnOfNoEffect(resource, after, before);
     }

@@ -1,7 +1,7 @@
 package dev.seedlog.server.config;
 
 import dev.seedlog.env.LogLevels;
-import dev.seedlog.machine.RefusedException;
+import dev.seedlog.machine.RejectedException;
 import dev.seedlog.wire.ErrorCode;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -34,7 +34,7 @@ public final class BrokerLoggers {
      * The level of each logger.
      *
      * @param node the node in the request, which must be this one
-     * @throws RefusedException if it is another
+     * @throws RejectedException if it is another
      */
     public SortedMap<String, String> describe(String node) {
         requireHere(node);
@@ -46,7 +46,7 @@ public final class BrokerLoggers {
      *
      * @param node the node in the request
      * @param changes the level of each logger; null for that of its parent
-     * @throws RefusedException if a logger or level does not exist
+     * @throws RejectedException if a logger or level does not exist
      */
     public void alter(String node, Map<String, String> changes, boolean validateOnly) {
         requireHere(node);
@@ -62,7 +62,7 @@ public final class BrokerLoggers {
 
     private void requireHere(String node) {
         if (!node.equals(String.valueOf(nodeId))) {
-            throw new RefusedException(ErrorCode.INVALID_REQUEST, node.isEmpty() ? "Broker id must not be empty"
+            throw new RejectedException(ErrorCode.INVALID_REQUEST, node.isEmpty() ? "Broker id must not be empty"
                     : "Unexpected broker id, expected " + nodeId + " but received " + node);
         }
     }
@@ -70,13 +70,13 @@ public final class BrokerLoggers {
     private static void requireValid(SortedMap<String, String> known, String logger, String level) {
         boolean isPackage = known.keySet().stream().anyMatch(each -> each.startsWith(logger + "."));
         if (!known.containsKey(logger) && !isPackage) {
-            throw new RefusedException(ErrorCode.INVALID_CONFIG, "Logger " + logger + " does not exist.");
+            throw new RejectedException(ErrorCode.INVALID_CONFIG, "Logger " + logger + " does not exist.");
         }
         if (level == null && logger.equals(LogLevels.ROOT)) {
-            throw new RefusedException(ErrorCode.INVALID_REQUEST, "The level of the root logger cannot be removed.");
+            throw new RejectedException(ErrorCode.INVALID_REQUEST, "The level of the root logger cannot be removed.");
         }
         if (level != null && !LEVELS.contains(level)) {
-            throw new RefusedException(ErrorCode.INVALID_CONFIG, "Cannot set the log level of " + logger + " to "
+            throw new RejectedException(ErrorCode.INVALID_CONFIG, "Cannot set the log level of " + logger + " to "
                     + level + "; it must be one of " + String.join(", ", LEVELS) + ".");
         }
     }

@@ -1,6 +1,6 @@
 package dev.seedlog.server.config;
 
-import dev.seedlog.machine.RefusedException;
+import dev.seedlog.machine.RejectedException;
 import dev.seedlog.request.ClientPattern;
 import dev.seedlog.wire.ErrorCode;
 import java.util.List;
@@ -40,7 +40,7 @@ public final class ClientMatcher {
     /**
      * Parses the items of {@code match}, each an attribute and an expression such as {@code client_id=app-.*}.
      *
-     * @throws RefusedException with Kafka's error code
+     * @throws RejectedException with Kafka's error code
      */
     public static ClientMatcher parse(List<String> items) {
         ClientMatcher matcher = new ClientMatcher();
@@ -58,8 +58,8 @@ public final class ClientMatcher {
         return matcher;
     }
 
-    private static RefusedException illegal(String item) {
-        return new RefusedException(ErrorCode.INVALID_CONFIG, "Illegal client matching pattern: " + item);
+    private static RejectedException illegal(String item) {
+        return new RejectedException(ErrorCode.INVALID_CONFIG, "Illegal client matching pattern: " + item);
     }
 
     /**

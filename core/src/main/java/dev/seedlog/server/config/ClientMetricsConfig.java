@@ -4,7 +4,7 @@ import dev.seedlog.base.config.ConfigDefinition;
 import dev.seedlog.base.config.ConfigException;
 import dev.seedlog.base.config.ConfigKey;
 import dev.seedlog.base.config.ConfigType;
-import dev.seedlog.machine.RefusedException;
+import dev.seedlog.machine.RejectedException;
 import dev.seedlog.wire.ErrorCode;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -26,11 +26,11 @@ public record ClientMetricsConfig(List<String> metrics, int intervalMs, ClientMa
     /**
      * Parses and validates all settings of a subscription.
      *
-     * @throws RefusedException with Kafka's error code
+     * @throws RejectedException with Kafka's error code
      */
     public static ClientMetricsConfig parse(TreePMap<String, String> settings) {
         settings.keySet().forEach(name -> ConfigDefinition.CLIENT_METRICS.find(name).orElseThrow(() ->
-                new RefusedException(ErrorCode.INVALID_REQUEST, "Unknown client metrics configuration: " + name)));
+                new RejectedException(ErrorCode.INVALID_REQUEST, "Unknown client metrics configuration: " + name)));
         return new ClientMetricsConfig(list("metrics", settings), (Integer) value("interval.ms", settings),
                 ClientMatcher.parse(list("match", settings)));
     }
@@ -64,7 +64,7 @@ public record ClientMetricsConfig(List<String> metrics, int intervalMs, ClientMa
         try {
             return key.parse(value);
         } catch (ConfigException e) {
-            throw new RefusedException(isOfType(key, value) ? ErrorCode.INVALID_REQUEST : ErrorCode.INVALID_CONFIG,
+            throw new RejectedException(isOfType(key, value) ? ErrorCode.INVALID_REQUEST : ErrorCode.INVALID_CONFIG,
                     e.getMessage());
         }
     }

@@ -52,8 +52,8 @@ final class DynamicBrokerKeys {
                 needBroker.add(name);
             }
         });
-        refuse("Cannot update these configs dynamically", fixed);
-        refuse("These security configs can be dynamically updated only per-listener using the listener prefix",
+        reject("Cannot update these configs dynamically", fixed);
+        reject("These security configs can be dynamically updated only per-listener using the listener prefix",
                 needListener);
         List<ConfigEntry> changed = new ArrayList<>();
         settings.forEach((name, value) -> {
@@ -65,9 +65,9 @@ final class DynamicBrokerKeys {
         settings.forEach((name, value) -> EnforcedSettings.requireEffect(new ConfigEntry(name, value,
                 "this request")));
         if (!ofOneBroker) {
-            refuse("Cannot update these configs at default cluster level, broker id must be specified", needBroker);
+            reject("Cannot update these configs at default cluster level, broker id must be specified", needBroker);
         }
-        refuse("Cannot update these configs dynamically; change them in the broker's own configuration and restart it",
+        reject("Cannot update these configs dynamically; change them in the broker's own configuration and restart it",
                 changed.stream().map(ConfigEntry::name)
                         .filter(name -> keyOf(name).filter(DynamicBrokerKeys::isOfStarts).isPresent()).toList());
     }
@@ -83,7 +83,7 @@ final class DynamicBrokerKeys {
                 || OF_STARTS.stream().anyMatch(key.name()::startsWith);
     }
 
-    private static void refuse(String why, List<String> names) {
+    private static void reject(String why, List<String> names) {
         if (!names.isEmpty()) {
             throw new ConfigException(why + ": " + names);
         }

@@ -75,14 +75,14 @@ final class GroupKeys {
         int dot = key.name().indexOf('.');
         String kind = "group." + key.name().substring(0, dot);
         String rest = key.name().substring(dot + 1);
-        Optional<ConfigKey> least = ConfigDefinition.BROKER.find(kind + ".min." + rest);
-        Optional<ConfigKey> most = ConfigDefinition.BROKER.find(
+        Optional<ConfigKey> min = ConfigDefinition.BROKER.find(kind + ".min." + rest);
+        Optional<ConfigKey> max = ConfigDefinition.BROKER.find(
                 kind + ".max." + (rest.equals("num.standby.replicas") ? "standby.replicas" : rest));
-        if (value != null && least.isPresent() && value.longValue() < broker.getLong(least.get())) {
-            problems.add(key.name() + " must be greater than or equal to " + least.get().name());
+        if (value != null && min.isPresent() && value.longValue() < broker.getLong(min.get())) {
+            problems.add(key.name() + " must be greater than or equal to " + min.get().name());
         }
-        if (value != null && most.isPresent() && value.longValue() > broker.getLong(most.get())) {
-            problems.add(key.name() + " must be less than or equal to " + most.get().name());
+        if (value != null && max.isPresent() && value.longValue() > broker.getLong(max.get())) {
+            problems.add(key.name() + " must be less than or equal to " + max.get().name());
         }
     }
 }

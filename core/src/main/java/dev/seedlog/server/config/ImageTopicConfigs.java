@@ -83,7 +83,7 @@ public final class ImageTopicConfigs implements TopicConfigs {
                         config.getLong(TopicConfigKeys.MIN_COMPACTION_LAG_MS),
                         config.getLong(TopicConfigKeys.MAX_COMPACTION_LAG_MS),
                         config.getLong(TopicConfigKeys.DELETE_RETENTION_MS)))
-                .withForcesAcknowledged(forcedAcks())
+                .withFlushesAcknowledged(flushedAcks())
                 .withProducerIdExpirationMs(broker.of(metadata.image().configs()).getLong(
                         BrokerConfigKeys.PRODUCER_ID_EXPIRATION_MS));
     }
@@ -101,7 +101,7 @@ public final class ImageTopicConfigs implements TopicConfigs {
         CompressionLevels levels = new CompressionLevels(config.getInt(TopicConfigKeys.COMPRESSION_GZIP_LEVEL),
                 config.getInt(TopicConfigKeys.COMPRESSION_LZ4_LEVEL),
                 config.getInt(TopicConfigKeys.COMPRESSION_ZSTD_LEVEL));
-        return new TopicSettings(rules, levels, config.getInt(TopicConfigKeys.MIN_INSYNC_REPLICAS), forcedAcks());
+        return new TopicSettings(rules, levels, config.getInt(TopicConfigKeys.MIN_INSYNC_REPLICAS), flushedAcks());
     }
 
     /** {@code internal.segment.bytes} has precedence. It allows smaller segments than the public configuration. */
@@ -110,7 +110,7 @@ public final class ImageTopicConfigs implements TopicConfigs {
         return internal == null ? config.getInt(TopicConfigKeys.SEGMENT_BYTES) : (int) internal;
     }
 
-    private boolean forcedAcks() {
+    private boolean flushedAcks() {
         return node.config().getBoolean(BrokerConfigKeys.SEEDLOG_FSYNC_ACKS);
     }
 

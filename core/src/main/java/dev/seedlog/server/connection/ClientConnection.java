@@ -49,7 +49,7 @@ public final class ClientConnection extends RequestOrigin implements ConnectionH
     private ClientInfo client;
     private boolean identified;
     private boolean admitted;
-    private boolean sendRefused;
+    private boolean sendRejected;
     private boolean waitsForMemory;
     private boolean readsHeld;
     private boolean draining;
@@ -214,7 +214,7 @@ public final class ClientConnection extends RequestOrigin implements ConnectionH
     /** Closes the connection if its login, its frame or its responses have missed their deadline. */
     void checkDeadlines() {
         // The budget may no longer be short.
-        holdBackOrGoOn();
+        pauseOrResume();
         measure();
         long nowNanos = host.nanoTime();
         ConnectionTimeouts timeouts = host.limits().timeouts();
@@ -255,7 +255,7 @@ public final class ClientConnection extends RequestOrigin implements ConnectionH
 
     @Override
     public void onWritable() {
-        sendRefused = false;
+        sendRejected = false;
         drain();
     }
 
@@ -329,7 +329,7 @@ public final class ClientConnection extends RequestOrigin implements ConnectionH
      * maximum of waiting requests it is not read, so it would not notice that the client is gone.
      */
     boolean quiet() {
-        return inFlight.isEmpty() || sendRefused || inFlight.size() >= host.limits().mostRequestsInFlight();
+        return inFlight.isEmpty() || sendRejected || inFlight.size() >= host.limits().maxRequestsInFlight();
     }
 
     private void drain() {
@@ -337,13 +337,13 @@ public final class ClientConnection extends RequestOrigin implements ConnectionH
             return;
         }
         draining = true;
-        while (!closed && !sendRefused && !inFlight.isEmpty() && inFlight.peek().responded() && hasMemoryToSend()) {
+        while (!closed && !sendRejected && !inFlight.isEmpty() && inFlight.peek().responded() && hasMemoryToSend()) {
             output.update(connection.queuedBytes(), host.nanoTime());
             // Removed first: if the response cannot be encoded, the connection is closed, which would find it again.
             RequestContext head = inFlight.poll();
             if (head.response() != null && !host.sender().send(connection, metrics.connections().traffic(), head)) {
                 inFlight.addFirst(head);
-                sendRefused = true;
+                sendRejected = true;
             } else {
                 lastActiveNanos = host.nanoTime();
                 head.release();
@@ -356,7 +356,7 @@ public final class ClientConnection extends RequestOrigin implements ConnectionH
             }
         }
         draining = false;
-        holdBackOrGoOn();
+        pauseOrResume();
     }
 
     /** An exhausted budget delays responses until it has evicted accounts, because encoding them takes memory. */
@@ -383,13 +383,13 @@ public final class ClientConnection extends RequestOrigin implements ConnectionH
         mutedUntilNanos = untilNanos;
         muted = host.startTimer("muted connection", timeMs, () -> {
             muted = null;
-            holdBackOrGoOn();
+            pauseOrResume();
         });
     }
 
     /** Pauses or resumes reading. */
-    void holdBackOrGoOn() {
-        boolean hold = sendRefused || inFlight.size() >= host.limits().mostRequestsInFlight() || host.holding()
+    void pauseOrResume() {
+        boolean hold = sendRejected || inFlight.size() >= host.limits().maxRequestsInFlight() || host.holding()
                 || !admitted || muted != null || login != null && login.hasFailed()
                 || !inFlight.isEmpty() && !account.hasRoom(0);
         if (readsHeld != hold) {
@@ -463,7 +463,7 @@ public final class ClientConnection extends RequestOrigin implements ConnectionH
                 metrics.expired();
             }
             host.budget().enforce();
-            holdBackOrGoOn();
+            pauseOrResume();
             return continueReading && !closed;
         }
 

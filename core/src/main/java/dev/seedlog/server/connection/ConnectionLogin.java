@@ -205,7 +205,7 @@ final class ConnectionLogin implements SaslLogin {
         connection.metrics().logins().failed(principal != null);
         state = LoginState.FAILED;
         exchange = null;
-        connection.holdBackOrGoOn();
+        connection.pauseOrResume();
         delay = host.startTimer("failed login", listener.config().failureDelayMs(), () -> {
             respond.run();
             connection.finish(CloseReason.AUTHENTICATION_FAILED);

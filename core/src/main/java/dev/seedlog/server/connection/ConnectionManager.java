@@ -146,19 +146,19 @@ public final class ConnectionManager {
     /** Starts to read requests, also from connections that were accepted before. */
     public void serve() {
         holding = false;
-        holdAllBackOrGoOn();
+        pauseOrResumeAll();
     }
 
     /** Pauses or resumes all reads, because other shards are overloaded. */
     public void holdBack(boolean hold) {
         if (hold != heldBack) {
             heldBack = hold;
-            holdAllBackOrGoOn();
+            pauseOrResumeAll();
         }
     }
 
-    private void holdAllBackOrGoOn() {
-        new ArrayList<>(connections).forEach(ClientConnection::holdBackOrGoOn);
+    private void pauseOrResumeAll() {
+        new ArrayList<>(connections).forEach(ClientConnection::pauseOrResume);
     }
 
     boolean holding() {
@@ -316,11 +316,11 @@ public final class ConnectionManager {
         ClientConnection client = new ClientConnection(this, connection, listenerName);
         long askedNanos = nanoTime();
         ConnectionAdmission.Decision decision = admission.ask(listenerName, connection.remote().host(), later -> {
-            client.metrics().throttled(nanoTime() - askedNanos, later != ConnectionAdmission.Decision.REFUSED);
+            client.metrics().throttled(nanoTime() - askedNanos, later != ConnectionAdmission.Decision.REJECTED);
             admitted(client, later);
         });
-        if (decision == ConnectionAdmission.Decision.REFUSED) {
-            refused(client);
+        if (decision == ConnectionAdmission.Decision.REJECTED) {
+            rejected(client);
             client.discard();
             return null;
         }
@@ -330,21 +330,21 @@ public final class ConnectionManager {
         if (decision != ConnectionAdmission.Decision.LATER) {
             admit(client, decision);
         }
-        client.holdBackOrGoOn();
+        client.pauseOrResume();
         client.measure();
         budget.enforce();
         return client.closed() ? null : client;
     }
 
     private void admitted(ClientConnection client, ConnectionAdmission.Decision decision) {
-        if (decision == ConnectionAdmission.Decision.REFUSED) {
-            refused(client);
+        if (decision == ConnectionAdmission.Decision.REJECTED) {
+            rejected(client);
             client.close(CloseReason.OVER_LIMIT);
         } else if (client.closed()) {
             admission.left(client.listenerName(), client.remote().host());
         } else {
             admit(client, decision);
-            client.holdBackOrGoOn();
+            client.pauseOrResume();
         }
     }
 
@@ -363,7 +363,7 @@ public final class ConnectionManager {
         leastRecentlyUsed.close(CloseReason.OVER_LIMIT);
     }
 
-    private void refused(ClientConnection client) {
+    private void rejected(ClientConnection client) {
         limited.add(nanoTime(), "Rejected a connection of " + client.remote().host() + " because of a limit",
                 "; this shard has " + connections.size() + " connections");
     }

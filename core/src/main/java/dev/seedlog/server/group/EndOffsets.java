@@ -4,7 +4,7 @@ import dev.seedlog.base.TopicPartition;
 import dev.seedlog.env.Timer;
 import dev.seedlog.env.Timers;
 import dev.seedlog.forwarding.BrokerRequests;
-import dev.seedlog.machine.Refusal;
+import dev.seedlog.machine.Rejection;
 import dev.seedlog.machine.Reply;
 import dev.seedlog.metadata.MetadataView;
 import dev.seedlog.metadata.PartitionImage;
@@ -91,14 +91,14 @@ public final class EndOffsets {
                     ListOffsetsRequest.ListOffsetsTopic.builder().name(name).partitions(partitions).build()));
             brokers.send(leader, Api.LIST_OFFSETS, VERSION,
                     ListOffsetsRequest.builder().replicaId(CONSUMER).topics(asked).build(), ListOffsetsResponse::read,
-                    TIMEOUT_MS, new Answer());
+                    TIMEOUT_MS, new Receiver());
         });
     }
 
     /** Takes the ends that one broker knows. */
-    private final class Answer implements Reply<ListOffsetsResponse> {
+    private final class Receiver implements Reply<ListOffsetsResponse> {
         @Override
-        public void answer(ListOffsetsResponse response) {
+        public void respond(ListOffsetsResponse response) {
             unanswered--;
             for (ListOffsetsResponse.ListOffsetsTopicResponse topic : response.topics()) {
                 for (ListOffsetsResponse.ListOffsetsPartitionResponse partition : topic.partitions()) {
@@ -110,7 +110,7 @@ public final class EndOffsets {
         }
 
         @Override
-        public void refuse(Refusal refusal) {
+        public void reject(Rejection rejection) {
             // The next report asks again.
             unanswered--;
         }

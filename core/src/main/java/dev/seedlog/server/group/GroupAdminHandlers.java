@@ -4,7 +4,7 @@ import dev.seedlog.coordinator.CoordinatorRuntime;
 import dev.seedlog.group.GroupRecord;
 import dev.seedlog.group.classic.NameFilter;
 import dev.seedlog.group.machine.GroupMachine;
-import dev.seedlog.machine.Refusal;
+import dev.seedlog.machine.Rejection;
 import dev.seedlog.machine.Reply;
 import dev.seedlog.request.RequestContext;
 import dev.seedlog.server.service.AuthorizedOperations;
@@ -42,17 +42,17 @@ public final class GroupAdminHandlers {
     }
 
     void describe(RequestContext context, DescribeGroupsRequest request) {
-        ResultCollector<DescribeGroupsResponse.DescribedGroup> answers = new ResultCollector<>(context,
+        ResultCollector<DescribeGroupsResponse.DescribedGroup> responses = new ResultCollector<>(context,
                 groups -> context.respond(described(groups, request.includeAuthorizedOperations())));
         for (String groupId : request.groups()) {
-            Reply<DescribeGroupsResponse.DescribedGroup> reply = answers.next(
-                    refusal -> DescribeGroupsResponse.DescribedGroup.builder().groupId(groupId)
-                            .errorCode(refusal.error().code()).build());
+            Reply<DescribeGroupsResponse.DescribedGroup> reply = responses.next(
+                    rejection -> DescribeGroupsResponse.DescribedGroup.builder().groupId(groupId)
+                            .errorCode(rejection.error().code()).build());
             boolean knowsNotFound = context.version() >= FIRST_DESCRIBE_VERSION_WITH_NOT_FOUND;
             coordinators.submit(groupId,
                     groups -> ResultCollector.charged(context, groups.describe(groupId, knowsNotFound)), reply);
         }
-        answers.allAsked();
+        responses.allAsked();
     }
 
     private static DescribeGroupsResponse described(List<DescribeGroupsResponse.DescribedGroup> groups,
@@ -66,32 +66,32 @@ public final class GroupAdminHandlers {
     }
 
     void list(RequestContext context, ListGroupsRequest request) {
-        ResultCollector<ListGroupsResponse> answers = new ResultCollector<>(context,
+        ResultCollector<ListGroupsResponse> responses = new ResultCollector<>(context,
                 parts -> context.respond(listed(parts)));
         NameFilter states = new NameFilter(request.statesFilter());
         NameFilter types = new NameFilter(request.typesFilter());
         coordinators.submitToAll(groups -> groups.list(states, types),
-                () -> context.guard(part(answers.next(GroupAdminHandlers::notListed))));
-        answers.allAsked();
+                () -> context.guard(part(responses.next(GroupAdminHandlers::notListed))));
+        responses.allAsked();
     }
 
     private static Reply<List<ListGroupsResponse.ListedGroup>> part(Reply<ListGroupsResponse> reply) {
         return new Reply<>() {
             @Override
-            public void answer(List<ListGroupsResponse.ListedGroup> groups) {
-                reply.answer(ListGroupsResponse.builder().groups(groups).build());
+            public void respond(List<ListGroupsResponse.ListedGroup> groups) {
+                reply.respond(ListGroupsResponse.builder().groups(groups).build());
             }
 
             @Override
-            public void refuse(Refusal refusal) {
-                reply.refuse(refusal);
+            public void reject(Rejection rejection) {
+                reply.reject(rejection);
             }
         };
     }
 
     /** The partition has moved to another broker, which lists its groups. */
-    private static ListGroupsResponse notListed(Refusal refusal) {
-        ErrorCode error = refusal.error() == ErrorCode.NOT_COORDINATOR ? ErrorCode.NONE : refusal.error();
+    private static ListGroupsResponse notListed(Rejection rejection) {
+        ErrorCode error = rejection.error() == ErrorCode.NOT_COORDINATOR ? ErrorCode.NONE : rejection.error();
         return ListGroupsResponse.ofError(error);
     }
 
@@ -108,18 +108,18 @@ public final class GroupAdminHandlers {
     }
 
     void delete(RequestContext context, DeleteGroupsRequest request) {
-        var answers = new ResultCollector<List<DeleteGroupsResponse.DeletableGroupResult>>(context, parts -> {
+        var responses = new ResultCollector<List<DeleteGroupsResponse.DeletableGroupResult>>(context, parts -> {
             List<DeleteGroupsResponse.DeletableGroupResult> results = new ArrayList<>();
             parts.forEach(results::addAll);
             context.respond(DeleteGroupsResponse.builder().results(results).build());
         });
         for (String groupId : new LinkedHashSet<>(request.groupsNames())) {
-            Reply<List<DeleteGroupsResponse.DeletableGroupResult>> reply = answers.next(
-                    refusal -> List.of(DeleteGroupsResponse.DeletableGroupResult.builder().groupId(groupId)
-                            .errorCode(refusal.error().code()).build()));
+            Reply<List<DeleteGroupsResponse.DeletableGroupResult>> reply = responses.next(
+                    rejection -> List.of(DeleteGroupsResponse.DeletableGroupResult.builder().groupId(groupId)
+                            .errorCode(rejection.error().code()).build()));
             coordinators.submit(groupId, groups -> groups.delete(List.of(groupId)), reply);
         }
-        answers.allAsked();
+        responses.allAsked();
     }
 
     /** The response if a whole DescribeGroups request fails. */

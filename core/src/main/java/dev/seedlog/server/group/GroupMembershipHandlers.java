@@ -6,7 +6,7 @@ import dev.seedlog.group.classic.ClientIdentity;
 import dev.seedlog.group.classic.JoinCommand;
 import dev.seedlog.group.machine.GroupMachine;
 import dev.seedlog.machine.Command;
-import dev.seedlog.machine.Refusal;
+import dev.seedlog.machine.Rejection;
 import dev.seedlog.machine.Reply;
 import dev.seedlog.metadata.AclOperation;
 import dev.seedlog.metadata.ResourceType;
@@ -56,15 +56,15 @@ public final class GroupMembershipHandlers {
     void join(RequestContext context, JoinGroupRequest request) {
         Reply<JoinGroupResponse> reply = context.guard(new Reply<>() {
             @Override
-            public void answer(JoinGroupResponse answer) {
+            public void respond(JoinGroupResponse response) {
                 boolean nullKnown = context.version() >= FIRST_JOIN_VERSION_WITH_NULL_PROTOCOL;
-                context.respond(answer.protocolName() == null && !nullKnown
-                        ? answer.toBuilder().protocolName("").build() : answer);
+                context.respond(response.protocolName() == null && !nullKnown
+                        ? response.toBuilder().protocolName("").build() : response);
             }
 
             @Override
-            public void refuse(Refusal refusal) {
-                answer(JoinGroupResponse.builder().errorCode(refusal.error().code()).memberId(request.memberId())
+            public void reject(Rejection rejection) {
+                respond(JoinGroupResponse.builder().errorCode(rejection.error().code()).memberId(request.memberId())
                         .protocolName(null).build());
             }
         });
@@ -76,13 +76,13 @@ public final class GroupMembershipHandlers {
 
     void sync(RequestContext context, SyncGroupRequest request) {
         // Java consumers fail if a coordinator is loading, but they can join again.
-        Reply<SyncGroupResponse> reply = MachineReplies.of(context, refusal -> SyncGroupResponse.builder().errorCode(
-                (refusal.error() == ErrorCode.COORDINATOR_LOAD_IN_PROGRESS ? ErrorCode.REBALANCE_IN_PROGRESS
-                        : refusal.error()).code()).build());
+        Reply<SyncGroupResponse> reply = MachineReplies.of(context, rejection -> SyncGroupResponse.builder().errorCode(
+                (rejection.error() == ErrorCode.COORDINATOR_LOAD_IN_PROGRESS ? ErrorCode.REBALANCE_IN_PROGRESS
+                        : rejection.error()).code()).build());
         boolean incomplete = context.version() >= FIRST_SYNC_VERSION_WITH_PROTOCOL
                 && (request.protocolType() == null || request.protocolName() == null);
         if (incomplete) {
-            reply.refuse(Refusal.of(ErrorCode.INCONSISTENT_GROUP_PROTOCOL));
+            reply.reject(Rejection.of(ErrorCode.INCONSISTENT_GROUP_PROTOCOL));
             return;
         }
         submit(request.groupId(), groups -> groups.sync(request), ifStillGranted(context, request.groupId(), reply));
@@ -92,17 +92,17 @@ public final class GroupMembershipHandlers {
     private <A> Reply<A> ifStillGranted(RequestContext context, String groupId, Reply<A> reply) {
         return context.guard(new Reply<>() {
             @Override
-            public void answer(A answer) {
+            public void respond(A response) {
                 if (grants.on(context.client(), AclOperation.READ, ResourceType.GROUP, groupId) == null) {
-                    reply.refuse(Refusal.of(ErrorCode.GROUP_AUTHORIZATION_FAILED));
+                    reply.reject(Rejection.of(ErrorCode.GROUP_AUTHORIZATION_FAILED));
                 } else {
-                    reply.answer(answer);
+                    reply.respond(response);
                 }
             }
 
             @Override
-            public void refuse(Refusal refusal) {
-                reply.refuse(refusal);
+            public void reject(Rejection rejection) {
+                reply.reject(rejection);
             }
         });
     }
@@ -110,16 +110,16 @@ public final class GroupMembershipHandlers {
     void heartbeat(RequestContext context, HeartbeatRequest request) {
         Reply<ErrorCode> reply = context.guard(new Reply<>() {
             @Override
-            public void answer(ErrorCode error) {
+            public void respond(ErrorCode error) {
                 context.respond(HeartbeatResponse.ofError(error));
             }
 
             @Override
-            public void refuse(Refusal refusal) {
+            public void reject(Rejection rejection) {
                 // Sessions restart after loading, so a heartbeat during it can succeed.
-                ErrorCode error = refusal.error() == ErrorCode.COORDINATOR_LOAD_IN_PROGRESS
-                        ? ErrorCode.NONE : refusal.error();
-                answer(error);
+                ErrorCode error = rejection.error() == ErrorCode.COORDINATOR_LOAD_IN_PROGRESS
+                        ? ErrorCode.NONE : rejection.error();
+                respond(error);
             }
         });
         submit(request.groupId(), groups -> groups.heartbeat(request), reply);
@@ -131,17 +131,17 @@ public final class GroupMembershipHandlers {
                 : List.of(LeaveGroupRequest.MemberIdentity.builder().memberId(request.memberId()).build());
         Reply<LeaveGroupResponse> reply = context.guard(new Reply<>() {
             @Override
-            public void answer(LeaveGroupResponse answer) {
-                context.respond(many ? answer
-                        : LeaveGroupResponse.builder().errorCode(answer.members().get(0).errorCode()).build());
+            public void respond(LeaveGroupResponse response) {
+                context.respond(many ? response
+                        : LeaveGroupResponse.builder().errorCode(response.members().get(0).errorCode()).build());
             }
 
             @Override
-            public void refuse(Refusal refusal) {
-                if (refusal.error() == ErrorCode.UNKNOWN_MEMBER_ID) {
-                    answer(unknown(leavers));
+            public void reject(Rejection rejection) {
+                if (rejection.error() == ErrorCode.UNKNOWN_MEMBER_ID) {
+                    respond(unknown(leavers));
                 } else {
-                    context.respond(LeaveGroupResponse.ofError(refusal.error()));
+                    context.respond(LeaveGroupResponse.ofError(rejection.error()));
                 }
             }
         });
@@ -160,7 +160,7 @@ public final class GroupMembershipHandlers {
 
     private <A> void submit(String groupId, Function<GroupMachine, Command<GroupRecord, A>> command, Reply<A> reply) {
         if (groupId.isEmpty()) {
-            reply.refuse(Refusal.of(ErrorCode.INVALID_GROUP_ID));
+            reply.reject(Rejection.of(ErrorCode.INVALID_GROUP_ID));
         } else {
             coordinators.submit(groupId, command, reply);
         }

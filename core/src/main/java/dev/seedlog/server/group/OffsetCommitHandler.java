@@ -3,7 +3,7 @@ package dev.seedlog.server.group;
 import dev.seedlog.coordinator.CoordinatorRuntime;
 import dev.seedlog.group.GroupRecord;
 import dev.seedlog.group.machine.GroupMachine;
-import dev.seedlog.machine.Refusal;
+import dev.seedlog.machine.Rejection;
 import dev.seedlog.machine.Reply;
 import dev.seedlog.metadata.MetadataView;
 import dev.seedlog.metadata.TopicImage;
@@ -52,30 +52,30 @@ public final class OffsetCommitHandler {
                        BiConsumer<OffsetCommitRequest, Reply<OffsetCommitResponse>> coordinator) {
         Sorted sorted = new Sorted(metadata.image().topics(), request, byId);
         if (sorted.known.isEmpty()) {
-            respond.accept(sorted.answer(List.of()));
+            respond.accept(sorted.respond(List.of()));
             return;
         }
         coordinator.accept(request.toBuilder().topics(sorted.known).build(), context.guard(new Reply<>() {
             @Override
-            public void answer(OffsetCommitResponse answer) {
-                respond.accept(sorted.answer(answer.topics()));
+            public void respond(OffsetCommitResponse response) {
+                respond.accept(sorted.respond(response.topics()));
             }
 
             @Override
-            public void refuse(Refusal refusal) {
-                respond.accept(refused(request, refusal.error()));
+            public void reject(Rejection rejection) {
+                respond.accept(rejected(request, rejection.error()));
             }
         }));
     }
 
-    private static OffsetCommitResponse refused(OffsetCommitRequest request, ErrorCode error) {
+    private static OffsetCommitResponse rejected(OffsetCommitRequest request, ErrorCode error) {
         List<OffsetCommitResponse.OffsetCommitResponseTopic> topics = new ArrayList<>(request.topics().size());
         for (OffsetCommitRequest.OffsetCommitRequestTopic topic : request.topics()) {
             List<OffsetCommitResponse.OffsetCommitResponsePartition> partitions = new ArrayList<>();
             for (OffsetCommitRequest.OffsetCommitRequestPartition partition : topic.partitions()) {
                 partitions.add(result(partition.partitionIndex(), error));
             }
-            topics.add(answered(topic, partitions));
+            topics.add(responded(topic, partitions));
         }
         return OffsetCommitResponse.builder().topics(topics).build();
     }
@@ -85,7 +85,7 @@ public final class OffsetCommitHandler {
                 .errorCode(error.code()).build();
     }
 
-    private static OffsetCommitResponse.OffsetCommitResponseTopic answered(
+    private static OffsetCommitResponse.OffsetCommitResponseTopic responded(
             OffsetCommitRequest.OffsetCommitRequestTopic asked,
             List<OffsetCommitResponse.OffsetCommitResponsePartition> partitions) {
         return OffsetCommitResponse.OffsetCommitResponseTopic.builder().name(asked.name()).topicId(asked.topicId())
@@ -128,14 +128,14 @@ public final class OffsetCommitHandler {
         }
 
         /** The complete response in the order of the request. */
-        private OffsetCommitResponse answer(List<OffsetCommitResponse.OffsetCommitResponseTopic> committed) {
+        private OffsetCommitResponse respond(List<OffsetCommitResponse.OffsetCommitResponseTopic> committed) {
             List<OffsetCommitResponse.OffsetCommitResponseTopic> topics = new ArrayList<>(request.topics().size());
             for (int i = 0; i < request.topics().size(); i++) {
                 List<OffsetCommitResponse.OffsetCommitResponsePartition> partitions = new ArrayList<>(errors.get(i));
                 if (places.get(i) >= 0) {
                     partitions.addAll(committed.get(places.get(i)).partitions());
                 }
-                topics.add(answered(request.topics().get(i), partitions));
+                topics.add(responded(request.topics().get(i), partitions));
             }
             return OffsetCommitResponse.builder().topics(topics).build();
         }

@@ -3,7 +3,7 @@ package dev.seedlog.server.group;
 import dev.seedlog.coordinator.CoordinatorRuntime;
 import dev.seedlog.group.GroupRecord;
 import dev.seedlog.group.machine.GroupMachine;
-import dev.seedlog.machine.Refusal;
+import dev.seedlog.machine.Rejection;
 import dev.seedlog.machine.Reply;
 import dev.seedlog.metadata.MetadataView;
 import dev.seedlog.metadata.TopicImage;
@@ -33,24 +33,24 @@ public final class OffsetDeleteHandler {
     }
 
     void handle(RequestContext context, OffsetDeleteRequest request) {
-        Reply<OffsetDeleteResponse> refusing = MachineReplies.of(context,
-                refusal -> OffsetDeleteResponse.ofError(refusal.error()));
+        Reply<OffsetDeleteResponse> rejecting = MachineReplies.of(context,
+                rejection -> OffsetDeleteResponse.ofError(rejection.error()));
         if (request.groupId().isEmpty()) {
-            refusing.refuse(Refusal.of(ErrorCode.INVALID_GROUP_ID));
+            rejecting.reject(Rejection.of(ErrorCode.INVALID_GROUP_ID));
             return;
         }
         Map<String, List<OffsetDeleteResponse.OffsetDeleteResponsePartition>> results = new LinkedHashMap<>();
         OffsetDeleteRequest existing = sort(request, results);
         coordinators.submit(request.groupId(), groups -> groups.deleteOffsets(existing), context.guard(new Reply<>() {
             @Override
-            public void answer(OffsetDeleteResponse answer) {
-                answer.topics().forEach(topic -> results.get(topic.name()).addAll(topic.partitions()));
-                context.respond(answer.toBuilder().topics(topics(results)).build());
+            public void respond(OffsetDeleteResponse response) {
+                response.topics().forEach(topic -> results.get(topic.name()).addAll(topic.partitions()));
+                context.respond(response.toBuilder().topics(topics(results)).build());
             }
 
             @Override
-            public void refuse(Refusal refusal) {
-                refusing.refuse(refusal);
+            public void reject(Rejection rejection) {
+                rejecting.reject(rejection);
             }
         }));
     }

@@ -3,7 +3,7 @@ package dev.seedlog.server.group;
 import dev.seedlog.coordinator.CoordinatorRuntime;
 import dev.seedlog.group.GroupRecord;
 import dev.seedlog.group.machine.GroupMachine;
-import dev.seedlog.machine.Refusal;
+import dev.seedlog.machine.Rejection;
 import dev.seedlog.machine.Reply;
 import dev.seedlog.metadata.MetadataView;
 import dev.seedlog.metadata.TopicImage;
@@ -43,32 +43,32 @@ public final class OffsetFetchHandler {
             OffsetFetchRequest.OffsetFetchRequestGroup group = onlyGroup(request);
             fetch(context, identified(group), request.requireStable(), context.guard(new Reply<>() {
                 @Override
-                public void answer(OffsetFetchResponse.OffsetFetchResponseGroup answer) {
-                    context.respond(ofOnlyGroup(answer));
+                public void respond(OffsetFetchResponse.OffsetFetchResponseGroup response) {
+                    context.respond(ofOnlyGroup(response));
                 }
 
                 @Override
-                public void refuse(Refusal refusal) {
+                public void reject(Rejection rejection) {
                     boolean hasError = context.version() >= FIRST_VERSION_WITH_ERROR;
-                    context.respond(hasError ? ofOnlyGroup(refused(group, refusal))
-                            : ofOnlyGroup(refusedEach(group, error(refusal))));
+                    context.respond(hasError ? ofOnlyGroup(rejected(group, rejection))
+                            : ofOnlyGroup(rejectedEach(group, error(rejection))));
                 }
             }));
             return;
         }
         boolean byId = context.version() >= FIRST_VERSION_BY_ID;
-        ResultCollector<OffsetFetchResponse.OffsetFetchResponseGroup> answers = new ResultCollector<>(context,
+        ResultCollector<OffsetFetchResponse.OffsetFetchResponseGroup> responses = new ResultCollector<>(context,
                 groups -> context.respond(OffsetFetchResponse.builder().groups(groups).build()));
         for (OffsetFetchRequest.OffsetFetchRequestGroup group : request.groups()) {
             Reply<OffsetFetchResponse.OffsetFetchResponseGroup> reply =
-                    answers.next(refusal -> refused(group, refusal));
+                    responses.next(rejection -> rejected(group, rejection));
             if (byId) {
                 fetchById(context, group, request.requireStable(), reply);
             } else {
                 fetch(context, identified(group), request.requireStable(), reply);
             }
         }
-        answers.allAsked();
+        responses.allAsked();
     }
 
     private void fetch(RequestContext context, OffsetFetchRequest.OffsetFetchRequestGroup group, boolean requireStable,
@@ -108,7 +108,7 @@ public final class OffsetFetchHandler {
             for (OffsetFetchRequest.OffsetFetchRequestTopics asked : group.topics()) {
                 TopicImage topic = topics.topic(asked.topicId());
                 if (topic == null) {
-                    unknown.add(refused(asked, ErrorCode.UNKNOWN_TOPIC_ID));
+                    unknown.add(rejected(asked, ErrorCode.UNKNOWN_TOPIC_ID));
                 } else {
                     known.add(asked.toBuilder().name(topic.name()).build());
                 }
@@ -117,21 +117,21 @@ public final class OffsetFetchHandler {
         }
         fetch(context, named, requireStable, context.guard(new Reply<>() {
             @Override
-            public void answer(OffsetFetchResponse.OffsetFetchResponseGroup answer) {
+            public void respond(OffsetFetchResponse.OffsetFetchResponseGroup response) {
                 List<OffsetFetchResponse.OffsetFetchResponseTopics> all = new ArrayList<>(unknown);
-                for (OffsetFetchResponse.OffsetFetchResponseTopics each : answer.topics()) {
+                for (OffsetFetchResponse.OffsetFetchResponseTopics each : response.topics()) {
                     TopicImage topic = topics.topic(each.name());
                     // The offsets of a deleted topic have no id for the response.
                     if (topic != null) {
                         all.add(each.toBuilder().topicId(topic.id()).build());
                     }
                 }
-                reply.answer(answer.toBuilder().topics(all).build());
+                reply.respond(response.toBuilder().topics(all).build());
             }
 
             @Override
-            public void refuse(Refusal refusal) {
-                reply.refuse(refusal);
+            public void reject(Rejection rejection) {
+                reply.reject(rejection);
             }
         }));
     }
@@ -164,21 +164,21 @@ public final class OffsetFetchHandler {
         return OffsetFetchResponse.builder().errorCode(group.errorCode()).topics(topics).build();
     }
 
-    private static OffsetFetchResponse.OffsetFetchResponseGroup refused(
-            OffsetFetchRequest.OffsetFetchRequestGroup group, Refusal refusal) {
+    private static OffsetFetchResponse.OffsetFetchResponseGroup rejected(
+            OffsetFetchRequest.OffsetFetchRequestGroup group, Rejection rejection) {
         return OffsetFetchResponse.OffsetFetchResponseGroup.builder().groupId(group.groupId())
-                .errorCode(error(refusal).code()).build();
+                .errorCode(error(rejection).code()).build();
     }
 
     /** Requests before version 2 have no top-level error, so each partition gets it. */
-    private static OffsetFetchResponse.OffsetFetchResponseGroup refusedEach(
+    private static OffsetFetchResponse.OffsetFetchResponseGroup rejectedEach(
             OffsetFetchRequest.OffsetFetchRequestGroup group, ErrorCode error) {
         List<OffsetFetchResponse.OffsetFetchResponseTopics> topics = new ArrayList<>();
-        group.topics().forEach(topic -> topics.add(refused(topic, error)));
+        group.topics().forEach(topic -> topics.add(rejected(topic, error)));
         return OffsetFetchResponse.OffsetFetchResponseGroup.builder().groupId(group.groupId()).topics(topics).build();
     }
 
-    private static OffsetFetchResponse.OffsetFetchResponseTopics refused(
+    private static OffsetFetchResponse.OffsetFetchResponseTopics rejected(
             OffsetFetchRequest.OffsetFetchRequestTopics topic, ErrorCode error) {
         List<OffsetFetchResponse.OffsetFetchResponsePartitions> partitions = new ArrayList<>();
         for (int i = 0; i < topic.partitionIndexes().size(); i++) {
@@ -194,14 +194,14 @@ public final class OffsetFetchHandler {
      * Clients do not handle COORDINATOR_NOT_AVAILABLE in this response. NOT_COORDINATOR makes them search the
      * coordinator and retry.
      */
-    private static ErrorCode error(Refusal refusal) {
-        return refusal.error() == ErrorCode.COORDINATOR_NOT_AVAILABLE ? ErrorCode.NOT_COORDINATOR : refusal.error();
+    private static ErrorCode error(Rejection rejection) {
+        return rejection.error() == ErrorCode.COORDINATOR_NOT_AVAILABLE ? ErrorCode.NOT_COORDINATOR : rejection.error();
     }
 
     /** The response if the whole request fails. */
     static WireMessage failed(OffsetFetchRequest request, short version, ErrorCode error) {
         if (version < FIRST_VERSION_WITH_ERROR) {
-            return request.topics().isEmpty() ? null : ofOnlyGroup(refusedEach(onlyGroup(request), error));
+            return request.topics().isEmpty() ? null : ofOnlyGroup(rejectedEach(onlyGroup(request), error));
         }
         return version < FIRST_VERSION_OF_MANY ? OffsetFetchResponse.ofError(error)
                 : OffsetFetchResponse.builder().groups(request.groups().stream().map(group ->

@@ -5,7 +5,7 @@ import dev.seedlog.coordinator.InternalTopics;
 import dev.seedlog.group.GroupRecord;
 import dev.seedlog.group.machine.GroupMachine;
 import dev.seedlog.machine.Producer;
-import dev.seedlog.machine.Refusal;
+import dev.seedlog.machine.Rejection;
 import dev.seedlog.machine.Reply;
 import dev.seedlog.metadata.AclOperation;
 import dev.seedlog.metadata.MetadataView;
@@ -61,7 +61,7 @@ final class TxnOffsetCommitHandler {
                         Reply<OffsetCommitResponse> reply) {
         Replica replica = replicas.find(InternalTopics.CONSUMER_OFFSETS, coordinators.partitionFor(request.groupId()));
         if (replica == null || replica.unavailable() != ErrorCode.NONE) {
-            reply.refuse(Refusal.of(ErrorCode.NOT_COORDINATOR));
+            reply.reject(Rejection.of(ErrorCode.NOT_COORDINATOR));
             return;
         }
         TransactionProtocol protocol = TransactionProtocol.ofOffsetCommit(context.version());
@@ -74,19 +74,19 @@ final class TxnOffsetCommitHandler {
         }
         verification.await(context.guardCallback(error -> {
             if (grants.on(context.client(), AclOperation.READ, ResourceType.GROUP, request.groupId()) == null) {
-                reply.refuse(Refusal.of(ErrorCode.GROUP_AUTHORIZATION_FAILED));
+                reply.reject(Rejection.of(ErrorCode.GROUP_AUTHORIZATION_FAILED));
             } else if (existing.topics().stream().anyMatch(topic ->
                     grants.on(context.client(), AclOperation.READ, ResourceType.TOPIC, topic.name()) == null)) {
-                reply.refuse(Refusal.of(ErrorCode.TOPIC_AUTHORIZATION_FAILED));
+                reply.reject(Rejection.of(ErrorCode.TOPIC_AUTHORIZATION_FAILED));
             } else if (leader.isEpochEnded()) {
                 // Another coordinator may have ended the transaction since.
-                reply.refuse(Refusal.of(ErrorCode.NOT_COORDINATOR));
+                reply.reject(Rejection.of(ErrorCode.NOT_COORDINATOR));
             } else if (error == ErrorCode.NONE) {
                 commit(request, existing, reply);
             } else {
                 // Old clients do not understand errors of the transaction coordinator. This one makes them look for the
                 // group coordinator again, because this broker may be isolated.
-                reply.refuse(Refusal.of(error == ErrorCode.NOT_ENOUGH_REPLICAS
+                reply.reject(Rejection.of(error == ErrorCode.NOT_ENOUGH_REPLICAS
                         ? ErrorCode.COORDINATOR_NOT_AVAILABLE : error));
             }
         }));

@@ -15,7 +15,7 @@ public final class ConnectionMetrics {
 
     private static final String TYPE = "socket-server-metrics";
     /** The limit of reported names and versions of clients, as in Kafka. */
-    private static final int MOST_SOFTWARE = 100;
+    private static final int MAX_SOFTWARE = 100;
     private static final int LONGEST_SOFTWARE = 100;
 
     private final String shard;
@@ -61,7 +61,7 @@ public final class ConnectionMetrics {
         Map<ClientLibrary, Integer> counts = new LinkedHashMap<>();
         for (RequestOrigin connection : connections) {
             ClientLibrary library = new ClientLibrary(connection.listenerName(), connection.software());
-            if (counts.size() < MOST_SOFTWARE || counts.containsKey(library)) {
+            if (counts.size() < MAX_SOFTWARE || counts.containsKey(library)) {
                 counts.merge(library, 1, Integer::sum);
             }
         }

@@ -40,7 +40,7 @@ public final class DeleteRecordsHandler {
 
     void handle(RequestContext context, DeleteRecordsRequest request) {
         List<PendingDelete.Part> parts = new ArrayList<>();
-        PendingDelete pending = new PendingDelete(() -> context.resume(() -> context.respond(answer(request, parts))));
+        PendingDelete pending = new PendingDelete(() -> context.resume(() -> context.respond(respond(request, parts))));
         for (DeleteRecordsRequest.DeleteRecordsTopic topic : request.topics()) {
             Grant grant = lookup.authorize(context.client(), AclOperation.DELETE, topic.name());
             for (DeleteRecordsRequest.DeleteRecordsPartition partition : topic.partitions()) {
@@ -54,34 +54,34 @@ public final class DeleteRecordsHandler {
     private PendingDelete.Part delete(PendingDelete pending, Grant grant, String topic,
                                       DeleteRecordsRequest.DeleteRecordsPartition asked) {
         if (InternalTopics.contains(topic)) {
-            return pending.addRefused(ErrorCode.INVALID_TOPIC_EXCEPTION);
+            return pending.addRejected(ErrorCode.INVALID_TOPIC_EXCEPTION);
         }
         PartitionLookup.Result result = lookup.find(grant, Uuid.ZERO, topic, asked.partitionIndex());
         Replica replica = result.replica();
         ErrorCode error = result.error();
         if (error != ErrorCode.NONE) {
-            return pending.addRefused(error);
+            return pending.addRejected(error);
         }
         PartitionLeader leader = replica.leader();
         if (leader.log().config().compacts() && !leader.log().config().deletes()) {
             // Deleting records would break the guarantee of a compacted log to keep the latest value of every key.
-            return pending.addRefused(ErrorCode.POLICY_VIOLATION);
+            return pending.addRejected(ErrorCode.POLICY_VIOLATION);
         }
         long offset = asked.offset() == HIGH_WATERMARK ? leader.highWatermark() : asked.offset();
         if (offset < 0 || offset > leader.highWatermark()) {
-            return pending.addRefused(ErrorCode.OFFSET_OUT_OF_RANGE);
+            return pending.addRejected(ErrorCode.OFFSET_OUT_OF_RANGE);
         }
         try {
             leader.deleteRecordsBefore(offset);
             return pending.add(leader, offset);
         } catch (LogDirectoryOffline e) {
-            return pending.addRefused(ErrorCode.KAFKA_STORAGE_ERROR);
+            return pending.addRejected(ErrorCode.KAFKA_STORAGE_ERROR);
         } catch (RuntimeException | StackOverflowError e) {
             throw InvariantViolation.interrupted("a deletion of records in " + leader.log().partition(), e);
         }
     }
 
-    private static DeleteRecordsResponse answer(DeleteRecordsRequest request, List<PendingDelete.Part> parts) {
+    private static DeleteRecordsResponse respond(DeleteRecordsRequest request, List<PendingDelete.Part> parts) {
         Iterator<PendingDelete.Part> next = parts.iterator();
         List<DeleteRecordsResponse.DeleteRecordsTopicResult> topics = new ArrayList<>();
         for (DeleteRecordsRequest.DeleteRecordsTopic topic : request.topics()) {

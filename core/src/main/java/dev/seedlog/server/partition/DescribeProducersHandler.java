@@ -34,7 +34,7 @@ public final class DescribeProducersHandler {
             for (int i = 0; i < topic.partitionIndexes().size(); i++) {
                 int partition = topic.partitionIndexes().getInt(i);
                 partitions.add(context.holdsTooMuch()
-                        ? answer(partition, ErrorCode.MESSAGE_TOO_LARGE, ResultCollector.RESPONSE_FULL, List.of())
+                        ? respond(partition, ErrorCode.MESSAGE_TOO_LARGE, ResultCollector.RESPONSE_FULL, List.of())
                         : context.holdPart(describe(grant, topic.name(), partition)));
             }
             topics.add(DescribeProducersResponse.TopicResponse.builder().name(topic.name()).partitions(partitions)
@@ -46,7 +46,7 @@ public final class DescribeProducersHandler {
     private DescribeProducersResponse.PartitionResponse describe(Grant grant, String topic, int partition) {
         String problem = TopicNames.problem(topic);
         if (problem != null) {
-            return answer(partition, ErrorCode.INVALID_TOPIC_EXCEPTION, problem, List.of());
+            return respond(partition, ErrorCode.INVALID_TOPIC_EXCEPTION, problem, List.of());
         }
         PartitionLookup.Result result = lookup.find(grant, Uuid.ZERO, topic, partition);
         Replica replica = result.replica();
@@ -64,10 +64,10 @@ public final class DescribeProducersHandler {
                         .currentTxnStartOffset(entry.transactionFirstOffset()).build());
             }
         }
-        return answer(partition, error, error == ErrorCode.NONE ? null : error.message(), producers);
+        return respond(partition, error, error == ErrorCode.NONE ? null : error.message(), producers);
     }
 
-    private static DescribeProducersResponse.PartitionResponse answer(
+    private static DescribeProducersResponse.PartitionResponse respond(
             int partition, ErrorCode error, String message, List<DescribeProducersResponse.ProducerState> producers) {
         return DescribeProducersResponse.PartitionResponse.builder().partitionIndex(partition)
                 .errorCode(error.code()).errorMessage(message).activeProducers(producers).build();
@@ -79,7 +79,7 @@ public final class DescribeProducersHandler {
         for (DescribeProducersRequest.TopicRequest topic : request.topics()) {
             topics.add(DescribeProducersResponse.TopicResponse.builder().name(topic.name())
                     .partitions(topic.partitionIndexes().stream().map(partition ->
-                            answer(partition, error, error.message(), List.of())).toList()).build());
+                            respond(partition, error, error.message(), List.of())).toList()).build());
         }
         return DescribeProducersResponse.builder().topics(topics).build();
     }

@@ -67,9 +67,9 @@ public final class FetchHandler {
 
     void handle(RequestContext context, FetchRequest request) {
         Principal principal = context.client().principal();
-        ErrorCode refused = sessions.check(request, context.version(), principal);
-        if (refused != ErrorCode.NONE) {
-            context.respond(FetchResponse.ofError(refused));
+        ErrorCode rejected = sessions.check(request, context.version(), principal);
+        if (rejected != ErrorCode.NONE) {
+            context.respond(FetchResponse.ofError(rejected));
             return;
         }
         FetchSession session = sessions.open(request, context.version(), context.client());
@@ -79,7 +79,7 @@ public final class FetchHandler {
         FetchReader reader = FetchReader.of(request, context.version(), context.client());
         context.isOfFollower(reader.isFollower());
         PendingFetch fetch = new PendingFetch(partitions, shards, timers, session, request, reader,
-                Math.min(request.maxBytes(), mostBytes(context, reader)), new PendingFetch.Receiver() {
+                Math.min(request.maxBytes(), maxBytes(context, reader)), new PendingFetch.Receiver() {
                     @Override
                     public void onComplete(List<FetchedPartition> found, long otherShardsNanos) {
                         context.addOtherShard(otherShardsNanos);
@@ -96,9 +96,9 @@ public final class FetchHandler {
     }
 
     /** A response within the client's quota, so that no later request waits for long. */
-    private int mostBytes(RequestContext context, FetchReader reader) {
+    private int maxBytes(RequestContext context, FetchReader reader) {
         LimitedClient client = reader.isFollower() ? null : quotas.find(context);
-        return client == null ? maxBytes : Math.min(maxBytes, client.mostFetchBytes());
+        return client == null ? maxBytes : Math.min(maxBytes, client.maxFetchBytes());
     }
 
     private void logIfDenied(RequestContext context, FetchedPartition found) {

@@ -135,9 +135,9 @@ final class ListOffsetsHandler {
                 ListOffsetsRequest.ListOffsetsPartition asked, OffsetSearch with) {
             short version = context.version();
             if (named.get(new TopicPartition(topic, asked.partitionIndex())) > 1) {
-                return answer(asked, ErrorCode.INVALID_REQUEST, OffsetFound.NOTHING, version);
+                return respond(asked, ErrorCode.INVALID_REQUEST, OffsetFound.NOTHING, version);
             } else if (!isKnown(asked.timestamp(), version)) {
-                return answer(asked, ErrorCode.UNSUPPORTED_VERSION, OffsetFound.NOTHING, version);
+                return respond(asked, ErrorCode.UNSUPPORTED_VERSION, OffsetFound.NOTHING, version);
             }
             PartitionLookup.Result result = lookup.find(grant, Uuid.ZERO, topic, asked.partitionIndex());
             Replica replica = result.replica();
@@ -146,12 +146,12 @@ final class ListOffsetsHandler {
                 error = PartitionLookup.checkEpoch(asked.currentLeaderEpoch(), replica.leader().leaderEpoch());
             }
             if (error != ErrorCode.NONE) {
-                return answer(asked, error, OffsetFound.NOTHING, version);
+                return respond(asked, error, OffsetFound.NOTHING, version);
             }
             try {
                 return list(replica.leader(), asked, with);
             } catch (LogDirectoryOffline | CorruptFileException | DiskException e) {
-                return answer(asked, lookup.errorOf(e), OffsetFound.NOTHING, version);
+                return respond(asked, lookup.errorOf(e), OffsetFound.NOTHING, version);
             }
         }
 
@@ -160,7 +160,7 @@ final class ListOffsetsHandler {
             short version = context.version();
             if (request.replicaId() >= 0 && asked.timestamp() == LATEST) {
                 // Followers get the log end offset, including uncommitted records.
-                return answer(asked, ErrorCode.NONE,
+                return respond(asked, ErrorCode.NONE,
                         new OffsetFound(leader.log().logEndOffset(), NOTHING, leader.leaderEpoch()), version);
             }
             if (inSlices != leader) {
@@ -171,8 +171,8 @@ final class ListOffsetsHandler {
                 return null;
             }
             boolean nearEnd = asked.timestamp() == LATEST || found == OffsetFound.NOTHING;
-            return nearEnd && !wasEndKnown ? answer(asked, endUnknown(version), OffsetFound.NOTHING, version)
-                    : answer(asked, ErrorCode.NONE, found, version);
+            return nearEnd && !wasEndKnown ? respond(asked, endUnknown(version), OffsetFound.NOTHING, version)
+                    : respond(asked, ErrorCode.NONE, found, version);
         }
 
         private OffsetFound find(PartitionLeader leader, long timestamp, OffsetSearch with) {
@@ -213,7 +213,7 @@ final class ListOffsetsHandler {
                 : ErrorCode.LEADER_NOT_AVAILABLE;
     }
 
-    private static ListOffsetsResponse.ListOffsetsPartitionResponse answer(
+    private static ListOffsetsResponse.ListOffsetsPartitionResponse respond(
             ListOffsetsRequest.ListOffsetsPartition asked, ErrorCode error, OffsetFound found, short version) {
         return ListOffsetsResponse.ListOffsetsPartitionResponse.builder().partitionIndex(asked.partitionIndex())
                 .errorCode(error.code()).timestamp(found.timestampMs()).offset(found.offset())

@@ -63,54 +63,54 @@ final class ProduceHandler {
 
     void handle(RequestContext context, ProduceRequest request) {
         Acks acks = Acks.forValue(request.acks());
-        Answer answer = new Answer(context, request, acks);
+        Response response = new Response(context, request, acks);
         for (ProduceRequest.TopicProduceData topic : request.topicData()) {
             String name = lookup.nameOf(topic.topicId(), topic.name());
             Grant grant = lookup.authorize(context.client(), AclOperation.WRITE, name);
             for (ProduceRequest.PartitionProduceData partition : topic.partitionData()) {
-                answer.parts.add(append(answer, grant, name, topic, partition));
+                response.parts.add(append(response, grant, name, topic, partition));
             }
         }
-        if (!answer.questions.isEmpty()) {
-            verifier.verify(request.transactionalId(), answer.protocol(), answer.questions);
+        if (!response.questions.isEmpty()) {
+            verifier.verify(request.transactionalId(), response.protocol(), response.questions);
         }
-        answer.oneDecided();
+        response.oneDecided();
     }
 
-    private PendingProduce.Part append(Answer answer, Grant grant, String name, ProduceRequest.TopicProduceData topic,
+    private PendingProduce.Part append(Response response, Grant grant, String name, ProduceRequest.TopicProduceData topic,
                                        ProduceRequest.PartitionProduceData partition) {
-        if (answer.acks == null) {
-            return answer.pending.addRefused(ErrorCode.INVALID_REQUIRED_ACKS, null);
+        if (response.acks == null) {
+            return response.pending.addRejected(ErrorCode.INVALID_REQUIRED_ACKS, null);
         }
-        if (name != null && InternalTopics.contains(name) && !mayWriteInternalTopics(answer.context)) {
-            return answer.pending.addRefused(ErrorCode.INVALID_TOPIC_EXCEPTION,
+        if (name != null && InternalTopics.contains(name) && !mayWriteInternalTopics(response.context)) {
+            return response.pending.addRejected(ErrorCode.INVALID_TOPIC_EXCEPTION,
                     "Cannot append to internal topic " + name);
         }
-        if (answer.context.version() >= FIRST_VERSION_BY_ID && topic.topicId().isZero()) {
-            return answer.pending.addRefused(ErrorCode.UNKNOWN_TOPIC_ID, null);
+        if (response.context.version() >= FIRST_VERSION_BY_ID && topic.topicId().isZero()) {
+            return response.pending.addRejected(ErrorCode.UNKNOWN_TOPIC_ID, null);
         }
         PartitionLookup.Result result = lookup.find(grant, topic.topicId(), topic.name(), partition.index());
         if (result.error() != ErrorCode.NONE) {
-            return answer.pending.addRefused(result.error(), null);
+            return response.pending.addRejected(result.error(), null);
         }
         Replica replica = result.replica();
         BufferSlice records = partition.records() instanceof Payload.Bytes bytes ? bytes.slice() : BufferSlice.EMPTY;
-        if (answer.request.transactionalId() != null) {
+        if (response.request.transactionalId() != null) {
             TransactionVerification verification = replica.leader().verificationOf(records,
-                    answer.protocol() == TransactionProtocol.IMPLICIT);
+                    response.protocol() == TransactionProtocol.IMPLICIT);
             if (verification != null) {
-                if (!answer.context.canHold(records.lengthBytes())) {
-                    return answer.pending.addRefused(ErrorCode.MESSAGE_TOO_LARGE, NO_MEMORY);
+                if (!response.context.canHold(records.lengthBytes())) {
+                    return response.pending.addRejected(ErrorCode.MESSAGE_TOO_LARGE, NO_MEMORY);
                 }
-                answer.appendLater(grant, replica, records, verification);
+                response.appendLater(grant, replica, records, verification);
                 return null;
             }
         } else if (replica.leader().isTransactional(records)) {
             // Permission for the transactional id was only checked if the request names it.
-            return answer.pending.addRefused(ErrorCode.TRANSACTIONAL_ID_AUTHORIZATION_FAILED,
+            return response.pending.addRejected(ErrorCode.TRANSACTIONAL_ID_AUTHORIZATION_FAILED,
                     "the request has records of a transaction, but no transactional id");
         }
-        return answer.appendOrDefer(answer.parts.size(), grant, replica.leader(), records, null);
+        return response.appendOrDefer(response.parts.size(), grant, replica.leader(), records, null);
     }
 
     /**
@@ -123,8 +123,8 @@ final class ProduceHandler {
     }
 
     private static ProduceResponse.PartitionProduceResponse withLeader(
-            ProduceResponse.PartitionProduceResponse answer, PartitionImage known) {
-        return known == null ? answer : answer.toBuilder().currentLeader(ProduceResponse.LeaderIdAndEpoch.builder()
+            ProduceResponse.PartitionProduceResponse response, PartitionImage known) {
+        return known == null ? response : response.toBuilder().currentLeader(ProduceResponse.LeaderIdAndEpoch.builder()
                 .leaderId(known.leader()).leaderEpoch(known.leaderEpoch()).build()).build();
     }
 
@@ -138,7 +138,7 @@ final class ProduceHandler {
     }
 
     /** A response that is not complete yet. */
-    private final class Answer {
+    private final class Response {
         private final RequestContext context;
         /** Its topics are needed for the response. Its records are only valid in this turn. */
         private final ProduceRequest request;
@@ -151,7 +151,7 @@ final class ProduceHandler {
         /** The number of partitions whose records wait, plus one until all partitions were handled. */
         private int undecided = 1;
 
-        private Answer(RequestContext context, ProduceRequest request, Acks acks) {
+        private Response(RequestContext context, ProduceRequest request, Acks acks) {
             this.context = context;
             this.request = request;
             this.acks = acks;
@@ -174,7 +174,7 @@ final class ProduceHandler {
                 }
             }
             if (!context.canHold(records.lengthBytes())) {
-                return pending.addRefused(ErrorCode.MESSAGE_TOO_LARGE, NO_MEMORY);
+                return pending.addRejected(ErrorCode.MESSAGE_TOO_LARGE, NO_MEMORY);
             }
             undecided++;
             deferred.add(leader, new DeferredAppends.Batch(context, grant, records, acks, verification), mayAttempt,
@@ -195,11 +195,11 @@ final class ProduceHandler {
             undecided++;
             verification.await(context.guardCallback(error -> {
                 if (lookup.grants().renew(grant) == null) {
-                    parts.set(place, pending.addRefused(ErrorCode.TOPIC_AUTHORIZATION_FAILED, null));
+                    parts.set(place, pending.addRejected(ErrorCode.TOPIC_AUTHORIZATION_FAILED, null));
                 } else if (error == ErrorCode.NONE) {
                     parts.set(place, appendOrDefer(place, grant, leader, copy, verification));
                 } else {
-                    parts.set(place, pending.addRefused(error,
+                    parts.set(place, pending.addRejected(error,
                             "the transaction coordinator has not confirmed the transaction"));
                 }
                 oneDecided();
@@ -240,9 +240,9 @@ final class ProduceHandler {
                 List<ProduceResponse.PartitionProduceResponse> partitions =
                         new ArrayList<>(topic.partitionData().size());
                 for (ProduceRequest.PartitionProduceData partition : topic.partitionData()) {
-                    var answer = answer(partition.index(), parts.get(next++));
-                    partitions.add(hints == null || !LeaderHints.wantedFor(answer.errorCode()) ? answer
-                            : withLeader(answer, hints.of(topic.topicId(), topic.name(), partition.index())));
+                    var response = respond(partition.index(), parts.get(next++));
+                    partitions.add(hints == null || !LeaderHints.wantedFor(response.errorCode()) ? response
+                            : withLeader(response, hints.of(topic.topicId(), topic.name(), partition.index())));
                 }
                 topics.add(ProduceResponse.TopicProduceResponse.builder().name(topic.name()).topicId(topic.topicId())
                         .partitionResponses(partitions).build());
@@ -251,18 +251,18 @@ final class ProduceHandler {
                     .nodeEndpoints(hints == null ? List.of() : endpoints(hints.nodes())).build();
         }
 
-        private ProduceResponse.PartitionProduceResponse answer(int index, PendingProduce.Part part) {
+        private ProduceResponse.PartitionProduceResponse respond(int index, PendingProduce.Part part) {
             boolean acknowledged = part.error() == ErrorCode.NONE;
-            List<ProduceResponse.BatchIndexAndErrorMessage> refused = new ArrayList<>(0);
+            List<ProduceResponse.BatchIndexAndErrorMessage> rejected = new ArrayList<>(0);
             for (RecordDefect defect : part.outcome().defects()) {
-                refused.add(ProduceResponse.BatchIndexAndErrorMessage.builder().batchIndex(defect.index())
+                rejected.add(ProduceResponse.BatchIndexAndErrorMessage.builder().batchIndex(defect.index())
                         .batchIndexErrorMessage(defect.message()).build());
             }
             return ProduceResponse.PartitionProduceResponse.builder().index(index).errorCode(part.error().code())
                     .baseOffset(acknowledged ? part.outcome().baseOffset() : -1)
                     .logAppendTimeMs(acknowledged ? part.outcome().appendTimeMs() : -1)
                     .logStartOffset(part.leader() == null ? -1 : part.leader().log().logStartOffset())
-                    .recordErrors(refused).errorMessage(part.outcome().message()).build();
+                    .recordErrors(rejected).errorMessage(part.outcome().message()).build();
         }
     }
 

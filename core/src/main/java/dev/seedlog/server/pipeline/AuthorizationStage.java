@@ -36,7 +36,7 @@ public final class AuthorizationStage implements RequestStage {
             if (denied == null) {
                 next.handle(context, request);
             } else {
-                refuse(api, context, request, denied);
+                reject(api, context, request, denied);
             }
         };
     }
@@ -52,7 +52,7 @@ public final class AuthorizationStage implements RequestStage {
         return null;
     }
 
-    private static <Q extends WireMessage> void refuse(ApiDefinition<Q> api, RequestContext context, Q request,
+    private static <Q extends WireMessage> void reject(ApiDefinition<Q> api, RequestContext context, Q request,
                                                        Permission<Q> denied) {
         WireMessage response = api.failure().of(request, context.version(), denied.resourceType().denied());
         if (response == null) {

@@ -14,5 +14,5 @@ public interface LimitedClient {
     int charge(RequestContext context, QuotaClass quota, long workNanos);
 
     /** The largest Fetch response that does not exceed the quota by itself, in bytes. */
-    int mostFetchBytes();
+    int maxFetchBytes();
 }

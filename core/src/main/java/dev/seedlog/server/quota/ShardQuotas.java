@@ -192,7 +192,7 @@ public final class ShardQuotas implements ClientQuotas {
         }
 
         @Override
-        public int mostFetchBytes() {
+        public int maxFetchBytes() {
             return fetched == null ? Integer.MAX_VALUE
                     : (int) (fetched.perSecond * Nanos.toMillis(windows.savingNanos()) / 1_000);
         }

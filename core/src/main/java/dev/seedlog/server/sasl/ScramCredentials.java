@@ -27,7 +27,7 @@ final class ScramCredentials {
     private static final int SALT_BITS = 130;
 
     /** The number of tokens whose credentials are kept, because salting their passwords takes milliseconds. */
-    private static final int MOST_TOKENS = 10_000;
+    private static final int MAX_TOKENS = 10_000;
 
     private final Clock clock;
     private final MetadataView metadata;
@@ -83,7 +83,7 @@ final class ScramCredentials {
         if (token == null) {
             return inventToken(hash, tokenId);
         }
-        if (ofTokens.size() >= MOST_TOKENS) {
+        if (ofTokens.size() >= MAX_TOKENS) {
             ofTokens.clear();
         }
         Credential kept = ofTokens.computeIfAbsent(new ScramUser(hash.id(), tokenId), id -> salted(hash, tokenId));
@@ -100,14 +100,14 @@ final class ScramCredentials {
     private Credential salted(ScramHash hash, String tokenId) {
         byte[] salt = inventToken(hash, tokenId).salt();
         byte[] password = SaltedPassword.compute(hash, ScramMessage.base64(tokenKey.hmacOf(tokenId)), salt,
-                ScramHash.LEAST_ITERATIONS);
-        return new Credential(null, SaslExchange.NEVER, salt, ScramHash.LEAST_ITERATIONS, hash.storedKey(password),
+                ScramHash.MIN_ITERATIONS);
+        return new Credential(null, SaslExchange.NEVER, salt, ScramHash.MIN_ITERATIONS, hash.storedKey(password),
                 hash.serverKey(password));
     }
 
     /** The salt and the iterations are those that a real token would have, so clients cannot find out which exist. */
     private Credential inventToken(ScramHash hash, String tokenId) {
-        return invent(hash, tokenKey.hmacOf("salts"), tokenId, ScramHash.LEAST_ITERATIONS);
+        return invent(hash, tokenKey.hmacOf("salts"), tokenId, ScramHash.MIN_ITERATIONS);
     }
 
     /**
@@ -119,7 +119,7 @@ final class ScramCredentials {
         int[] existing = iterations(hash);
         long random = Integer.toUnsignedLong(
                 ByteBuffer.wrap(hash.serverSignature(secret, "iterations of " + name)).getInt());
-        int iterations = existing.length == 0 ? ScramHash.LEAST_ITERATIONS
+        int iterations = existing.length == 0 ? ScramHash.MIN_ITERATIONS
                 : existing[(int) (random * existing.length >>> Integer.SIZE)];
         return invent(hash, secret, iterations + " " + name, iterations);
     }

@@ -1,6 +1,6 @@
 package dev.seedlog.server.service;
 
-import dev.seedlog.machine.Refusal;
+import dev.seedlog.machine.Rejection;
 import dev.seedlog.machine.Reply;
 import dev.seedlog.request.RequestContext;
 import dev.seedlog.wire.WireMessage;
@@ -15,18 +15,18 @@ public final class MachineReplies {
     /**
      * A guarded reply that responds to a request.
      *
-     * @param onRefusal creates the response for an error
+     * @param onRejection creates the response for an error
      */
-    public static <A extends WireMessage> Reply<A> of(RequestContext context, Function<Refusal, A> onRefusal) {
+    public static <A extends WireMessage> Reply<A> of(RequestContext context, Function<Rejection, A> onRejection) {
         return context.guard(new Reply<>() {
             @Override
-            public void answer(A answer) {
-                context.respond(answer);
+            public void respond(A response) {
+                context.respond(response);
             }
 
             @Override
-            public void refuse(Refusal refusal) {
-                context.respond(onRefusal.apply(refusal));
+            public void reject(Rejection rejection) {
+                context.respond(onRejection.apply(rejection));
             }
         });
     }

@@ -2,8 +2,8 @@ package dev.seedlog.server.service;
 
 import dev.seedlog.machine.Command;
 import dev.seedlog.machine.Decision;
-import dev.seedlog.machine.Refusal;
-import dev.seedlog.machine.RefusedException;
+import dev.seedlog.machine.Rejection;
+import dev.seedlog.machine.RejectedException;
 import dev.seedlog.machine.Reply;
 import dev.seedlog.request.RequestContext;
 import dev.seedlog.wire.ErrorCode;
@@ -38,22 +38,22 @@ public final class ResultCollector<A> {
     /**
      * Returns the reply for the next result.
      *
-     * @param onRefusal converts an error to a result
+     * @param onRejection converts an error to a result
      */
-    public Reply<A> next(Function<Refusal, A> onRefusal) {
+    public Reply<A> next(Function<Rejection, A> onRejection) {
         int place = parts.size();
         parts.add(null);
         missing++;
         return context.guard(new Reply<>() {
             @Override
-            public void answer(A part) {
+            public void respond(A part) {
                 parts.set(place, part);
                 arrived();
             }
 
             @Override
-            public void refuse(Refusal refusal) {
-                answer(onRefusal.apply(refusal));
+            public void reject(Rejection rejection) {
+                respond(onRejection.apply(rejection));
             }
         });
     }
@@ -65,10 +65,10 @@ public final class ResultCollector<A> {
     public static <T, P extends WireMessage> Command<T, P> charged(RequestContext context, Command<T, P> read) {
         return at -> {
             if (context.holdsTooMuch()) {
-                throw new RefusedException(ErrorCode.MESSAGE_TOO_LARGE, RESPONSE_FULL);
+                throw new RejectedException(ErrorCode.MESSAGE_TOO_LARGE, RESPONSE_FULL);
             }
             Decision<T, P> decision = read.decide(at);
-            context.holdPart(decision.answer());
+            context.holdPart(decision.response());
             return decision;
         };
     }

@@ -8,7 +8,7 @@ import dev.seedlog.coordinator.InternalTopics;
 import dev.seedlog.env.ShardEnv;
 import dev.seedlog.env.Timer;
 import dev.seedlog.forwarding.BrokerRequests;
-import dev.seedlog.machine.Refusal;
+import dev.seedlog.machine.Rejection;
 import dev.seedlog.machine.Reply;
 import dev.seedlog.metadata.MetadataView;
 import dev.seedlog.metadata.PartitionImage;
@@ -117,7 +117,7 @@ public final class TransactionVerifier {
         void send() {
             int coordinator = coordinatorOf(transactionalId);
             if (coordinator == PartitionImage.NO_LEADER) {
-                refuse(Refusal.of(ErrorCode.COORDINATOR_NOT_AVAILABLE));
+                reject(Rejection.of(ErrorCode.COORDINATOR_NOT_AVAILABLE));
             } else {
                 brokers.send(coordinator, Api.ADD_PARTITIONS_TO_TXN, VERSION, request(),
                         AddPartitionsToTxnResponse::read, TIMEOUT_MS, this);
@@ -140,10 +140,10 @@ public final class TransactionVerifier {
         }
 
         @Override
-        public void answer(AddPartitionsToTxnResponse response) {
+        public void respond(AddPartitionsToTxnResponse response) {
             ErrorCode failure = ErrorCode.forCode(response.errorCode());
             if (failure != ErrorCode.NONE) {
-                refuse(Refusal.of(failure));
+                reject(Rejection.of(failure));
                 return;
             }
             List<ErrorCode> errors = new ArrayList<>(questions.size());
@@ -161,9 +161,9 @@ public final class TransactionVerifier {
         }
 
         @Override
-        public void refuse(Refusal refusal) {
-            if (!isRetriable(refusal.error()) || !retryLater()) {
-                questions.forEach(question -> decide(question, refusal.error()));
+        public void reject(Rejection rejection) {
+            if (!isRetriable(rejection.error()) || !retryLater()) {
+                questions.forEach(question -> decide(question, rejection.error()));
             }
         }
 

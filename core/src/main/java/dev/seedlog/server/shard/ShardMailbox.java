@@ -14,7 +14,7 @@ import java.util.List;
 public final class ShardMailbox {
 
     /** The limit of messages that wait for the next batch. */
-    static final int MOST_WAITING = 16;
+    static final int MAX_WAITING = 16;
 
     /** Receives the messages. */
     @FunctionalInterface
@@ -28,7 +28,7 @@ public final class ShardMailbox {
     private final Recipient recipient;
     private final Route[] routes;
     /** The number of unacknowledged batches, half of the mailbox, at which an acknowledgement is sent alone. */
-    private final int mostOwed;
+    private final int maxOwed;
 
     /**
      * Creates the mailbox.
@@ -38,7 +38,7 @@ public final class ShardMailbox {
     public ShardMailbox(Shards shards, Recipient recipient) {
         this.shards = shards;
         this.recipient = recipient;
-        this.mostOwed = Math.max(1, shards.capacity() / 2);
+        this.maxOwed = Math.max(1, shards.capacity() / 2);
         this.routes = new Route[shards.count()];
         for (int i = 0; i < routes.length; i++) {
             routes[i] = new Route();
@@ -116,7 +116,7 @@ public final class ShardMailbox {
         private boolean full;
 
         private void endTurn(int shard) {
-            if (!urgent && outgoing.size() < MOST_WAITING && owedReceipts < mostOwed) {
+            if (!urgent && outgoing.size() < MAX_WAITING && owedReceipts < maxOwed) {
                 return;
             }
             if (owedReceipts > 0) {

@@ -23,7 +23,7 @@ import org.agrona.collections.Long2ObjectHashMap;
 /** Sends requests to other shards, and handles theirs. */
 public final class ShardRequests {
 
-    private final ShardMailbox post;
+    private final ShardMailbox mailbox;
     private final RequestPipeline own;
     private final Clock clock;
     private final MemoryBudget budget;
@@ -46,13 +46,13 @@ public final class ShardRequests {
      * @param clock measures the time that requests of other shards take here
      * @param budget is charged for the memory that they take here
      */
-    public ShardRequests(ShardMailbox post, RequestPipeline own, Clock clock, MemoryBudget budget) {
+    public ShardRequests(ShardMailbox mailbox, RequestPipeline own, Clock clock, MemoryBudget budget) {
         this.budget = budget;
         this.mailed = new ResponseBacklog(budget);
-        this.post = post;
+        this.mailbox = mailbox;
         this.own = own;
         this.clock = clock;
-        for (int i = 0; i < post.count(); i++) {
+        for (int i = 0; i < mailbox.count(); i++) {
             served.add(new Long2ObjectHashMap<>());
             borrowed.add(new ArrayList<>());
         }
@@ -75,12 +75,12 @@ public final class ShardRequests {
 
     /** The number of this shard. */
     int self() {
-        return post.self();
+        return mailbox.self();
     }
 
     /** The number of shards. */
     int shards() {
-        return post.count();
+        return mailbox.count();
     }
 
     /**
@@ -91,7 +91,7 @@ public final class ShardRequests {
      */
     long ask(int shard, RequestContext context, WireMessage request, List<Loan> lent, ForwardedRequest.Sender sender) {
         long number = register(context, sender);
-        post.send(shard, new RequestMessage.Part(number, context.client(), context.header(), request, lent));
+        mailbox.send(shard, new RequestMessage.Part(number, context.client(), context.header(), request, lent));
         return number;
     }
 
@@ -99,14 +99,14 @@ public final class ShardRequests {
     long forward(int shard, RequestContext context, BufferSlice frame, ForwardedRequest.Sender sender) {
         long number = register(context, sender);
         FrameLoans.Lent lent = loans.lend(context.connection(), frame);
-        post.send(shard, new RequestMessage.Frame(number, context.client(), lent.bytes(), lent.loan()));
+        mailbox.send(shard, new RequestMessage.Frame(number, context.client(), lent.bytes(), lent.loan()));
         return number;
     }
 
     /** Cancels a request, because the client has disconnected. */
     void abandon(int shard, long number) {
         if (asked.remove(number) != null) {
-            post.send(shard, new RequestMessage.Abandon(number));
+            mailbox.send(shard, new RequestMessage.Abandon(number));
         }
     }
 
@@ -170,7 +170,7 @@ public final class ShardRequests {
                 // The response to a produce is no larger than its request, which is charged.
                 if (response instanceof ProduceResponse || mailed.tryAdd(response, done.version())) {
                     served.get(from).remove(number);
-                    post.send(from,
+                    mailbox.send(from,
                             new RequestMessage.Response(number, response, time.nanos() + done.otherShardsNanos()));
                 } else {
                     ResponseRegions.release(response);
@@ -181,7 +181,7 @@ public final class ShardRequests {
             @Override
             public void onDisconnect(CloseReason why) {
                 served.get(from).remove(number);
-                post.send(from, new RequestMessage.Disconnect(number, why));
+                mailbox.send(from, new RequestMessage.Disconnect(number, why));
             }
         });
         served.get(from).put(number, source);
@@ -195,7 +195,7 @@ public final class ShardRequests {
         mailed.clear();
         for (int shard = 0; shard < borrowed.size(); shard++) {
             if (!borrowed.get(shard).isEmpty()) {
-                post.send(shard, new RequestMessage.Returned(List.copyOf(borrowed.get(shard))));
+                mailbox.send(shard, new RequestMessage.Returned(List.copyOf(borrowed.get(shard))));
                 borrowed.get(shard).clear();
             }
         }

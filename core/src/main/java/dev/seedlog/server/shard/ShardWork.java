@@ -6,13 +6,13 @@ import dev.seedlog.server.connection.ConnectionManager;
 /** The messages of a shard about requests. */
 public final class ShardWork {
 
-    private final ShardMailbox post;
+    private final ShardMailbox mailbox;
     private final ShardRequests requests;
     private final ConnectionManager clients;
 
     /** Creates it for these clients. */
-    public ShardWork(ShardMailbox post, ShardRequests requests, ConnectionManager clients) {
-        this.post = post;
+    public ShardWork(ShardMailbox mailbox, ShardRequests requests, ConnectionManager clients) {
+        this.mailbox = mailbox;
         this.requests = requests;
         this.clients = clients;
         requests.lendFrom(clients.loans());
@@ -40,7 +40,7 @@ public final class ShardWork {
      * Pauses the clients while another shard is congested. Called after the messages of the turn were sent or queued.
      */
     public void mailLeft() {
-        clients.holdBack(post.congested());
+        clients.holdBack(mailbox.congested());
     }
 
     /** Stops handling requests of other shards, because the logs are closed next. */

@@ -34,7 +34,7 @@ public final class ClientTelemetry {
 
     static final long CHECK_NANOS = Nanos.ofSeconds(60);
     private static final Logger LOG = LoggerFactory.getLogger(ClientTelemetry.class);
-    private static final int MOST_CLIENTS = 16_384;
+    private static final int MAX_CLIENTS = 16_384;
     private static final List<Byte> COMPRESSIONS = List.of((byte) Compression.ZSTD.id(), (byte) Compression.LZ4.id(),
             (byte) Compression.GZIP.id(), (byte) Compression.SNAPPY.id());
 
@@ -107,10 +107,10 @@ public final class ClientTelemetry {
             shown.replace(id, ClientAttributes.labels(id, context), payload, clock.nanoTime());
             return ErrorCode.NONE;
         } catch (BadBatchException e) {
-            LOG.debug("Telemetry of client {} is refused: {}", id, e.getMessage());
+            LOG.debug("Telemetry of client {} is rejected: {}", id, e.getMessage());
             return e.error() == BatchError.TOO_LARGE ? ErrorCode.TELEMETRY_TOO_LARGE : ErrorCode.INVALID_RECORD;
         } catch (WireFormatException e) {
-            LOG.debug("Telemetry of client {} is refused: {}", id, e.getMessage());
+            LOG.debug("Telemetry of client {} is rejected: {}", id, e.getMessage());
             return ErrorCode.INVALID_RECORD;
         }
     }
@@ -123,7 +123,7 @@ public final class ClientTelemetry {
             client = new TelemetryClient(connection, subscriptions.of(ClientAttributes.of(id, context)),
                     version, nowMs());
         }
-        if (clients.size() == MOST_CLIENTS) {
+        if (clients.size() == MAX_CLIENTS) {
             Uuid oldest = clients.keySet().iterator().next();
             clients.remove(oldest);
             shown.remove(oldest);

@@ -1,6 +1,6 @@
 package dev.seedlog.server.telemetry;
 
-import dev.seedlog.machine.RefusedException;
+import dev.seedlog.machine.RejectedException;
 import dev.seedlog.metadata.ConfigResource;
 import dev.seedlog.metadata.ConfigsImage;
 import dev.seedlog.metadata.MetadataView;
@@ -62,7 +62,7 @@ final class MetricsSubscriptions {
         settings.forEach((name, values) -> {
             try {
                 parsed.add(ClientMetricsConfig.parse(values));
-            } catch (RefusedException e) {
+            } catch (RejectedException e) {
                 // The controller may have another version.
                 LOG.error("Client metrics subscription {} is invalid and ignored: {}", name, e.getMessage());
             }

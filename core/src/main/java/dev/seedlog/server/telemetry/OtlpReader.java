@@ -17,7 +17,7 @@ import java.util.Map;
  */
 final class OtlpReader {
 
-    private static final int MOST_LABELS = 24;
+    private static final int MAX_LABELS = 24;
     private static final int DELTA = 1;
     private static final int NO_VALUE_FLAG = 1;
     /** The value, spaces and the words of a TYPE line. */
@@ -148,7 +148,7 @@ final class OtlpReader {
     /** Adds an attribute, unless there is a label of this name. Those of the client come first. */
     private static void addLabel(ProtobufReader attribute, List<String> labels) {
         String key = nameOf(attribute.text(Field.KEY));
-        if (key.isEmpty() || labels.size() >= 2 * MOST_LABELS) {
+        if (key.isEmpty() || labels.size() >= 2 * MAX_LABELS) {
             return;
         }
         for (int i = 0; i < labels.size(); i += 2) {

@@ -17,13 +17,13 @@ import org.slf4j.LoggerFactory;
  */
 final class ShownMetrics {
 
-    static final int MOST_OF_CLIENT = 2_000;
-    static final int MOST_OF_NODE = 50_000;
-    static final int MOST_BYTES_OF_NODE = 24 * 1024 * 1024;
+    static final int MAX_OF_CLIENT = 2_000;
+    static final int MAX_OF_NODE = 50_000;
+    static final int MAX_BYTES_OF_NODE = 24 * 1024 * 1024;
     private static final Logger LOG = LoggerFactory.getLogger(ShownMetrics.class);
 
-    private final int most;
-    private final int mostBytes;
+    private final int max;
+    private final int maxBytes;
     private final Map<Uuid, Push> newest = new TreeMap<>();
     private int count;
     private long bytes;
@@ -36,8 +36,8 @@ final class ShownMetrics {
 
     /** Starts empty, with this shard's part of the limits. */
     ShownMetrics(int shards) {
-        this.most = MOST_OF_NODE / shards;
-        this.mostBytes = MOST_BYTES_OF_NODE / shards;
+        this.max = MAX_OF_NODE / shards;
+        this.maxBytes = MAX_BYTES_OF_NODE / shards;
     }
 
     /**
@@ -47,8 +47,8 @@ final class ShownMetrics {
      */
     void replace(Uuid client, List<String> labels, BufferSlice payload, long nowNanos) {
         Push before = newest.getOrDefault(client, Push.NONE);
-        int room = Math.min(MOST_OF_CLIENT, most - count + before.metrics().size());
-        OtlpReader reader = new OtlpReader(labels, before.metrics(), room, mostBytes - bytes + before.sizeBytes());
+        int room = Math.min(MAX_OF_CLIENT, max - count + before.metrics().size());
+        OtlpReader reader = new OtlpReader(labels, before.metrics(), room, maxBytes - bytes + before.sizeBytes());
         Push push = new Push(reader.read(payload), reader.sizeBytes(), nowNanos);
         remove(client);
         if (!push.metrics().isEmpty()) {
@@ -72,7 +72,7 @@ final class ShownMetrics {
     void logLeftOut() {
         if (leftOut > 0) {
             LOG.warn("Left out {} metrics of clients in the last minute: a node shows at most {} of all clients, {} of "
-                    + "one, and {} bytes", leftOut, MOST_OF_NODE, MOST_OF_CLIENT, MOST_BYTES_OF_NODE);
+                    + "one, and {} bytes", leftOut, MAX_OF_NODE, MAX_OF_CLIENT, MAX_BYTES_OF_NODE);
             leftOut = 0;
         }
     }

@@ -9,7 +9,7 @@ import dev.seedlog.wire.message.PushTelemetryRequest;
  * A client that takes part in telemetry: its subscription, and when it may ask and push again.
  *
  * <p>A client may push at once after it asked for its subscription, because it starts with a random part of the
- * interval. It may ask at once after its subscription or its compression was refused.
+ * interval. It may ask at once after its subscription or its compression was rejected.
  */
 final class TelemetryClient {
 
@@ -55,9 +55,9 @@ final class TelemetryClient {
     /** The client asks for its subscription. */
     ErrorCode ask(long nowMs) {
         lastRequestMs = nowMs;
-        boolean refused = lastError == ErrorCode.UNKNOWN_SUBSCRIPTION_ID
+        boolean rejected = lastError == ErrorCode.UNKNOWN_SUBSCRIPTION_ID
                 || lastError == ErrorCode.UNSUPPORTED_COMPRESSION_TYPE;
-        if (!refused && nowMs - Math.max(lastAskMs, lastPushMs) < subscription.intervalMs()) {
+        if (!rejected && nowMs - Math.max(lastAskMs, lastPushMs) < subscription.intervalMs()) {
             return ErrorCode.THROTTLING_QUOTA_EXCEEDED;
         }
         lastAskMs = nowMs;

@@ -4,7 +4,7 @@ import dev.seedlog.base.TopicPartition;
 import dev.seedlog.coordinator.CoordinatorRuntime;
 import dev.seedlog.coordinator.InternalTopics;
 import dev.seedlog.machine.Producer;
-import dev.seedlog.machine.Refusal;
+import dev.seedlog.machine.Rejection;
 import dev.seedlog.machine.Reply;
 import dev.seedlog.request.RequestContext;
 import dev.seedlog.txn.TransactionMachine;
@@ -39,21 +39,21 @@ public final class AddOffsetsToTxnHandler {
     void handle(RequestContext context, AddOffsetsToTxnRequest request) {
         Reply<ErrorCode> reply = context.guard(new Reply<>() {
             @Override
-            public void answer(ErrorCode error) {
+            public void respond(ErrorCode error) {
                 context.respond(AddOffsetsToTxnResponse.ofError(error));
             }
 
             @Override
-            public void refuse(Refusal refusal) {
-                answer(TransactionErrors.known(refusal.error(), context.version() >= FIRST_VERSION_WITH_FENCED));
+            public void reject(Rejection rejection) {
+                respond(TransactionErrors.known(rejection.error(), context.version() >= FIRST_VERSION_WITH_FENCED));
             }
         });
         int partition = groups.partitionFor(request.groupId());
         if (request.transactionalId().isEmpty()) {
-            reply.answer(ErrorCode.INVALID_REQUEST);
+            reply.respond(ErrorCode.INVALID_REQUEST);
         } else if (partition == CoordinatorRuntime.NO_PARTITION) {
             // The client searches the transaction coordinator again, which creates the topic.
-            reply.answer(ErrorCode.COORDINATOR_NOT_AVAILABLE);
+            reply.respond(ErrorCode.COORDINATOR_NOT_AVAILABLE);
         } else {
             List<TopicPartition> added = List.of(new TopicPartition(InternalTopics.CONSUMER_OFFSETS, partition));
             coordinators.submit(request.transactionalId(), machine -> machine.add(request.transactionalId(),

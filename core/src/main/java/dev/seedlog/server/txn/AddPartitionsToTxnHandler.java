@@ -3,7 +3,7 @@ package dev.seedlog.server.txn;
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.coordinator.CoordinatorRuntime;
 import dev.seedlog.machine.Producer;
-import dev.seedlog.machine.Refusal;
+import dev.seedlog.machine.Rejection;
 import dev.seedlog.machine.Reply;
 import dev.seedlog.metadata.MetadataView;
 import dev.seedlog.metadata.TopicImage;
@@ -67,21 +67,21 @@ public final class AddPartitionsToTxnHandler {
 
     private void handle(RequestContext context, AddPartitionsToTxnTransaction transaction,
                         ResultCollector<AddPartitionsToTxnResult> results) {
-        Reply<AddPartitionsToTxnResult> reply = results.next(refusal -> result(transaction, partition ->
-                TransactionErrors.known(refusal.error(), context.version() >= FIRST_VERSION_WITH_FENCED)));
+        Reply<AddPartitionsToTxnResult> reply = results.next(rejection -> result(transaction, partition ->
+                TransactionErrors.known(rejection.error(), context.version() >= FIRST_VERSION_WITH_FENCED)));
         List<TopicPartition> partitions = partitions(transaction);
         if (transaction.transactionalId().isEmpty()) {
-            reply.refuse(Refusal.of(ErrorCode.INVALID_REQUEST));
+            reply.reject(Rejection.of(ErrorCode.INVALID_REQUEST));
         } else if (transaction.verifyOnly()) {
             verify(context, transaction, partitions, reply);
         } else if (partitions.stream().allMatch(this::exists)) {
             Producer producer = new Producer(transaction.producerId(), transaction.producerEpoch());
             coordinators.submit(transaction.transactionalId(),
                     machine -> machine.add(transaction.transactionalId(), producer, partitions),
-                    context.guard(answering(reply, error -> result(transaction, partition -> error))));
+                    context.guard(responding(reply, error -> result(transaction, partition -> error))));
         } else {
             // Adds either all partitions or none, because the client would have to abort a partial transaction.
-            reply.answer(result(transaction, partition -> exists(partition) ? ErrorCode.OPERATION_NOT_ATTEMPTED
+            reply.respond(result(transaction, partition -> exists(partition) ? ErrorCode.OPERATION_NOT_ATTEMPTED
                     : ErrorCode.UNKNOWN_TOPIC_OR_PARTITION));
         }
     }
@@ -93,21 +93,21 @@ public final class AddPartitionsToTxnHandler {
         Producer producer = new Producer(transaction.producerId(), transaction.producerEpoch());
         coordinators.submit(transaction.transactionalId(),
                 machine -> machine.verify(transaction.transactionalId(), producer, partitions),
-                context.guard(answering(reply, (SortedSet<TopicPartition> added) -> result(transaction, partition ->
+                context.guard(responding(reply, (SortedSet<TopicPartition> added) -> result(transaction, partition ->
                         added.contains(partition) ? ErrorCode.NONE : notAdded))));
     }
 
-    private static <A> Reply<A> answering(Reply<AddPartitionsToTxnResult> reply,
+    private static <A> Reply<A> responding(Reply<AddPartitionsToTxnResult> reply,
                                           Function<A, AddPartitionsToTxnResult> result) {
         return new Reply<>() {
             @Override
-            public void answer(A answer) {
-                reply.answer(result.apply(answer));
+            public void respond(A response) {
+                reply.respond(result.apply(response));
             }
 
             @Override
-            public void refuse(Refusal refusal) {
-                reply.refuse(refusal);
+            public void reject(Rejection rejection) {
+                reply.reject(rejection);
             }
         };
     }

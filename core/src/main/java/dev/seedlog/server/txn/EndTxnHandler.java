@@ -2,7 +2,7 @@ package dev.seedlog.server.txn;
 
 import dev.seedlog.coordinator.CoordinatorRuntime;
 import dev.seedlog.machine.Producer;
-import dev.seedlog.machine.Refusal;
+import dev.seedlog.machine.Rejection;
 import dev.seedlog.machine.Reply;
 import dev.seedlog.request.RequestContext;
 import dev.seedlog.txn.TransactionMachine;
@@ -31,7 +31,7 @@ public final class EndTxnHandler {
         boolean raisesEpoch = context.version() >= FIRST_VERSION_WITH_NEXT_EPOCH;
         Reply<Producer> reply = context.guard(new Reply<>() {
             @Override
-            public void answer(Producer next) {
+            public void respond(Producer next) {
                 EndTxnResponse.Builder response = EndTxnResponse.builder();
                 if (raisesEpoch) {
                     response.producerId(next.id()).producerEpoch(next.epoch());
@@ -40,13 +40,13 @@ public final class EndTxnHandler {
             }
 
             @Override
-            public void refuse(Refusal refusal) {
+            public void reject(Rejection rejection) {
                 context.respond(EndTxnResponse.ofError(
-                        TransactionErrors.known(refusal.error(), context.version() >= FIRST_VERSION_WITH_FENCED)));
+                        TransactionErrors.known(rejection.error(), context.version() >= FIRST_VERSION_WITH_FENCED)));
             }
         });
         if (request.transactionalId().isEmpty()) {
-            reply.refuse(Refusal.of(ErrorCode.INVALID_REQUEST));
+            reply.reject(Rejection.of(ErrorCode.INVALID_REQUEST));
         } else {
             Producer producer = new Producer(request.producerId(), request.producerEpoch());
             coordinators.submit(request.transactionalId(), machine -> machine.end(request.transactionalId(), producer,

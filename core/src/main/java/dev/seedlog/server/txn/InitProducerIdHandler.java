@@ -2,7 +2,7 @@ package dev.seedlog.server.txn;
 
 import dev.seedlog.coordinator.CoordinatorRuntime;
 import dev.seedlog.machine.Producer;
-import dev.seedlog.machine.Refusal;
+import dev.seedlog.machine.Rejection;
 import dev.seedlog.machine.Reply;
 import dev.seedlog.request.RequestContext;
 import dev.seedlog.server.service.MachineReplies;
@@ -38,14 +38,14 @@ public final class InitProducerIdHandler {
     void handle(RequestContext context, InitProducerIdRequest request) {
         boolean hasOnlyOne = request.producerId() < 0 != request.producerEpoch() < 0;
         if (hasOnlyOne || request.transactionalId() != null && request.transactionalId().isEmpty()) {
-            context.respond(refused(ErrorCode.INVALID_REQUEST));
+            context.respond(rejected(ErrorCode.INVALID_REQUEST));
             return;
         }
         if (request.transactionalId() == null) {
-            Reply<InitProducerIdResponse> reply = MachineReplies.of(context, refusal -> refused(refusal.error()));
-            ids.await(() -> reply.answer(InitProducerIdResponse.builder().producerId(ids.next())
+            Reply<InitProducerIdResponse> reply = MachineReplies.of(context, rejection -> rejected(rejection.error()));
+            ids.await(() -> reply.respond(InitProducerIdResponse.builder().producerId(ids.next())
                             .producerEpoch(FIRST_EPOCH).build()),
-                    () -> reply.refuse(Refusal.of(ErrorCode.COORDINATOR_LOAD_IN_PROGRESS)));
+                    () -> reply.reject(Rejection.of(ErrorCode.COORDINATOR_LOAD_IN_PROGRESS)));
         } else {
             takeOver(context, request);
         }
@@ -56,36 +56,36 @@ public final class InitProducerIdHandler {
         Producer present = request.producerId() < 0 ? null
                 : new Producer(request.producerId(), request.producerEpoch());
         Reply<InitProducerIdResponse> reply = MachineReplies.of(context,
-                refusal -> refused(TransactionErrors.known(refusal.error(), knowsFenced)));
+                rejection -> rejected(TransactionErrors.known(rejection.error(), knowsFenced)));
         String id = request.transactionalId();
         int timeoutMs = request.transactionTimeoutMs();
         coordinators.submit(id, machine -> machine.init(id, timeoutMs, present), context.guard(new Reply<>() {
             @Override
-            public void answer(InitProducerIdResponse response) {
-                reply.answer(response);
+            public void respond(InitProducerIdResponse response) {
+                reply.respond(response);
             }
 
             @Override
-            public void refuse(Refusal refusal) {
-                if (refusal.error() == ErrorCode.COORDINATOR_LOAD_IN_PROGRESS) {
+            public void reject(Rejection rejection) {
+                if (rejection.error() == ErrorCode.COORDINATOR_LOAD_IN_PROGRESS) {
                     // A new transactional id needs a producer id, and there may be none at the moment.
                     ids.await(context.guardTask(() -> coordinators.submit(id,
                             machine -> machine.initIfUnknown(id, timeoutMs, present), reply)),
-                            () -> reply.refuse(refusal));
+                            () -> reply.reject(rejection));
                 } else {
-                    reply.refuse(refusal);
+                    reply.reject(rejection);
                 }
             }
         }));
     }
 
-    private static InitProducerIdResponse refused(ErrorCode error) {
+    private static InitProducerIdResponse rejected(ErrorCode error) {
         return InitProducerIdResponse.builder().errorCode(error.code()).producerId(-1).producerEpoch((short) -1)
                 .build();
     }
 
     /** The response if the request fails. */
     static WireMessage failed(InitProducerIdRequest request, short version, ErrorCode error) {
-        return refused(error);
+        return rejected(error);
     }
 }

@@ -4,7 +4,7 @@ import dev.seedlog.base.TopicPartition;
 import dev.seedlog.env.ShardEnv;
 import dev.seedlog.env.Timer;
 import dev.seedlog.forwarding.BrokerRequests;
-import dev.seedlog.machine.Refusal;
+import dev.seedlog.machine.Rejection;
 import dev.seedlog.machine.Reply;
 import dev.seedlog.metadata.MetadataView;
 import dev.seedlog.metadata.PartitionImage;
@@ -148,13 +148,13 @@ final class MarkerDelivery {
         brokers.send(leader, Api.WRITE_TXN_MARKERS, VERSION, request.toMessage(), WriteTxnMarkersResponse::read,
                 TIMEOUT_MS, new Reply<WriteTxnMarkersResponse>() {
                     @Override
-                    public void answer(WriteTxnMarkersResponse response) {
-                        request.answered(response).forEach(MarkerDelivery.this::retryLater);
+                    public void respond(WriteTxnMarkersResponse response) {
+                        request.responded(response).forEach(MarkerDelivery.this::retryLater);
                         request.transactions().forEach(MarkerDelivery.this::completeIfWritten);
                     }
 
                     @Override
-                    public void refuse(Refusal refusal) {
+                    public void reject(Rejection rejection) {
                         request.failed();
                         request.transactions().forEach(MarkerDelivery.this::retryLater);
                     }
@@ -167,12 +167,12 @@ final class MarkerDelivery {
         }
         completion.complete(markers.transaction(), new Reply<Void>() {
             @Override
-            public void answer(Void nothing) {
+            public void respond(Void nothing) {
                 markers.done();
             }
 
             @Override
-            public void refuse(Refusal refusal) {
+            public void reject(Rejection rejection) {
                 if (!markers.isDone()) {
                     retryLater(markers);
                 }

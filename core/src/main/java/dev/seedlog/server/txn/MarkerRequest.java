@@ -51,7 +51,7 @@ final class MarkerRequest {
     }
 
     /** Records which partitions have their markers. Returns the transactions that need a retry for the others. */
-    Set<PendingMarkers> answered(WriteTxnMarkersResponse response) {
+    Set<PendingMarkers> responded(WriteTxnMarkersResponse response) {
         Set<PendingMarkers> unfinished = new LinkedHashSet<>();
         for (Map.Entry<PendingMarkers, List<TopicPartition>> each : partitions.entrySet()) {
             PendingMarkers markers = each.getKey();

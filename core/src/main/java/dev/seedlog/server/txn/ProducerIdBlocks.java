@@ -1,7 +1,7 @@
 package dev.seedlog.server.txn;
 
 import dev.seedlog.machine.Producer;
-import dev.seedlog.machine.Refusal;
+import dev.seedlog.machine.Rejection;
 import dev.seedlog.machine.Reply;
 import dev.seedlog.txn.ProducerIds;
 import dev.seedlog.wire.message.AllocateProducerIdsResponse;
@@ -59,7 +59,7 @@ public final class ProducerIdBlocks implements ProducerIds {
         isAsking = true;
         controller.accept(new Reply<AllocateProducerIdsResponse>() {
             @Override
-            public void answer(AllocateProducerIdsResponse block) {
+            public void respond(AllocateProducerIdsResponse block) {
                 isAsking = false;
                 if (block.errorCode() == 0) {
                     nextId = block.producerIdStart();
@@ -71,7 +71,7 @@ public final class ProducerIdBlocks implements ProducerIds {
             }
 
             @Override
-            public void refuse(Refusal refusal) {
+            public void reject(Rejection rejection) {
                 isAsking = false;
                 failWaiting();
             }

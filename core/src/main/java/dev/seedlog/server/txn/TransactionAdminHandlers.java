@@ -1,7 +1,7 @@
 package dev.seedlog.server.txn;
 
 import dev.seedlog.coordinator.CoordinatorRuntime;
-import dev.seedlog.machine.Refusal;
+import dev.seedlog.machine.Rejection;
 import dev.seedlog.machine.Reply;
 import dev.seedlog.replica.leader.TurnBudget;
 import dev.seedlog.request.ClientPattern;
@@ -41,19 +41,19 @@ public final class TransactionAdminHandlers {
     }
 
     void describe(RequestContext context, DescribeTransactionsRequest request) {
-        ResultCollector<DescribeTransactionsResponse.TransactionState> answers = new ResultCollector<>(context,
+        ResultCollector<DescribeTransactionsResponse.TransactionState> responses = new ResultCollector<>(context,
                 states -> context.respond(DescribeTransactionsResponse.builder().transactionStates(states).build()));
         for (String transactionalId : request.transactionalIds()) {
             Reply<DescribeTransactionsResponse.TransactionState> reply =
-                    answers.next(refusal -> notDescribed(transactionalId, refusal.error()));
+                    responses.next(rejection -> notDescribed(transactionalId, rejection.error()));
             if (transactionalId.isEmpty()) {
-                reply.refuse(Refusal.of(ErrorCode.INVALID_REQUEST));
+                reply.reject(Rejection.of(ErrorCode.INVALID_REQUEST));
             } else {
                 coordinators.submit(transactionalId,
                         machine -> ResultCollector.charged(context, machine.describe(transactionalId)), reply);
             }
         }
-        answers.allAsked();
+        responses.allAsked();
     }
 
     private static DescribeTransactionsResponse.TransactionState notDescribed(String transactionalId,
@@ -73,7 +73,7 @@ public final class TransactionAdminHandlers {
         }
         List<String> unknown = request.stateFilters().stream().filter(name -> TransactionState.ofName(name) == null)
                 .toList();
-        ResultCollector<ListTransactionsResponse> answers = new ResultCollector<>(context, parts -> {
+        ResultCollector<ListTransactionsResponse> responses = new ResultCollector<>(context, parts -> {
             ListTransactionsResponse all = listed(parts).toBuilder().unknownStateFilters(unknown).build();
             if (pattern == null) {
                 context.respond(all);
@@ -82,25 +82,25 @@ public final class TransactionAdminHandlers {
             }
         });
         TransactionFilter filter = new TransactionFilter(request);
-        coordinators.submitToAll(machine -> machine.list(filter), () -> context.guard(part(answers.next(refusal ->
-                ListTransactionsResponse.ofError(refusal.error())))));
-        answers.allAsked();
+        coordinators.submitToAll(machine -> machine.list(filter), () -> context.guard(part(responses.next(rejection ->
+                ListTransactionsResponse.ofError(rejection.error())))));
+        responses.allAsked();
     }
 
     private static Reply<List<ListTransactionsResponse.TransactionState>> part(Reply<ListTransactionsResponse> reply) {
         return new Reply<>() {
             @Override
-            public void answer(List<ListTransactionsResponse.TransactionState> states) {
-                reply.answer(ListTransactionsResponse.builder().transactionStates(states).build());
+            public void respond(List<ListTransactionsResponse.TransactionState> states) {
+                reply.respond(ListTransactionsResponse.builder().transactionStates(states).build());
             }
 
             @Override
-            public void refuse(Refusal refusal) {
-                if (refusal.error() == ErrorCode.NOT_COORDINATOR) {
+            public void reject(Rejection rejection) {
+                if (rejection.error() == ErrorCode.NOT_COORDINATOR) {
                     // The next leader lists them.
-                    answer(List.of());
+                    respond(List.of());
                 } else {
-                    reply.refuse(refusal);
+                    reply.reject(rejection);
                 }
             }
         };

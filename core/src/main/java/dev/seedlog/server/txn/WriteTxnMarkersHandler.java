@@ -8,7 +8,7 @@ import dev.seedlog.env.Probes;
 import dev.seedlog.env.Timers;
 import dev.seedlog.group.GroupRecord;
 import dev.seedlog.group.machine.GroupMachine;
-import dev.seedlog.machine.Refusal;
+import dev.seedlog.machine.Rejection;
 import dev.seedlog.machine.Reply;
 import dev.seedlog.metadata.AclOperation;
 import dev.seedlog.metadata.ResourceType;
@@ -90,26 +90,26 @@ final class WriteTxnMarkersHandler {
     private static final class Written {
         private final List<PendingProduce.Part> parts = new ArrayList<>();
         private final List<Reply<ErrorCode>> replies = new ArrayList<>();
-        private final PendingProduce pending = new PendingProduce(Acks.ALL, this::answer);
+        private final PendingProduce pending = new PendingProduce(Acks.ALL, this::respond);
 
         private void add(PendingProduce.Part part, Reply<ErrorCode> reply) {
             parts.add(part);
             replies.add(reply);
         }
 
-        private void answer() {
+        private void respond() {
             for (int i = 0; i < parts.size(); i++) {
-                replies.get(i).answer(parts.get(i).error());
+                replies.get(i).respond(parts.get(i).error());
             }
         }
     }
 
     /** Transaction coordinators understand partition errors, but not those of group coordinators. */
-    private static ErrorCode errorOf(Refusal refusal) {
-        return switch (refusal.error()) {
+    private static ErrorCode errorOf(Rejection rejection) {
+        return switch (rejection.error()) {
             case NOT_COORDINATOR, COORDINATOR_LOAD_IN_PROGRESS, COORDINATOR_NOT_AVAILABLE ->
                     ErrorCode.NOT_LEADER_OR_FOLLOWER;
-            default -> refusal.error();
+            default -> rejection.error();
         };
     }
 
@@ -119,7 +119,7 @@ final class WriteTxnMarkersHandler {
         Replica replica = result.replica();
         ErrorCode error = result.error();
         if (error != ErrorCode.NONE) {
-            return pending.addRefused(error, null);
+            return pending.addRejected(error, null);
         }
         AppendOutcome outcome = replica.leader().endTransaction(marker);
         if (outcome.accepted() && outcome.baseOffset() < 0) {

@@ -125,7 +125,7 @@ public final class FrameAssembler {
             if (sizeFilled < SIZE_BYTES) {
                 at = readSize(buffer, at, to);
                 if (sizeFilled == SIZE_BYTES && (size <= 0 || size > largestBytes)) {
-                    refuseSize();
+                    rejectSize();
                     return;
                 }
             } else {
@@ -170,7 +170,7 @@ public final class FrameAssembler {
         return at;
     }
 
-    private void refuseSize() {
+    private void rejectSize() {
         close();
         handler.onBadSize(new FrameSizeException("a frame of " + size
                 + " bytes is not allowed; it must be 1 to " + largestBytes + (looksLikeTls() ? "; the peer seems to use"

@@ -60,7 +60,7 @@ public final class RequestChannel {
         this.traffic = listener.traffic();
         this.timeout = env.timers().create("request timeout", this::onTimeout);
         this.connection = env.network().connect(to, new Handler());
-        this.frames = new FrameAssembler(connection, buffers, largestResponseBytes, new Answers());
+        this.frames = new FrameAssembler(connection, buffers, largestResponseBytes, new Responses());
     }
 
     /**
@@ -79,7 +79,7 @@ public final class RequestChannel {
      *
      * @return false if nothing was sent
      */
-    public boolean sendUnanswered(Api api, short version, WireMessage request) {
+    public boolean sendWithoutResponse(Api api, short version, WireMessage request) {
         return !closed && trySend(api, version, request, 0, null);
     }
 
@@ -127,31 +127,31 @@ public final class RequestChannel {
     }
 
     private boolean onFrame(DirectBuffer buffer, int offset, int lengthBytes) {
-        Pending answered = pending.poll();
+        Pending responded = pending.poll();
         try {
             reader.wrap(buffer, offset, lengthBytes);
-            if (answered == null || readHeader(answered) != answered.correlationId) {
+            if (responded == null || readHeader(responded) != responded.correlationId) {
                 LOG.warn("Closing the connection to {}: unexpected response", connection.remote());
-                fail(answered);
+                fail(responded);
                 return false;
             }
             startTimeout();
-            answered.handler.onResponse(reader, answered.version);
+            responded.handler.onResponse(reader, responded.version);
         } catch (WireFormatException e) {
             LOG.warn("Closing the connection to {}: malformed response: {}", connection.remote(), e.getMessage());
-            fail(answered);
+            fail(responded);
             return false;
         }
         return !closed;
     }
 
-    private int readHeader(Pending answered) {
-        return ResponseHeader.read(reader, answered.api.responseHeaderVersion(answered.version)).correlationId();
+    private int readHeader(Pending responded) {
+        return ResponseHeader.read(reader, responded.api.responseHeaderVersion(responded.version)).correlationId();
     }
 
-    private void fail(Pending answered) {
-        if (answered != null) {
-            answered.handler.onLost(CloseReason.PROTOCOL_ERROR);
+    private void fail(Pending responded) {
+        if (responded != null) {
+            responded.handler.onLost(CloseReason.PROTOCOL_ERROR);
         }
         close(CloseReason.PROTOCOL_ERROR);
     }
@@ -183,7 +183,7 @@ public final class RequestChannel {
     }
 
     /** Handles the frames. */
-    private final class Answers implements FrameHandler {
+    private final class Responses implements FrameHandler {
         @Override
         public boolean onFrame(DirectBuffer buffer, int offset, int lengthBytes) {
             traffic.received();

@@ -23,7 +23,7 @@ final class LoginRequests {
 
     private static final short HANDSHAKE_VERSION = 1;
     private static final short AUTHENTICATE_VERSION = 2;
-    private static final int MOST_BYTES = 64 * 1024;
+    private static final int MAX_BYTES = 64 * 1024;
 
     private final SaslCredentials credentials;
     private final SaslClient client;
@@ -82,7 +82,7 @@ final class LoginRequests {
         received.write(bytes, 0, length);
         byte[] all = received.toByteArray();
         int size = all.length < Integer.BYTES ? 0 : ByteBuffer.wrap(all).getInt();
-        if (size < 0 || size > MOST_BYTES || all.length > Integer.BYTES + Math.max(size, 0)) {
+        if (size < 0 || size > MAX_BYTES || all.length > Integer.BYTES + Math.max(size, 0)) {
             throw new SaslException("the server does not follow the protocol");
         }
         if (all.length < Integer.BYTES + Math.max(size, 1)) {

@@ -21,7 +21,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 final class SaslConnection implements Connection {
 
     private static final long LOGIN_TIMEOUT_NANOS = Nanos.ofSeconds(10);
-    private static final long MOST_WAITING_BYTES = 8L * 1024 * 1024;
+    private static final long MAX_WAITING_BYTES = 8L * 1024 * 1024;
 
     private final Connection connection;
     private final ConnectionHandler owner;
@@ -32,7 +32,7 @@ final class SaslConnection implements Connection {
     private final ArrayDeque<byte[]> waiting = new ArrayDeque<>();
     private final Outbound outbound = new Outbound();
     private long waitingBytes;
-    private boolean refused;
+    private boolean rejected;
     private boolean loggedIn;
     private boolean closed;
 
@@ -71,8 +71,8 @@ final class SaslConnection implements Connection {
         if (loggedIn || closed) {
             return connection.trySend(message);
         }
-        if (waitingBytes + message.sizeBytes() > MOST_WAITING_BYTES) {
-            refused = true;
+        if (waitingBytes + message.sizeBytes() > MAX_WAITING_BYTES) {
+            rejected = true;
             return false;
         }
         byte[] copy = new byte[(int) message.sizeBytes()];
@@ -158,7 +158,7 @@ final class SaslConnection implements Connection {
             return;
         }
         owner.onConnected();
-        if (refused && !closed) {
+        if (rejected && !closed) {
             owner.onWritable();
         }
     }

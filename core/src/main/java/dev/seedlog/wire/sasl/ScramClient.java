@@ -9,7 +9,7 @@ final class ScramClient implements SaslClient {
     /** About a millisecond of work. */
     private static final int ITERATIONS_AT_ONCE = 1_000;
     /** A server that asks for more is not a server of ours, and would keep this node busy. */
-    private static final int MOST_ITERATIONS = 1_000_000;
+    private static final int MAX_ITERATIONS = 1_000_000;
 
     private final ScramHash hash;
     private final SaltedPasswordCache passwords;
@@ -55,9 +55,9 @@ final class ScramClient implements SaslClient {
         } catch (NumberFormatException e) {
             throw new SaslException("the number of iterations is invalid");
         }
-        if (iterations < ScramHash.LEAST_ITERATIONS || iterations > MOST_ITERATIONS) {
+        if (iterations < ScramHash.MIN_ITERATIONS || iterations > MAX_ITERATIONS) {
             throw new SaslException("the server asks for " + iterations + " iterations, which is not between "
-                    + ScramHash.LEAST_ITERATIONS + " and " + MOST_ITERATIONS);
+                    + ScramHash.MIN_ITERATIONS + " and " + MAX_ITERATIONS);
         }
         next = "c=" + ScramMessage.HEADER_BASE64 + ",r=" + both;
         authMessage = bareFirst + "," + text + "," + next;

@@ -16,9 +16,9 @@ public enum ScramHash {
     SHA_512(2, "SHA-512", "HmacSHA512");
 
     /** The fewest iterations of a credential, as in Kafka. */
-    public static final int LEAST_ITERATIONS = 4_096;
+    public static final int MIN_ITERATIONS = 4_096;
     /** The most iterations of a credential, as in Kafka. */
-    public static final int MOST_ITERATIONS = 16_384;
+    public static final int MAX_ITERATIONS = 16_384;
 
     private final byte id;
     private final String digest;

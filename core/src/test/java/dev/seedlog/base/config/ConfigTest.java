@@ -47,17 +47,17 @@ class ConfigTest {
         "process.roles; broker,broker; a list without duplicates, not empty, of broker, controller",
         "listeners; 'PLAINTEXT://:1,'; a list without duplicates, not empty",
     })
-    void aBadValueIsRefusedWithKeyValueRangeAndSource(String name, String value, String range) {
-        ConfigException refused = assertThrows(ConfigException.class, () -> Config.of(List.of(entry(name, value))));
+    void aBadValueIsRejectedWithKeyValueRangeAndSource(String name, String value, String range) {
+        ConfigException rejected = assertThrows(ConfigException.class, () -> Config.of(List.of(entry(name, value))));
         assertEquals(List.of("here:1: Invalid value '" + value + "' for configuration " + name + ": it must be "
-                + range), refused.problems());
+                + range), rejected.problems());
     }
 
     @Test
     void reportsAllInvalidValuesTogether() {
-        ConfigException refused = assertThrows(ConfigException.class,
+        ConfigException rejected = assertThrows(ConfigException.class,
                 () -> Config.of(List.of(entry("num.partitions", "0"), entry("node.id", "-3"))));
-        assertEquals(2, refused.problems().size());
+        assertEquals(2, rejected.problems().size());
     }
 
     @Test
@@ -105,12 +105,12 @@ class ConfigTest {
 
     @Test
     void anOverrideForAListenerIsValidatedLikeItsKey() {
-        ConfigException refused = assertThrows(ConfigException.class, () -> Config.of(List.of(
+        ConfigException rejected = assertThrows(ConfigException.class, () -> Config.of(List.of(
                 entry("listener.name.inside.ssl.client.auth", "perhaps"),
                 entry("listener.name.INSIDE.ssl.client.auth", "required"))));
         assertEquals(List.of("here:1: Invalid value 'perhaps' for configuration ssl.client.auth: it must be one of "
                 + "required, requested, none", "here:1: Invalid configuration name listener.name.INSIDE.ssl.client.auth"
-                + ": the name of the listener must be in lower case"), refused.problems());
+                + ": the name of the listener must be in lower case"), rejected.problems());
     }
 
     @Test

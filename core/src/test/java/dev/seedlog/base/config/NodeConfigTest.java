@@ -137,18 +137,18 @@ class NodeConfigTest {
         "authorizer.class.name; org.example.Authorizer; "
                 + "only org.apache.kafka.metadata.authorizer.StandardAuthorizer is available",
     })
-    void keysThatDoNotFitTogetherAreRefused(String name, String value, String why) {
-        ConfigException refused = assertThrows(ConfigException.class,
+    void keysThatDoNotFitTogetherAreRejected(String name, String value, String why) {
+        ConfigException rejected = assertThrows(ConfigException.class,
                 () -> standalone(name, value, "log.cleaner.min.compaction.lag.ms", "6"));
-        assertTrue(refused.getMessage().contains(why), refused.getMessage());
+        assertTrue(rejected.getMessage().contains(why), rejected.getMessage());
     }
 
     @ParameterizedTest
     @CsvSource(delimiter = ';', value = {"process.roles; node.id; 1", "node.id; process.roles; broker"})
     void aFileMustSetNodeIdAndRoles(String missing, String given, String value) {
-        ConfigException refused = assertThrows(ConfigException.class,
+        ConfigException rejected = assertThrows(ConfigException.class,
                 () -> NodeConfig.of(Config.of(entries(given, value))));
-        assertTrue(refused.getMessage().contains("Missing required configuration " + missing), refused.getMessage());
+        assertTrue(rejected.getMessage().contains("Missing required configuration " + missing), rejected.getMessage());
     }
 
     @ParameterizedTest
@@ -158,7 +158,7 @@ class NodeConfigTest {
         "listener.name.clients.plain.ssl.keystore.location; x; set listener.name.clients.ssl.keystore.location",
         "listener.name.clients.plan.sasl.jaas.config; x; SASL mechanism 'plan' has no such setting",
     })
-    void anOverrideThatNoListenerFollowsIsRefused(String name, String value, String why) {
+    void anOverrideThatNoListenerFollowsIsRejected(String name, String value, String why) {
         String message = assertThrows(ConfigException.class, () -> standalone("listeners",
                 "CLIENTS://:1,CONTROLLER://:2", "listener.security.protocol.map",
                 "CLIENTS:PLAINTEXT,CONTROLLER:PLAINTEXT", name, value)).getMessage();

@@ -30,10 +30,10 @@ class PropertiesParserTest {
     }
 
     @Test
-    void aMalformedEscapeIsRefusedWithItsLine() {
-        ConfigException refused = assertThrows(ConfigException.class,
+    void aMalformedEscapeIsRejectedWithItsLine() {
+        ConfigException rejected = assertThrows(ConfigException.class,
                 () -> PropertiesParser.parse("a=1\nb=\\u12x", "s"));
-        assertEquals("s:2: malformed \\u escape", refused.getMessage());
+        assertEquals("s:2: malformed \\u escape", rejected.getMessage());
     }
 
     @Property

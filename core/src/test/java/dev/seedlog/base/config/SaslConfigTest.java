@@ -89,7 +89,7 @@ class SaslConfigTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"ssl.enabled.protocols", "unsecuredLoginStringClaim_sub", "extension_cluster", "tokenauth"})
-    void optionsOfLoginModulesWithoutAnEffectAreRefused(String option) {
+    void optionsOfLoginModulesWithoutAnEffectAreRejected(String option) {
         String message = problem("sasl.enabled.mechanisms", "OAUTHBEARER", "sasl.oauthbearer.jwks.endpoint.url",
                 "https://login/keys", "sasl.jaas.config", TOKENS + option + "=secret;");
         assertTrue(message.contains("sasl.jaas.config") && message.contains(option), message);

@@ -55,10 +55,10 @@ class TopicConfigTest {
         "max.compaction.lag.ms; 5; min.compaction.lag.ms=6 exceeds max.compaction.lag.ms=5",
         "retention.hours; 1; Unknown topic configuration: retention.hours",
     })
-    void aBadSettingIsRefused(String name, String value, String why) {
-        ConfigException refused = assertThrows(ConfigException.class,
+    void aBadSettingIsRejected(String name, String value, String why) {
+        ConfigException rejected = assertThrows(ConfigException.class,
                 () -> node().with(Map.of(name, value, "min.compaction.lag.ms", "6")));
-        assertTrue(refused.getMessage().contains(why), refused.getMessage());
+        assertTrue(rejected.getMessage().contains(why), rejected.getMessage());
     }
 
     private static long retentionMs(String... lines) {

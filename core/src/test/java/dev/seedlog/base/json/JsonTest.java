@@ -45,7 +45,7 @@ class JsonTest {
     }
 
     @Test
-    void deepNestingIsRefusedBeforeItExhaustsTheStack() {
+    void deepNestingIsRejectedBeforeItExhaustsTheStack() {
         assertThrows(JsonException.class, () -> value("[".repeat(100_000)));
     }
 

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.env.DiskDone;
 import dev.seedlog.env.DiskException;
-import dev.seedlog.env.ForceDone;
+import dev.seedlog.env.FlushDone;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -17,8 +17,8 @@ public final class Completions {
      *
      * @param askedInTurn the turn of the shard that requested it
      * @param heardInTurn the turn of its completion
-     * @param generation for a force, its truncation generation
-     * @param end for a force, its end position
+     * @param generation for a flush, its truncation generation
+     * @param end for a flush, its end position
      * @param failure the error, or null
      */
     public record Completion(long askedInTurn, long heardInTurn, long generation, long end, DiskException failure) {
@@ -38,8 +38,8 @@ public final class Completions {
         return failure -> add(new Completion(asked, shard.turn(), 0, 0, failure));
     }
 
-    /** The callback of one force. Must be called on the shard, in the turn that requests the force. */
-    public ForceDone expectForce() {
+    /** The callback of one flush. Must be called on the shard, in the turn that requests the flush. */
+    public FlushDone expectFlush() {
         long asked = shard.turn();
         return (generation, end, failure) -> add(new Completion(asked, shard.turn(), generation, end, failure));
     }

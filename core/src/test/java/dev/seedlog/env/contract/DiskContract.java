@@ -152,27 +152,27 @@ public abstract class DiskContract extends WorldTest {
     }
 
     @Test
-    void aDirectoryIsForcedInALaterTurn() {
+    void aDirectoryIsFlushedInALaterTurn() {
         Completions done = new Completions(shard);
         run(shard, env -> {
             put(env.disk(), path("f"), "x");
-            env.disk().forceDirectory(directory, done.expect());
+            env.disk().flushDirectory(directory, done.expect());
         });
-        world().runUntil("it is forced", () -> done.count() == 1);
+        world().runUntil("it is flushed", () -> done.count() == 1);
         done.assertSucceededInLaterTurns();
     }
 
     @Test
-    void eachForceOfADirectoryIsReported() {
+    void eachFlushOfADirectoryIsReported() {
         Completions done = new Completions(shard);
         for (int turn = 1; turn <= 3; turn++) {
             run(shard, env -> {
                 for (int i = 0; i < 20; i++) {
-                    env.disk().forceDirectory(directory, done.expect());
+                    env.disk().flushDirectory(directory, done.expect());
                 }
             });
         }
-        world().runUntil("all are forced", () -> done.count() == 60);
+        world().runUntil("all are flushed", () -> done.count() == 60);
         done.assertSucceededInLaterTurns();
     }
 

@@ -129,14 +129,14 @@ public abstract class DiskFileContract extends WorldTest {
     }
 
     @Test
-    void aForceCompletesInALaterTurnAndReportsItsRange() {
+    void aFlushCompletesInALaterTurnAndReportsItsRange() {
         Completions done = new Completions(shard);
         run(shard, env -> {
             Files.append(file, bytes(100, 1));
-            file.force(done.expectForce());
+            file.flush(done.expectFlush());
             Files.append(file, bytes(50, 2));
             file.truncate(120);
-            file.force(done.expectForce());
+            file.flush(done.expectFlush());
             assertEquals(0, done.count());
         });
         world().runUntil("both are over", () -> done.count() == 2);
@@ -152,11 +152,11 @@ public abstract class DiskFileContract extends WorldTest {
     }
 
     @Test
-    void aFileMayBeClosedWhileItIsForced() {
+    void aFileMayBeClosedWhileItIsFlushed() {
         Completions done = new Completions(shard);
         run(shard, env -> {
             Files.append(file, bytes(100, 1));
-            file.force(done.expectForce());
+            file.flush(done.expectFlush());
             file.close();
         });
         world().runUntil("it is over", () -> done.count() == 1);

@@ -123,10 +123,10 @@ public abstract class FileSendingContract extends WorldTest {
     }
 
     @Test
-    void aRefusedMessageKeepsItsRanges() {
+    void aRejectedMessageKeepsItsRanges() {
         run(receiver, env -> receivingEnd.connection().pauseReads());
         // In one turn, because the queue gets room between turns.
-        Outbound refused = on(sender, env -> {
+        Outbound rejected = on(sender, env -> {
             for (long taken = 0; taken < 1L << 30; taken += FILE_BYTES) {
                 Outbound message = new Outbound().add(file.region(0, FILE_BYTES));
                 if (!connection.trySend(message)) {
@@ -137,8 +137,8 @@ public abstract class FileSendingContract extends WorldTest {
         });
         run(sender, env -> {
             UnsafeBuffer target = new UnsafeBuffer(new byte[100]);
-            assertEquals(100, refused.region(0).read(0, target, 0, 100));
-            refused.releaseRegions();
+            assertEquals(100, rejected.region(0).read(0, target, 0, 100));
+            rejected.releaseRegions();
         });
     }
 }

@@ -139,7 +139,7 @@ public abstract class LifecycleContract extends WorldTest {
         assertFalse(serverEnd.closed());
         Peer late = new Peer();
         run(client, env -> env.network().connect(address, late));
-        world().runUntil("it was refused", late::closed);
+        world().runUntil("it was rejected", late::closed);
         assertEquals(List.of(CloseReason.REFUSED), late.closings());
     }
 

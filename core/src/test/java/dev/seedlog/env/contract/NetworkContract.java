@@ -68,7 +68,7 @@ public abstract class NetworkContract extends WorldTest {
         Connection connection = connected();
         serverEnd.afterBytesDo(peer -> assertTrue(peer.connection().trySend(message(new byte[] {7}))));
         send(client, connection, new byte[] {1});
-        world().runUntil("the answer came", () -> clientEnd.receivedBytes() >= 1);
+        world().runUntil("the response came", () -> clientEnd.receivedBytes() >= 1);
         assertEquals(7, clientEnd.received()[0]);
     }
 

@@ -31,7 +31,7 @@ public abstract class ShardsContract extends WorldTest {
     }
 
     /** Lets a shard answer each request. Returns the numbers in the requests. */
-    private List<Integer> answering(Script shard) {
+    private List<Integer> responding(Script shard) {
         List<Integer> seen = Collections.synchronizedList(new ArrayList<>());
         run(shard, env -> shard.onMailDo((message, from) -> {
             seen.add(((Request) message).number());
@@ -57,7 +57,7 @@ public abstract class ShardsContract extends WorldTest {
 
     @Test
     void mailAndItsRepliesKeepTheirOrder() {
-        List<Integer> seen = answering(shards.get(2));
+        List<Integer> seen = responding(shards.get(2));
         List<Integer> replies = collecting(shards.get(0));
         List<Integer> sent = new ArrayList<>();
         for (int turn = 0; turn < 20; turn++) {
@@ -102,8 +102,8 @@ public abstract class ShardsContract extends WorldTest {
     }
 
     @Test
-    void aFullMailboxRefusesRequestsAndNeverReplies() {
-        List<Integer> seen = answering(shards.get(1));
+    void aFullMailboxRejectsRequestsAndNeverReplies() {
+        List<Integer> seen = responding(shards.get(1));
         List<Integer> replies = collecting(shards.get(0));
         int taken = on(shards.get(0), env -> {
             int count = 0;
@@ -114,7 +114,7 @@ public abstract class ShardsContract extends WorldTest {
         });
         assertTrue(taken > 0 && taken < NO_LIMIT, taken + " were taken");
         world().runUntil("all were answered", () -> replies.size() == taken);
-        assertEquals(taken, seen.size(), "refused messages were not sent");
+        assertEquals(taken, seen.size(), "rejected messages were not sent");
         for (int i = 0; i < taken; i++) {
             assertEquals(i, replies.get(i));
         }
@@ -140,8 +140,8 @@ public abstract class ShardsContract extends WorldTest {
                 }
                 assertFalse(env.shards().trySend(1, new Request(capacity)));
             });
-            int answers = round;
-            world().runUntil("they were answered", () -> replies.size() == answers);
+            int responses = round;
+            world().runUntil("they were answered", () -> replies.size() == responses);
         }
         assertEquals(List.of(capacity, 2 * capacity), replies);
     }

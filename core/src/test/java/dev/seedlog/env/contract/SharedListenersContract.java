@@ -31,18 +31,18 @@ public abstract class SharedListenersContract extends WorldTest {
         node = world().node();
         shards = startScripts(node, SHARDS);
         client = startScript(world().node());
-        first = on(shards.get(0), env -> env.network().listen(new HostPort(node.host(), 0), accepted -> answering(0)));
+        first = on(shards.get(0), env -> env.network().listen(new HostPort(node.host(), 0), accepted -> responding(0)));
     }
 
     /** Records the shard that accepted, and answers each arrival with its number. */
-    private Peer answering(int shard) {
+    private Peer responding(int shard) {
         acceptedBy.add(shard);
         return new Peer();
     }
 
     private Listener share(int shard) {
         return on(shards.get(shard), env -> env.network().share(first.boundTo(), accepted -> {
-            Peer peer = answering(shard);
+            Peer peer = responding(shard);
             peer.opened(accepted);
             return peer.afterBytesDo(each -> each.connection().trySend(message(new byte[] {(byte) shard})));
         }));
@@ -83,7 +83,7 @@ public abstract class SharedListenersContract extends WorldTest {
         Connection connection = peer.connection();
         Peer served = peer;
         send(client, connection, new byte[] {9});
-        world().runUntil("the answer came", () -> served.receivedBytes() > 0);
+        world().runUntil("the response came", () -> served.receivedBytes() > 0);
         assertArrayEquals(new byte[] {1}, served.received());
     }
 

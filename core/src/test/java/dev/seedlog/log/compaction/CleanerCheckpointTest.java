@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
  */
 class CleanerCheckpointTest {
 
-    private static final int MOST_TURNS = 12;
+    private static final int MAX_TURNS = 12;
     private static final String FILE = LogWorld.PATH + "/" + LogFileNames.CLEANER_OFFSETS;
 
     private MemoryDisk disk;
@@ -56,7 +56,7 @@ class CleanerCheckpointTest {
         long end = compacted.log.logEndOffset();
         int records = compacted.all().size();
         compacted.log.truncateTo(end - 1);
-        compacted.turns(MOST_TURNS);
+        compacted.turns(MAX_TURNS);
         assertEquals(end - 1, compacted.log.logEndOffset());
         assertEquals(records - 1, compacted.all().size());
     }
@@ -69,7 +69,7 @@ class CleanerCheckpointTest {
 
     @Test
     void aRecreatedLogWasNeverCompacted() {
-        for (int turns = 0; turns < MOST_TURNS; turns++) {
+        for (int turns = 0; turns < MAX_TURNS; turns++) {
             long old = compact();
             world.directory.delete(compacted.log);
             compacted.log = world.directory.create(LogWorld.PARTITION, new Uuid(8, 8), world.config, world);
@@ -90,7 +90,7 @@ class CleanerCheckpointTest {
         compact();
         byte[] old = disk.content(FILE);
         world.directory.delete(compacted.log);
-        compacted.turns(MOST_TURNS);
+        compacted.turns(MAX_TURNS);
         assertTrue(stored().isEmpty(), () -> "stored: " + stored());
         disk.kill();
         // The process may die when it has written the other checkpoints, but not this one.
@@ -101,7 +101,7 @@ class CleanerCheckpointTest {
 
     @Test
     void aTruncatedLogIsCompactedAgainFromItsStart() {
-        for (int turns = 0; turns < MOST_TURNS; turns++) {
+        for (int turns = 0; turns < MAX_TURNS; turns++) {
             long old = compact();
             compacted.log.truncateTo(7);
             compacted.turns(turns);
@@ -109,7 +109,7 @@ class CleanerCheckpointTest {
             if (compacted.log.logEndOffset() > 0) {
                 // The files were not truncated yet, so the remaining records would have gaps.
                 compacted.log.truncateTo(7);
-                compacted.turns(MOST_TURNS);
+                compacted.turns(MAX_TURNS);
             }
             assertEquals(0, compacted.log.logEndOffset(), "killed after " + turns + " turns");
             appendUpTo(old);
@@ -130,9 +130,9 @@ class CleanerCheckpointTest {
         for (int i = 0; i < 3; i++) {
             LogWorld.append(copy, Batches.at(1_000).records(1, 10), 0);
         }
-        copies.turns(MOST_TURNS);
+        copies.turns(MAX_TURNS);
         copy.truncateTo(2);
-        copies.turns(MOST_TURNS);
+        copies.turns(MAX_TURNS);
         assertEquals(offset, copies.directory.cleanedUpTo(LogWorld.PARTITION));
         target.kill();
         copies.start();

@@ -53,7 +53,7 @@ final class CleaningRun {
     private final Map<Long, Long> tombstoneTimesMs = new LinkedHashMap<>();
     private final TreeMap<Long, Integer> sequences = new TreeMap<>();
     /**
-     * Records below this offset were forced by this or an earlier process. A restart also finds records that were only
+     * Records below this offset were flushed by this or an earlier process. A restart also finds records that were only
      * written.
      */
     private long durableEndOffset;
@@ -112,7 +112,7 @@ final class CleaningRun {
     }
 
     private void end(boolean power) {
-        durableEndOffset = Math.max(durableEndOffset, compacted.log.forcedEndOffset());
+        durableEndOffset = Math.max(durableEndOffset, compacted.log.flushedEndOffset());
         if (power) {
             disk.cutPower(random);
             totals.powerCuts++;
@@ -159,8 +159,8 @@ final class CleaningRun {
         switch (random.nextInt(8)) {
             case 0 -> compacted.turns(1 + random.nextInt(20));
             case 1 -> {
-                // Only forced records may be read as committed.
-                compacted.log.highWatermark(compacted.log.forcedEndOffset());
+                // Only flushed records may be read as committed.
+                compacted.log.highWatermark(compacted.log.flushedEndOffset());
                 compacted.turns(random.nextInt(3));
             }
             default -> append();
@@ -194,7 +194,7 @@ final class CleaningRun {
     }
 
     private void recover(boolean power) {
-        // After a restart, the high watermark may be higher than the forced end offset of this disk.
+        // After a restart, the high watermark may be higher than the flushed end offset of this disk.
         long kept = power ? durableEndOffset : compacted.log.logEndOffset();
         totals.swapsCompleted += hasSwaps() ? 1 : 0;
         compacted.restart();
@@ -202,7 +202,7 @@ final class CleaningRun {
         assertTrue(end >= kept, () -> (power ? "durable" : "written") + " up to " + kept + ", recovered up to " + end);
         written.tailMap(end, true).clear();
         if (power) {
-            // Records that were not forced may be lost, and such a gap looks like one of compaction.
+            // Records that were not flushed may be lost, and such a gap looks like one of compaction.
             Set<Long> found = new TreeSet<>();
             compacted.entries().forEach(entry -> found.add(entry.offset()));
             written.tailMap(kept, true).keySet().retainAll(found);

@@ -67,7 +67,7 @@ public final class CompactedLog {
     CompactedLog(LogWorld world) {
         this.world = world;
         world.config = LogConfig.DEFAULT.withSegmentBytes(600).withIndexIntervalBytes(100)
-                .withForcesAcknowledged(true).withCleanupPolicy(false, true)
+                .withFlushesAcknowledged(true).withCleanupPolicy(false, true)
                 .withCompaction(new CompactionConfig(0, 0, Long.MAX_VALUE, DELETE_RETENTION_MS));
     }
 
@@ -177,7 +177,7 @@ public final class CompactedLog {
         settle();
     }
 
-    /** Writes and forces the queued batches. */
+    /** Writes and flushes the queued batches. */
     private void settle() {
         turns(3);
         log.highWatermark(log.logEndOffset());

@@ -12,16 +12,16 @@ import org.junit.jupiter.api.Test;
 /** Compaction keeps its guarantees over random histories, configurations and crashes. */
 class LogCleanerPropertyTest {
 
-    private static final int MOST_OPERATIONS = 600;
+    private static final int MAX_OPERATIONS = 600;
 
     @Property(tries = 400, shrinking = ShrinkingMode.OFF)
     void readersSeeTheNewestValueOfEachKey(@ForAll long seed) {
         new CleaningRun(seed, new CleaningRun.Totals()).run(0);
     }
 
-    /** The next process finds the unforced records of a killed one. A power cut may still remove them. */
+    /** The next process finds the unflushed records of a killed one. A power cut may still remove them. */
     @Test
-    void aPowerCutAfterAKillMayLoseUnforcedRecords() {
+    void aPowerCutAfterAKillMayLoseUnflushedRecords() {
         int lost = 0;
         for (long seed = 1; seed <= 20; seed++) {
             CleaningRun run = new CleaningRun(seed, new CleaningRun.Totals());
@@ -30,7 +30,7 @@ class LogCleanerPropertyTest {
             run.crash(false);
             PartitionLog found = run.compacted.log;
             assertTrue(found.logEndOffset() > 0);
-            assertEquals(0, found.forcedEndOffset());
+            assertEquals(0, found.flushedEndOffset());
             run.crash(true);
             lost += run.compacted.log.logEndOffset() == 0 ? 1 : 0;
         }
@@ -41,7 +41,7 @@ class LogCleanerPropertyTest {
     @Test
     void aCrashAtAnyDiskOperationLeavesTheOldOrTheNewSegments() {
         CleaningRun.Totals totals = new CleaningRun.Totals();
-        for (long operations = 1; operations <= MOST_OPERATIONS; operations++) {
+        for (long operations = 1; operations <= MAX_OPERATIONS; operations++) {
             for (long seed = operations; seed < operations + 100; seed += 50) {
                 try {
                     new CleaningRun(seed, totals).run(operations);

@@ -13,7 +13,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** A clean shutdown forces only files with new records, so that a node with thousands of partitions stops fast. */
+/** A clean shutdown flushes only files with new records, so that a node with thousands of partitions stops fast. */
 class CleanShutdownFlushTest {
 
     private final MemoryDisk disk = new MemoryDisk();
@@ -21,14 +21,14 @@ class CleanShutdownFlushTest {
 
     @Test
     void skipsLogsWithoutRecords() {
-        int ofNone = forcesOfAStop();
+        int ofNone = flushesOfAStop();
         world = process();
         for (int i = 0; i < 1_000; i++) {
             PartitionLog log = world.directory.create(new TopicPartition("many", i), LogWorld.TOPIC_ID, world.config,
                     world);
             log.beginEpoch(3);
         }
-        assertEquals(ofNone, forcesOfAStop());
+        assertEquals(ofNone, flushesOfAStop());
         disk.cutPower(new SeededRandom(1));
         world = process();
         for (TopicPartition partition : world.directory.partitions()) {
@@ -37,7 +37,7 @@ class CleanShutdownFlushTest {
     }
 
     @Test
-    void theFirstRecordsAfterACleanStopAreForcedWithAllThatTheyNeed() {
+    void theFirstRecordsAfterACleanStopAreFlushedWithAllThatTheyNeed() {
         for (int seed = 0; seed < 20; seed++) {
             TopicPartition partition = new TopicPartition("later", seed);
             world.directory.create(partition, LogWorld.TOPIC_ID, world.config, world);
@@ -46,9 +46,9 @@ class CleanShutdownFlushTest {
             PartitionLog log = loaded(partition);
             LogWorld.append(log, Batches.at(world.nowMs).records(3, 10), 0);
             log.write();
-            log.requestForce();
+            log.requestFlush();
             world.turns(5);
-            assertEquals(3, log.forcedEndOffset());
+            assertEquals(3, log.flushedEndOffset());
             disk.cutPower(new SeededRandom(seed));
             world = process();
             assertEquals(3, loaded(partition).logEndOffset(), "seed " + seed);
@@ -62,9 +62,9 @@ class CleanShutdownFlushTest {
         log.beginEpoch(0);
         LogWorld.append(log, Batches.at(world.nowMs).records(3, 10), 0);
         log.write();
-        List<String> forced = forcedInPartition();
-        List<String> files = forced.stream().filter(path -> !path.equals(log.directory())).toList();
-        assertEquals(new LinkedHashSet<>(files).size(), files.size(), forced.toString());
+        List<String> flushed = flushedInPartition();
+        List<String> files = flushed.stream().filter(path -> !path.equals(log.directory())).toList();
+        assertEquals(new LinkedHashSet<>(files).size(), files.size(), flushed.toString());
         assertEquals(List.of(), files.stream().filter(path -> path.endsWith(".index")).toList(), "it is empty");
         disk.cutPower(new SeededRandom(2));
         world = process();
@@ -81,34 +81,34 @@ class CleanShutdownFlushTest {
         for (int epoch = 1; epoch < 4; epoch++) {
             world = process();
             loaded(LogWorld.PARTITION).beginEpoch(epoch);
-            assertEquals(List.of(), forcedInPartition());
+            assertEquals(List.of(), flushedInPartition());
         }
     }
 
     /** A process that can keep all files open. */
     private LogWorld process() {
         LogWorld started = LogWorld.on(disk);
-        started.mostOpenFiles = Integer.MAX_VALUE;
+        started.maxOpenFiles = Integer.MAX_VALUE;
         return started.start();
     }
 
     private PartitionLog loaded(TopicPartition partition) {
         LogRecovery recovery = world.directory.recover(partition, world.config, world, () -> { });
-        while (recovery.advance() != LogRecovery.Stage.READY) {
+        while (recovery.advance() != LogRecovery.State.READY) {
             disk.complete();
         }
         world.directory.add(recovery.loaded());
         return recovery.loaded();
     }
 
-    private int forcesOfAStop() {
-        disk.forced.clear();
+    private int flushesOfAStop() {
+        disk.flushed.clear();
         world.stop();
-        return disk.forced.size();
+        return disk.flushed.size();
     }
 
-    private List<String> forcedInPartition() {
-        forcesOfAStop();
-        return disk.forced.stream().filter(path -> path.startsWith(LogWorld.PATH + "/" + LogWorld.PARTITION)).toList();
+    private List<String> flushedInPartition() {
+        flushesOfAStop();
+        return disk.flushed.stream().filter(path -> path.startsWith(LogWorld.PATH + "/" + LogWorld.PARTITION)).toList();
     }
 }

@@ -87,7 +87,7 @@ class DirectoryShareTest {
 
     private PartitionLog load() {
         LogRecovery recovery = share.recover(THEIRS, LogConfig.DEFAULT, world, () -> { });
-        while (recovery.advance() != LogRecovery.Stage.READY) {
+        while (recovery.advance() != LogRecovery.State.READY) {
             world.turn();
         }
         share.add(recovery.loaded());

@@ -34,9 +34,9 @@ class DurabilityMarkerTest {
     private final MemoryDisk disk = new MemoryDisk();
     private final LogWorld world = LogWorld.on(disk);
 
-    private void register(Uuid incarnation, Uuid registered, boolean acksForced) {
+    private void register(Uuid incarnation, Uuid registered, boolean acksFlushed) {
         boolean[] may = new boolean[1];
-        world.directory.beginRun(incarnation, registered, acksForced, () -> may[0] = true);
+        world.directory.beginRun(incarnation, registered, acksFlushed, () -> may[0] = true);
         assertFalse(may[0], "it is not durable yet");
         world.turns(3);
         assertTrue(may[0]);
@@ -67,14 +67,14 @@ class DurabilityMarkerTest {
         assertFalse(hasAllData(FIRST));
     }
 
-    private PartitionLog writtenAndForced() {
+    private PartitionLog writtenAndFlushed() {
         world.config = LogConfig.DEFAULT.withSegmentBytes(100);
         world.start();
         register(FIRST, null, true);
         PartitionLog log = world.create();
         for (int i = 0; i < 4; i++) {
             LogWorld.append(log, Batches.at(1_000).records(1, 10), 0);
-            log.requestForce();
+            log.requestFlush();
             world.turns(5);
         }
         log.highWatermark(4);
@@ -82,8 +82,8 @@ class DurabilityMarkerTest {
     }
 
     @Test
-    void missingForcedRecordsAreADataLoss() {
-        String log = writtenAndForced().directory();
+    void missingFlushedRecordsAreADataLoss() {
+        String log = writtenAndFlushed().directory();
         disk.kill();
         disk.delete(LogFileNames.file(log, 0, LogFileNames.LOG));
         world.start();
@@ -96,7 +96,7 @@ class DurabilityMarkerTest {
 
     @Test
     void aMissingCheckpointedLogIsADataLoss() {
-        String log = writtenAndForced().directory();
+        String log = writtenAndFlushed().directory();
         world.directory.checkpoint(failure -> { });
         world.turns(5);
         disk.kill();
@@ -109,7 +109,7 @@ class DurabilityMarkerTest {
     }
 
     private PartitionLog beginningAtOffsetTwo() {
-        PartitionLog log = writtenAndForced();
+        PartitionLog log = writtenAndFlushed();
         log.deleteRecordsBefore(2);
         world.directory.checkpoint(failure -> { });
         world.turns(5);
@@ -171,7 +171,7 @@ class DurabilityMarkerTest {
 
     /** A log of four segments without the second one, and without a checkpoint of its start offset. */
     private PartitionLog loadedWithHoleAndWithoutStart(long compactedBelow) {
-        String log = writtenAndForced().directory();
+        String log = writtenAndFlushed().directory();
         world.directory.cleaned(LogWorld.PARTITION, compactedBelow, failure -> { });
         world.directory.checkpoint(failure -> { });
         world.turns(5);
@@ -199,8 +199,8 @@ class DurabilityMarkerTest {
 
     /** A power cut has left a gap at offset 1, and the checkpoints are lost. Snapshots show what was flushed. */
     private PartitionLog loadedWithHoleAndWithoutCheckpoints(boolean wasTruncating) {
-        PartitionLog written = writtenAndForced();
-        written.requestForce();
+        PartitionLog written = writtenAndFlushed();
+        written.requestFlush();
         world.turns(5);
         String log = written.directory();
         disk.cutPower(new SeededRandom(1));
@@ -233,14 +233,14 @@ class DurabilityMarkerTest {
 
     @Test
     void anOutdatedLogStartCheckpointIsNoDataLoss() {
-        PartitionLog log = writtenAndForced();
+        PartitionLog log = writtenAndFlushed();
         world.directory.checkpoint(failure -> { });
         world.turns(5);
         byte[] old = disk.content(LogWorld.PATH + "/" + LogFileNames.LOG_STARTS);
         log.deleteRecordsBefore(2);
         world.turns(5);
         LogWorld.append(log, Batches.at(1_000).records(1, 10), 0);
-        log.requestForce();
+        log.requestFlush();
         world.turns(5);
         disk.kill();
         disk.put(LogWorld.PATH + "/" + LogFileNames.LOG_STARTS, old);
@@ -253,7 +253,7 @@ class DurabilityMarkerTest {
 
     @Test
     void aRestoredTruncationMarkerDoesNotHideADataLoss() {
-        PartitionLog log = writtenAndForced();
+        PartitionLog log = writtenAndFlushed();
         world.directory.checkpoint(failure -> { });
         world.turns(5);
         disk.cutPower(new SeededRandom(1));
@@ -266,7 +266,7 @@ class DurabilityMarkerTest {
 
     @Test
     void aPowerCutDuringCatchUpIsNoDataLoss() {
-        world.config = LogConfig.DEFAULT.withForcesAcknowledged(true);
+        world.config = LogConfig.DEFAULT.withFlushesAcknowledged(true);
         world.start();
         register(FIRST, null, true);
         PartitionLog log = world.create();
@@ -289,7 +289,7 @@ class DurabilityMarkerTest {
 
     @Test
     void aTornUnacknowledgedBatchIsNoDataLoss() {
-        PartitionLog log = writtenAndForced();
+        PartitionLog log = writtenAndFlushed();
         LogWorld.append(log, Batches.at(1_000).records(1, 10), 0);
         log.write();
         String last = LogFileNames.file(log.directory(), 4, LogFileNames.LOG);
@@ -310,7 +310,7 @@ class DurabilityMarkerTest {
     }
 
     @Test
-    void forcedAcknowledgementsSurviveAPowerCut() {
+    void flushedAcknowledgementsSurviveAPowerCut() {
         world.start();
         register(FIRST, null, true);
         cutPower();
@@ -318,7 +318,7 @@ class DurabilityMarkerTest {
     }
 
     @Test
-    void forcedAcknowledgementsDoNotCoverUnforcedRecordsOfEarlierRuns() {
+    void flushedAcknowledgementsDoNotCoverUnflushedRecordsOfEarlierRuns() {
         world.start();
         register(FIRST, null, false);
         kill();
@@ -384,14 +384,14 @@ class DurabilityMarkerTest {
     }
 
     @Test
-    void aFailedForceIsADataLoss() {
+    void aFailedFlushIsADataLoss() {
         world.start();
         PartitionLog log = world.create();
         register(FIRST, null, false);
         LogWorld.append(log, Batches.at(1).records(1, 10), 0);
         world.turn();
-        disk.failForces = true;
-        log.requestForce();
+        disk.failFlushes = true;
+        log.requestFlush();
         world.turns(2);
         assertNotNull(world.offline);
         assertEquals(0, disk.content(RUN).length);
@@ -400,14 +400,14 @@ class DurabilityMarkerTest {
     }
 
     @Test
-    void aFailedForceOfAnOfflineDirectoryIsADataLoss() {
+    void aFailedFlushOfAnOfflineDirectoryIsADataLoss() {
         world.start();
         register(FIRST, null, false);
         DirectoryHealth health = world.directory.health();
         health.goOffline("a write failed", null);
         assertTrue(disk.exists(RUN));
-        health.wentOffline(new LogDirectoryOffline(LogWorld.PATH, "forcing",
-                new DiskException(DiskException.Kind.FORCE_FAILED, "x", "forcing",
+        health.wentOffline(new LogDirectoryOffline(LogWorld.PATH, "flushing",
+                new DiskException(DiskException.Kind.FLUSH_FAILED, "x", "flushing",
                         null)));
         assertEquals(0, disk.content(RUN).length);
     }

@@ -206,7 +206,7 @@ class LogDirectoryTest {
         assertEquals(List.of(LogWorld.PARTITION), world.directory.partitions());
         PartitionLog log = world.load();
         assertEquals(6, log.logEndOffset());
-        assertEquals(6, log.forcedEndOffset());
+        assertEquals(6, log.flushedEndOffset());
         assertEquals(LogWorld.TOPIC_ID, log.topicId());
     }
 
@@ -257,16 +257,16 @@ class LogDirectoryTest {
     }
 
     @Test
-    void aForceThatFailsIsFinal() {
+    void aFlushThatFailsIsFinal() {
         PartitionLog log = written(5);
-        disk.failForces = true;
-        log.requestForce();
+        disk.failFlushes = true;
+        log.requestFlush();
         world.turn();
         assertNotNull(world.offline);
-        disk.failForces = false;
-        log.requestForce();
+        disk.failFlushes = false;
+        log.requestFlush();
         world.turns(3);
-        assertEquals(0, log.forcedEndOffset(), "a failed force is not retried");
+        assertEquals(0, log.flushedEndOffset(), "a failed flush is not retried");
         assertThrows(LogDirectoryOffline.class,
                 () -> LogWorld.append(log, Batches.at(1).records(1, 1), 1));
     }
@@ -304,9 +304,9 @@ class LogDirectoryTest {
     }
 
     @Test
-    void reportsAndKeepsSegmentsWithDamagedForcedRecords() {
+    void reportsAndKeepsSegmentsWithDamagedFlushedRecords() {
         PartitionLog log = written(10);
-        log.requestForce();
+        log.requestFlush();
         world.turns(5);
         world.directory.checkpoint(failure -> { });
         world.turns(5);
@@ -325,7 +325,7 @@ class LogDirectoryTest {
     /** Seed 20261227000656: recovery resumed inside the first batch, and truncated the rest of it as a torn end. */
     @Test
     void aBatchInsideADamagedOneDoesNotEndTheDamage() {
-        written(2, 500).requestForce();
+        written(2, 500).requestFlush();
         world.turns(5);
         world.directory.checkpoint(failure -> { });
         world.turns(5);
@@ -446,7 +446,7 @@ class LogDirectoryTest {
             PartitionLog log = world.create();
             LogWorld.append(log, Batches.at(1_000).producer(5, 0, 0).records(2, 50), 1);
             world.directory.turnWrites().writeAll();
-            // The forces of two segments and of their checkpoints are pending, in every possible stage.
+            // The flushes of two segments and of their checkpoints are pending, in every possible state.
             LogWorld.append(log, Batches.at(1_000).producer(5, 0, 2).records(2, 50), 2);
             world.directory.turnWrites().writeAll();
             for (int i = 0; i < turnsBefore; i++) {

@@ -28,7 +28,7 @@ import java.util.TreeMap;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * One seed: several processes append, truncate, delete and force at random. Each is killed or loses power at any disk
+ * One seed: several processes append, truncate, delete and flush at random. Each is killed or loses power at any disk
  * operation. Then the recovered records are compared with the written ones.
  */
 final class CrashRun {
@@ -134,7 +134,7 @@ final class CrashRun {
     private void drawConfig() {
         LogConfig config = LogConfig.DEFAULT.withSegmentBytes(700 + random.nextInt(3_000))
                 .withIndexIntervalBytes(50 + random.nextInt(400))
-                .withForcesAcknowledged(random.nextInt(2) == 0)
+                .withFlushesAcknowledged(random.nextInt(2) == 0)
                 .withFlush(random.nextInt(3) == 0 ? 1 + random.nextInt(30) : Long.MAX_VALUE, Long.MAX_VALUE);
         world.config = config.withRetention(-1, random.nextInt(4) == 0 ? 4_000 : -1);
     }
@@ -163,7 +163,7 @@ final class CrashRun {
         world.turn();
         written.addAll(queued);
         queued.clear();
-        durableEnd = Math.max(durableEnd, log.forcedEndOffset());
+        durableEnd = Math.max(durableEnd, log.flushedEndOffset());
         if (log.isAppendable()) {
             beforeTruncation = null;
         }
@@ -175,10 +175,10 @@ final class CrashRun {
                 turn();
                 truncate();
             }
-            case 1 -> log.requestForce();
+            case 1 -> log.requestFlush();
             case 2 -> {
                 turn();
-                log.highWatermark(log.forcedEndOffset());
+                log.highWatermark(log.flushedEndOffset());
                 if (random.nextInt(3) == 0) {
                     log.deleteRecordsBefore(log.logStartOffset()
                             + random.nextInt((int) (log.highWatermark() - log.logStartOffset()) + 1));

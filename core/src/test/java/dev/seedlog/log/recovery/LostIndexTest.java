@@ -20,7 +20,7 @@ class LostIndexTest {
 
     private void threeSegments() {
         world.config = LogConfig.DEFAULT.withSegmentBytes(15_000).withIndexIntervalBytes(0)
-                .withForcesAcknowledged(true);
+                .withFlushesAcknowledged(true);
         world.start();
         log = world.create();
         while (log.segmentCount() < 3) {
@@ -61,7 +61,7 @@ class LostIndexTest {
         disk.put(index(), new byte[1]);
         world.start();
         LogRecovery recovery = world.directory.recover(LogWorld.PARTITION, world.config, world, () -> { });
-        while (recovery.stage() != LogRecovery.Stage.FORCING) {
+        while (recovery.state() != LogRecovery.State.FLUSHING) {
             recovery.advance();
         }
         assertEquals(1, disk.content(index()).length);

@@ -94,11 +94,11 @@ class LostSegmentTest {
     }
 
     @Test
-    void detectsALostSegmentAfterAFailedForce() {
+    void detectsALostSegmentAfterAFailedFlush() {
         fourSegments();
         long lost = baseOffset(2);
-        disk.failForces = true;
-        compacted.log.requestForce();
+        disk.failFlushes = true;
+        compacted.log.requestFlush();
         compacted.turns(2);
         cutPower();
         disk.delete(compacted.log.directory() + "/" + LogFileNames.file("", lost, LogFileNames.LOG).substring(1));
@@ -132,11 +132,11 @@ class LostSegmentTest {
         UnsafeBuffer batch = Batches.at(compacted.world.nowMs).offset(baseOffset, 1).records(1, valueBytes);
         compacted.log.appendAsFollower(batch, 0, batch.capacity());
         compacted.turns(3);
-        compacted.log.requestForce();
+        compacted.log.requestFlush();
         compacted.turns(3);
     }
 
-    /** Cuts the power. All records are forced, so none is lost. */
+    /** Cuts the power. All records are flushed, so none is lost. */
     private void cutPower() {
         disk.cutPower(new SeededRandom(1));
     }

@@ -27,7 +27,7 @@ class ReturnedSegmentTest {
 
     @Test
     void loadsTheLogDespiteLeftoverFiles() {
-        world.config = LogConfig.DEFAULT.withSegmentBytes(600).withForcesAcknowledged(true);
+        world.config = LogConfig.DEFAULT.withSegmentBytes(600).withFlushesAcknowledged(true);
         world.start();
         PartitionLog log = world.create();
         while (log.segmentCount() < 3) {
@@ -73,7 +73,7 @@ class ReturnedSegmentTest {
         byte[] restored = disk.content(file(log, 0, LogFileNames.LOG));
         log.highWatermark(4);
         log.deleteRecordsBefore(2);
-        log.requestForce();
+        log.requestFlush();
         world.turns(20);
         assertEquals(2, log.segmentCount());
         disk.cutPower(new SeededRandom(1));

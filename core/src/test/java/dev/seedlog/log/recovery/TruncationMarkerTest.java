@@ -15,7 +15,7 @@ import java.util.TreeSet;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 
-/** A process is killed after an unforced truncation. The next process appends, and the power fails. */
+/** A process is killed after an unflushed truncation. The next process appends, and the power fails. */
 class TruncationMarkerTest {
 
     private static final int SEEDS = 300;
@@ -38,7 +38,7 @@ class TruncationMarkerTest {
                 LogWorld.append(log, batch(), 1);
             }
             world.turn();
-            log.requestForce();
+            log.requestFlush();
             world.turns(5);
             assertEquals(10, log.recoveryPoint());
             log.truncateTo(5);
@@ -53,7 +53,7 @@ class TruncationMarkerTest {
                 assertEndsWith(2);
             }
         }
-        assertTrue(cutAtOnce > SEEDS / 10, "only " + cutAtOnce + " had a cut that was not forced");
+        assertTrue(cutAtOnce > SEEDS / 10, "only " + cutAtOnce + " had a cut that was not flushed");
     }
 
     @Test
@@ -66,8 +66,8 @@ class TruncationMarkerTest {
             putLogThatGoesBackAtFive();
             world.start();
             var recovery = world.directory.recover(LogWorld.PARTITION, world.config, world, () -> { });
-            while (recovery.advance() != LogRecovery.Stage.FORCING) {
-                assertTrue(recovery.stage() != LogRecovery.Stage.READY, "the truncation is forced");
+            while (recovery.advance() != LogRecovery.State.FLUSHING) {
+                assertTrue(recovery.state() != LogRecovery.State.READY, "the truncation is flushed");
             }
             disk.kill();
             world.start();
@@ -90,8 +90,8 @@ class TruncationMarkerTest {
         disk.kill();
         world.start();
         var recovery = world.directory.recover(LogWorld.PARTITION, world.config, world, () -> { });
-        while (recovery.advance() != LogRecovery.Stage.READY) {
-            assertFalse(recovery.stage() == LogRecovery.Stage.FORCING, "nothing was cut");
+        while (recovery.advance() != LogRecovery.State.READY) {
+            assertFalse(recovery.state() == LogRecovery.State.FLUSHING, "nothing was cut");
         }
         assertEquals(1, recovery.loaded().logEndOffset());
     }

@@ -109,7 +109,7 @@ class FetchedBatchReaderTest {
     }
 
     @Test
-    void gapsAndOlderEpochsAreRefused() {
+    void gapsAndOlderEpochsAreRejected() {
         assertThrows(BadBatchException.class, () -> read(data(7, 3, 2), data(10, 3, 1)));
         assertThrows(BadBatchException.class, () -> read(data(7, 3, 2), data(8, 3, 1)));
         assertThrows(BadBatchException.class, () -> read(data(7, 3, 2), data(9, 2, 1)));
@@ -117,7 +117,7 @@ class FetchedBatchReaderTest {
     }
 
     @Test
-    void aControlRecordThatCannotBeReadIsRefused() {
+    void aControlRecordThatCannotBeReadIsRejected() {
         builder.begin(4, Compression.NONE).leaderEpoch(2)
                 .appendControl(1_000, ControlRecordType.KRAFT_VOTERS, BufferSlice.of(new byte[] {1, 2, 3}));
         byte[] broken = builder.build().toByteArray();

@@ -65,10 +65,10 @@ class RaftMessagesTest {
                     keys ? ONE : ReplicaKey.of(1), 4, 99, version >= 2);
             assertEquals(Optional.of(vote),
                     VoteMessages.received(VoteRequest.read(bytes(VoteMessages.request(vote), version), version)));
-            RaftResponse.Vote answer = new RaftResponse.Vote(ErrorCode.NONE, leader(keys), true);
+            RaftResponse.Vote response = new RaftResponse.Vote(ErrorCode.NONE, leader(keys), true);
             WireMessage wire = VoteMessages.response(new RaftResponse.Vote(ErrorCode.NONE, LEADER, true), LISTENER,
                     version);
-            assertEquals(Optional.of(answer),
+            assertEquals(Optional.of(response),
                     VoteMessages.received(VoteResponse.read(bytes(wire, version), version), LISTENER));
         }
     }
@@ -119,9 +119,9 @@ class RaftMessagesTest {
                     version >= 18 ? 98 : Long.MAX_VALUE, 1_000, 500);
             assertEquals(Optional.of(fetch), FetchMessages.received(FetchRequest.read(
                     bytes(FetchMessages.request(fetch, version), version), version), version));
-            RaftResponse.Fetch answer = new RaftResponse.Fetch(ErrorCode.NONE, LEADER, 90, 10,
+            RaftResponse.Fetch response = new RaftResponse.Fetch(ErrorCode.NONE, LEADER, 90, 10,
                     new OffsetAndEpoch(50, 3), SNAPSHOT, FetchedBatches.NONE);
-            WireMessage wire = FetchMessages.response(answer, Payload.EMPTY, LISTENER, version);
+            WireMessage wire = FetchMessages.response(response, Payload.EMPTY, LISTENER, version);
             assertEquals(Optional.of(new RaftResponse.Fetch(ErrorCode.NONE, leader(version >= 17), 90, 10,
                     new OffsetAndEpoch(50, 3), SNAPSHOT, FetchedBatches.NONE)), FetchMessages.received(
                             FetchResponse.read(bytes(wire, version), version), LISTENER, version, batchReader()));
@@ -160,10 +160,10 @@ class RaftMessagesTest {
 
     @Test
     void theTopLevelErrorComesFirst() {
-        assertEquals(Optional.of(new RaftResponse.Refused(ErrorCode.INCONSISTENT_CLUSTER_ID)),
-                VoteMessages.received(VoteMessages.refusal(ErrorCode.INCONSISTENT_CLUSTER_ID), LISTENER));
-        assertEquals(Optional.of(new RaftResponse.Refused(ErrorCode.INVALID_REQUEST)), FetchMessages.received(
-                FetchMessages.refusal(ErrorCode.INVALID_REQUEST), LISTENER, (short) 18, batchReader()));
+        assertEquals(Optional.of(new RaftResponse.Rejected(ErrorCode.INCONSISTENT_CLUSTER_ID)),
+                VoteMessages.received(VoteMessages.rejection(ErrorCode.INCONSISTENT_CLUSTER_ID), LISTENER));
+        assertEquals(Optional.of(new RaftResponse.Rejected(ErrorCode.INVALID_REQUEST)), FetchMessages.received(
+                FetchMessages.rejection(ErrorCode.INVALID_REQUEST), LISTENER, (short) 18, batchReader()));
     }
 
     private static FetchedBatchReader batchReader() {

@@ -93,7 +93,7 @@ class FetchSessionsTest {
     }
 
     @Test
-    void anUnknownSessionAWrongEpochAndAnotherNamingAreRefused() {
+    void anUnknownSessionAWrongEpochAndAnotherNamingAreRejected() {
         assertEquals(ErrorCode.FETCH_SESSION_ID_NOT_FOUND,
                 sessions.check(request(77, 1), VERSION, ALICE));
         int id = open(request(0, 0, 0)).id();

@@ -49,7 +49,7 @@ final class FollowedLog {
     }
 
     /** Fetches once from the leader, which responds as its broker would. */
-    void fetch(FollowedLog leader, int mostBytes) {
+    void fetch(FollowedLog leader, int maxBytes) {
         following.setInSession();
         PartitionLog leaders = leader.log;
         if (following.lastEpoch() >= 0) {
@@ -60,7 +60,7 @@ final class FollowedLog {
                 return;
             }
         }
-        LogRead read = leaders.read(log.logEndOffset(), mostBytes, true, leaders.logEndOffset());
+        LogRead read = leaders.read(log.logEndOffset(), maxBytes, true, leaders.logEndOffset());
         if (read.outOfRange()) {
             if (leaders.logEndOffset() < log.logEndOffset()) {
                 following.truncateTo(leaders.logEndOffset());
@@ -84,7 +84,7 @@ final class FollowedLog {
         return problem;
     }
 
-    /** Completes the pending forces and truncations. */
+    /** Completes the pending flushes and truncations. */
     void applyLeaderOffsets() {
         for (int i = 0; i < 10; i++) {
             world.nowMs++;

@@ -204,7 +204,7 @@ class FollowedPartitionTest {
         one.applyLeaderOffsets();
         one.following = new FollowedPartition(new Uuid(7, 9), one.log, 1, false);
         one.following.truncate(other.log.endOffsetFor(0), 0);
-        assertEquals(FollowerStage.TRUNCATING, one.following.stage());
+        assertEquals(PartitionFetchState.TRUNCATING, one.following.state());
         assertFalse(one.following.isReady());
         one.applyLeaderOffsets();
         assertTrue(one.following.isReady());
@@ -219,16 +219,16 @@ class FollowedPartitionTest {
         other.lead(1);
         one.applyLeaderOffsets();
         one.following = new FollowedPartition(new Uuid(7, 9), one.log, 1, false);
-        one.world.whenOffline = () -> one.following.become(FollowerStage.FAILED);
+        one.world.whenOffline = () -> one.following.become(PartitionFetchState.FAILED);
         one.disk.operationsUntilFailure(0);
         one.following.truncate(other.log.endOffsetFor(0), 0);
-        assertEquals(FollowerStage.FAILED, one.following.stage());
+        assertEquals(PartitionFetchState.FAILED, one.following.state());
     }
 
     @Test
-    void withForcedAcknowledgementsFetchesOnlyAfterTheForce() {
+    void withFlushedAcknowledgementsFetchesOnlyAfterTheFlush() {
         LogWorld world = LogWorld.on(new MemoryDisk());
-        world.config = world.config.withForcesAcknowledged(true);
+        world.config = world.config.withFlushesAcknowledged(true);
         world.start();
         PartitionLog log = world.create();
         FollowedPartition following = new FollowedPartition(new Uuid(7, 9), log, 0, false);

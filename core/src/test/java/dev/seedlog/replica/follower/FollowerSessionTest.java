@@ -30,7 +30,7 @@ class FollowerSessionTest {
 
     private FetchRequest next() {
         FetchRequest request = session.next(7, all, changed);
-        session.answered(3, all.values());
+        session.responded(3, all.values());
         return request;
     }
 

@@ -30,7 +30,7 @@ class ConnectionRatesTest {
             new ShardEnv(clock, timers, null, network, null, null, null, null), new QuotaWindows(2, Nanos.ofSeconds(1)),
             new ConnectionCounts(null, MANY, Integer.MAX_VALUE));
     private int taken;
-    private int refused;
+    private int rejected;
 
     private void ask() {
         count(rates.ask("PLAINTEXT", "10.0.0.1", this::count));
@@ -38,7 +38,7 @@ class ConnectionRatesTest {
 
     private void count(ConnectionAdmission.Decision decision) {
         taken += decision == ConnectionAdmission.Decision.TAKEN ? 1 : 0;
-        refused += decision == ConnectionAdmission.Decision.REFUSED ? 1 : 0;
+        rejected += decision == ConnectionAdmission.Decision.REJECTED ? 1 : 0;
     }
 
     /** Otherwise the connections of clients that have given up would delay all others for hours. */
@@ -51,7 +51,7 @@ class ConnectionRatesTest {
         assertEquals(10, taken);
         clock.advanceMillis(1_000);
         timers.expire();
-        assertEquals(10_000 - 110, refused);
+        assertEquals(10_000 - 110, rejected);
         clock.advanceMillis(9_000);
         timers.expire();
         assertEquals(110, taken);

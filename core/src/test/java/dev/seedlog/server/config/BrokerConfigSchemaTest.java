@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.seedlog.base.config.Config;
 import dev.seedlog.base.config.NodeConfig;
 import dev.seedlog.base.config.StandaloneDefaults;
-import dev.seedlog.machine.RefusedException;
+import dev.seedlog.machine.RejectedException;
 import dev.seedlog.metadata.ConfigResource;
 import dev.seedlog.wire.ErrorCode;
 import java.util.List;
@@ -26,10 +26,10 @@ class BrokerConfigSchemaTest {
     @Test
     void listenersAreNotChangedWhileABrokerRuns() {
         TreePMap<String, String> changed = NOTHING.plus("listeners", "PLAINTEXT://:9092,MORE://:9094");
-        RefusedException refused = assertThrows(RefusedException.class,
+        RejectedException rejected = assertThrows(RejectedException.class,
                 () -> schema.validate(ConfigResource.broker(1), changed, NOTHING));
-        assertEquals(ErrorCode.INVALID_CONFIG, refused.refusal().error());
-        assertTrue(refused.getMessage().contains("Cannot update these configs dynamically"), refused.getMessage());
+        assertEquals(ErrorCode.INVALID_CONFIG, rejected.rejection().error());
+        assertTrue(rejected.getMessage().contains("Cannot update these configs dynamically"), rejected.getMessage());
     }
 
     /** Otherwise a withdrawn password would stay valid although the change was accepted. */
@@ -37,9 +37,9 @@ class BrokerConfigSchemaTest {
     @ValueSource(strings = {"listener.name.plaintext.plain.sasl.jaas.config", "sasl.enabled.mechanisms",
         "listener.name.plaintext.ssl.principal.mapping.rules"})
     void loginsAreNotChangedWhileABrokerRuns(String name) {
-        RefusedException refused = assertThrows(RefusedException.class,
+        RejectedException rejected = assertThrows(RejectedException.class,
                 () -> schema.validate(ConfigResource.broker(1), NOTHING.plus(name, "x"), NOTHING));
-        assertTrue(refused.getMessage().contains("restart it: [" + name + "]"), refused.getMessage());
+        assertTrue(rejected.getMessage().contains("restart it: [" + name + "]"), rejected.getMessage());
     }
 
     /** An earlier version has accepted them. Other settings of that broker can still be changed. */
@@ -51,10 +51,10 @@ class BrokerConfigSchemaTest {
 
     @Test
     void brokerSettingsMustGiveValidTopicDefaults() {
-        RefusedException refused = assertThrows(RefusedException.class, () -> schema.validate(
+        RejectedException rejected = assertThrows(RejectedException.class, () -> schema.validate(
                 ConfigResource.ALL_BROKERS, NOTHING.plus("log.flush.interval.ms", "-1"), NOTHING));
-        assertEquals(ErrorCode.INVALID_CONFIG, refused.refusal().error());
-        assertTrue(refused.getMessage().contains("flush.ms"), refused.getMessage());
+        assertEquals(ErrorCode.INVALID_CONFIG, rejected.rejection().error());
+        assertTrue(rejected.getMessage().contains("flush.ms"), rejected.getMessage());
     }
 
     /** Another resource may have the other one of two defaults. */
@@ -67,7 +67,7 @@ class BrokerConfigSchemaTest {
     /** A retention time of 0 would delete all records. */
     @Test
     void theRetentionTimeIsNotZero() {
-        assertThrows(RefusedException.class,
+        assertThrows(RejectedException.class,
                 () -> schema.validate(ConfigResource.ALL_BROKERS, NOTHING.plus("log.retention.ms", "0"), NOTHING));
         schema.validate(ConfigResource.ALL_BROKERS, NOTHING.plus("log.retention.ms", "-2"), NOTHING);
     }
@@ -75,12 +75,12 @@ class BrokerConfigSchemaTest {
     /** Brokers would ignore them. */
     @Test
     void namesOfListenersMustBeInLowerCase() {
-        RefusedException refused = assertThrows(RefusedException.class, () -> schema.validate(
+        RejectedException rejected = assertThrows(RejectedException.class, () -> schema.validate(
                 ConfigResource.ALL_BROKERS, NOTHING.plus("listener.name.EXTERNAL.max.connections", "100"), NOTHING));
-        assertTrue(refused.getMessage().contains("must be in lower case"), refused.getMessage());
+        assertTrue(rejected.getMessage().contains("must be in lower case"), rejected.getMessage());
     }
 
-    /** A directory of Apache Kafka can have settings that this version refuses. */
+    /** A directory of Apache Kafka can have settings that this version rejects. */
     @Test
     void invalidSettingsInTheMetadataDoNotPreventOtherChanges() {
         TreePMap<String, String> ofTopic = NOTHING.plus("message.downconversion.enable", "false");

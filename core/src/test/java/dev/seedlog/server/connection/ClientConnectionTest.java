@@ -17,48 +17,48 @@ import org.junit.jupiter.api.Test;
 
 class ClientConnectionTest {
 
-    private static final int MOST_IN_FLIGHT = 7;
+    private static final int MAX_IN_FLIGHT = 7;
 
     private final ConnectionFixture fixture = new ConnectionFixture(new ConnectionLimits(
             ConnectionFixture.LARGEST_REQUEST_BYTES, 3, ListenerLimits.NONE, 2, Map.of(),
             new ConnectionTimeouts(ConnectionFixture.IDLE_MS, Long.MAX_VALUE, Long.MAX_VALUE, Long.MAX_VALUE),
-            MOST_IN_FLIGHT));
+            MAX_IN_FLIGHT));
     private final ConnectionFixture.Client client = fixture.connect("10.0.0.1");
 
     @Test
     void answersLeaveInTheOrderOfTheRequests() {
         client.send(ConnectionFixture.ask(1), ConnectionFixture.ask(2), ConnectionFixture.ask(3));
-        fixture.asked.get(2).respond(ConnectionFixture.answer());
-        fixture.asked.get(1).respond(ConnectionFixture.answer());
-        assertEquals(List.of(), client.answered(), "the responses wait for the first one");
-        fixture.asked.get(0).respond(ConnectionFixture.answer());
-        assertEquals(List.of(1, 2, 3), client.answered());
+        fixture.asked.get(2).respond(ConnectionFixture.response());
+        fixture.asked.get(1).respond(ConnectionFixture.response());
+        assertEquals(List.of(), client.responded(), "the responses wait for the first one");
+        fixture.asked.get(0).respond(ConnectionFixture.response());
+        assertEquals(List.of(1, 2, 3), client.responded());
     }
 
     @Test
     void aRequestWithoutAnAnswerLetsTheNextOnesPass() {
         client.send(ConnectionFixture.ask(1), ConnectionFixture.ask(2));
-        fixture.asked.get(1).respond(ConnectionFixture.answer());
+        fixture.asked.get(1).respond(ConnectionFixture.response());
         fixture.asked.get(0).respondNothing();
-        assertEquals(List.of(2), client.answered());
+        assertEquals(List.of(2), client.responded());
     }
 
     @Test
     void aRequestIsAnsweredOnce() {
         client.send(ConnectionFixture.ask(1));
-        fixture.asked.get(0).respond(ConnectionFixture.answer());
-        assertThrows(IllegalStateException.class, () -> fixture.asked.get(0).respond(ConnectionFixture.answer()));
+        fixture.asked.get(0).respond(ConnectionFixture.response());
+        assertThrows(IllegalStateException.class, () -> fixture.asked.get(0).respond(ConnectionFixture.response()));
         assertThrows(IllegalStateException.class, () -> fixture.asked.get(0).disconnect(CloseReason.DONE));
     }
 
     @Test
     void pausesReadsAtTheLimitOfPendingRequests() {
-        for (int i = 0; i < MOST_IN_FLIGHT; i++) {
+        for (int i = 0; i < MAX_IN_FLIGHT; i++) {
             assertFalse(client.connection.readsPaused, "after " + i + " requests");
             client.send(ConnectionFixture.ask(i));
         }
         assertTrue(client.connection.readsPaused);
-        fixture.asked.get(0).respond(ConnectionFixture.answer());
+        fixture.asked.get(0).respond(ConnectionFixture.response());
         assertFalse(client.connection.readsPaused);
     }
 
@@ -67,8 +67,8 @@ class ClientConnectionTest {
         client.send(ConnectionFixture.ask(1));
         fixture.asked.get(0).throttledBy(() -> 100);
         assertFalse(client.connection.readsPaused);
-        fixture.asked.get(0).respond(ConnectionFixture.answer());
-        assertEquals(List.of(1), client.answered());
+        fixture.asked.get(0).respond(ConnectionFixture.response());
+        assertEquals(List.of(1), client.responded());
         assertTrue(client.connection.readsPaused);
         fixture.passMillis(99);
         assertTrue(client.connection.readsPaused);
@@ -79,14 +79,14 @@ class ClientConnectionTest {
     @Test
     void pausesReadsWhileTheClientDoesNotRead() {
         client.send(ConnectionFixture.ask(1), ConnectionFixture.ask(2), ConnectionFixture.ask(3));
-        client.connection.refusing = true;
-        fixture.asked.forEach(context -> context.respond(ConnectionFixture.answer()));
+        client.connection.rejecting = true;
+        fixture.asked.forEach(context -> context.respond(ConnectionFixture.response()));
         assertTrue(client.connection.readsPaused);
-        assertEquals(List.of(), client.answered());
+        assertEquals(List.of(), client.responded());
 
-        client.connection.refusing = false;
+        client.connection.rejecting = false;
         client.handler.onWritable();
-        assertEquals(List.of(1, 2, 3), client.answered());
+        assertEquals(List.of(1, 2, 3), client.responded());
         assertFalse(client.connection.readsPaused);
     }
 
@@ -94,15 +94,15 @@ class ClientConnectionTest {
     void releasesARegionOnceItsDelayedResponseIsSent() {
         CountedRegion region = new CountedRegion((byte) 42);
         client.send(ConnectionFixture.askFetch(4, 1));
-        client.connection.refusing = true;
-        fixture.asked.get(0).respond(ConnectionFixture.answerWith(region));
+        client.connection.rejecting = true;
+        fixture.asked.get(0).respond(ConnectionFixture.respondWith(region));
         assertEquals(1, region.references);
 
-        client.connection.refusing = false;
+        client.connection.rejecting = false;
         client.handler.onWritable();
         assertEquals(0, region.references);
-        byte[] answer = client.connection.answer(0);
-        assertEquals(42, answer[answer.length - 1]);
+        byte[] response = client.connection.respond(0);
+        assertEquals(42, response[response.length - 1]);
     }
 
     @Test
@@ -110,10 +110,10 @@ class ClientConnectionTest {
         CountedRegion queued = new CountedRegion((byte) 1);
         CountedRegion late = new CountedRegion((byte) 2);
         client.send(ConnectionFixture.askFetch(4, 1), ConnectionFixture.askFetch(4, 2));
-        fixture.asked.get(1).respond(ConnectionFixture.answerWith(queued));
+        fixture.asked.get(1).respond(ConnectionFixture.respondWith(queued));
         client.handler.onClosed(CloseReason.RESET);
         assertEquals(0, queued.references, "a response that waited for another one is released");
-        fixture.asked.get(0).respond(ConnectionFixture.answerWith(late));
+        fixture.asked.get(0).respond(ConnectionFixture.respondWith(late));
         assertEquals(0, late.references, "a response after the end of the connection is released");
     }
 
@@ -122,7 +122,7 @@ class ClientConnectionTest {
         int[] told = new int[1];
         client.send(ConnectionFixture.ask(1), ConnectionFixture.ask(2));
         fixture.asked.forEach(context -> context.whenAbandoned(() -> told[0]++));
-        fixture.asked.get(1).respond(ConnectionFixture.answer());
+        fixture.asked.get(1).respond(ConnectionFixture.response());
         client.handler.onClosed(CloseReason.PEER_CLOSED);
         assertEquals(1, told[0], "only the request without a response is abandoned");
         assertTrue(fixture.asked.get(0).abandoned());
@@ -132,11 +132,11 @@ class ClientConnectionTest {
     void anAnswerThatCannotBeEncodedFailsItsRequestOnly() {
         CountedRegion region = new CountedRegion((byte) 1);
         client.send(ConnectionFixture.askFetch(16, 1), ConnectionFixture.ask(2));
-        fixture.asked.get(1).respond(ConnectionFixture.answer());
-        fixture.asked.get(0).respond(ConnectionFixture.answerWithoutEncoding(region));
+        fixture.asked.get(1).respond(ConnectionFixture.response());
+        fixture.asked.get(0).respond(ConnectionFixture.respondWithoutEncoding(region));
         assertNull(client.connection.closedWhy);
         assertEquals(0, region.references);
-        assertEquals(List.of(1, 2), client.answered());
+        assertEquals(List.of(1, 2), client.responded());
     }
 
     @Test
@@ -145,15 +145,15 @@ class ClientConnectionTest {
         client.send(ConnectionFixture.askFetch(4, 1), ConnectionFixture.askFetch(4, 2));
         ConnectionFixture.Client other = fixture.connect("10.0.0.2");
         CountedRegion behind = new CountedRegion((byte) 2);
-        fixture.asked.get(1).respond(ConnectionFixture.answerWith(behind));
-        fixture.asked.get(0).respond(ConnectionFixture.answerWithoutEncodingInAnyVersion(region));
+        fixture.asked.get(1).respond(ConnectionFixture.respondWith(behind));
+        fixture.asked.get(0).respond(ConnectionFixture.responseWithoutEncodingInAnyVersion(region));
         assertEquals(CloseReason.PROTOCOL_ERROR, client.connection.closedWhy);
         assertEquals(0, region.references);
         assertEquals(0, behind.references);
 
         other.send(ConnectionFixture.ask(5));
-        fixture.asked.get(2).respond(ConnectionFixture.answer());
-        assertEquals(List.of(5), other.answered());
+        fixture.asked.get(2).respond(ConnectionFixture.response());
+        assertEquals(List.of(5), other.responded());
     }
 
     @Test
@@ -162,14 +162,14 @@ class ClientConnectionTest {
         ConnectionFixture roomy = new ConnectionFixture(new ConnectionLimits(largest, 3, 2, ConnectionFixture.IDLE_MS));
         ConnectionFixture.Client reader = roomy.connect("10.0.0.1");
         reader.send(ConnectionFixture.ask(1));
-        reader.connection.refusing = true;
-        roomy.asked.get(0).respond(ConnectionFixture.answer());
+        reader.connection.rejecting = true;
+        roomy.asked.get(0).respond(ConnectionFixture.response());
         assertTrue(reader.connection.readsPaused, "the client does not read");
         // Another client has all memory for partial frames, so the frame of this one has to wait.
         ((ClientConnection) roomy.connect("10.0.0.2").handler).charge(roomy.budget.limitBytes() - 2 * largest);
         reader.send(ByteBuffer.allocate(1_000).putInt(largest).array());
 
-        reader.connection.refusing = false;
+        reader.connection.rejecting = false;
         reader.handler.onWritable();
         assertTrue(reader.connection.readsPaused, "its frame still waits for memory");
         assertNull(reader.connection.closedWhy);

@@ -114,26 +114,26 @@ public final class ConnectionFixture {
         return network.acceptor != null;
     }
 
-    public static ApiVersionsResponse answer() {
+    public static ApiVersionsResponse response() {
         return ApiVersionsResponse.builder().build();
     }
 
-    static FetchResponse answerWith(CountedRegion region) {
+    static FetchResponse respondWith(CountedRegion region) {
         return FetchResponse.builder().responses(List.of(FetchResponse.FetchableTopicResponse.builder().topic("t")
                 .partitions(List.of(FetchResponse.PartitionData.builder().records(Payload.of(region)).build()))
                 .build())).build();
     }
 
     /** A message that cannot be encoded in the requested version. */
-    static FetchResponse answerWithoutEncoding(CountedRegion region) {
-        return answerWith(region).toBuilder().nodeEndpoints(List.of(FetchResponse.NodeEndpoint.builder().host(null)
+    static FetchResponse respondWithoutEncoding(CountedRegion region) {
+        return respondWith(region).toBuilder().nodeEndpoints(List.of(FetchResponse.NodeEndpoint.builder().host(null)
                 .build())).build();
     }
 
     /** A message that cannot be encoded in any version. */
-    static FetchResponse answerWithoutEncodingInAnyVersion(CountedRegion region) {
-        FetchResponse answer = answerWith(region);
-        return answer.toBuilder().responses(List.of(answer.responses().get(0), FetchResponse.FetchableTopicResponse
+    static FetchResponse responseWithoutEncodingInAnyVersion(CountedRegion region) {
+        FetchResponse response = respondWith(region);
+        return response.toBuilder().responses(List.of(response.responses().get(0), FetchResponse.FetchableTopicResponse
                 .builder().topic(null).build())).build();
     }
 
@@ -176,8 +176,8 @@ public final class ConnectionFixture {
             }
         }
 
-        public List<Integer> answered() {
-            return connection.answered();
+        public List<Integer> responded() {
+            return connection.responded();
         }
     }
 

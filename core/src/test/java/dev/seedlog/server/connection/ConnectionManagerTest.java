@@ -82,7 +82,7 @@ class ConnectionManagerTest {
         for (int i = 0; i < 10; i++) {
             fixture.passMillis(ConnectionFixture.IDLE_MS / 5);
             busy.send(ConnectionFixture.ask(i));
-            fixture.asked.get(i).respond(ConnectionFixture.answer());
+            fixture.asked.get(i).respond(ConnectionFixture.response());
         }
         assertEquals(CloseReason.IDLE, silent.connection.closedWhy);
         assertNull(busy.connection.closedWhy);
@@ -95,7 +95,7 @@ class ConnectionManagerTest {
         client.send(ConnectionFixture.ask(1));
         passIdleTime();
         assertNull(client.connection.closedWhy);
-        fixture.asked.get(0).respond(ConnectionFixture.answer());
+        fixture.asked.get(0).respond(ConnectionFixture.response());
         passIdleTime();
         assertEquals(CloseReason.IDLE, client.connection.closedWhy);
     }
@@ -103,10 +103,10 @@ class ConnectionManagerTest {
     @Test
     void aClientThatDoesNotReadItsAnswersIsClosed() {
         ConnectionFixture.Client client = fixture.connect("10.0.0.1");
-        client.connection.refusing = true;
+        client.connection.rejecting = true;
         CountedRegion region = new CountedRegion((byte) 1);
         client.send(ConnectionFixture.askFetch(4, 1));
-        fixture.asked.get(0).respond(ConnectionFixture.answerWith(region));
+        fixture.asked.get(0).respond(ConnectionFixture.respondWith(region));
         for (int left = 9; left > 0; left--) {
             client.connection.queuedBytes = left;
             fixture.passMillis(ConnectionFixture.IDLE_MS / 2);
@@ -137,15 +137,15 @@ class ConnectionManagerTest {
     void closingSendsReadyResponsesAndAcceptsNoConnections() {
         ConnectionFixture.Client client = fixture.connect("10.0.0.1");
         client.send(ConnectionFixture.ask(1), ConnectionFixture.ask(2));
-        fixture.asked.get(0).respond(ConnectionFixture.answer());
+        fixture.asked.get(0).respond(ConnectionFixture.response());
         fixture.host.close();
-        assertEquals(List.of(1), client.answered());
+        assertEquals(List.of(1), client.responded());
         assertTrue(client.connection.closedAfterSends);
         assertTrue(fixture.asked.get(1).abandoned());
         assertFalse(fixture.listening());
         assertEquals(0, fixture.host.connectionCount());
-        fixture.asked.get(1).respond(ConnectionFixture.answer());
-        assertEquals(List.of(1), client.answered());
+        fixture.asked.get(1).respond(ConnectionFixture.response());
+        assertEquals(List.of(1), client.responded());
     }
 
     private void passIdleTime() {

@@ -16,7 +16,7 @@ public final class FakeConnection implements Connection {
 
     private final HostPort remote;
     private final List<byte[]> sent = new ArrayList<>();
-    boolean refusing;
+    boolean rejecting;
     boolean readsPaused;
     long queuedBytes;
     public CloseReason closedWhy;
@@ -27,7 +27,7 @@ public final class FakeConnection implements Connection {
     }
 
     /** The correlation ids of the responses, in the order of sending. */
-    List<Integer> answered() {
+    List<Integer> responded() {
         return sent.stream().map(frame -> new UnsafeBuffer(frame).getInt(4, java.nio.ByteOrder.BIG_ENDIAN)).toList();
     }
 
@@ -36,7 +36,7 @@ public final class FakeConnection implements Connection {
         return new UnsafeBuffer(sent.get(number)).getShort(2 * Integer.BYTES, java.nio.ByteOrder.BIG_ENDIAN);
     }
 
-    public byte[] answer(int number) {
+    public byte[] respond(int number) {
         return sent.get(number);
     }
 
@@ -46,7 +46,7 @@ public final class FakeConnection implements Connection {
             message.releaseRegions();
             return true;
         }
-        if (refusing) {
+        if (rejecting) {
             return false;
         }
         ByteArrayOutputStream frame = new ByteArrayOutputStream();

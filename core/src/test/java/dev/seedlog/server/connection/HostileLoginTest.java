@@ -79,11 +79,11 @@ class HostileLoginTest {
             guessing.add(client);
         }
         fixture.passMillis(DELAY_MS - 1);
-        guessing.forEach(client -> assertEquals(List.of(1), client.answered()));
+        guessing.forEach(client -> assertEquals(List.of(1), client.responded()));
         fixture.passMillis(1);
-        byte[] answer = guessing.get(0).connection.answer(1);
+        byte[] response = guessing.get(0).connection.respond(1);
         for (ConnectionFixture.Client client : guessing) {
-            assertTrue(Arrays.equals(answer, client.connection.answer(1)));
+            assertTrue(Arrays.equals(response, client.connection.respond(1)));
             assertTrue(client.connection.closedAfterSends);
         }
         assertEquals(0, fixture.host.connectionCount());
@@ -96,7 +96,7 @@ class HostileLoginTest {
                 say("\u0000alice\u0000secreT"), say(""), say("n,,n=" + "a".repeat(50_000) + ",r=x"),
                 bare("n,,n=alice,r=x"), bare("\u0000alice\u0000secreT"), bare("\u0001"), ConnectionFixture.ask(3),
                 ConnectionFixture.frame(Api.LIST_GROUPS, 1, 4, ListGroupsRequest.builder().build()));
-        fixture.onApiVersions = (context, request) -> context.respond(ConnectionFixture.answer());
+        fixture.onApiVersions = (context, request) -> context.respond(ConnectionFixture.response());
         for (int i = 0; i < CONNECTIONS; i++) {
             ConnectionFixture.Client client = fixture.connect("10.0.0.1");
             for (int j = 1 + random.nextInt(5); j > 0 && client.connection.closedWhy == null; j--) {
@@ -113,7 +113,7 @@ class HostileLoginTest {
     }
 
     @Test
-    void aRequestAtTheEndOfItsSessionIsRefused() {
+    void aRequestAtTheEndOfItsSessionIsRejected() {
         ConnectionFixture.Client client = fixture.connect("10.0.0.1");
         client.send(choose(1, "PLAIN"), say("\u0000alice\u0000secret"));
         fixture.passMillis(SESSION_MS - 1);

@@ -31,7 +31,7 @@ class QuotaStageTest {
         }
 
         @Override
-        public int mostFetchBytes() {
+        public int maxFetchBytes() {
             return Integer.MAX_VALUE;
         }
     };

@@ -44,8 +44,8 @@ class RequestPipelineTest {
     @Test
     void apiVersionsInAnUnknownVersionIsAnsweredInVersionZero() {
         client.send(headerOnly(Api.API_VERSIONS.id(), 99, 7));
-        assertEquals(List.of(7), client.answered());
-        assertEquals(35, ByteBuffer.wrap(client.connection.answer(0)).getShort(8));
+        assertEquals(List.of(7), client.responded());
+        assertEquals(35, ByteBuffer.wrap(client.connection.respond(0)).getShort(8));
         assertNull(client.connection.closedWhy);
     }
 
@@ -53,20 +53,20 @@ class RequestPipelineTest {
     @ValueSource(shorts = {-1, 9_999, Short.MIN_VALUE, Short.MAX_VALUE})
     void anUnknownApiEndsTheConnection(short key) {
         client.send(headerOnly(key, 0, 1));
-        assertRefused();
+        assertRejected();
     }
 
     @Test
     void anApiThatIsNotServedEndsTheConnection() {
         client.send(headerOnly(Api.LEAVE_GROUP.id(), 0, 1));
-        assertRefused();
+        assertRejected();
     }
 
     @ParameterizedTest
     @ValueSource(ints = {-1, 0, 4, Short.MAX_VALUE})
     void aVersionThatIsNotServedEndsTheConnection(int version) {
         client.send(headerOnly(Api.LIST_GROUPS.id(), version, 1));
-        assertRefused();
+        assertRejected();
     }
 
     @Test
@@ -98,7 +98,7 @@ class RequestPipelineTest {
     @ValueSource(ints = {0, -1, Integer.MIN_VALUE, Integer.MAX_VALUE, ConnectionFixture.LARGEST_REQUEST_BYTES + 1})
     void aFrameOfAnIllegalSizeEndsTheConnection(int size) {
         client.send(ByteBuffer.allocate(4).putInt(size).array());
-        assertRefused();
+        assertRejected();
     }
 
     @Test
@@ -106,7 +106,7 @@ class RequestPipelineTest {
         byte[] bad = headerOnly((short) 9_999, 0, 1);
         byte[] good = ConnectionFixture.ask(2);
         client.send(ByteBuffer.allocate(bad.length + good.length).put(bad).put(good).array());
-        assertRefused();
+        assertRejected();
         client.send(good);
         assertEquals(List.of(), fixture.asked);
     }
@@ -117,9 +117,9 @@ class RequestPipelineTest {
             throw new IllegalStateException("a defect");
         };
         client.send(ConnectionFixture.ask(1));
-        fixture.onApiVersions = (context, request) -> context.respond(ConnectionFixture.answer());
+        fixture.onApiVersions = (context, request) -> context.respond(ConnectionFixture.response());
         client.send(ConnectionFixture.ask(2));
-        assertEquals(List.of(1, 2), client.answered());
+        assertEquals(List.of(1, 2), client.responded());
         assertEquals(ErrorCode.UNKNOWN_SERVER_ERROR.code(), client.connection.error(0));
         assertEquals(0, client.connection.error(1));
     }
@@ -139,7 +139,7 @@ class RequestPipelineTest {
     @Test
     void aHandlerThatFailsAfterItsAnswerEndsTheConnectionToo() {
         fixture.onApiVersions = (context, request) -> {
-            context.respond(ConnectionFixture.answer());
+            context.respond(ConnectionFixture.response());
             throw new IllegalStateException("a defect");
         };
         client.send(ConnectionFixture.ask(1));
@@ -166,11 +166,11 @@ class RequestPipelineTest {
         List<String> dropped = new ArrayList<>();
         first.whenAbandoned(() -> dropped.add("first"));
         first.resume(RequestPipelineTest::defect);
-        first.respond(ConnectionFixture.answer());
-        fixture.asked.get(1).respond(ConnectionFixture.answer());
+        first.respond(ConnectionFixture.response());
+        fixture.asked.get(1).respond(ConnectionFixture.response());
 
         assertEquals(List.of("first"), dropped);
-        assertEquals(List.of(1, 2), client.answered());
+        assertEquals(List.of(1, 2), client.responded());
         assertEquals(ErrorCode.UNKNOWN_SERVER_ERROR.code(), client.connection.error(0));
         assertEquals(0, client.connection.error(1));
         assertEquals(1, fixture.failures.size());
@@ -181,7 +181,7 @@ class RequestPipelineTest {
         fixture.onApiVersions = (context, request) -> PartialRequest.handle(context, request,
                 (part, same) -> fixture.asked.add(part), response -> defect());
         client.send(ConnectionFixture.ask(1));
-        fixture.asked.get(0).respond(ConnectionFixture.answer());
+        fixture.asked.get(0).respond(ConnectionFixture.response());
         assertEquals(ErrorCode.UNKNOWN_SERVER_ERROR.code(), client.connection.error(0));
     }
 
@@ -195,8 +195,8 @@ class RequestPipelineTest {
     @Test
     void aSecondResponseEndsTheConnection() {
         fixture.onApiVersions = (context, request) -> {
-            context.respond(ConnectionFixture.answer());
-            context.respond(ConnectionFixture.answer());
+            context.respond(ConnectionFixture.response());
+            context.respond(ConnectionFixture.response());
         };
         client.send(ConnectionFixture.ask(1));
         assertEquals(CloseReason.PROTOCOL_ERROR, client.connection.closedWhy);
@@ -221,7 +221,7 @@ class RequestPipelineTest {
         assertEquals(3, fixture.asked.get(0).version());
     }
 
-    private void assertRefused() {
+    private void assertRejected() {
         assertEquals(CloseReason.PROTOCOL_ERROR, client.connection.closedWhy);
         assertEquals(0, fixture.host.connectionCount());
         assertTrue(fixture.asked.isEmpty());

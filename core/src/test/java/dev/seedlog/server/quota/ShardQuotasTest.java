@@ -182,7 +182,7 @@ class ShardQuotasTest {
         set(QuotaEntity.of(QuotaEntity.USER, "alice"), QuotaKey.CONSUMER_BYTE_RATE, 100);
         RequestContext context = request(connection("alice"), "app", 5_000);
         LimitedClient alice = quotas.find(context);
-        assertEquals(1_000, alice.mostFetchBytes());
+        assertEquals(1_000, alice.maxFetchBytes());
         context.respond(FetchResponse.builder().responses(List.of(FetchResponse.FetchableTopicResponse.builder()
                 .topic("t").partitions(List.of(FetchResponse.PartitionData.builder()
                         .records(Payload.of(new BufferSlice(new UnsafeBuffer(new byte[2_000]), 0, 2_000))).build()))

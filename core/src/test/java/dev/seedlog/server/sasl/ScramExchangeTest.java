@@ -125,9 +125,9 @@ class ScramExchangeTest {
     @Test
     void anUnknownTokenGetsARegularServerMessage() throws SaslException {
         MetadataImage users = image("SCRAM-SHA-256=[name=alice,password=secret,iterations=8192]");
-        byte[] answer = new ScramExchange(ScramHash.SHA_256, new ScramCredentials(clock, () -> users, key), "server")
+        byte[] response = new ScramExchange(ScramHash.SHA_256, new ScramCredentials(clock, () -> users, key), "server")
                 .respondTo(bytes("n,,n=unknown,r=c,tokenauth=true"));
-        String text = new String(answer, StandardCharsets.UTF_8);
+        String text = new String(response, StandardCharsets.UTF_8);
         assertTrue(text.endsWith(",i=4096"), text);
     }
 

@@ -80,7 +80,7 @@ class TokenExchangeTest {
 
     private TokenVerifier readyVerifier(String... settings) {
         TokenVerifier verifier = verifier(settings);
-        documents.answer(keys(key));
+        documents.respond(keys(key));
         return verifier;
     }
 
@@ -115,13 +115,13 @@ class TokenExchangeTest {
         return ("n,,\u0001auth=Bearer " + token + "\u0001\u0001").getBytes(StandardCharsets.UTF_8);
     }
 
-    private static void assertRefused(TokenVerifier verifier, String token) throws SaslException {
+    private static void assertRejected(TokenVerifier verifier, String token) throws SaslException {
         TokenExchange exchange = new TokenExchange(verifier);
         assertEquals("{\"status\":\"invalid_token\"}",
                 new String(exchange.respondTo(message(token)), StandardCharsets.UTF_8));
         assertNull(exchange.user());
-        SaslException refused = assertThrows(SaslException.class, () -> exchange.respondTo(new byte[] {1}));
-        assertTrue(token.isEmpty() || !refused.getMessage().contains(token), "the token gets into the log");
+        SaslException rejected = assertThrows(SaslException.class, () -> exchange.respondTo(new byte[] {1}));
+        assertTrue(token.isEmpty() || !rejected.getMessage().contains(token), "the token gets into the log");
         assertNull(exchange.user());
     }
 
@@ -142,21 +142,21 @@ class TokenExchangeTest {
     @Test
     void tokensWithoutAValidSignatureAreRejected() throws SaslException {
         TokenVerifier verifier = readyVerifier();
-        assertRefused(verifier, sign(claims(), otherKey));
-        assertRefused(verifier, sign(claims(), key, "none"));
-        assertRefused(verifier, sign(claims(), key, "HS256"));
+        assertRejected(verifier, sign(claims(), otherKey));
+        assertRejected(verifier, sign(claims(), key, "none"));
+        assertRejected(verifier, sign(claims(), key, "HS256"));
         String token = sign(claims(), key);
-        assertRefused(verifier, token.substring(0, token.length() - 9) + "AAAAAAAAA");
-        assertRefused(verifier, "no token");
-        assertRefused(verifier, "");
+        assertRejected(verifier, token.substring(0, token.length() - 9) + "AAAAAAAAA");
+        assertRejected(verifier, "no token");
+        assertRejected(verifier, "");
     }
 
     @Test
     void anotherAudienceIsRejected() throws SaslException {
         JwtClaims claims = claims();
         claims.setAudience("kafka");
-        assertRefused(readyVerifier(), sign(claims, key));
-        assertRefused(readyVerifier("sasl.oauthbearer.expected.audience", "other"), sign(claims, key));
+        assertRejected(readyVerifier(), sign(claims, key));
+        assertRejected(readyVerifier("sasl.oauthbearer.expected.audience", "other"), sign(claims, key));
         assertEquals("alice", user(readyVerifier("sasl.oauthbearer.expected.audience", "other,kafka"),
                 sign(claims, key)));
     }
@@ -165,7 +165,7 @@ class TokenExchangeTest {
     void anotherIssuerIsRejected() throws SaslException {
         JwtClaims claims = claims();
         claims.setIssuer("us");
-        assertRefused(readyVerifier("sasl.oauthbearer.expected.issuer", "them"), sign(claims, key));
+        assertRejected(readyVerifier("sasl.oauthbearer.expected.issuer", "them"), sign(claims, key));
         assertEquals("alice", user(readyVerifier("sasl.oauthbearer.expected.issuer", "us"), sign(claims, key)));
     }
 
@@ -173,13 +173,13 @@ class TokenExchangeTest {
     void aTokenThatExpiredASecondAgoIsRejected() throws SaslException {
         String token = sign(claims(), key);
         clock.advanceMillis(61_000);
-        assertRefused(readyVerifier("sasl.oauthbearer.clock.skew.seconds", "0"), token);
+        assertRejected(readyVerifier("sasl.oauthbearer.clock.skew.seconds", "0"), token);
         assertEquals("alice", user(readyVerifier("sasl.oauthbearer.clock.skew.seconds", "30"), token));
         clock.advanceMillis(30_000);
-        assertRefused(readyVerifier("sasl.oauthbearer.clock.skew.seconds", "30"), token);
+        assertRejected(readyVerifier("sasl.oauthbearer.clock.skew.seconds", "30"), token);
         JwtClaims endless = claims();
         endless.unsetClaim("exp");
-        assertRefused(readyVerifier(), sign(endless, key));
+        assertRejected(readyVerifier(), sign(endless, key));
     }
 
     @Test
@@ -188,7 +188,7 @@ class TokenExchangeTest {
         claims.setClaim("groups", "g".repeat(8_000));
         assertEquals("alice", user(readyVerifier(), sign(claims, key)));
         claims.setClaim("groups", "g".repeat(16_000));
-        assertRefused(readyVerifier(), sign(claims, key));
+        assertRejected(readyVerifier(), sign(claims, key));
     }
 
     @Test
@@ -196,7 +196,7 @@ class TokenExchangeTest {
         JwtClaims claims = claims();
         claims.setClaim("email", "a@b");
         assertEquals("a@b", user(readyVerifier("sasl.oauthbearer.sub.claim.name", "email"), sign(claims, key)));
-        assertRefused(readyVerifier("sasl.oauthbearer.sub.claim.name", "mail"), sign(claims, key));
+        assertRejected(readyVerifier("sasl.oauthbearer.sub.claim.name", "mail"), sign(claims, key));
     }
 
     @Test
@@ -207,18 +207,18 @@ class TokenExchangeTest {
         assertEquals(1, documents.asked.size());
         passMillis(1);
         assertEquals(2, documents.asked.size());
-        documents.answer("no keys");
+        documents.respond("no keys");
         passMillis(20_000);
-        documents.answer("{\"keys\":[1]}");
+        documents.respond("{\"keys\":[1]}");
         assertEquals("alice", user(verifier, sign(claims(), key)), "the old ones stay in use");
         passMillis(20_000);
-        documents.answer(keys(key));
+        documents.respond(keys(key));
         passMillis(10_000);
         int before = documents.asked.size();
-        assertRefused(verifier, sign(claims(), otherKey));
-        assertRefused(verifier, sign(claims(), otherKey));
+        assertRejected(verifier, sign(claims(), otherKey));
+        assertRejected(verifier, sign(claims(), otherKey));
         assertEquals(before + 1, documents.asked.size());
-        documents.answer(keys(key, otherKey));
+        documents.respond(keys(key, otherKey));
         assertEquals("alice", user(verifier, sign(claims(), otherKey)));
     }
 
@@ -235,7 +235,7 @@ class TokenExchangeTest {
             assertEquals(before + 1, documents.asked.size());
         }
         assertFalse(verifier.isReady());
-        documents.answer(keys(key));
+        documents.respond(keys(key));
         assertTrue(verifier.isReady());
     }
 
@@ -249,7 +249,7 @@ class TokenExchangeTest {
         private final List<String> asked = new ArrayList<>();
         private DocumentHandler handler;
 
-        void answer(String content) {
+        void respond(String content) {
             handler.onDocument(content.getBytes(StandardCharsets.UTF_8));
         }
 

@@ -27,9 +27,9 @@ public final class FailureResponses {
     }
 
     /** Whether an encoded response contains the error. */
-    private static boolean says(byte[] answer, short code) {
-        for (int i = 0; i + 1 < answer.length; i++) {
-            if ((short) (answer[i] << Byte.SIZE | answer[i + 1] & 0xff) == code) {
+    private static boolean says(byte[] response, short code) {
+        for (int i = 0; i + 1 < response.length; i++) {
+            if ((short) (response[i] << Byte.SIZE | response[i + 1] & 0xff) == code) {
                 return true;
             }
         }
@@ -42,11 +42,11 @@ public final class FailureResponses {
         short code = ErrorCode.UNKNOWN_SERVER_ERROR.code();
         failures.forEach((api, failure) -> {
             for (short version = api.lowestVersion(); version <= api.highestVersion(); version++) {
-                WireMessage answer = failure.apply(version);
-                if (answer == null) {
+                WireMessage response = failure.apply(version);
+                if (response == null) {
                     without.add(api + " " + version);
                 } else {
-                    assertTrue(says(answer.toBytes(version), code), api + " " + version);
+                    assertTrue(says(response.toBytes(version), code), api + " " + version);
                 }
             }
         });

@@ -59,7 +59,7 @@ class TransactionVerifierTest {
         AddPartitionsToTxnRequest.AddPartitionsToTxnTransaction asked = coordinator.asked.get(0).transactions().get(0);
         assertEquals(List.of(0, 1), asked.topics().get(0).partitions());
         assertEquals(false, asked.verifyOnly());
-        coordinator.answer(ErrorCode.NONE);
+        coordinator.respond(ErrorCode.NONE);
         assertEquals(List.of(ErrorCode.NONE, ErrorCode.NONE), decided);
         verify(TransactionProtocol.VERIFIED, 0);
         assertTrue(coordinator.asked.get(1).transactions().get(0).verifyOnly());
@@ -69,13 +69,13 @@ class TransactionVerifierTest {
     void retriesWhileTheLastTransactionCompletes() {
         verify(TransactionProtocol.IMPLICIT, 0);
         for (int i = 1; i <= 5; i++) {
-            coordinator.answer(ErrorCode.CONCURRENT_TRANSACTIONS);
+            coordinator.respond(ErrorCode.CONCURRENT_TRANSACTIONS);
             assertEquals(i, coordinator.asked.size());
             topic.passMillis(20);
             assertEquals(i + 1, coordinator.asked.size());
         }
         assertEquals(List.of(), decided);
-        coordinator.answer(ErrorCode.CONCURRENT_TRANSACTIONS);
+        coordinator.respond(ErrorCode.CONCURRENT_TRANSACTIONS);
         assertEquals(List.of(ErrorCode.NOT_ENOUGH_REPLICAS), decided, "the client tries again");
         topic.passMillis(20);
         assertEquals(6, coordinator.asked.size());
@@ -85,10 +85,10 @@ class TransactionVerifierTest {
     void clientsGetErrorsThatTheyUnderstand() {
         for (TransactionProtocol protocol : TransactionProtocol.values()) {
             verify(protocol, 0);
-            coordinator.answer(ErrorCode.TRANSACTION_ABORTABLE);
+            coordinator.respond(ErrorCode.TRANSACTION_ABORTABLE);
         }
         verify(TransactionProtocol.VERIFIED, 0);
-        coordinator.answer(ErrorCode.PRODUCER_FENCED);
+        coordinator.respond(ErrorCode.PRODUCER_FENCED);
         assertEquals(List.of(ErrorCode.INVALID_TXN_STATE, ErrorCode.TRANSACTION_ABORTABLE,
                 ErrorCode.TRANSACTION_ABORTABLE, ErrorCode.INVALID_PRODUCER_EPOCH), decided);
     }
@@ -114,9 +114,9 @@ class TransactionVerifierTest {
     @Test
     void verificationsAreMeasured() {
         verify(TransactionProtocol.VERIFIED, 0, 1);
-        coordinator.answer(ErrorCode.NONE);
+        coordinator.respond(ErrorCode.NONE);
         verify(TransactionProtocol.VERIFIED, 0);
-        coordinator.answer(ErrorCode.INVALID_TXN_STATE);
+        coordinator.respond(ErrorCode.INVALID_TXN_STATE);
         MetricReport report = new MetricReport();
         verifier.report(report);
         String metric = "kafka.server:type=AddPartitionsToTxnManager,name=";
@@ -165,12 +165,12 @@ class TransactionVerifierTest {
                                                  RequestReader<A> responses, long timeoutMs, Reply<A> newReply) {
             assertEquals(COORDINATOR, brokerId);
             asked.add((AddPartitionsToTxnRequest) request);
-            reply = response -> newReply.answer(responses.read(
+            reply = response -> newReply.respond(responses.read(
                     new WireReader().wrap(BufferSlice.of(response.toBytes(version))), version));
         }
 
         /** Gives all partitions this result. */
-        void answer(ErrorCode error) {
+        void respond(ErrorCode error) {
             List<AddPartitionsToTxnResponse.AddPartitionsToTxnTopicResult> topics = new ArrayList<>();
             for (var topic : asked.get(asked.size() - 1).transactions().get(0).topics()) {
                 topics.add(AddPartitionsToTxnResponse.AddPartitionsToTxnTopicResult.builder().name(topic.name())

@@ -12,7 +12,7 @@ final class Mailboxes implements Shards {
     static final int CAPACITY = 4;
 
     /** A message in a mailbox, with the number of messages that it responds to. */
-    private record Mail(int answered, ShardMessage message) {
+    private record Mail(int responded, ShardMessage message) {
     }
 
     final ArrayDeque<Mail> in = new ArrayDeque<>();
@@ -34,8 +34,8 @@ final class Mailboxes implements Shards {
 
     ShardMessage take() {
         Mail mail = in.poll();
-        unanswered -= mail.answered();
-        owed += mail.answered() == 0 ? 1 : 0;
+        unanswered -= mail.responded();
+        owed += mail.responded() == 0 ? 1 : 0;
         return mail.message();
     }
 

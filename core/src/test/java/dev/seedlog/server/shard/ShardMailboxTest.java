@@ -15,27 +15,27 @@ class ShardMailboxTest {
 
     private final Mailboxes[] mailboxes = Mailboxes.ofTwo();
     private final List<List<Integer>> heard = List.of(new ArrayList<>(), new ArrayList<>());
-    private final ShardMailbox[] posts = {post(0), post(1)};
+    private final ShardMailbox[] shardMailboxes = {mailbox(0), mailbox(1)};
 
     private record Said(int number) implements ShardMessage {
     }
 
-    private ShardMailbox post(int shard) {
+    private ShardMailbox mailbox(int shard) {
         return new ShardMailbox(mailboxes[shard], (from, message) -> heard.get(shard).add(((Said) message).number()));
     }
 
     private void say(int shard, int... numbers) {
         for (int number : numbers) {
-            posts[shard].send(1 - shard, new Said(number));
+            shardMailboxes[shard].send(1 - shard, new Said(number));
         }
     }
 
     /** Runs a turn of a shard, which receives messages and sends its own. */
     private void turn(int shard) {
         for (int left = mailboxes[shard].in.size(); left > 0; left--) {
-            posts[shard].onMail(1 - shard, mailboxes[shard].take());
+            shardMailboxes[shard].onMail(1 - shard, mailboxes[shard].take());
         }
-        posts[shard].endTurn();
+        shardMailboxes[shard].endTurn();
     }
 
     @Test
@@ -67,12 +67,12 @@ class ShardMailboxTest {
 
     @Test
     void delaysMessagesThatAreNotUrgent() {
-        posts[0].sendWithNext(1, new Said(1));
+        shardMailboxes[0].sendWithNext(1, new Said(1));
         turn(0);
         assertEquals(0, mailboxes[1].in.size());
-        assertFalse(posts[0].congested());
+        assertFalse(shardMailboxes[0].congested());
         say(0, 2);
-        posts[0].sendWithNext(1, new Said(3));
+        shardMailboxes[0].sendWithNext(1, new Said(3));
         turn(0);
         turn(1);
         assertEquals(List.of(1, 2, 3), heard.get(1));
@@ -80,12 +80,12 @@ class ShardMailboxTest {
 
     @Test
     void sendsDelayedMessagesOnRequest() {
-        posts[0].sendWaiting(1);
+        shardMailboxes[0].sendWaiting(1);
         turn(0);
         assertEquals(0, mailboxes[1].in.size(), "nothing waits");
-        posts[0].sendWithNext(1, new Said(1));
+        shardMailboxes[0].sendWithNext(1, new Said(1));
         turn(0);
-        posts[0].sendWaiting(1);
+        shardMailboxes[0].sendWaiting(1);
         turn(0);
         turn(1);
         assertEquals(List.of(1), heard.get(1));
@@ -93,7 +93,7 @@ class ShardMailboxTest {
 
     @Test
     void sendsASeparateReceiptWhenHalfTheMailboxIsFull() {
-        posts[0].sendWithNext(1, new Said(1));
+        shardMailboxes[0].sendWithNext(1, new Said(1));
         say(1, 7);
         turn(1);
         turn(0);
@@ -110,13 +110,13 @@ class ShardMailboxTest {
 
     @Test
     void sendsManyDelayedMessagesWithoutAnUrgentOne() {
-        for (int number = 1; number <= ShardMailbox.MOST_WAITING; number++) {
+        for (int number = 1; number <= ShardMailbox.MAX_WAITING; number++) {
             assertEquals(0, mailboxes[1].in.size());
-            posts[0].sendWithNext(1, new Said(number));
+            shardMailboxes[0].sendWithNext(1, new Said(number));
             turn(0);
         }
         turn(1);
-        assertEquals(ShardMailbox.MOST_WAITING, heard.get(1).size());
+        assertEquals(ShardMailbox.MAX_WAITING, heard.get(1).size());
     }
 
     @Test
@@ -125,11 +125,11 @@ class ShardMailboxTest {
             say(0, number);
             turn(0);
         }
-        assertTrue(posts[0].congested());
+        assertTrue(shardMailboxes[0].congested());
         turn(1);
         assertEquals(List.of(1, 2, 3, 4), heard.get(1));
         turn(0);
-        assertFalse(posts[0].congested());
+        assertFalse(shardMailboxes[0].congested());
         turn(1);
         assertEquals(List.of(1, 2, 3, 4, 5, 6), heard.get(1));
     }
@@ -138,9 +138,9 @@ class ShardMailboxTest {
     void twoShardsWithFullMailboxesMakeProgress() {
         for (int number = 1; number <= 7; number++) {
             say(0, number);
-            posts[0].endTurn();
+            shardMailboxes[0].endTurn();
             say(1, -number);
-            posts[1].endTurn();
+            shardMailboxes[1].endTurn();
         }
         for (int i = 0; i < 4; i++) {
             turn(0);

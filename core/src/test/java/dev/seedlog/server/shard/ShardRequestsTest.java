@@ -31,7 +31,7 @@ class ShardRequestsTest {
 
     private final FakeClock clock = new FakeClock();
     private final Mailboxes[] mailboxes = Mailboxes.ofTwo();
-    private final ShardMailbox[] posts = {post(0), post(1)};
+    private final ShardMailbox[] shardMailboxes = {mailbox(0), mailbox(1)};
     private final ShardRequests[] shards = {requests(0), requests(1)};
     private final List<WireMessage> responses = new ArrayList<>();
     private final ForwardedRequest.Sender client = new ForwardedRequest.Sender() {
@@ -46,7 +46,7 @@ class ShardRequestsTest {
         }
     };
 
-    private ShardMailbox post(int shard) {
+    private ShardMailbox mailbox(int shard) {
         return new ShardMailbox(mailboxes[shard], (from, message) ->
                 shards[shard].onMail(from, (RequestMessage) message));
     }
@@ -59,16 +59,16 @@ class ShardRequestsTest {
             context.addOtherShard(4 * NANOS_PER_MS);
             context.respond(HeartbeatResponse.builder().build());
         });
-        return new ShardRequests(posts[shard], new RequestPipeline(apis, UnexpectedFailures.forbidden()), clock,
+        return new ShardRequests(shardMailboxes[shard], new RequestPipeline(apis, UnexpectedFailures.forbidden()), clock,
                 new MemoryBudget(1_000_000, new TimerQueue(clock), Probes.NONE));
     }
 
     private void turn(int shard) {
         while (!mailboxes[shard].in.isEmpty()) {
-            posts[shard].onMail(1 - shard, mailboxes[shard].take());
+            shardMailboxes[shard].onMail(1 - shard, mailboxes[shard].take());
         }
         shards[shard].endTurn();
-        posts[shard].endTurn();
+        shardMailboxes[shard].endTurn();
     }
 
     @Test

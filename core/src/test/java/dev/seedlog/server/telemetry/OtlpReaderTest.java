@@ -93,7 +93,7 @@ class OtlpReaderTest {
     @Test
     void changedBytesNeverThrowAnythingElse() {
         Random random = new Random(7);
-        int refused = 0;
+        int rejected = 0;
         for (int i = 0; i < 20_000; i++) {
             byte[] changed = SAMPLE.clone();
             for (int changes = random.nextInt(4); changes >= 0; changes--) {
@@ -102,9 +102,9 @@ class OtlpReaderTest {
             try {
                 read(changed);
             } catch (WireFormatException e) {
-                refused++;
+                rejected++;
             }
         }
-        assertTrue(refused > 1_000, refused + " refused");
+        assertTrue(rejected > 1_000, rejected + " rejected");
     }
 }

@@ -46,26 +46,26 @@ class ShownMetricsTest {
 
     @Test
     void aNodeShowsALimitedNumber() {
-        byte[] large = payload(ShownMetrics.MOST_OF_CLIENT + 1);
+        byte[] large = payload(ShownMetrics.MAX_OF_CLIENT + 1);
         push(0, large);
-        assertEquals(ShownMetrics.MOST_OF_CLIENT, count());
+        assertEquals(ShownMetrics.MAX_OF_CLIENT, count());
         for (int client = 1; client < 30; client++) {
             push(client, large);
         }
-        assertEquals(ShownMetrics.MOST_OF_NODE, count());
+        assertEquals(ShownMetrics.MAX_OF_NODE, count());
         // Each client can still replace its metrics.
         push(0, large);
-        assertEquals(ShownMetrics.MOST_OF_NODE, count());
+        assertEquals(ShownMetrics.MAX_OF_NODE, count());
         shown.remove(new Uuid(0, 0));
         push(29, payload(7));
-        assertEquals(ShownMetrics.MOST_OF_NODE - ShownMetrics.MOST_OF_CLIENT + 7, count());
+        assertEquals(ShownMetrics.MAX_OF_NODE - ShownMetrics.MAX_OF_CLIENT + 7, count());
     }
 
     /** Each metric repeats the attributes of its resource, so a small push can have a large text. */
     @Test
     void theTextOfAScrapeIsLimited() throws IOException {
         int shards = 100;
-        int limitBytes = ShownMetrics.MOST_BYTES_OF_NODE / shards;
+        int limitBytes = ShownMetrics.MAX_BYTES_OF_NODE / shards;
         byte[][] attributes = new byte[10][];
         for (int i = 0; i < attributes.length; i++) {
             attributes[i] = Otlp.attribute("a" + i, Otlp.message(1, Otlp.text("\"\u20ac".repeat(50))));
@@ -90,7 +90,7 @@ class ShownMetricsTest {
         for (int i = 0; i < attributes.length; i++) {
             attributes[i] = Otlp.attribute(String.valueOf((char) ('a' + i)), Otlp.message(1, Otlp.text("x")));
         }
-        byte[][] metrics = new byte[ShownMetrics.MOST_OF_CLIENT][];
+        byte[][] metrics = new byte[ShownMetrics.MAX_OF_CLIENT][];
         for (int i = 0; i < metrics.length; i++) {
             metrics[i] = Otlp.gauge("m" + i, Otlp.point(0.5, attributes));
         }
@@ -98,7 +98,7 @@ class ShownMetricsTest {
             push(client, Otlp.payload(metrics));
         }
         int ofAttributes = attributes.length * 2 * 48;
-        assertTrue(count() <= ShownMetrics.MOST_BYTES_OF_NODE / ofAttributes, count() + " metrics");
+        assertTrue(count() <= ShownMetrics.MAX_BYTES_OF_NODE / ofAttributes, count() + " metrics");
     }
 
     @Test

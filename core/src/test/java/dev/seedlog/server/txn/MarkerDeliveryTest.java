@@ -10,7 +10,7 @@ import dev.seedlog.env.TimerQueue;
 import dev.seedlog.env.contract.ObservedProgram;
 import dev.seedlog.forwarding.BrokerRequests;
 import dev.seedlog.machine.FakeClock;
-import dev.seedlog.machine.Refusal;
+import dev.seedlog.machine.Rejection;
 import dev.seedlog.machine.Reply;
 import dev.seedlog.metadata.MetadataDelta;
 import dev.seedlog.metadata.MetadataImage;
@@ -47,7 +47,7 @@ class MarkerDeliveryTest {
     private final TimerQueue timers = new TimerQueue(clock);
     private final ArrayDeque<Sent> sent = new ArrayDeque<>();
     private final List<String> completed = new ArrayList<>();
-    private final ArrayDeque<ErrorCode> refusedCompletions = new ArrayDeque<>();
+    private final ArrayDeque<ErrorCode> rejectedCompletions = new ArrayDeque<>();
     private MetadataImage image = MetadataImage.EMPTY;
     private final MarkerDelivery delivery = new MarkerDelivery(
             new ShardEnv(clock, timers, null, null, null, null, Faults.NONE, Probes.NONE), new Brokers(), () -> image,
@@ -57,8 +57,8 @@ class MarkerDeliveryTest {
     private record Sent(int broker, WriteTxnMarkersRequest request, Reply<WriteTxnMarkersResponse> reply) {
 
         /** Responds with one error for all partitions of a topic. */
-        void answer(ErrorCode error) {
-            reply.answer(WriteTxnMarkersResponse.builder().markers(request.markers().stream().map(marker ->
+        void respond(ErrorCode error) {
+            reply.respond(WriteTxnMarkersResponse.builder().markers(request.markers().stream().map(marker ->
                     WriteTxnMarkersResponse.WritableTxnMarkerResult.builder().producerId(marker.producerId())
                             .topics(marker.topics().stream().map(topic -> result(topic, error)).toList()).build())
                     .toList()).build());
@@ -90,10 +90,10 @@ class MarkerDeliveryTest {
 
     private void complete(Transaction transaction, Reply<Void> reply) {
         completed.add(transaction.transactionalId());
-        if (refusedCompletions.isEmpty()) {
-            reply.answer(null);
+        if (rejectedCompletions.isEmpty()) {
+            reply.respond(null);
         } else {
-            reply.refuse(Refusal.of(refusedCompletions.poll()));
+            reply.reject(Rejection.of(rejectedCompletions.poll()));
         }
     }
 
@@ -132,9 +132,9 @@ class MarkerDeliveryTest {
         assertEquals(1, first.request().markers().size());
         assertEquals(7, first.request().markers().get(0).coordinatorEpoch());
         assertEquals(2, second.request().markers().size());
-        second.answer(ErrorCode.NONE);
+        second.respond(ErrorCode.NONE);
         assertEquals(List.of("b"), completed);
-        first.answer(ErrorCode.NONE);
+        first.respond(ErrorCode.NONE);
         assertEquals(List.of("b", "a"), completed);
     }
 
@@ -143,17 +143,17 @@ class MarkerDeliveryTest {
     void aMarkerIsSentUntilItIsWritten() {
         sender.send(prepared("a", 10, 0), 7);
         pass(1);
-        sent.poll().reply().refuse(Refusal.of(ErrorCode.NETWORK_EXCEPTION));
+        sent.poll().reply().reject(Rejection.of(ErrorCode.NETWORK_EXCEPTION));
         lead(0, 2);
         pass(100);
         assertEquals(2, sent.peek().broker(), "the new leader");
         for (ErrorCode error : List.of(ErrorCode.NOT_LEADER_OR_FOLLOWER, ErrorCode.NOT_ENOUGH_REPLICAS,
                 ErrorCode.KAFKA_STORAGE_ERROR, ErrorCode.TRANSACTION_COORDINATOR_FENCED)) {
-            sent.poll().answer(error);
+            sent.poll().respond(error);
             pass(100);
         }
         assertEquals(List.of(), completed);
-        sent.poll().answer(ErrorCode.NONE);
+        sent.poll().respond(ErrorCode.NONE);
         assertEquals(List.of("a"), completed);
     }
 
@@ -161,7 +161,7 @@ class MarkerDeliveryTest {
     void aPartitionWithALaterProducerEpochNeedsNoMarker() {
         sender.send(prepared("a", 10, 0), 7);
         pass(1);
-        sent.poll().answer(ErrorCode.INVALID_PRODUCER_EPOCH);
+        sent.poll().respond(ErrorCode.INVALID_PRODUCER_EPOCH);
         assertEquals(List.of("a"), completed);
     }
 
@@ -181,10 +181,10 @@ class MarkerDeliveryTest {
 
     @Test
     void retriesRejectedCompletions() {
-        refusedCompletions.add(ErrorCode.COORDINATOR_NOT_AVAILABLE);
+        rejectedCompletions.add(ErrorCode.COORDINATOR_NOT_AVAILABLE);
         sender.send(prepared("a", 10, 0), 7);
         pass(1);
-        sent.poll().answer(ErrorCode.NONE);
+        sent.poll().respond(ErrorCode.NONE);
         pass(100);
         assertEquals(List.of("a", "a"), completed);
         pass(100);
@@ -198,14 +198,14 @@ class MarkerDeliveryTest {
         sender.send(prepared("a", 10, 0), 7);
         pass(1);
         assertEquals(List.of(1.0, 0.0), delayed());
-        refusedCompletions.add(ErrorCode.COORDINATOR_NOT_AVAILABLE);
+        rejectedCompletions.add(ErrorCode.COORDINATOR_NOT_AVAILABLE);
         sender.send(prepared("b", 11, 1), 7);
         pass(1);
-        sent.poll().answer(ErrorCode.NONE);
+        sent.poll().respond(ErrorCode.NONE);
         assertEquals(List.of(1.0, 1.0), delayed());
         lead(0, 1);
         pass(100);
-        sent.poll().answer(ErrorCode.NONE);
+        sent.poll().respond(ErrorCode.NONE);
         assertEquals(List.of(0.0, 0.0), delayed());
     }
 
@@ -225,7 +225,7 @@ class MarkerDeliveryTest {
         other.send(prepared("b", 11, 0), 7);
         pass(1);
         sender.cancelAll();
-        sent.poll().answer(ErrorCode.NONE);
+        sent.poll().respond(ErrorCode.NONE);
         assertEquals(List.of("b"), completed);
     }
 }

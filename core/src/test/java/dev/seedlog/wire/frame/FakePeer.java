@@ -19,7 +19,7 @@ public final class FakePeer implements Network, Connection {
     private final List<HostPort> connected = new ArrayList<>();
     private ConnectionHandler handler;
     private CloseReason closed;
-    private boolean refusing;
+    private boolean rejecting;
     private int sent;
 
     /** The addresses of all connections, the first one first. */
@@ -32,9 +32,9 @@ public final class FakePeer implements Network, Connection {
         return closed;
     }
 
-    /** Refuses to send, or sends again. */
-    public void refuse(boolean refuses) {
-        refusing = refuses;
+    /** Rejects to send, or sends again. */
+    public void reject(boolean rejects) {
+        rejecting = rejects;
     }
 
     /** The number of messages that it has received. */
@@ -53,7 +53,7 @@ public final class FakePeer implements Network, Connection {
     }
 
     /** Responds with ApiVersions of version 0. */
-    public void answer(int correlationId, int errorCode) {
+    public void respond(int correlationId, int errorCode) {
         deliver(ByteBuffer.allocate(14).putInt(10).putInt(correlationId).putShort((short) errorCode).putInt(0)
                 .array());
     }
@@ -77,8 +77,8 @@ public final class FakePeer implements Network, Connection {
 
     @Override
     public boolean trySend(Outbound message) {
-        sent += refusing ? 0 : 1;
-        return !refusing;
+        sent += rejecting ? 0 : 1;
+        return !rejecting;
     }
 
     @Override

@@ -102,7 +102,7 @@ class FrameAssemblerTest {
     }
 
     @Test
-    void aFrameThatTheProcessHasNoMemoryForIsRefused() {
+    void aFrameThatTheProcessHasNoMemoryForIsRejected() {
         buffers = new FrameBuffers(2 * LARGEST_BYTES, timers, FrameAssemblerTest::memoryOfTenThousand);
         byte[] header = ByteBuffer.allocate(4).putInt(20_000).array();
         FrameSizeException e = assertThrows(FrameSizeException.class,
@@ -268,8 +268,8 @@ class FrameAssemblerTest {
             }
         }
 
-        int deliver(byte[] stream, int from, int most) {
-            int length = Math.min(most, stream.length - from);
+        int deliver(byte[] stream, int from, int max) {
+            int length = Math.min(max, stream.length - from);
             if (targetLeft == 0) {
                 assembler.onBytes(new UnsafeBuffer(stream.clone()), from, length);
                 return length;

@@ -49,8 +49,8 @@ class RequestChannelTest {
         ask("one");
         ask("two");
         assertEquals(2, channel.inFlight());
-        peer.answer(0, 1);
-        peer.answer(1, 2);
+        peer.respond(0, 1);
+        peer.respond(1, 2);
         assertEquals(List.of("one: 1", "two: 2"), heard);
         assertEquals(0, channel.inFlight());
     }
@@ -58,7 +58,7 @@ class RequestChannelTest {
     @Test
     void anUnexpectedResponseClosesTheConnection() {
         ask("one");
-        peer.answer(7, 0);
+        peer.respond(7, 0);
         assertEquals(List.of("one is lost: PROTOCOL_ERROR", "closed: PROTOCOL_ERROR"), heard);
         assertFalse(ask("two"));
         assertEquals(CloseReason.PROTOCOL_ERROR, peer.closedWhy());
@@ -85,7 +85,7 @@ class RequestChannelTest {
         ask("one");
         pass(900);
         ask("two");
-        peer.answer(0, 1);
+        peer.respond(0, 1);
         pass(900);
         assertEquals(List.of("one: 1"), heard, "the second request has its own timeout");
         pass(100);
@@ -97,9 +97,9 @@ class RequestChannelTest {
         ask("poll");
         ask("one");
         pass(999);
-        peer.answer(0, 0);
+        peer.respond(0, 0);
         pass(999);
-        peer.answer(1, 1);
+        peer.respond(1, 1);
         assertEquals(List.of("poll: 0", "one: 1"), heard);
     }
 
@@ -115,12 +115,12 @@ class RequestChannelTest {
 
     @Test
     void aRejectedRequestIsNotInFlight() {
-        peer.refuse(true);
+        peer.reject(true);
         assertFalse(ask("one"));
         assertEquals(0, channel.inFlight());
-        peer.refuse(false);
+        peer.reject(false);
         assertTrue(ask("two"));
-        peer.answer(0, 5);
+        peer.respond(0, 5);
         assertEquals(List.of("two: 5"), heard);
     }
 

@@ -75,17 +75,17 @@ class NodeTokenTest {
         assertNull(token.current());
         assertEquals(List.of("file:/token"), documents.asked);
         String first = token("a", 100);
-        documents.answer(first + "\n");
+        documents.respond(first + "\n");
         assertEquals(first, token.current());
         passSeconds(79);
         assertEquals(1, documents.asked.size());
         passSeconds(1);
         assertEquals(2, documents.asked.size());
-        documents.answer("garbage");
+        documents.respond("garbage");
         assertEquals(first, token.current());
         passSeconds(1);
         String second = token("a", 100);
-        documents.answer(second);
+        documents.respond(second);
         assertEquals(second, token.current());
     }
 
@@ -99,7 +99,7 @@ class NodeTokenTest {
         List<String> request = List.of(url + " Basic bm9kZTpzZWNyZXQ= grant_type=client_credentials&scope=a+b");
         assertEquals(request, documents.asked);
         String granted = token("node", 100);
-        documents.answer("{\"access_token\":\"" + granted + "\",\"token_type\":\"Bearer\"}");
+        documents.respond("{\"access_token\":\"" + granted + "\",\"token_type\":\"Bearer\"}");
         assertEquals(granted, token.current());
         documents.asked.clear();
         new NodeToken(env, endpoint("sasl.oauthbearer.token.endpoint.url", url, "sasl.jaas.config",
@@ -113,7 +113,7 @@ class NodeTokenTest {
                 "sasl.login.retry.backoff.ms", "2000", "sasl.login.retry.backoff.max.ms", "3000"));
         for (int delaySeconds : new int[] {2, 3, 3}) {
             documents.asked.clear();
-            documents.answer("garbage");
+            documents.respond("garbage");
             passSeconds(delaySeconds - 1);
             assertEquals(List.of(), documents.asked);
             passSeconds(1);
@@ -136,7 +136,7 @@ class NodeTokenTest {
                 "file:/token")).start();
         assertFalse(login.compute());
         String token = token("a", 100);
-        documents.answer(token);
+        documents.respond(token);
         assertTrue(login.compute());
         assertEquals("n,,\u0001auth=Bearer " + token + "\u0001\u0001",
                 new String(login.next(), StandardCharsets.UTF_8));
@@ -150,7 +150,7 @@ class NodeTokenTest {
         private final List<String> asked = new ArrayList<>();
         private DocumentHandler handler;
 
-        void answer(String content) {
+        void respond(String content) {
             handler.onDocument(content.getBytes(StandardCharsets.UTF_8));
         }
 

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 
 class SaslConnectionTest {
 
-    /** The answers to SaslHandshake 1 and SaslAuthenticate 2 without an error. */
+    /** The responses to SaslHandshake 1 and SaslAuthenticate 2 without an error. */
     private static final byte[] MECHANISM_ACCEPTED = ByteBuffer.allocate(14).putInt(10).putInt(1).array();
     private static final byte[] LOGGED_IN = ByteBuffer.allocate(22).putInt(18).putInt(2).put(12, (byte) 1).array();
 

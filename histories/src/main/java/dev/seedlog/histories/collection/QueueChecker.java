@@ -28,7 +28,7 @@ public final class QueueChecker implements OpSink {
     /** The operations on a value. */
     private static final class Element {
         private int asked;
-        private int refused;
+        private int rejected;
         private int acknowledged;
         private int taken;
         private long askedAt = -1;
@@ -76,7 +76,7 @@ public final class QueueChecker implements OpSink {
             element.acknowledged++;
             element.acknowledgedAt = op.index();
         } else if (op.type() == OpType.FAIL) {
-            element.refused++;
+            element.rejected++;
         }
     }
 
@@ -132,7 +132,7 @@ public final class QueueChecker implements OpSink {
     }
 
     private static void cameOut(long value, Element element, Violations violations) {
-        int possible = element.asked - element.refused;
+        int possible = element.asked - element.rejected;
         if (element.taken > possible) {
             violations.add(possible == 0 ? UNEXPECTED : DUPLICATED, Violation.NO_KEY, "value " + value + " came out "
                     + element.taken + " times, and went in " + possible + " times at most", element.askedAt,

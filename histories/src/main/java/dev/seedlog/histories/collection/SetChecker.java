@@ -41,7 +41,7 @@ public final class SetChecker implements OpSink {
          */
         private long shownAt = -1;
         private long missingAt = -1;
-        private long missingAnswer = -1;
+        private long missingResponse = -1;
     }
 
     /** A read with its result. */
@@ -101,7 +101,7 @@ public final class SetChecker implements OpSink {
                     element.shownAt = Math.max(element.shownAt, read.invokedAt);
                 } else if (read.invokedAt > element.missingAt) {
                     element.missingAt = read.invokedAt;
-                    element.missingAnswer = read.returnedAt;
+                    element.missingResponse = read.returnedAt;
                 }
             }
             judge(value, element, violations);
@@ -112,14 +112,14 @@ public final class SetChecker implements OpSink {
     private static void judge(long value, Element element, Violations violations) {
         if (element.firstReadAt >= 0 && element.possibleAdds == 0) {
             String why = element.addedAt < 0 ? "was never added"
-                    : element.firstReadAt < element.addedAt ? "was added later" : "was refused";
+                    : element.firstReadAt < element.addedAt ? "was added later" : "was rejected";
             violations.add(UNEXPECTED, Violation.NO_KEY, "value " + value + " was read, and " + why, element.addedAt,
                     element.firstReadAt);
         } else if (element.missingAt > element.knownAt) {
             boolean lost = element.missingAt > element.shownAt;
             violations.add(lost ? LOST : STALE, Violation.NO_KEY, "value " + value + " was known to be there, and a "
                     + "read did not show it" + (lost ? ", nor did a later one" : ", though a later one did"),
-                    element.addedAt, element.knownAt, element.missingAt, element.missingAnswer);
+                    element.addedAt, element.knownAt, element.missingAt, element.missingResponse);
         }
     }
 }

@@ -111,8 +111,8 @@ final class HistoryRules {
             for (Mop mop : mops.steps()) {
                 if (mop instanceof Mop.Send send) {
                     checkKey(send.key());
-                } else if (mop instanceof Mop.Poll poll && poll.answer() != null) {
-                    poll.answer().forEach(polled -> checkKey(polled.key()));
+                } else if (mop instanceof Mop.Poll poll && poll.response() != null) {
+                    poll.response().forEach(polled -> checkKey(polled.key()));
                 }
             }
         }
@@ -149,8 +149,8 @@ final class HistoryRules {
             throw new BadShapeException("process " + op.process() + " completes :" + op.f() + ", and invoked :"
                     + invoked.f() + " in line " + process.openLine);
         }
-        if (!answers(op.type(), invoked.value(), op.value())) {
-            throw new BadShapeException("process " + op.process() + " completes with a value that is no answer to what "
+        if (!responses(op.type(), invoked.value(), op.value())) {
+            throw new BadShapeException("process " + op.process() + " completes with a value that is no response to what "
                     + "it invoked in line " + process.openLine);
         }
         if (op.type() == OpType.INFO) {
@@ -158,12 +158,12 @@ final class HistoryRules {
         }
     }
 
-    private static boolean answers(OpType type, OpValue invoked, OpValue completed) {
+    private static boolean responses(OpType type, OpValue invoked, OpValue completed) {
         if (completed instanceof OpValue.Nil) {
             return type != OpType.OK || invoked instanceof OpValue.Nil;
         }
-        if (invoked instanceof OpValue.Mops question && completed instanceof OpValue.Mops answer) {
-            return answers(question.steps(), answer.steps());
+        if (invoked instanceof OpValue.Mops question && completed instanceof OpValue.Mops response) {
+            return responses(question.steps(), response.steps());
         }
         if (invoked instanceof OpValue.Num || invoked instanceof OpValue.Cas) {
             return invoked.equals(completed);
@@ -174,25 +174,25 @@ final class HistoryRules {
         return invoked.equals(completed) || type == OpType.INFO;
     }
 
-    private static boolean answers(List<Mop> question, List<Mop> answer) {
-        if (question.size() != answer.size()) {
+    private static boolean responses(List<Mop> question, List<Mop> response) {
+        if (question.size() != response.size()) {
             return false;
         }
         for (int i = 0; i < question.size(); i++) {
-            if (!answers(question.get(i), answer.get(i))) {
+            if (!responses(question.get(i), response.get(i))) {
                 return false;
             }
         }
         return true;
     }
 
-    private static boolean answers(Mop question, Mop answer) {
+    private static boolean responses(Mop question, Mop response) {
         if (question instanceof Mop.Send asked) {
-            return answer instanceof Mop.Send sent && sent.key() == asked.key() && sent.value() == asked.value();
+            return response instanceof Mop.Send sent && sent.key() == asked.key() && sent.value() == asked.value();
         }
         if (question instanceof Mop.ReadList asked) {
-            return answer instanceof Mop.ReadList read && Objects.equals(read.key(), asked.key());
+            return response instanceof Mop.ReadList read && Objects.equals(read.key(), asked.key());
         }
-        return question instanceof Mop.Poll ? answer instanceof Mop.Poll : question.equals(answer);
+        return question instanceof Mop.Poll ? response instanceof Mop.Poll : question.equals(response);
     }
 }

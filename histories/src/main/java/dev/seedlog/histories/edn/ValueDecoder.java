@@ -88,7 +88,7 @@ final class ValueDecoder {
         }
         return switch (name) {
             case "send" -> send(step);
-            case "poll" -> size == 1 || step.get(1) == null ? Mop.Poll.UNANSWERED : poll(step.get(1));
+            case "poll" -> size == 1 || step.get(1) == null ? Mop.Poll.NO_RESPONSE : poll(step.get(1));
             case "append" -> new Mop.Append(step.get(1), Shape.number(step.get(2), "an appended value"));
             case "r" -> new Mop.ReadList(step.get(1), step.get(2) == null ? null
                     : Shape.numbers(Shape.list(step.get(2), "a read list"), "a read value"));
@@ -106,8 +106,8 @@ final class ValueDecoder {
                 Shape.numberOrNil(pair.get(0), Mop.Send.UNKNOWN, "an offset"));
     }
 
-    private static Mop poll(Object answer) {
-        Map<?, ?> map = Shape.map(answer, "a poll's answer");
+    private static Mop poll(Object response) {
+        Map<?, ?> map = Shape.map(response, "a poll's response");
         List<Polled> all = new ArrayList<>(map.size());
         map.forEach((key, records) -> all.add(polled(Shape.key(key, "a key"), Shape.list(records, "polled records"))));
         return new Mop.Poll(all);

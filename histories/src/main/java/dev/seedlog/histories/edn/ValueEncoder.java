@@ -125,15 +125,15 @@ final class ValueEncoder {
     private void mop(Mop mop) throws IOException {
         if (mop instanceof Mop.Send send) {
             out.ascii(":send ").number(send.key()).raw(' ');
-            if (send.offset() == Mop.Send.UNANSWERED) {
+            if (send.offset() == Mop.Send.NO_RESPONSE) {
                 out.number(send.value());
             } else {
                 pair(send.offset(), send.value());
             }
         } else if (mop instanceof Mop.Poll poll) {
             out.ascii(":poll");
-            if (poll.answer() != null) {
-                polled(poll.answer());
+            if (poll.response() != null) {
+                polled(poll.response());
             }
         } else if (mop instanceof Mop.Append append) {
             out.ascii(":append ");
@@ -151,10 +151,10 @@ final class ValueEncoder {
         }
     }
 
-    private void polled(List<Polled> answer) throws IOException {
+    private void polled(List<Polled> response) throws IOException {
         out.ascii(" {");
-        for (int i = 0; i < answer.size(); i++) {
-            Polled polled = answer.get(i);
+        for (int i = 0; i < response.size(); i++) {
+            Polled polled = response.get(i);
             out.ascii(i == 0 ? "" : ", ").number(polled.key()).ascii(" [");
             for (int j = 0; j < polled.size(); j++) {
                 out.ascii(j == 0 ? "" : " ");

@@ -30,7 +30,7 @@ final class GroupOffsets {
     }
 
     /** The write certainly had no effect. */
-    void refused(OffsetWrite write) {
+    void rejected(OffsetWrite write) {
         writes.remove(write);
     }
 

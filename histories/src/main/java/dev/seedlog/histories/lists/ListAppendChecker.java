@@ -69,10 +69,10 @@ public final class ListAppendChecker implements OpSink {
 
     private void complete(Op invoked, Op op) {
         OpValue value = op.type() == OpType.OK ? op.value() : invoked.value();
-        boolean refused = op.type() == OpType.FAIL;
-        ListTxn transaction = new ListTxn(refused ? -1 : possible.size(), op.type(), invoked.index(), op.index(),
+        boolean rejected = op.type() == OpType.FAIL;
+        ListTxn transaction = new ListTxn(rejected ? -1 : possible.size(), op.type(), invoked.index(), op.index(),
                 ((OpValue.Mops) value).steps());
-        if (!refused) {
+        if (!rejected) {
             possible.add(transaction);
             numbers.put(invoked.index(), transaction.number());
         }

@@ -51,7 +51,7 @@ final class Durability {
         Set<Sent> placed = log.facts.values().stream().map(fact -> fact.sent).filter(Sent::isUnique)
                 .collect(Collectors.toSet());
         for (Sent sent : log.values.values()) {
-            if (!placed.contains(sent) && sent.outcome != Outcome.REFUSED && sent.outcome != Outcome.ABORTED) {
+            if (!placed.contains(sent) && sent.outcome != Outcome.REJECTED && sent.outcome != Outcome.ABORTED) {
                 newerSentAt.merge(sent.recordKey, sent.invokedAt, Math::min);
             }
         }

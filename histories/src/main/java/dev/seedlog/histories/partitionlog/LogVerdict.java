@@ -35,8 +35,8 @@ record LogVerdict(KeyLog log) {
                     sent.invokedAt);
         }
         boolean hidden = sent.outcome == Outcome.ABORTED && log.profile.readCommitted();
-        if (sent.lastReadAt >= 0 && (hidden || sent.outcome == Outcome.REFUSED)) {
-            log.report(Anomaly.G1A, "value " + sent.value + " was read, and was refused", sent.invokedAt, sent.endedAt,
+        if (sent.lastReadAt >= 0 && (hidden || sent.outcome == Outcome.REJECTED)) {
+            log.report(Anomaly.G1A, "value " + sent.value + " was read, and was rejected", sent.invokedAt, sent.endedAt,
                     sent.lastReadAt);
         }
     }

@@ -123,8 +123,8 @@ public final class PartitionLogChecker implements OpSink {
             for (Mop mop : mops.steps()) {
                 if (mop instanceof Mop.Send send) {
                     sent(op, invoked, send);
-                } else if (mop instanceof Mop.Poll poll && poll.answer() != null) {
-                    consumer.polled(op, invoked.index(), poll.answer());
+                } else if (mop instanceof Mop.Poll poll && poll.response() != null) {
+                    consumer.polled(op, invoked.index(), poll.response());
                 }
             }
         }
@@ -143,7 +143,7 @@ public final class PartitionLogChecker implements OpSink {
         sent.once |= op.extras().number(Extras.ATTEMPTS, op.type() == OpType.INFO ? 2 : 1) <= 1;
         sent.outcome = switch (op.type()) {
             case OK -> Outcome.ACKNOWLEDGED;
-            case FAIL -> op.extras().flag(Extras.ABORTED) ? Outcome.ABORTED : Outcome.REFUSED;
+            case FAIL -> op.extras().flag(Extras.ABORTED) ? Outcome.ABORTED : Outcome.REJECTED;
             default -> Outcome.UNKNOWN;
         };
         int acks = sent.producer.acks();

@@ -44,14 +44,14 @@ final class PollCheck {
     }
 
     /** Checks the response to a poll. */
-    void polled(Op op, long invokedAt, List<Polled> answer) {
+    void polled(Op op, long invokedAt, List<Polled> response) {
         for (Object event : op.extras().get(Extras.REBALANCE_LOG) instanceof List<?> events ? events : List.of()) {
             if (event instanceof Map<?, ?> map && map.get(new Keyword("keys")) instanceof List<?> keys) {
                 positions.keySet().removeIf(key -> keys.contains((long) key));
             }
         }
         Map<Integer, OffsetRange> ranges = op.extras().ranges(Extras.POSITIONS);
-        for (Polled polled : answer) {
+        for (Polled polled : response) {
             learn(op, invokedAt, polled);
             follow(op, invokedAt, polled.key(), ranges.getOrDefault(polled.key(), OffsetRange.NONE),
                     Arrays.stream(polled.offsets()).filter(offset -> offset >= 0).toArray());

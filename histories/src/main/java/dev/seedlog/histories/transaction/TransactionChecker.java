@@ -125,8 +125,8 @@ public final class TransactionChecker implements OpSink {
         Long polledFrom = openPolls.remove(op.process());
         int sent = 0;
         for (Mop step : steps) {
-            if (step instanceof Mop.Poll poll && poll.answer() != null) {
-                poll.answer().forEach(polled -> read(polled, txn, op.index()));
+            if (step instanceof Mop.Poll poll && poll.response() != null) {
+                poll.response().forEach(polled -> read(polled, txn, op.index()));
             } else if (step instanceof Mop.Send send && txn != null && sent < txn.sent().size()) {
                 txn.sent().get(sent++).offset(send.offset());
             }

@@ -68,16 +68,16 @@ class SetAndQueueTest {
     @Test
     void anEmptyQueueHasLostNoEnqueuedValue() {
         String empty = "2 invoke dequeue nil";
-        String refused = "2 fail dequeue nil | :error :empty";
-        queue("", 0, "0 enqueue 1 -> 1", "1 dequeue nil -> 1", empty, refused);
-        queue("lost", 0, "0 enqueue 1 -> 1", empty, refused);
-        queue("", 1, empty, refused, "0 enqueue 1 -> 1");
-        queue("", 1, "0 enqueue 1 -> 1", "1 invoke dequeue nil", "1 info dequeue nil", empty, refused);
+        String rejected = "2 fail dequeue nil | :error :empty";
+        queue("", 0, "0 enqueue 1 -> 1", "1 dequeue nil -> 1", empty, rejected);
+        queue("lost", 0, "0 enqueue 1 -> 1", empty, rejected);
+        queue("", 1, empty, rejected, "0 enqueue 1 -> 1");
+        queue("", 1, "0 enqueue 1 -> 1", "1 invoke dequeue nil", "1 info dequeue nil", empty, rejected);
         queue("lost", 0, "0 enqueue 1 -> 1", "0 enqueue 2 -> 2", "1 invoke dequeue nil", "1 info dequeue nil", empty,
-                refused);
-        queue("", 0, "0 invoke enqueue 1", "0 info enqueue 1", empty, refused);
+                rejected);
+        queue("", 0, "0 invoke enqueue 1", "0 info enqueue 1", empty, rejected);
         queue("lost", 0, empty, "0 enqueue 1 -> 1", "3 invoke dequeue nil", "3 fail dequeue nil | :error :empty",
-                refused);
+                rejected);
     }
 
     @Test

@@ -79,7 +79,7 @@ class RoundTripTest {
             switch (random.nextInt(4)) {
                 case 0 -> invocation.fail(extras());
                 case 1 -> invocation.info(extras());
-                case 2 -> invocation.ok(answer(f, invocation.invoked().value()), extras());
+                case 2 -> invocation.ok(respond(f, invocation.invoked().value()), extras());
                 default -> {
                     // The operation has no result.
                 }
@@ -111,7 +111,7 @@ class RoundTripTest {
         private OpValue question(F f) {
             return switch (f.name()) {
                 case "send" -> OpValue.mops(new Mop.Send(key(), value()), new Mop.Send(key(), value()));
-                case "poll" -> OpValue.mops(Mop.Poll.UNANSWERED);
+                case "poll" -> OpValue.mops(Mop.Poll.NO_RESPONSE);
                 case "txn" -> random.nextBoolean()
                         ? OpValue.mops(new Mop.Poll(null), new Mop.Send(key(), value()))
                         : OpValue.mops(new Mop.ReadList(new Keyword("x"), null), new Mop.Append(key(), value()));
@@ -128,10 +128,10 @@ class RoundTripTest {
             };
         }
 
-        private OpValue answer(F f, OpValue question) {
+        private OpValue respond(F f, OpValue question) {
             return switch (f.name()) {
                 case "send", "poll", "txn" -> new OpValue.Mops(((OpValue.Mops) question).steps().stream()
-                        .map(this::answer).toList());
+                        .map(this::respond).toList());
                 case "list-offsets" -> new OpValue.Bounds(key(), number(), number());
                 case "read" -> random.nextBoolean() ? OpValue.num(value())
                         : new OpValue.NumberSet(List.of(5L, 3L, number() + 6));
@@ -142,7 +142,7 @@ class RoundTripTest {
             };
         }
 
-        private Mop answer(Mop step) {
+        private Mop respond(Mop step) {
             if (step instanceof Mop.Send send) {
                 return new Mop.Send(send.key(), send.value(), random.nextBoolean() ? Mop.Send.UNKNOWN : number());
             }

@@ -69,13 +69,13 @@ class UnreadableHistoriesTest {
                     + WRITE.replace(":index 0, :time 10", ":index 2, :time 30"), 3, "after its end in line 2"),
             new Bad("completing something else", WRITE + WRITTEN.replace(":write", ":add"), 2,
                     "completes :add, and invoked :write in line 1"),
-            new Bad("completing with another value", WRITE + WRITTEN.replace(":value 1", ":value 2"), 2, "no answer"),
+            new Bad("completing with another value", WRITE + WRITTEN.replace(":value 1", ":value 2"), 2, "no response"),
             new Bad("failing with another value", asked("cas", "[1 2]") + client("fail", "cas", "[1 3]", 1), 2,
-                    "no answer"),
+                    "no response"),
             new Bad("completing another send", asked("send", "[[:send 0 1]]")
-                    + client("ok", "send", "[[:send 1 [0 1]]]", 1), 2, "no answer"),
+                    + client("ok", "send", "[[:send 1 [0 1]]]", 1), 2, "no response"),
             new Bad("completing fewer steps", asked("send", "[[:send 0 1] [:send 0 2]]")
-                    + client("ok", "send", "[[:send 0 [0 1]]]", 1), 2, "no answer"),
+                    + client("ok", "send", "[[:send 0 [0 1]]]", 1), 2, "no response"),
             new Bad("time that goes back", WRITE + WRITTEN.replace(":time 20", ":time 9"), 2, "from 10 to 9"),
             new Bad("an index twice", WRITE + WRITTEN.replace(":index 1", ":index 0"), 2, "index 0 comes behind"),
             new Bad("a register's value that is none", asked("write", "[1]"), 1, "should be a whole number"),

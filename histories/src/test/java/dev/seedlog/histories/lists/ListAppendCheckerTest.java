@@ -35,16 +35,16 @@ class ListAppendCheckerTest {
                 new TreeSet<>(found.stream().map(Violation::anomaly).toList()), found.toString());
     }
 
-    private static String txn(int process, String asked, String answered) {
-        return process + " txn [" + asked + "] -> [" + answered + "]";
+    private static String txn(int process, String asked, String responded) {
+        return process + " txn [" + asked + "] -> [" + responded + "]";
     }
 
     private static String begin(int process, String asked) {
         return process + " invoke txn [" + asked + "]";
     }
 
-    private static String end(int process, String answered) {
-        return process + " ok txn [" + answered + "]";
+    private static String end(int process, String responded) {
+        return process + " ok txn [" + responded + "]";
     }
 
     private static String append(int process, String appends) {

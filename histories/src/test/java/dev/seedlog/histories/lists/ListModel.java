@@ -17,7 +17,7 @@ final class ListModel {
     private final Random random;
     private final Map<Integer, List<Integer>> lists = new TreeMap<>();
     private final String[] asked = new String[CLIENTS];
-    private final String[] answers = new String[CLIENTS];
+    private final String[] responses = new String[CLIENTS];
     private final List<String> lines = new ArrayList<>();
     private int next = 1;
 
@@ -33,12 +33,12 @@ final class ListModel {
             int client = random.nextInt(CLIENTS);
             if (asked[client] == null) {
                 ask(client);
-            } else if (answers[client] == null) {
+            } else if (responses[client] == null) {
                 happen(client);
             } else {
-                lines.add(client + " ok txn " + answers[client]);
+                lines.add(client + " ok txn " + responses[client]);
                 asked[client] = null;
-                answers[client] = null;
+                responses[client] = null;
             }
         }
         for (int client = 0; client < CLIENTS; client++) {
@@ -73,7 +73,7 @@ final class ListModel {
             steps.append(steps.isEmpty() ? "[" : " [").append(words[0]).append(' ').append(words[1]).append(' ')
                     .append(words[0].equals(":append") ? words[2] : text(list)).append(']');
         }
-        answers[client] = "[" + steps + "]";
+        responses[client] = "[" + steps + "]";
     }
 
     private static String text(List<Integer> values) {

@@ -89,7 +89,7 @@ final class ModelCluster {
             step();
         }
         while (!underWay.isEmpty()) {
-            answer();
+            respond();
         }
         recorder.nemesis(F.HEAL, OpValue.NIL);
         readEverything();
@@ -106,7 +106,7 @@ final class ModelCluster {
         if (what < 35) {
             send();
         } else if (what < 65) {
-            answer();
+            respond();
         } else if (what < 92) {
             poll();
         } else if (what < 95) {
@@ -150,7 +150,7 @@ final class ModelCluster {
         }
     }
 
-    private void answer() {
+    private void respond() {
         if (underWay.isEmpty()) {
             return;
         }
@@ -170,7 +170,7 @@ final class ModelCluster {
         if (outcome == 0 || !written && outcome < 5) {
             sending.invocation.info(extras.with(Extras.ERROR, new Keyword("timeout")));
         } else if (!written) {
-            sending.invocation.fail(extras.with(Extras.ERROR, new Keyword("refused")));
+            sending.invocation.fail(extras.with(Extras.ERROR, new Keyword("rejected")));
         } else {
             List<Mop> mops = new ArrayList<>();
             for (int i = 0; i < sending.values.size(); i++) {
@@ -186,7 +186,7 @@ final class ModelCluster {
         Lane lane = consumers.get(consumer);
         long position = positions[consumer][key];
         boolean outside = lives[consumer][key] != generation || position < starts[key];
-        Invocation poll = lane.invoke(F.POLL, OpValue.mops(Mop.Poll.UNANSWERED));
+        Invocation poll = lane.invoke(F.POLL, OpValue.mops(Mop.Poll.NO_RESPONSE));
         if (outside) {
             poll.fail(Extras.of(Extras.ERROR, Extras.OFFSET_OUT_OF_RANGE)
                     .with(Extras.POSITIONS, Map.of(key, List.of(position))));
@@ -250,7 +250,7 @@ final class ModelCluster {
             while (more) {
                 int count = (int) Math.min(5, logs.get(key).size() - position);
                 more = count > 0;
-                lane.invoke(F.POLL, OpValue.mops(Mop.Poll.UNANSWERED)).ok(
+                lane.invoke(F.POLL, OpValue.mops(Mop.Poll.NO_RESPONSE)).ok(
                         OpValue.mops(new Mop.Poll(count == 0 ? List.of() : List.of(polled(key, position, count)))),
                         Extras.of(Extras.POSITIONS, place(key, position, count)).with(Extras.FINAL, true));
                 position += count;

@@ -106,7 +106,7 @@ enum Mutation {
         }
     },
     /** A rejected record is read. */
-    REFUSED_AND_READ {
+    REJECTED_AND_READ {
         @Override
         List<Op> apply(List<Op> ops, Random random) {
             int read = anyFinal(ops, random, 1);
@@ -170,8 +170,8 @@ enum Mutation {
 
     private static Polled polledOf(Op op) {
         if (op.type() == OpType.OK && op.value() instanceof OpValue.Mops mops
-                && mops.steps().get(0) instanceof Mop.Poll poll && !poll.answer().isEmpty()) {
-            return poll.answer().get(0);
+                && mops.steps().get(0) instanceof Mop.Poll poll && !poll.response().isEmpty()) {
+            return poll.response().get(0);
         }
         return null;
     }

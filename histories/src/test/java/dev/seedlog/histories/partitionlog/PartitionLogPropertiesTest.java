@@ -79,7 +79,7 @@ class PartitionLogPropertiesTest {
             if (op.extras().flag(Extras.FINAL)) {
                 ((Map<?, ?>) op.extras().get(Extras.POSITIONS)).forEach((key, place) -> starts.merge(
                         ((Long) key).intValue(), (Long) ((List<?>) place).get(0), Math::min));
-                ((Mop.Poll) ((OpValue.Mops) op.value()).steps().get(0)).answer()
+                ((Mop.Poll) ((OpValue.Mops) op.value()).steps().get(0)).response()
                         .forEach(polled -> Arrays.stream(polled.values()).forEach(there::add));
             }
         }

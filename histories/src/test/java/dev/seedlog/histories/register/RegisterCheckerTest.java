@@ -218,7 +218,7 @@ class RegisterCheckerTest {
         Random random = new Random(count);
         List<Op> ops = new ArrayList<>();
         Op[] open = new Op[10];
-        Op[] answers = new Op[10];
+        Op[] responses = new Op[10];
         long state = 0;
         boolean empty = true;
         long next = 1;
@@ -233,7 +233,7 @@ class RegisterCheckerTest {
                 OpValue asked = kind == 0 ? OpValue.num(value) : kind < 5 ? OpValue.NIL : new OpValue.Cas(state, value);
                 open[client] = new Op(index, index, client + 10 * process, OpType.INVOKE, f, asked, Extras.NONE);
                 ops.add(open[client]);
-            } else if (answers[client] == null) {
+            } else if (responses[client] == null) {
                 Op asked = open[client];
                 OpType type = OpType.OK;
                 OpValue value = asked.value();
@@ -248,14 +248,14 @@ class RegisterCheckerTest {
                     value = empty ? OpValue.NIL : OpValue.num(state);
                 }
                 boolean crashes = random.nextInt(5000) == 0;
-                answers[client] = new Op(0, 0, asked.process(), crashes ? OpType.INFO : type, asked.f(),
+                responses[client] = new Op(0, 0, asked.process(), crashes ? OpType.INFO : type, asked.f(),
                         crashes ? asked.value() : value, Extras.NONE);
             } else {
-                Op answer = answers[client];
-                ops.add(new Op(index, index, answer.process(), answer.type(), answer.f(), answer.value(), Extras.NONE));
+                Op response = responses[client];
+                ops.add(new Op(index, index, response.process(), response.type(), response.f(), response.value(), Extras.NONE));
                 open[client] = null;
-                answers[client] = null;
-                process += answer.type() == OpType.INFO ? 1 : 0;
+                responses[client] = null;
+                process += response.type() == OpType.INFO ? 1 : 0;
             }
         }
         return ops;

@@ -54,7 +54,7 @@ final class ModelTransactions {
         private final Set<Integer> open = new HashSet<>();
         private final Set<Integer> aborted = new HashSet<>();
         private boolean commits;
-        private boolean answered;
+        private boolean responded;
     }
 
     private record Entry(long value, Transaction transaction, boolean marker) {
@@ -85,7 +85,7 @@ final class ModelTransactions {
 
     /** Whether a committed transaction shows the bug. */
     boolean isWrong() {
-        return wronged.stream().anyMatch(transaction -> transaction.answered);
+        return wronged.stream().anyMatch(transaction -> transaction.responded);
     }
 
     List<Op> run(int steps) {
@@ -122,7 +122,7 @@ final class ModelTransactions {
         if (client.invocation == null) {
             begin(client);
         } else if (client.commitFrom > 0) {
-            answer(client);
+            respond(client);
         } else if (random.nextInt(20) == 0) {
             crash(client);
         } else if (client.done.size() < client.plan.size()) {
@@ -143,7 +143,7 @@ final class ModelTransactions {
         }
         client.plan = new ArrayList<>();
         for (int i = random.nextInt(4); i >= 0; i--) {
-            client.plan.add(random.nextInt(3) == 0 ? Mop.Poll.UNANSWERED
+            client.plan.add(random.nextInt(3) == 0 ? Mop.Poll.NO_RESPONSE
                     : new Mop.Send(random.nextInt(KEYS), nextValue++));
         }
         client.done.clear();
@@ -162,13 +162,13 @@ final class ModelTransactions {
     }
 
     private Mop poll(Client client) {
-        List<Polled> answer = new ArrayList<>();
+        List<Polled> response = new ArrayList<>();
         for (int key = 0; key < KEYS; key++) {
             if (random.nextBoolean()) {
-                answer.add(read(client, key, 1 + random.nextInt(6)));
+                response.add(read(client, key, 1 + random.nextInt(6)));
             }
         }
-        return new Mop.Poll(answer);
+        return new Mop.Poll(response);
     }
 
     private Polled read(Client client, int key, int count) {
@@ -193,12 +193,12 @@ final class ModelTransactions {
     }
 
     /** The response arrives after the decision is durable, perhaps before the markers, or never. */
-    private void answer(Client client) {
+    private void respond(Client client) {
         if (random.nextInt(10) == 0) {
             client.invocation.info(Extras.NONE);
             forget(client);
         } else if (!undecided.contains(client.transaction)) {
-            client.transaction.answered = true;
+            client.transaction.responded = true;
             client.shownOpen.stream().filter(transaction -> !transaction.commits).forEach(wronged::add);
             client.invocation.ok(new OpValue.Mops(client.done), Extras.of(Extras.COMMIT_FROM, client.commitFrom));
             client.invocation = null;
@@ -212,7 +212,7 @@ final class ModelTransactions {
     }
 
     private void abort(Client client) {
-        client.transaction.answered = true;
+        client.transaction.responded = true;
         client.invocation.fail(Extras.of(Extras.ABORTED, true));
         undecided.add(client.transaction);
         forget(client);
@@ -253,7 +253,7 @@ final class ModelTransactions {
             for (boolean more = true; more;) {
                 long from = auditor.positions[key];
                 more = from < logs.get(key).size();
-                auditor.lane.invoke(F.POLL, OpValue.mops(Mop.Poll.UNANSWERED)).ok(
+                auditor.lane.invoke(F.POLL, OpValue.mops(Mop.Poll.NO_RESPONSE)).ok(
                         OpValue.mops(new Mop.Poll(List.of(read(auditor, key, 5)))), Extras.of(Extras.POSITIONS,
                                 Map.of(key, List.of(from, auditor.positions[key]))).with(Extras.FINAL, true));
             }

@@ -20,8 +20,8 @@ final class DiskErrors {
     }
 
     /** The error of a failed flush. */
-    static DiskException ofForce(String path, IOException failure) {
-        return new DiskException(Kind.FORCE_FAILED, path, "forcing failed (" + reasonOf(failure) + ")", failure);
+    static DiskException ofFlush(String path, IOException failure) {
+        return new DiskException(Kind.FLUSH_FAILED, path, "flushing failed (" + reasonOf(failure) + ")", failure);
     }
 
     /**

@@ -14,33 +14,33 @@ import java.util.concurrent.TimeUnit;
  */
 public final class DiskLanes {
 
-    private final ThreadPoolExecutor[] forces;
+    private final ThreadPoolExecutor[] flushes;
     private final ThreadPoolExecutor[] prefetches;
     private int nextLane;
 
     /** Creates {@code count} threads of each kind. */
     public DiskLanes(String nodeName, int count) {
-        forces = new ThreadPoolExecutor[count];
+        flushes = new ThreadPoolExecutor[count];
         prefetches = new ThreadPoolExecutor[count];
         for (int i = 0; i < count; i++) {
-            forces[i] = HelperThreads.single(nodeName + "-force-" + i);
+            flushes[i] = HelperThreads.single(nodeName + "-flush-" + i);
             prefetches[i] = HelperThreads.single(nodeName + "-prefetch-" + i);
         }
     }
 
     /** The thread number for a new file; from any shard. */
     synchronized int assign() {
-        nextLane = (nextLane + 1) % forces.length;
+        nextLane = (nextLane + 1) % flushes.length;
         return nextLane;
     }
 
     /** The thread number for a directory. */
     int assign(String directory) {
-        return Math.floorMod(directory.hashCode(), forces.length);
+        return Math.floorMod(directory.hashCode(), flushes.length);
     }
 
-    void force(int lane, Runnable work) {
-        forces[lane].execute(work);
+    void flush(int lane, Runnable work) {
+        flushes[lane].execute(work);
     }
 
     void prefetch(int lane, Runnable work) {
@@ -49,7 +49,7 @@ public final class DiskLanes {
 
     /** Waits for the pending tasks, up to the timeout. */
     public void stop(long timeoutMs) {
-        List<ThreadPoolExecutor> lanes = new ArrayList<>(List.of(forces));
+        List<ThreadPoolExecutor> lanes = new ArrayList<>(List.of(flushes));
         lanes.addAll(List.of(prefetches));
         lanes.forEach(ThreadPoolExecutor::shutdown);
         long deadlineNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMs);

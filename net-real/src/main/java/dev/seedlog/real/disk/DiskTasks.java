@@ -20,8 +20,8 @@ public final class DiskTasks {
     }
 
     /** Schedules a flush after the end of the turn, so that it never completes within it. */
-    void force(int lane, Runnable work) {
-        staged.add(() -> lanes.force(lane, work));
+    void flush(int lane, Runnable work) {
+        staged.add(() -> lanes.flush(lane, work));
     }
 
     /** Schedules a prefetch after the end of the turn. */

@@ -37,7 +37,7 @@ public final class RealDisk implements Disk {
     private final FileAccess access;
     private final NioViews views = new NioViews();
     /** The pending flush of each directory. */
-    private final Map<String, DirectoryForce> directoryForces = new HashMap<>();
+    private final Map<String, DirectoryFlush> directoryFlushes = new HashMap<>();
 
     public RealDisk(DiskLanes lanes, DiskTasks tasks, OpenFiles openFiles, FileAccess access) {
         this.lanes = lanes;
@@ -128,16 +128,16 @@ public final class RealDisk implements Disk {
     }
 
     @Override
-    public void forceDirectory(String directory, DiskDone done) {
-        DirectoryForce under = directoryForces.get(directory);
+    public void flushDirectory(String directory, DiskDone done) {
+        DirectoryFlush under = directoryFlushes.get(directory);
         if (under == null || !under.join(done)) {
-            DirectoryForce force = new DirectoryForce(pathOf(directory), directory, done);
-            directoryForces.put(directory, force);
-            tasks.force(lanes.assign(directory), () -> {
-                DiskException failure = force.run();
+            DirectoryFlush flush = new DirectoryFlush(pathOf(directory), directory, done);
+            directoryFlushes.put(directory, flush);
+            tasks.flush(lanes.assign(directory), () -> {
+                DiskException failure = flush.run();
                 tasks.completed(() -> {
-                    directoryForces.remove(directory, force);
-                    force.complete(failure);
+                    directoryFlushes.remove(directory, flush);
+                    flush.complete(failure);
                 });
             });
         }

@@ -5,7 +5,7 @@ import dev.seedlog.env.DiskDone;
 import dev.seedlog.env.DiskException;
 import dev.seedlog.env.DiskFile;
 import dev.seedlog.env.FileRegion;
-import dev.seedlog.env.ForceDone;
+import dev.seedlog.env.FlushDone;
 import dev.seedlog.real.base.NioViews;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -20,7 +20,7 @@ final class RealDiskFile implements DiskFile {
     private final DiskTasks tasks;
     private final int lane;
     private final NioViews views;
-    private boolean truncatedSinceForce;
+    private boolean truncatedSinceFlush;
     private boolean closed;
     /** The channel's own position, at which a gathered write starts. */
     private long channelPosition;
@@ -113,7 +113,7 @@ final class RealDiskFile implements DiskFile {
         if (size < 0 || size > size()) {
             throw new IllegalArgumentException("cannot truncate " + path() + " of " + knownSize + " bytes to " + size);
         }
-        truncatedSinceForce = true;
+        truncatedSinceFlush = true;
         channelPosition = -1;
         knownSize = size;
         file.truncate(size);
@@ -125,16 +125,16 @@ final class RealDiskFile implements DiskFile {
     }
 
     @Override
-    public void force(ForceDone done) {
+    public void flush(FlushDone done) {
         long end = size();
         long askedGeneration = file.generation();
-        boolean withMetadata = truncatedSinceForce;
-        truncatedSinceForce = false;
+        boolean withMetadata = truncatedSinceFlush;
+        truncatedSinceFlush = false;
         file.retain();
-        tasks.force(lane, () -> {
-            DiskException failure = file.force(withMetadata);
+        tasks.flush(lane, () -> {
+            DiskException failure = file.flush(withMetadata);
             file.release();
-            tasks.completed(() -> done.onForced(askedGeneration, end, failure));
+            tasks.completed(() -> done.onFlushed(askedGeneration, end, failure));
         });
     }
 

@@ -25,7 +25,7 @@ final class SharedFile implements OpenFiles.Entry {
     private final StampedLock truncations = new StampedLock();
     private volatile long generation;
     /** The first failed flush, after which no other can be trusted, or null. */
-    private volatile DiskException forceFailure;
+    private volatile DiskException flushFailure;
 
     SharedFile(String path, FileChannel channel, OpenFiles openFiles) {
         this.path = path;
@@ -93,15 +93,15 @@ final class SharedFile implements OpenFiles.Entry {
      *
      * @return the first error, or null
      */
-    DiskException force(boolean withMetadata) {
-        if (forceFailure == null) {
+    DiskException flush(boolean withMetadata) {
+        if (flushFailure == null) {
             try {
                 channel.force(withMetadata);
             } catch (IOException e) {
-                forceFailure = DiskErrors.ofForce(path, e);
+                flushFailure = DiskErrors.ofFlush(path, e);
             }
         }
-        return forceFailure;
+        return flushFailure;
     }
 
     void retain() {

@@ -18,7 +18,7 @@ import javax.net.ssl.HttpsURLConnection;
 /** Reads small documents from files and web addresses, on a thread that starts with the first one. */
 final class Documents {
 
-    private static final int MOST_BYTES = 1024 * 1024;
+    private static final int MAX_BYTES = 1024 * 1024;
 
     private final ThreadPoolExecutor thread;
 
@@ -72,9 +72,9 @@ final class Documents {
         connection.setReadTimeout(address.readTimeoutMs());
         request.send(connection);
         try (InputStream in = connection.getInputStream()) {
-            byte[] content = in.readNBytes(MOST_BYTES + 1);
-            if (content.length > MOST_BYTES) {
-                throw new IOException("more than " + MOST_BYTES + " bytes");
+            byte[] content = in.readNBytes(MAX_BYTES + 1);
+            if (content.length > MAX_BYTES) {
+                throw new IOException("more than " + MAX_BYTES + " bytes");
             }
             return content;
         }

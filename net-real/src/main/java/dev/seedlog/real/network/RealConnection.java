@@ -52,7 +52,7 @@ class RealConnection implements Connection, SelectableConnection {
     private boolean flushQueued;
     /** The socket's send buffer is full. */
     private boolean blocked;
-    private boolean sendRefused;
+    private boolean sendRejected;
     private boolean connectedNotice;
     private boolean writableNotice;
     private boolean noticeQueued;
@@ -128,7 +128,7 @@ class RealConnection implements Connection, SelectableConnection {
             return true;
         }
         if (sends.queuedBytes() > 0 && sends.queuedBytes() + message.sizeBytes() > sockets.sendLimitBytes()) {
-            sendRefused = true;
+            sendRejected = true;
             return false;
         }
         sends.append(message);
@@ -378,8 +378,8 @@ class RealConnection implements Connection, SelectableConnection {
             fail(e.reason());
             return;
         }
-        if (sendRefused && sends.queuedBytes() <= sockets.sendLimitBytes() / 2) {
-            sendRefused = false;
+        if (sendRejected && sends.queuedBytes() <= sockets.sendLimitBytes() / 2) {
+            sendRejected = false;
             writableNotice = true;
             noticeLater();
         }

@@ -16,7 +16,7 @@ final class RealListener implements Listener, Selectable {
 
     private static final Logger LOG = LoggerFactory.getLogger(RealListener.class);
     /** The limit of accepted connections per turn. */
-    private static final int MOST_ACCEPTED_PER_TURN = 64;
+    private static final int MAX_ACCEPTED_PER_TURN = 64;
     private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
     private final ShardSockets sockets;
@@ -50,7 +50,7 @@ final class RealListener implements Listener, Selectable {
 
     @Override
     public void onReady(int readyOps) {
-        for (int i = 0; i < MOST_ACCEPTED_PER_TURN && channel.isOpen(); i++) {
+        for (int i = 0; i < MAX_ACCEPTED_PER_TURN && channel.isOpen(); i++) {
             SocketChannel accepted;
             try {
                 accepted = channel.accept();

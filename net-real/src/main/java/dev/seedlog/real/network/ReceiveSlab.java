@@ -13,8 +13,8 @@ import org.agrona.concurrent.UnsafeBuffer;
 final class ReceiveSlab {
 
     /** The limit for one connection in a turn, so that each gets its share. */
-    private static final int MOST_PER_READ_BYTES = 256 * 1024;
-    private static final int LEAST_PER_READ_BYTES = 4 * 1024;
+    private static final int MAX_PER_READ_BYTES = 256 * 1024;
+    private static final int MIN_PER_READ_BYTES = 4 * 1024;
 
     private final ByteBuffer memory;
     private final UnsafeBuffer buffer;
@@ -36,7 +36,7 @@ final class ReceiveSlab {
 
     /** Whether the buffer is full for this turn. */
     boolean full() {
-        return used > 0 && memory.capacity() - used < LEAST_PER_READ_BYTES;
+        return used > 0 && memory.capacity() - used < MIN_PER_READ_BYTES;
     }
 
     /** Starts a new turn. The bytes of the last one become invalid. */
@@ -65,7 +65,7 @@ final class ReceiveSlab {
      * @return the number of bytes, or -1 at the end of the stream
      */
     int read(SocketChannel channel, int maxBytes) throws IOException {
-        memory.limit(Math.min(memory.capacity(), used + Math.min(maxBytes, MOST_PER_READ_BYTES))).position(used);
+        memory.limit(Math.min(memory.capacity(), used + Math.min(maxBytes, MAX_PER_READ_BYTES))).position(used);
         int read = channel.read(memory);
         used += Math.max(read, 0);
         return read;

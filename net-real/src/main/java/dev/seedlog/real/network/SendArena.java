@@ -13,15 +13,15 @@ final class SendArena {
 
     /** Smaller file regions are read into a chunk, because a transfer of their own would cost more. */
     static final int SMALL_REGION_BYTES = 32 * 1024;
-    static final int MOST_VIEWS = 64;
+    static final int MAX_VIEWS = 64;
     static final int CHUNK_BYTES = 64 * 1024;
 
     private static final int CROWDED_CHUNKS = 512;
-    private static final int MOST_FREE_CHUNKS = 64;
+    private static final int MAX_FREE_CHUNKS = 64;
 
     private final ArrayDeque<SendChunk> freeChunks = new ArrayDeque<>();
     private final ArrayDeque<RegionPart> freeRegionParts = new ArrayDeque<>();
-    private final ByteBuffer[] views = new ByteBuffer[MOST_VIEWS];
+    private final ByteBuffer[] views = new ByteBuffer[MAX_VIEWS];
     private SendChunk current = new SendChunk(CHUNK_BYTES);
     private int usedChunks = 1;
 
@@ -56,7 +56,7 @@ final class SendArena {
     void free(SendPart part) {
         if (part instanceof RegionPart region) {
             region.drop();
-            if (freeRegionParts.size() < MOST_FREE_CHUNKS) {
+            if (freeRegionParts.size() < MAX_FREE_CHUNKS) {
                 freeRegionParts.push(region);
             }
         } else {
@@ -67,7 +67,7 @@ final class SendArena {
     private void freePartOf(SendChunk chunk) {
         if (chunk.freePart() && chunk != current) {
             usedChunks--;
-            if (freeChunks.size() < MOST_FREE_CHUNKS) {
+            if (freeChunks.size() < MAX_FREE_CHUNKS) {
                 freeChunks.push(chunk);
             } else {
                 chunk.destroy();

@@ -173,7 +173,7 @@ final class SendQueue {
         boolean readAhead = false;
         int gathered = 0;
         int bytes = 0;
-        while (gathered < count && gathered < SendArena.MOST_VIEWS && bytes < GATHERED_BYTES) {
+        while (gathered < count && gathered < SendArena.MAX_VIEWS && bytes < GATHERED_BYTES) {
             SendPart part = at(gathered);
             if (part instanceof RegionPart region) {
                 // Many peers that stop reading in one turn must not each keep what was read ahead for them.

@@ -16,7 +16,7 @@ final class TlsBuffers {
     private static final int RECEIVED_BYTES = 128 * 1024;
     private static final int SENT_BYTES = 8 * RECORD_BYTES;
     private static final int REGION_BYTES = 64 * 1024;
-    private static final int MOST_KEPT = 64;
+    private static final int MAX_KEPT = 64;
 
     private final ByteBuffer received = ByteBuffer.allocate(RECEIVED_BYTES);
     private final ByteBuffer sent = ByteBuffer.allocate(SENT_BYTES);
@@ -71,7 +71,7 @@ final class TlsBuffers {
 
     /** Takes a buffer back. */
     void free(ByteBuffer record) {
-        if (records.size() < MOST_KEPT) {
+        if (records.size() < MAX_KEPT) {
             records.push(record);
         }
     }

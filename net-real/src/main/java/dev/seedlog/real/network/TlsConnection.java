@@ -89,7 +89,7 @@ final class TlsConnection extends RealConnection {
             tls.connect(remote());
             handshakeAdvanced();
         } catch (SSLException e) {
-            refuse(e);
+            reject(e);
         }
     }
 
@@ -128,7 +128,7 @@ final class TlsConnection extends RealConnection {
         try {
             inTarget = tls.receive(target(), targetOffset(), targetLeft(), super.wantsInput(), maxReadBytes);
         } catch (SSLException e) {
-            refuse(e);
+            reject(e);
             return;
         } catch (IOException e) {
             fail(NetworkErrors.ofTransfer(e));
@@ -186,14 +186,14 @@ final class TlsConnection extends RealConnection {
     }
 
     /** Closes the connection after an alert that tells the peer why. */
-    private void refuse(SSLException why) {
+    private void reject(SSLException why) {
         sockets.logTlsFailure("The TLS connection " + (accepted ? "of client " + remote().host() : "to " + remote())
                 + " failed: " + why.getMessage());
         if (isSilent()) {
             close(CloseReason.TLS_FAILED);
             return;
         }
-        tls.refuse();
+        tls.reject();
         dropSends();
         closeAfterSends(CloseReason.TLS_FAILED);
         armCloseTimer(ALERT_NANOS);

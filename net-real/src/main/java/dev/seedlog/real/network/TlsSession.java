@@ -167,10 +167,10 @@ final class TlsSession implements SocketOutput {
                 ended = true;
                 break;
             } else if (result.getStatus() != SSLEngineResult.Status.OK) {
-                refuseLongRecord(in);
+                rejectLongRecord(in);
                 break;
             }
-            refuseRenegotiation(result);
+            rejectRenegotiation(result);
             advance();
             if (unsent.queuedBytes() > MAX_UNSENT_BYTES) {
                 throw new SSLException("the peer requests new keys again and again, and does not read them");
@@ -181,7 +181,7 @@ final class TlsSession implements SocketOutput {
     }
 
     /** Before the handshake the engine waits for longer records than allowed, which would never fit into the buffer. */
-    private static void refuseLongRecord(ByteBuffer incomplete) throws SSLException {
+    private static void rejectLongRecord(ByteBuffer incomplete) throws SSLException {
         if (incomplete.remaining() >= TlsBuffers.RECORD_BYTES) {
             throw new SSLException("a record is too long");
         }
@@ -197,7 +197,7 @@ final class TlsSession implements SocketOutput {
     }
 
     /** Clients could make the server work by renegotiating again and again (CVE-2011-1473). */
-    private void refuseRenegotiation(SSLEngineResult result) throws SSLException {
+    private void rejectRenegotiation(SSLEngineResult result) throws SSLException {
         if (open && isHandshaking(result.getHandshakeStatus())
                 && !engine.getSession().getProtocol().equals(LATEST)) {
             throw new SSLException("renegotiation is not allowed");
@@ -267,7 +267,7 @@ final class TlsSession implements SocketOutput {
     }
 
     /** Takes no more input, and queues the alert that tells the peer why. */
-    void refuse() {
+    void reject() {
         ended = true;
         try {
             wrapLast();
@@ -338,10 +338,10 @@ final class TlsSession implements SocketOutput {
     @Override
     public int transfer(RealFileRegion region, int from, int lengthBytes) throws IOException, RegionFailure {
         int sent = 0;
-        int most = Math.min(lengthBytes, TRANSFER_BYTES);
-        while (sent < most && flush()) {
+        int max = Math.min(lengthBytes, TRANSFER_BYTES);
+        while (sent < max && flush()) {
             ByteBuffer bytes = buffers.region();
-            bytes.limit(Math.min(bytes.capacity(), most - sent));
+            bytes.limit(Math.min(bytes.capacity(), max - sent));
             int wanted = bytes.remaining();
             int read;
             try {

@@ -16,7 +16,7 @@ import java.util.concurrent.TimeUnit;
 public final class TlsContexts {
 
     private static final long CHECK_SECONDS = 5;
-    private static final int MOST_THREADS = 4;
+    private static final int MAX_THREADS = 4;
 
     private final String nodeName;
     private final Map<String, TlsContext> byName = new ConcurrentHashMap<>();
@@ -66,7 +66,7 @@ public final class TlsContexts {
 
     private void startThreads() {
         if (threads == null) {
-            int count = Math.min(MOST_THREADS, Runtime.getRuntime().availableProcessors());
+            int count = Math.min(MAX_THREADS, Runtime.getRuntime().availableProcessors());
             threads = new ScheduledThreadPoolExecutor(count, work -> {
                 Thread thread = new Thread(work, nodeName + "-tls");
                 thread.setDaemon(true);

@@ -118,9 +118,9 @@ class KernelFilesTest extends WorldTest {
         });
         assumeTrue(java.nio.file.Files.exists(Path.of("/proc/version")));
         run(shard, env -> {
-            DiskException refused = assertThrows(DiskException.class,
+            DiskException rejected = assertThrows(DiskException.class,
                     () -> env.disk().open("/proc/seedlog", OpenMode.CREATE));
-            assertTrue(refused.kind() == Kind.ACCESS_DENIED || refused.kind() == Kind.NOT_FOUND, refused.getMessage());
+            assertTrue(rejected.kind() == Kind.ACCESS_DENIED || rejected.kind() == Kind.NOT_FOUND, rejected.getMessage());
         });
     }
 
@@ -168,11 +168,11 @@ class KernelFilesTest extends WorldTest {
     }
 
     @Test
-    void aForceCompletesInALaterTurn() {
+    void aFlushCompletesInALaterTurn() {
         Completions done = new Completions(shard);
         HostPort address = on(shard, env -> env.network().listen(new HostPort(node.host(), 0), connection -> {
             DiskFile file = env.disk().open(path("f"), OpenMode.CREATE);
-            file.force(done.expectForce());
+            file.flush(done.expectFlush());
             file.close();
             // The disk phase of this turn runs after this code.
             world().runFor(50_000_000);
@@ -184,7 +184,7 @@ class KernelFilesTest extends WorldTest {
     }
 
     @Test
-    void shortWritesAndReadsAreContinuedAndAFailedForceIsFinal() throws IOException {
+    void shortWritesAndReadsAreContinuedAndAFailedFlushIsFinal() throws IOException {
         FileChannel real = FileChannel.open(Path.of(path("stubborn")), StandardOpenOption.CREATE,
                 StandardOpenOption.READ, StandardOpenOption.WRITE);
         StubbornChannel channel = new StubbornChannel(real);
@@ -198,29 +198,29 @@ class KernelFilesTest extends WorldTest {
             assertArrayEquals(pattern(20, 1), Files.read(file, 50, 20));
             assertArrayEquals(pattern(30, 2), Files.read(file, 70, 30));
             assertArrayEquals(pattern(20, 1), Files.read(file, 100, 50));
-            file.force((generation, end, failure) -> outcomes.add(failure));
+            file.flush((generation, end, failure) -> outcomes.add(failure));
         });
-        world().runUntil("the force failed", () -> number(shard, env -> outcomes.size()) == 1);
-        run(shard, env -> file.force((generation, end, failure) -> outcomes.add(failure)));
+        world().runUntil("the flush failed", () -> number(shard, env -> outcomes.size()) == 1);
+        run(shard, env -> file.flush((generation, end, failure) -> outcomes.add(failure)));
         world().runUntil("the next one too", () -> number(shard, env -> outcomes.size()) == 2);
         run(shard, env -> {
             for (DiskException outcome : outcomes) {
                 assertNotNull(outcome);
-                assertEquals(Kind.FORCE_FAILED, outcome.kind());
+                assertEquals(Kind.FLUSH_FAILED, outcome.kind());
             }
-            assertEquals(1, channel.forces(), "the system was not asked again");
+            assertEquals(1, channel.flushes(), "the system was not asked again");
             file.close();
         });
     }
 
     @Test
-    void forcesOfAFileEndInTheirOrder() {
+    void flushesOfAFileEndInTheirOrder() {
         List<Long> ends = new ArrayList<>();
         run(shard, env -> {
             DiskFile file = env.disk().open(path("f"), OpenMode.CREATE);
             for (int i = 0; i < 50; i++) {
                 Files.append(file, new byte[10]);
-                file.force((generation, end, failure) -> ends.add(end));
+                file.flush((generation, end, failure) -> ends.add(end));
             }
             file.close();
         });
@@ -252,9 +252,9 @@ class KernelFilesTest extends WorldTest {
 
     private String lockElsewhere(boolean keep) throws Exception {
         Process process = locking(keep);
-        String answer = firstLine(process);
+        String response = firstLine(process);
         process.waitFor(10, TimeUnit.SECONDS);
-        return answer;
+        return response;
     }
 
     private Process locking(boolean keep) throws IOException {

@@ -8,24 +8,24 @@ import java.nio.channels.FileLock;
 import java.nio.channels.ReadableByteChannel;
 import java.nio.channels.WritableByteChannel;
 
-/** A file that reads and writes few bytes at a time, and whose first force fails. */
+/** A file that reads and writes few bytes at a time, and whose first flush fails. */
 final class StubbornChannel extends FileChannel {
 
-    private static final int MOST_BYTES = 7;
+    private static final int MAX_BYTES = 7;
 
     private final FileChannel file;
-    private int forces;
+    private int flushes;
 
     StubbornChannel(FileChannel file) {
         this.file = file;
     }
 
-    int forces() {
-        return forces;
+    int flushes() {
+        return flushes;
     }
 
     private static ByteBuffer few(ByteBuffer buffer) {
-        return buffer.slice(buffer.position(), Math.min(MOST_BYTES, buffer.remaining()));
+        return buffer.slice(buffer.position(), Math.min(MAX_BYTES, buffer.remaining()));
     }
 
     @Override
@@ -56,8 +56,8 @@ final class StubbornChannel extends FileChannel {
 
     @Override
     public void force(boolean metaData) throws IOException {
-        forces++;
-        if (forces == 1) {
+        flushes++;
+        if (flushes == 1) {
             throw new IOException("Input/output error");
         }
         file.force(metaData);

@@ -105,18 +105,18 @@ class TlsContextsTest {
                 "ssl.key.password", PASSWORD,
                 "ssl.keystore.certificate.chain", chain));
         assertEquals("CN=node,O=Test", inUse());
-        NetworkException refused = assertThrows(NetworkException.class, () -> contexts.use("OTHER", config(
+        NetworkException rejected = assertThrows(NetworkException.class, () -> contexts.use("OTHER", config(
                 "ssl.keystore.type", "PEM", "ssl.keystore.key", ENCRYPTED_KEY,
                 "ssl.keystore.certificate.chain", chain)));
-        assertTrue(refused.getMessage().contains("ssl.key.password"), refused.getMessage());
+        assertTrue(rejected.getMessage().contains("ssl.key.password"), rejected.getMessage());
     }
 
     @Test
     void aStoreThatCannotBeReadIsNamed() throws IOException {
         Path missing = directory.resolve("missing");
-        NetworkException refused = assertThrows(NetworkException.class, () -> contexts.use(NAME, keyStore(missing)));
+        NetworkException rejected = assertThrows(NetworkException.class, () -> contexts.use(NAME, keyStore(missing)));
         assertEquals("cannot use the TLS configuration of listener L: key store PKCS12 file " + missing
-                + ": there is no such file", refused.getMessage());
+                + ": there is no such file", rejected.getMessage());
         Path file = write("node.p12", certificates.node());
         NetworkException wrong = assertThrows(NetworkException.class, () -> contexts.use(NAME, keyStore(file,
                 "ssl.keystore.password", "wrong password")));
@@ -163,8 +163,8 @@ class TlsContextsTest {
     void otherNamesNeedPermission() throws IOException {
         contexts.use(NAME, keyStore(write("node.p12", certificates.node())));
         Path other = write("elsewhere.p12", certificates.elsewhere());
-        assertRefused("ssl.allow.dn.changes=true allows that", keyStore(other));
-        assertRefused("ssl.allow.san.changes=true allows that", keyStore(other, "ssl.allow.dn.changes", "true"));
+        assertRejected("ssl.allow.dn.changes=true allows that", keyStore(other));
+        assertRejected("ssl.allow.san.changes=true allows that", keyStore(other, "ssl.allow.dn.changes", "true"));
         assertEquals("CN=node,O=Test", inUse());
         contexts.use(NAME, keyStore(other, "ssl.allow.dn.changes", "true", "ssl.allow.san.changes", "true"));
         assertEquals("CN=elsewhere,O=Test", inUse());
@@ -185,8 +185,8 @@ class TlsContextsTest {
     void nodesKeepACertificateUntilOthersTrustTheNext(String protocol) throws IOException {
         String[] algorithms = {"ssl.enabled.protocols", protocol};
         contexts.use(NAME, ofNodes(certificates.node(), algorithms));
-        assertRefused("cannot connect to each other", ofNodes(certificates.selfSigned(), algorithms));
-        assertRefused("cannot connect to each other", ofNodes(certificates.node(), "ssl.enabled.protocols", protocol,
+        assertRejected("cannot connect to each other", ofNodes(certificates.selfSigned(), algorithms));
+        assertRejected("cannot connect to each other", ofNodes(certificates.node(), "ssl.enabled.protocols", protocol,
                 "ssl.truststore.certificates", certificates.selfSigned().certificatesAsPem()));
         assertEquals("CN=node,O=Test", inUse());
         contexts.use(NAME, ofNodes(certificates.elsewhere(), algorithms));
@@ -207,8 +207,8 @@ class TlsContextsTest {
         assertEquals("CN=node,O=Test", inUse());
     }
 
-    private void assertRefused(String why, TlsConfig config) {
-        NetworkException refused = assertThrows(NetworkException.class, () -> contexts.use(NAME, config));
-        assertTrue(refused.getMessage().contains(why), refused.getMessage());
+    private void assertRejected(String why, TlsConfig config) {
+        NetworkException rejected = assertThrows(NetworkException.class, () -> contexts.use(NAME, config));
+        assertTrue(rejected.getMessage().contains(why), rejected.getMessage());
     }
 }

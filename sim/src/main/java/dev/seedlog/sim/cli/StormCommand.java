@@ -43,7 +43,7 @@ import picocli.CommandLine.Spec;
 final class StormCommand implements Callable<Integer> {
 
     private static final int REPLICAS = 3;
-    private static final long LEAST_DISK_BYTES = 256L << 20;
+    private static final long MIN_DISK_BYTES = 256L << 20;
     private static final long DISK_BYTES_PER_SECOND = 1L << 19;
 
     @Spec
@@ -160,7 +160,7 @@ final class StormCommand implements Callable<Integer> {
     private StormPlan withDisk(StormCluster cluster, SeedChoice choice, Set<StormFault> kinds, StormPlan plan) {
         if (kinds.contains(StormFault.FULL_DISK)) {
             try {
-                cluster.giveSmallDisk(nodes, Math.max(LEAST_DISK_BYTES,
+                cluster.giveSmallDisk(nodes, Math.max(MIN_DISK_BYTES,
                         choice.limit().toSeconds() * DISK_BYTES_PER_SECOND));
             } catch (IOException e) {
                 kinds.remove(StormFault.FULL_DISK);

@@ -22,7 +22,7 @@ final class BudgetDraw {
             return drawn.beyondBudget(true);
         }
         boolean mayLoseOne = drawn.topology().replicas() > 1 && isEligibleKept(ClusterFeatures.byDefault(
-                drawn.features().version())) && (!drawn.forcedAcks() || drawn.faults().mean(FaultKind.LOST_DISK) > 0
+                drawn.features().version())) && (!drawn.flushedAcks() || drawn.faults().mean(FaultKind.LOST_DISK) > 0
                 || drawn.faults().mean(FaultKind.CARELESS_OPERATOR) > 0);
         if (mayLoseOne) {
             drawn.topology().replication().put(MIN_ISR, "2");
@@ -30,7 +30,7 @@ final class BudgetDraw {
                     drawn.features().with(List.of(SupportedFeatures.ELIGIBLE_LEADER_REPLICAS + "=1")));
         }
         if (drawn.faults().mean(FaultKind.POWER_CUT) > 0 || drawn.faults().mean(FaultKind.RELAPSE) > 0) {
-            drawn.node().put(SwarmConfig.FORCED_ACKS, "true");
+            drawn.node().put(SwarmConfig.FLUSHED_ACKS, "true");
         }
         return drawn;
     }

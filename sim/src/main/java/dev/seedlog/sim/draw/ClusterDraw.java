@@ -93,8 +93,8 @@ final class ClusterDraw {
                 controllers.put(member.id(), new HostPort(topology.host(member), Topology.controllerPort()));
             }
         }
-        int least = Integer.parseInt(topology.replication().getOrDefault("min.insync.replicas", "1"));
-        return new ClusterPlan.Shape(brokers, least, topology.replicas(), controllers,
+        int min = Integer.parseInt(topology.replication().getOrDefault("min.insync.replicas", "1"));
+        return new ClusterPlan.Shape(brokers, min, topology.replicas(), controllers,
                 topology.movingController() > 0 ? VOTERS_WHERE_ONE_MOVES : 1);
     }
 }

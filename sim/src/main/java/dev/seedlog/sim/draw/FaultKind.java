@@ -42,15 +42,15 @@ public enum FaultKind {
     /** Some connections deliver bytes in small pieces. */
     CHUNKS("chunks", Hits.Kind.CHUNKED),
     /** Flushes are slow for a while. */
-    SLOW_DISK("slow-disk", Hits.Kind.SLOW_FORCE),
+    SLOW_DISK("slow-disk", Hits.Kind.SLOW_FLUSH),
     /** Flushes are blocked for a while. */
-    STUCK_DISK("stuck-disk", Hits.Kind.STUCK_FORCE),
+    STUCK_DISK("stuck-disk", Hits.Kind.STUCK_FLUSH),
     /** Reads of a log directory fail. */
     READ_ERROR("read-error", Hits.Kind.FAILED_READ),
     /** Writes to a log directory fail. */
     WRITE_ERROR("write-error", Hits.Kind.FAILED_WRITE),
     /** Flushes of a log directory fail. */
-    FORCE_ERROR("force-error", Hits.Kind.FAILED_FORCE),
+    FLUSH_ERROR("flush-error", Hits.Kind.FAILED_FLUSH),
     /** The disk is full for a while. */
     FULL_DISK("full-disk", Hits.Kind.DISK_FULL),
     /** Production code takes rare paths ({@code Faults.at}). */

@@ -14,7 +14,7 @@ import java.util.TreeMap;
  */
 public record RoleSettings(int partitions, int replicas) {
 
-    private static final int MOST_PARTITIONS = 4;
+    private static final int MAX_PARTITIONS = 4;
     private static final String OF_CONTROLLERS = "7";
 
     /**
@@ -23,7 +23,7 @@ public record RoleSettings(int partitions, int replicas) {
      * @param replicas the value of controllers
      */
     static RoleSettings draw(RandomSource random, int brokers, int replicas) {
-        int partitions = 2 + random.nextInt(MOST_PARTITIONS - 1);
+        int partitions = 2 + random.nextInt(MAX_PARTITIONS - 1);
         if (replicas < brokers) {
             return new RoleSettings(partitions, replicas + 1);
         }

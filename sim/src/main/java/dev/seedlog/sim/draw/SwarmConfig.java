@@ -27,7 +27,7 @@ public record SwarmConfig(SimOptions world, Topology topology, Map<String, Strin
                           FaultMix faults, long faultNanos, ClusterFeatures features, boolean beyondBudget) {
 
     /** The configuration for flushed acknowledgements. */
-    public static final String FORCED_ACKS = "seedlog.fsync.acks";
+    public static final String FLUSHED_ACKS = "seedlog.fsync.acks";
 
     /** The configuration for authorization by ACLs. */
     public static final String AUTHORIZER = "authorizer.class.name";
@@ -104,13 +104,13 @@ public record SwarmConfig(SimOptions world, Topology topology, Map<String, Strin
                 .map(topic -> topic.name() + " " + topic.configs().getOrDefault(SEGMENT_BYTES, "default"))
                 .collect(Collectors.joining(", "));
         return "controllers " + controllers + ", brokers " + brokers + ", replicas " + topology.replicas()
-                + ", min.insync.replicas " + topology.replication().getOrDefault(MIN_ISR, "1") + ", " + FORCED_ACKS
-                + " " + forcedAcks() + ", " + (beyondBudget ? "beyond" : "within") + " the fault budget, "
+                + ", min.insync.replicas " + topology.replication().getOrDefault(MIN_ISR, "1") + ", " + FLUSHED_ACKS
+                + " " + flushedAcks() + ", " + (beyondBudget ? "beyond" : "within") + " the fault budget, "
                 + SEGMENT_BYTES + " " + segments;
     }
 
     /** Whether acknowledgements wait for a flush. */
-    public boolean forcedAcks() {
-        return Boolean.parseBoolean(node.get(FORCED_ACKS));
+    public boolean flushedAcks() {
+        return Boolean.parseBoolean(node.get(FLUSHED_ACKS));
     }
 }

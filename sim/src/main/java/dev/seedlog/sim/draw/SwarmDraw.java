@@ -19,9 +19,9 @@ public final class SwarmDraw {
 
     private static final long MILLI = 1_000_000;
     private static final long SECOND = 1_000_000_000;
-    private static final int MOST_SHARDS = 4;
+    private static final int MAX_SHARDS = 4;
     private static final int DEFAULT_OPEN_FILES = 16_384;
-    private static final int MOST_FEW_FILES = 60;
+    private static final int MAX_FEW_FILES = 60;
     private static final int SENDS_PER_RUN = 260;
     private static final int RARE_HITS_SPEEDUP = 3;
     private static final int TRANSACTIONS_PERCENT = 30;
@@ -54,7 +54,7 @@ public final class SwarmDraw {
         SeededRandom root = new SeededRandom(seed);
         SwarmDraw draw = new SwarmDraw(root.fork("swarm"), root.fork("work"));
         SimOptions world = SimOptions.drawn(root.fork("world"));
-        int shards = 1 + root.fork("shards").nextInt(MOST_SHARDS);
+        int shards = 1 + root.fork("shards").nextInt(MAX_SHARDS);
         Topology topology = Topology.draw(root.fork("topology")).drawVoters(root.fork("voters"))
                 .drawRacks(root.fork("racks")).drawRoles(root.fork("roles"));
         SwarmConfig config = draw.config(world, topology, shards, openFiles(root.fork("open files")));
@@ -130,7 +130,7 @@ public final class SwarmDraw {
 
     /** Draws the limit of open log files. In half of the runs it is so low that files are closed and opened again. */
     private static int openFiles(RandomSource random) {
-        return random.nextInt(2) == 0 ? DEFAULT_OPEN_FILES : 1 + random.nextInt(MOST_FEW_FILES);
+        return random.nextInt(2) == 0 ? DEFAULT_OPEN_FILES : 1 + random.nextInt(MAX_FEW_FILES);
     }
 
     private SwarmConfig config(SimOptions world, Topology topology, int shards, int openFiles) {
@@ -138,7 +138,7 @@ public final class SwarmDraw {
         Map<String, String> node = new TreeMap<>();
         node.put(SwarmConfig.SHARDS, String.valueOf(shards));
         node.put("seedlog.log.open.files", String.valueOf(openFiles));
-        node.put(SwarmConfig.FORCED_ACKS, String.valueOf(chance(50)));
+        node.put(SwarmConfig.FLUSHED_ACKS, String.valueOf(chance(50)));
         // Records of a client whose clock is ahead by hours must be accepted.
         node.put("log.message.timestamp.after.max.ms", String.valueOf(Long.MAX_VALUE));
         if (chance(30)) {

@@ -10,7 +10,7 @@ import java.util.Set;
 final class ClockFaults {
 
     private static final long SECOND = 1_000 * FaultSite.MILLI;
-    private static final long MOST_NANOS = 3 * 3_600 * SECOND;
+    private static final long MAX_NANOS = 3 * 3_600 * SECOND;
     private static final int SEEN_WITHIN_MS = 4_000;
     private static final int[] DRIFTS_PPM = {100, 1_000, 20_000, 200_000};
     private static final long[] JUMPS_NANOS = {5 * FaultSite.MILLI, SECOND, 60 * SECOND, 3_600 * SECOND};
@@ -23,9 +23,9 @@ final class ClockFaults {
     }
 
     void drift(RandomSource random) {
-        int most = DRIFTS_PPM[random.nextInt(DRIFTS_PPM.length)];
+        int max = DRIFTS_PPM[random.nextInt(DRIFTS_PPM.length)];
         SimNode machine = machine(random);
-        machine.clock().setDrift(random.nextInt(2 * most + 1) - most);
+        machine.clock().setDrift(random.nextInt(2 * max + 1) - max);
         drifting.add(machine);
         seenSoon(FaultKind.CLOCK_DRIFT);
     }
@@ -50,8 +50,8 @@ final class ClockFaults {
     }
 
     private long jump(RandomSource random) {
-        long most = JUMPS_NANOS[random.nextInt(JUMPS_NANOS.length)];
-        return Math.min(MOST_NANOS, most / FaultSite.PERMILLE * (1 + random.nextInt(2 * FaultSite.PERMILLE)));
+        long max = JUMPS_NANOS[random.nextInt(JUMPS_NANOS.length)];
+        return Math.min(MAX_NANOS, max / FaultSite.PERMILLE * (1 + random.nextInt(2 * FaultSite.PERMILLE)));
     }
 
     /** The machine of a random node or client. */

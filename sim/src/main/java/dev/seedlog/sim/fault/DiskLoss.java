@@ -35,8 +35,8 @@ final class DiskLoss {
     void lose(RandomSource random) {
         List<String> directories = directories(random);
         boolean powerToo = random.nextInt(2) == 0;
-        int mostMs = (int) (mix.maxDownNanos() / FaultSite.MILLI);
-        long downNanos = FaultSite.MILLI * (1 + random.nextInt(mostMs));
+        int maxMs = (int) (mix.maxDownNanos() / FaultSite.MILLI);
+        long downNanos = FaultSite.MILLI * (1 + random.nextInt(maxMs));
         if (directories.isEmpty() || !machines.budget().allowsLostDisk(server)) {
             return;
         }

@@ -40,7 +40,7 @@ public final class FaultBudget {
     private final ServerCluster cluster;
     private final CommittedMetadata metadata;
     private final boolean exceeded;
-    private final boolean forcedAcks;
+    private final boolean flushedAcks;
     private final int defaultMinIsr;
     /** For each broker, the number of its processes at its last fault. */
     private final Map<Integer, Integer> hit = new TreeMap<>();
@@ -54,7 +54,7 @@ public final class FaultBudget {
         this.cluster = cluster;
         this.metadata = cluster.metadata();
         this.exceeded = config.beyondBudget();
-        this.forcedAcks = config.forcedAcks();
+        this.flushedAcks = config.flushedAcks();
         this.defaultMinIsr = Integer.parseInt(config.topology().replication().getOrDefault(MIN_ISR, "1"));
         metadata.whenNewer((before, after) -> unreported.removeIf(replica -> {
             PartitionImage partition = partition(after, replica.getValue());
@@ -70,7 +70,7 @@ public final class FaultBudget {
     /** Whether a machine may lose its power. */
     public boolean allowsPowerCut(ServerNode server) {
         return exceeded || !server.isBroker()
-                || (forcedAcks ? isNoOtherPending(server, lostRecords) : allowsLostRecords(server));
+                || (flushedAcks ? isNoOtherPending(server, lostRecords) : allowsLostRecords(server));
     }
 
     /** Whether a broker may lose log directories. */
@@ -82,7 +82,7 @@ public final class FaultBudget {
      * Whether a flush may fail: the broker then leaves all ISRs and ELRs, although it has its records. If it is the
      * only one that can be elected, a replica without them would lead.
      */
-    boolean allowsFailedForce(ServerNode server) {
+    boolean allowsFailedFlush(ServerNode server) {
         return exceeded || isNoOtherPending(server, lostRecords) && !isLastEligible(server);
     }
 
@@ -136,7 +136,7 @@ public final class FaultBudget {
     /** Records a power failure. */
     public void powerCut(ServerNode server) {
         note(server, hit);
-        if (!forcedAcks) {
+        if (!flushedAcks) {
             note(server, lostRecords);
         }
     }
@@ -214,7 +214,7 @@ public final class FaultBudget {
     }
 
     private boolean isAboutToLose(ServerNode other) {
-        return damaged.contains(other.id()) || other.node().disk().faults().forcesMayFail();
+        return damaged.contains(other.id()) || other.node().disk().faults().flushesMayFail();
     }
 
     /**

@@ -70,7 +70,7 @@ public final class FaultPlan {
         onNode(FaultKind.STUCK_DISK, (node, random) -> node.disk().stick(random));
         onNode(FaultKind.READ_ERROR, (node, random) -> node.disk().failReads(random));
         onNode(FaultKind.WRITE_ERROR, (node, random) -> node.disk().failWrites(random));
-        onNode(FaultKind.FORCE_ERROR, (node, random) -> node.disk().failForces(random));
+        onNode(FaultKind.FLUSH_ERROR, (node, random) -> node.disk().failFlushes(random));
         onNode(FaultKind.FULL_DISK, (node, random) -> node.disk().fill(random));
         onNode(FaultKind.BIT_ROT, (node, random) -> node.damage().flip(random));
         onNode(FaultKind.MISDIRECTED_WRITE, (node, random) -> node.damage().misdirect(random));

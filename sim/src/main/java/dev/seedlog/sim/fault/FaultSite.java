@@ -78,12 +78,12 @@ public record FaultSite(SimWorld world, List<SimNode> nodes, List<SimNode> clien
         }
     }
 
-    /** A random duration between 1 ms and {@code mostMs}, mostly short. */
-    static long duration(RandomSource random, int mostMs) {
+    /** A random duration between 1 ms and {@code maxMs}, mostly short. */
+    static long duration(RandomSource random, int maxMs) {
         int bound = switch (random.nextInt(4)) {
-            case 0 -> mostMs;
-            case 1 -> Math.max(1, mostMs / 4);
-            default -> Math.max(1, mostMs / 20);
+            case 0 -> maxMs;
+            case 1 -> Math.max(1, maxMs / 4);
+            default -> Math.max(1, maxMs / 20);
         };
         return MILLI * (1 + random.nextInt(bound));
     }

@@ -49,7 +49,7 @@ final class LeaderFaults {
         }
     }
 
-    private void hit(Target target, int number, int most, RandomSource random) {
+    private void hit(Target target, int number, int max, RandomSource random) {
         PartitionImage partition = partition(target);
         if (partition == null || !partition.hasLeader()) {
             return;
@@ -65,9 +65,9 @@ final class LeaderFaults {
             site.episodes().happened(FaultKind.FAILOVER_CHAIN);
         }
         boolean untilBack = random.nextInt(3) > 0;
-        if (number < most) {
+        if (number < max) {
             moments.once(() -> anotherLeads(target, leader) && (!untilBack || isBack(leader, epoch)), PATIENCE_NANOS,
-                    () -> moments.in(TargetedFaults.shortly(random), () -> hit(target, number + 1, most, random)));
+                    () -> moments.in(TargetedFaults.shortly(random), () -> hit(target, number + 1, max, random)));
         }
     }
 

@@ -43,7 +43,7 @@ public final class LogDamage {
     private static final int LENGTH_AT = 8;
     private static final int MAGIC_AT = 16;
     private static final int SECTOR_BYTES = 512;
-    private static final int MOST_DRAWS = 5;
+    private static final int MAX_DRAWS = 5;
     private static final int DERIVED_ONE_IN = 3;
     private static final int NO_ASCII_BIT = 7;
 
@@ -182,7 +182,7 @@ public final class LogDamage {
     /** Writes the start of a batch, up to one sector, over the records of another batch. */
     public void misdirect(RandomSource random) {
         Segment from = drawSegment(random);
-        for (int i = 0; from != null && i < MOST_DRAWS && damage == null; i++) {
+        for (int i = 0; from != null && i < MAX_DRAWS && damage == null; i++) {
             Segment other = drawSegment(random);
             Segment to = other == null || random.nextInt(2) == 0 ? from : other;
             misdirect(random, from, to);

@@ -13,8 +13,8 @@ final class NetworkFaults {
     private static final int LONGEST_PARTITION_MS = 20_000;
     private static final int LONGEST_REFUSAL_MS = 5_000;
     private static final int LONGEST_SLOW_MS = 10_000;
-    private static final int MOST_LATENCY_FACTOR = 100;
-    private static final int MOST_BANDWIDTH_DIVISOR = 50;
+    private static final int MAX_LATENCY_FACTOR = 100;
+    private static final int MAX_BANDWIDTH_DIVISOR = 50;
 
     private final FaultSite site;
 
@@ -78,8 +78,8 @@ final class NetworkFaults {
     void slow(RandomSource random) {
         SimNode node = site.node(random);
         long nanos = FaultSite.duration(random, LONGEST_SLOW_MS);
-        long latencyFactor = 1 + random.nextInt(MOST_LATENCY_FACTOR);
-        long bandwidthDivisor = random.nextInt(2) == 0 ? 1 : 1 + random.nextInt(MOST_BANDWIDTH_DIVISOR);
+        long latencyFactor = 1 + random.nextInt(MAX_LATENCY_FACTOR);
+        long bandwidthDivisor = random.nextInt(2) == 0 ? 1 : 1 + random.nextInt(MAX_BANDWIDTH_DIVISOR);
         int directions = random.nextInt(3);
         for (SimNode peer : site.somePeers(node, random)) {
             if (directions != 0) {

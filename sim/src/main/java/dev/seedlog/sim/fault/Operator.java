@@ -43,7 +43,7 @@ public final class Operator {
         watch();
         if (!node().running()) {
             beforeStart.run();
-            if (disk().faults().forcesFailed()) {
+            if (disk().faults().flushesFailed()) {
                 budget.diskReplaced(server);
                 disk().replace();
             }

@@ -14,7 +14,7 @@ final class ProcessFaults {
     private static final long PATIENCE_NANOS = 2_000 * FaultSite.MILLI;
     private static final long RARE_PATH_PATIENCE_NANOS = 20_000 * FaultSite.MILLI;
     /** A path that ran more often in a world is not rare. */
-    private static final int MOST_RARE = 3;
+    private static final int MAX_RARE = 3;
     /** The time after a rare path in which a kill may hit its unflushed files. */
     private static final long AFTERMATH_NANOS = 20 * FaultSite.MILLI;
     private static final long STOP_PATIENCE_NANOS = 12_000 * FaultSite.MILLI;
@@ -108,7 +108,7 @@ final class ProcessFaults {
         };
         boolean afterRarePath = random.nextInt(2) == 0;
         if (afterRarePath) {
-            node.afterRarePath(MOST_RARE, AFTERMATH_NANOS, () -> once.accept(machines::diedAfterRarePath));
+            node.afterRarePath(MAX_RARE, AFTERMATH_NANOS, () -> once.accept(machines::diedAfterRarePath));
         } else {
             node.inWritingTurn(() -> once.accept(machines::diedInTurn));
         }
@@ -116,8 +116,8 @@ final class ProcessFaults {
     }
 
     private long downNanos(RandomSource random) {
-        int mostMs = (int) (mix.maxDownNanos() / FaultSite.MILLI);
-        return FaultSite.MILLI + random.nextInt(mostMs) * FaultSite.MILLI;
+        int maxMs = (int) (mix.maxDownNanos() / FaultSite.MILLI);
+        return FaultSite.MILLI + random.nextInt(maxMs) * FaultSite.MILLI;
     }
 
     /** Shuts the node down. It is killed after a timeout, as by a service manager. */

@@ -30,13 +30,13 @@ final class QuorumFaults {
         if (faults.controllers().size() < 2 || moments.controller() == 0 || now < freeAtNanos) {
             return;
         }
-        int most = 2 + random.nextInt(4);
+        int max = 2 + random.nextInt(4);
         if (random.nextInt(2) == 0) {
-            hit(1, most, random);
+            hit(1, max, random);
         } else {
             freeAtNanos = now + 3 * PATIENCE_NANOS;
             faults.slowLinks(ProcessRole.CONTROLLER, 2 * PATIENCE_NANOS, random);
-            sway(1, most + 1, random);
+            sway(1, max + 1, random);
         }
     }
 
@@ -44,24 +44,24 @@ final class QuorumFaults {
      * Partitions each leader from the other controllers until the next one is elected, so that its records are on a
      * minority when it leads again (figure 8 of the Raft paper).
      */
-    private void sway(int number, int most, RandomSource random) {
+    private void sway(int number, int max, RandomSource random) {
         int epoch = moments.epoch();
         Episodes.Episode cut = faults.cutOff(moments.controller(), ProcessRole.CONTROLLER);
         moments.in(PATIENCE_NANOS, cut::end);
         if (number == 2) {
             site.episodes().happened(FaultKind.CONTROLLER_CHAIN);
         }
-        if (number == most) {
+        if (number == max) {
             freeAtNanos = site.world().nowNanos();
             return;
         }
         moments.once(() -> moments.epoch() > epoch, PATIENCE_NANOS, () -> {
             cut.end();
-            moments.in(TargetedFaults.shortly(random), () -> sway(number + 1, most, random));
+            moments.in(TargetedFaults.shortly(random), () -> sway(number + 1, max, random));
         });
     }
 
-    private void hit(int number, int most, RandomSource random) {
+    private void hit(int number, int max, RandomSource random) {
         int leader = moments.controller();
         int epoch = moments.epoch();
         long nanos = FaultSite.duration(random, 4_000);
@@ -73,12 +73,12 @@ final class QuorumFaults {
         if (number == 2) {
             site.episodes().happened(FaultKind.CONTROLLER_CHAIN);
         }
-        if (number < most) {
-            moments.once(() -> moments.epoch() > epoch, PATIENCE_NANOS, () -> elected(number + 1, most, random));
+        if (number < max) {
+            moments.once(() -> moments.epoch() > epoch, PATIENCE_NANOS, () -> elected(number + 1, max, random));
         }
     }
 
-    private void elected(int number, int most, RandomSource random) {
+    private void elected(int number, int max, RandomSource random) {
         int leader = moments.controller();
         if (random.nextInt(2) == 0) {
             // Only the nodes that have voted know the new epoch.
@@ -86,7 +86,7 @@ final class QuorumFaults {
             faults.controllers().stream().filter(id -> id != leader)
                     .forEach(id -> faults.cutPower(id, FaultSite.MILLI));
         }
-        moments.in(TargetedFaults.shortly(random), () -> hit(number, most, random));
+        moments.in(TargetedFaults.shortly(random), () -> hit(number, max, random));
     }
 
     /** Cuts the power of all controllers during a commit, or a moment later. */

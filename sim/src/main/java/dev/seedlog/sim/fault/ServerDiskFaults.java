@@ -20,8 +20,8 @@ final class ServerDiskFaults {
     private static final int LONGEST_STUCK_MS = 8_000;
     private static final int LOOK_EVERY_MS = 100;
     private static final int NOTICED_WITHIN_MS = 4_000;
-    private static final int MOST_ERRORS = 3;
-    private static final int MOST_FREE_BYTES = 40_000;
+    private static final int MAX_ERRORS = 3;
+    private static final int MAX_FREE_BYTES = 40_000;
     private static final long PLENTY_BYTES = 1L << 33;
 
     private final FaultSite site;
@@ -61,14 +61,14 @@ final class ServerDiskFaults {
         }
     }
 
-    void failForces(RandomSource random) {
-        if (machines.budget().allowsFailedForce(server) && begin(FaultKind.FORCE_ERROR, random)) {
-            disk().faults().failForces(rate(random));
+    void failFlushes(RandomSource random) {
+        if (machines.budget().allowsFailedFlush(server) && begin(FaultKind.FLUSH_ERROR, random)) {
+            disk().faults().failFlushes(rate(random));
         }
     }
 
     void fill(RandomSource random) {
-        int free = random.nextInt(1 + random.nextInt(MOST_FREE_BYTES));
+        int free = random.nextInt(1 + random.nextInt(MAX_FREE_BYTES));
         if (begin(FaultKind.FULL_DISK, random)) {
             disk().setCapacity(disk().usedBytes() + free);
         }
@@ -88,9 +88,9 @@ final class ServerDiskFaults {
             return false;
         }
         Predicate<String> where = place(random);
-        DiskFaults faults = disk().faults().where(where).atMost(1 + random.nextInt(MOST_ERRORS));
+        DiskFaults faults = disk().faults().where(where).atMost(1 + random.nextInt(MAX_ERRORS));
         error = site.episodes().begin(kind, () -> {
-            faults.failReads(0).failWrites(0).failForces(0).where(path -> true).atMost(Long.MAX_VALUE);
+            faults.failReads(0).failWrites(0).failFlushes(0).where(path -> true).atMost(Long.MAX_VALUE);
             disk().setCapacity(PLENTY_BYTES);
         });
         int looks = (int) (FaultSite.duration(random, LONGEST_MS) / FaultSite.MILLI / LOOK_EVERY_MS) + 1;
@@ -132,7 +132,7 @@ final class ServerDiskFaults {
             return;
         }
         int how = random.nextInt(3);
-        if (how == 0 && !disk().faults().forcesFailed() && operator.diskFailed()) {
+        if (how == 0 && !disk().faults().flushesFailed() && operator.diskFailed()) {
             // A restart before the repair may help, too.
             bringDown();
             operator.start();

@@ -16,7 +16,7 @@ import java.util.List;
  */
 final class TargetedFaults {
 
-    private static final int MOST_LATENCY_FACTOR = 100;
+    private static final int MAX_LATENCY_FACTOR = 100;
 
     private final FaultSite site;
     private final ServerCluster cluster;
@@ -99,7 +99,7 @@ final class TargetedFaults {
 
     /** Slows down the links between nodes with a role for a time. */
     void slowLinks(ProcessRole role, long nanos, RandomSource random) {
-        int latencyFactor = 1 + random.nextInt(MOST_LATENCY_FACTOR);
+        int latencyFactor = 1 + random.nextInt(MAX_LATENCY_FACTOR);
         for (ServerNode server : cluster.nodes()) {
             if (has(server, role)) {
                 others(server.id(), role)

@@ -126,8 +126,8 @@ public final class LiveRun implements NodeProgram {
         private final List<ShardProgram> clients = new ArrayList<>();
         private final Timer look;
         private final long beganNanos;
-        private Stage stage = Stage.WORKING;
-        private long stageNanos;
+        private State state = State.WORKING;
+        private long stateNanos;
         private AuditorProgram early;
         private AuditorProgram last;
         private int stopped;
@@ -137,7 +137,7 @@ public final class LiveRun implements NodeProgram {
             this.control = control;
             this.look = env.timers().create("look", this::look);
             this.beganNanos = env.clock().nanoTime();
-            this.stageNanos = beganNanos;
+            this.stateNanos = beganNanos;
             beganMillis = env.clock().epochMillis();
             recorder = new Recorder(() -> env.clock().nanoTime() - beganNanos, Extras.of("seed", plan.seed))
                     .withReplicas(plan.replicas);
@@ -166,29 +166,29 @@ public final class LiveRun implements NodeProgram {
 
         private void look() {
             long now = env.clock().nanoTime();
-            switch (stage) {
+            switch (state) {
                 case WORKING -> {
                     if (now - beganNanos >= plan.nanos) {
                         workload.end();
                         troubles.end();
-                        become(Stage.HEALING);
+                        become(State.HEALING);
                     }
                 }
-                case HEALING -> enterIfComplete(Stage.FINISHING, troubles.unhealed());
-                case FINISHING -> enterIfComplete(Stage.SETTLING, programs.unfinished());
+                case HEALING -> enterIfComplete(State.FINISHING, troubles.unhealed());
+                case FINISHING -> enterIfComplete(State.SETTLING, programs.unfinished());
                 case SETTLING -> {
-                    if (now - stageNanos >= (plan.replicas > 1 ? REPLICAS_SETTLE_NANOS : SETTLE_NANOS)) {
+                    if (now - stateNanos >= (plan.replicas > 1 ? REPLICAS_SETTLE_NANOS : SETTLE_NANOS)) {
                         last = programs.auditor(true);
                         add("auditor", last);
-                        become(Stage.AUDITING);
+                        become(State.AUDITING);
                     }
                 }
-                case AUDITING -> enterIfComplete(Stage.OVER, unread());
+                case AUDITING -> enterIfComplete(State.OVER, unread());
                 default -> {
                     // The node is being stopped.
                 }
             }
-            if (stage != Stage.OVER) {
+            if (state != State.OVER) {
                 look.startIn(LOOK_NANOS);
             }
         }
@@ -201,31 +201,31 @@ public final class LiveRun implements NodeProgram {
             return missing.isEmpty() ? null : "readers did not reach the end: " + missing;
         }
 
-        /** Enters the next stage if nothing is missing, and the last one if that takes too long. */
-        private void enterIfComplete(Stage next, String missing) {
+        /** Enters the next state if nothing is missing, and the last one if that takes too long. */
+        private void enterIfComplete(State next, String missing) {
             if (missing == null) {
-                converged = next == Stage.OVER;
+                converged = next == State.OVER;
                 if (converged) {
                     programs.compare(last);
                 }
                 become(next);
-            } else if (env.clock().nanoTime() - stageNanos > PATIENCE_NANOS) {
+            } else if (env.clock().nanoTime() - stateNanos > PATIENCE_NANOS) {
                 recorder.broken("no-progress", "after the work had ended: " + missing);
-                become(Stage.OVER);
+                become(State.OVER);
             }
         }
 
-        private void become(Stage next) {
-            if (!stage.next().contains(next)) {
-                throw new IllegalStateException("from " + stage + " to " + next);
+        private void become(State next) {
+            if (!state.next().contains(next)) {
+                throw new IllegalStateException("from " + state + " to " + next);
             }
-            stage = next;
-            stageNanos = env.clock().nanoTime();
-            if (stage == Stage.FINISHING) {
+            state = next;
+            stateNanos = env.clock().nanoTime();
+            if (state == State.FINISHING) {
                 recorder.healed();
                 early = programs.auditor(false);
                 add("early auditor", early);
-            } else if (stage == Stage.OVER) {
+            } else if (state == State.OVER) {
                 over.run();
             }
         }

@@ -26,7 +26,7 @@ public final class EventRate {
     private static final int EVENTS_OF_A_MESSAGE = 2;
     /** At each process: an operator's action can change the settings of all brokers and topics. */
     private static final int EVENTS_OF_AN_ACTION = 200;
-    private static final int MOST_NAMED = 3;
+    private static final int MAX_NAMED = 3;
 
     private final SimWorld world;
     // The events a second that the workload explains.
@@ -60,20 +60,20 @@ public final class EventRate {
     }
 
     private void look() {
-        long most = Math.round(world.nodes().size() * eventsOfProcess + eventsOfRetries);
-        check("events", perSecond(world.events() - events), most);
-        check("messages", perSecond(world.messages() - messages), most / EVENTS_OF_A_MESSAGE);
+        long max = Math.round(world.nodes().size() * eventsOfProcess + eventsOfRetries);
+        check("events", perSecond(world.events() - events), max);
+        check("messages", perSecond(world.messages() - messages), max / EVENTS_OF_A_MESSAGE);
         events = world.events();
         messages = world.messages();
         world.nodes().forEach(node -> turns.put(node, node.turns()));
         world.in(WINDOW_NANOS, this::look);
     }
 
-    private void check(String what, long rate, long most) {
-        if (rate > most) {
+    private void check(String what, long rate, long max) {
+        if (rate > max) {
             List<String> busiest = world.nodes().stream().sorted(Comparator.comparingLong(this::turnRate).reversed())
-                    .limit(MOST_NAMED).map(node -> node + " " + turnRate(node)).toList();
-            throw new Exceeded(rate + " " + what + " a second, and the workload explains " + most
+                    .limit(MAX_NAMED).map(node -> node + " " + turnRate(node)).toList();
+            throw new Exceeded(rate + " " + what + " a second, and the workload explains " + max
                     + " at most; turns a second: " + String.join(", ", busiest));
         }
     }

@@ -14,10 +14,10 @@ final class EventSelection {
     /** The end of an event after which a replica has fewer records. */
     static final String LOST = " fewer than before";
 
-    private static final int MOST_LINES = 40;
+    private static final int MAX_LINES = 40;
     /** If even the most important events are too many, this many of the first ones are kept, and some of the last. */
     private static final int FIRST_LINES = 25;
-    private static final int MOST_JOINED = 150;
+    private static final int MAX_JOINED = 150;
     private static final long JOINED_NANOS = 100_000_000;
     private static final long BEFORE_LOSS_NANOS = 5_000_000_000L;
     private static final List<String> RESTARTS = List.of("kill", "start", "stop", "lost its power", "gave up");
@@ -65,7 +65,7 @@ final class EventSelection {
         int total = lines.size();
         for (Weight weight : Weight.values()) {
             int at = weight == Weight.KEPT ? FIRST_LINES : 0;
-            while (lines.size() > MOST_LINES && at < lines.size()) {
+            while (lines.size() > MAX_LINES && at < lines.size()) {
                 if (lines.get(at).weight() == weight) {
                     lines.remove(at);
                 } else {
@@ -124,6 +124,6 @@ final class EventSelection {
 
     private static boolean isJoined(Event last, Event event) {
         return last.node().equals(event.node()) && event.nanos() - last.nanos() < JOINED_NANOS
-                && last.text().length() + event.text().length() < MOST_JOINED;
+                && last.text().length() + event.text().length() < MAX_JOINED;
     }
 }

@@ -20,7 +20,7 @@ import java.util.TreeMap;
 /** Builds a timeline from the faults in a history and the log files of real nodes. */
 public final class RecordedTimeline implements OpSink {
 
-    private static final int MOST_FAULTS = 10_000;
+    private static final int MAX_FAULTS = 10_000;
     private static final long NANOS_PER_MS = 1_000_000;
     private static final List<F> NO_FAULTS = List.of(F.HISTORY_BEGIN, F.HISTORY_END, F.KEY_PROFILE, F.PRODUCER_PROFILE,
             F.VIOLATION);
@@ -34,7 +34,7 @@ public final class RecordedTimeline implements OpSink {
     public void accept(Op op) {
         if (op.isNemesis() && !NO_FAULTS.contains(op.f())) {
             boolean named = op.value() instanceof OpValue.Free free && free.data() instanceof String;
-            if (faults.size() == MOST_FAULTS) {
+            if (faults.size() == MAX_FAULTS) {
                 faults.removeFirst();
             }
             faults.add(new Event(op.timeNanos(), named ? (String) ((OpValue.Free) op.value()).data() : Timeline.NEMESIS,

@@ -7,10 +7,10 @@ import java.util.Locale;
 /** Prints a line for each violation, then the timelines of their partitions and groups. */
 public final class Report {
 
-    private static final int MOST_VIOLATIONS = 10;
-    private static final int MOST_OPERATIONS = 4;
-    private static final int MOST_FRAMES = 14;
-    private static final int MOST_CHARACTERS = 200;
+    private static final int MAX_VIOLATIONS = 10;
+    private static final int MAX_OPERATIONS = 4;
+    private static final int MAX_FRAMES = 14;
+    private static final int MAX_CHARACTERS = 200;
     private static final double NANOS_PER_SECOND = 1e9;
 
     private Report() {
@@ -18,11 +18,11 @@ public final class Report {
 
     /** Prints violations and timelines. */
     public static void print(PrintWriter to, List<Violation> violations, List<Excerpt> timelines) {
-        for (Violation violation : violations.subList(0, Math.min(MOST_VIOLATIONS, violations.size()))) {
+        for (Violation violation : violations.subList(0, Math.min(MAX_VIOLATIONS, violations.size()))) {
             to.println("  " + violation.kind() + " at " + seconds(violation.nanos()) + ": " + violation.what());
         }
-        if (violations.size() > MOST_VIOLATIONS) {
-            to.println("  and " + (violations.size() - MOST_VIOLATIONS) + " more, on other partitions");
+        if (violations.size() > MAX_VIOLATIONS) {
+            to.println("  and " + (violations.size() - MAX_VIOLATIONS) + " more, on other partitions");
         }
         if (!violations.isEmpty()) {
             printOperations(to, violations.get(0).operations());
@@ -50,7 +50,7 @@ public final class Report {
         if (!operations.isEmpty()) {
             to.println(thrown ? "  thrown:" : "  the first as clients saw it:");
         }
-        operations.stream().limit(thrown ? MOST_FRAMES : MOST_OPERATIONS)
+        operations.stream().limit(thrown ? MAX_FRAMES : MAX_OPERATIONS)
                 .forEach(operation -> to.println("    " + cut(operation)));
     }
 
@@ -60,6 +60,6 @@ public final class Report {
     }
 
     private static String cut(String text) {
-        return text.length() <= MOST_CHARACTERS ? text : text.substring(0, MOST_CHARACTERS) + " ...";
+        return text.length() <= MAX_CHARACTERS ? text : text.substring(0, MAX_CHARACTERS) + " ...";
     }
 }

@@ -26,8 +26,8 @@ public final class Timeline {
 
     /** The node of faults without a known target. */
     static final String NEMESIS = "nemesis";
-    private static final int MOST_EVENTS = 20_000;
-    private static final int MOST_EXCERPTS = 3;
+    private static final int MAX_EVENTS = 20_000;
+    private static final int MAX_EXCERPTS = 3;
     private static final long REPEATED_NANOS = 1_000_000_000;
     /** A node without a connection closes one every few seconds. */
     private static final long CLOSED_NANOS = 30_000_000_000L;
@@ -79,7 +79,7 @@ public final class Timeline {
     }
 
     private void note(Runnable sorting) {
-        if (noted.size() == MOST_EVENTS) {
+        if (noted.size() == MAX_EVENTS) {
             noted.removeFirst();
         }
         noted.add(new Noted(nowNanos.getAsLong(), sorting));
@@ -194,7 +194,7 @@ public final class Timeline {
         Map<List<String>, Violation> firsts = new LinkedHashMap<>();
         for (Violation violation : violations) {
             List<String> subjects = subjects(violation);
-            if (!subjects.isEmpty() && firsts.size() < MOST_EXCERPTS) {
+            if (!subjects.isEmpty() && firsts.size() < MAX_EXCERPTS) {
                 firsts.putIfAbsent(subjects, violation);
             }
         }

@@ -100,7 +100,7 @@ public final class Totals {
         /** Logins with the current SCRAM password. */
         LOGINS("logins accepted"),
         /** Logins with a former SCRAM password, or with one that was never set. */
-        REFUSED_LOGINS("logins refused"),
+        REJECTED_LOGINS("logins rejected"),
         /** Voters that lost their metadata and were replaced. */
         VOTERS_LOST("voters without their metadata");
 

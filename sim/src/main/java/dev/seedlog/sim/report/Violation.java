@@ -19,7 +19,7 @@ import java.util.List;
 public record Violation(String kind, String subject, String what, long fromNanos, long nanos,
                         List<String> operations) {
 
-    private static final int MOST_OPERATIONS = 10;
+    private static final int MAX_OPERATIONS = 10;
 
     /** Copies the list. */
     public Violation {
@@ -36,7 +36,7 @@ public record Violation(String kind, String subject, String what, long fromNanos
         HistoryChecker checker = new HistoryChecker();
         history.forEach(checker::accept);
         return checker.finish().findings().stream().map(finding -> of(finding, finding.earliest().operations().stream()
-                .limit(MOST_OPERATIONS).map(index -> history.get(index.intValue())).toList())).toList();
+                .limit(MAX_OPERATIONS).map(index -> history.get(index.intValue())).toList())).toList();
     }
 
     /**

@@ -24,12 +24,12 @@ public final class ConvergenceCheck {
      */
     private static final long PATIENCE_NANOS = 150 * SECOND;
     private static final long LOOK_NANOS = SECOND / 50;
-    private static final long MOST_DOWN_NANOS = 15 * SECOND;
+    private static final long MAX_DOWN_NANOS = 15 * SECOND;
     /** The default of {@code transaction.abort.timed.out.transaction.cleanup.interval.ms}. */
     private static final long TRANSACTION_SCAN_NANOS = 10 * SECOND;
     /** The time for the markers of a transaction that was aborted after its timeout. */
     private static final long MARKERS_NANOS = 10 * SECOND;
-    private static final int MOST_QUIET_ELECTIONS = 2;
+    private static final int MAX_QUIET_ELECTIONS = 2;
 
     private final SimWorld world;
     private final ServerCluster cluster;
@@ -114,7 +114,7 @@ public final class ConvergenceCheck {
         int before = metadata.elections();
         world.runFor(nanos);
         int elections = metadata.elections() - before;
-        if (elections > MOST_QUIET_ELECTIONS) {
+        if (elections > MAX_QUIET_ELECTIONS) {
             recorder.broken("repeated-elections", "the metadata quorum elected " + elections + " leaders within "
                     + nanos / SECOND + " s without faults");
         }
@@ -127,7 +127,7 @@ public final class ConvergenceCheck {
     private boolean converges(BooleanSupplier condition) {
         long deadlineNanos = world.nowNanos() + PATIENCE_NANOS;
         long downNanos = 0;
-        while (downNanos <= MOST_DOWN_NANOS && !(cluster.running() && condition.getAsBoolean())
+        while (downNanos <= MAX_DOWN_NANOS && !(cluster.running() && condition.getAsBoolean())
                 && world.nowNanos() < deadlineNanos && !isTransactionOpen()) {
             world.runFor(LOOK_NANOS);
             downNanos = cluster.running() ? 0 : downNanos + LOOK_NANOS;

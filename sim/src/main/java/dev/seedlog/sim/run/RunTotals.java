@@ -48,7 +48,7 @@ final class RunTotals {
         totals.add(Count.CONFIGS_DENIED, counts.denied(GuestOperation.CONFIGURE));
         totals.add(Count.PASSWORDS, counts.passwords());
         totals.add(Count.LOGINS, counts.logins());
-        totals.add(Count.REFUSED_LOGINS, counts.refusedLogins());
+        totals.add(Count.REJECTED_LOGINS, counts.rejectedLogins());
     }
 
     void addOperators(ClusterWork work) {

@@ -36,7 +36,7 @@ import java.util.stream.Stream;
  */
 public final class Scenario implements AutoCloseable {
 
-    private static final int MOST_VIOLATIONS = 5;
+    private static final int MAX_VIOLATIONS = 5;
 
     private final Story story;
     private final List<ScenarioNode> nodes;
@@ -285,7 +285,7 @@ public final class Scenario implements AutoCloseable {
         nodes.forEach(ScenarioNode::recover);
         List<Violation> violations = story.judge(clients);
         if (!violations.isEmpty()) {
-            throw story.failure("the history of all clients is right", violations.stream().limit(MOST_VIOLATIONS)
+            throw story.failure("the history of all clients is right", violations.stream().limit(MAX_VIOLATIONS)
                     .map(found -> found.kind() + ": " + found.what() + String.join("\n        ", found.operations()))
                     .collect(Collectors.joining("\n    and: ")), null);
         }

@@ -59,7 +59,7 @@ final class ScenarioAdmin {
         }
         Outcome<T> outcome = new Outcome<>();
         admin.call(call, outcome);
-        story.await("an answer to " + call.api(), () -> outcome.over, () -> "none");
+        story.await("a response to " + call.api(), () -> outcome.over, () -> "none");
         return outcome;
     }
 

@@ -16,7 +16,7 @@ public final class ScenarioCommit {
             Story.SECOND, Map.of(Api.OFFSET_COMMIT, (short) 9));
 
     private final Story story;
-    private String outcome = "no answer";
+    private String outcome = "no response";
 
     ScenarioCommit(Story story, ScenarioNode pinnedTo, String group, String partition, long offset) {
         this.story = story;

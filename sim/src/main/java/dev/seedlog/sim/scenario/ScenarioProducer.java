@@ -16,7 +16,7 @@ public final class ScenarioProducer {
     private static final short ALL = -1;
     private static final int TIMEOUT_MS = 3_000;
     private static final long BACKOFF_NANOS = 100 * Story.MILLI;
-    private static final int MOST_IN_FLIGHT = 5;
+    private static final int MAX_IN_FLIGHT = 5;
     /** Longer than a pinned producer's delivery timeout, so that it sends each record once. */
     private static final int PINNED_TIMEOUT_MS = 30_000;
     private static final long PINNED_PATIENCE_NANOS = 10 * Story.SECOND;
@@ -121,12 +121,12 @@ public final class ScenarioProducer {
     }
 
     private int lost() {
-        return program().unknown() + program().refused();
+        return program().unknown() + program().rejected();
     }
 
     private String state() {
         return program().acked() + " of " + program().requested() + " acknowledged, " + program().unknown()
-                + " with an unknown result, " + program().refused() + " refused, " + pending() + " under way";
+                + " with an unknown result, " + program().rejected() + " rejected, " + pending() + " under way";
     }
 
     private TopicPartition partition() {
@@ -145,7 +145,7 @@ public final class ScenarioProducer {
         ProducerSettings settings = pinned
                 ? new ProducerSettings(acks, false, PINNED_IN_FLIGHT, PINNED_TIMEOUT_MS, Story.SECOND,
                         PINNED_PATIENCE_NANOS)
-                : new ProducerSettings(acks, acks == ALL, acks == ALL ? MOST_IN_FLIGHT : 1, TIMEOUT_MS, BACKOFF_NANOS);
+                : new ProducerSettings(acks, acks == ALL, acks == ALL ? MAX_IN_FLIGHT : 1, TIMEOUT_MS, BACKOFF_NANOS);
         ClientSettings client = pinned ? new ClientSettings("pinned", 2 * PINNED_TIMEOUT_MS * Story.MILLI,
                 50 * Story.MILLI, Story.SECOND, Map.of()) : Story.calm();
         program = new CommandedProducer(pinned ? story.workload(List.of(pinnedTo.server().address()), story.topics())

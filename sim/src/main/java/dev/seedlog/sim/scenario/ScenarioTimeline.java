@@ -13,7 +13,7 @@ import java.util.function.LongSupplier;
 /** Collects the latest events of a scenario for its failure message. */
 final class ScenarioTimeline implements QuorumObserver, ClusterChanges.Listener {
 
-    private static final int MOST_LINES = 60;
+    private static final int MAX_LINES = 60;
     private static final double NANOS_PER_SECOND = 1e9;
 
     private final LongSupplier nowNanos;
@@ -39,7 +39,7 @@ final class ScenarioTimeline implements QuorumObserver, ClusterChanges.Listener 
 
     /** Adds an event. */
     void note(String what) {
-        if (lines.size() == MOST_LINES) {
+        if (lines.size() == MAX_LINES) {
             lines.removeFirst();
         }
         lines.add(time() + "  " + what);

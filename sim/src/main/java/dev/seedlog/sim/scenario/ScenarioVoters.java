@@ -14,7 +14,7 @@ public final class ScenarioVoters {
 
     private static final String LISTENER = "CONTROLLER";
     private static final long PAUSE_NANOS = 200 * Story.MILLI;
-    private static final int MOST_TRIES = 50;
+    private static final int MAX_TRIES = 50;
 
     private final Story story;
     private final ScenarioAdmin admin;
@@ -25,7 +25,7 @@ public final class ScenarioVoters {
     }
 
     private Quorum quorum() {
-        for (int tries = 0; tries < MOST_TRIES; tries++) {
+        for (int tries = 0; tries < MAX_TRIES; tries++) {
             ScenarioAdmin.Outcome<Quorum> outcome = admin.call(QuorumCalls.describe());
             if (outcome.error() == ErrorCode.NONE) {
                 return outcome.result();
@@ -38,7 +38,7 @@ public final class ScenarioVoters {
     /** Adds a controller as a voter, with retries. */
     public ScenarioVoters add(ScenarioNode node) {
         ErrorCode error = ErrorCode.NONE;
-        for (int tries = 0; tries < MOST_TRIES; tries++) {
+        for (int tries = 0; tries < MAX_TRIES; tries++) {
             Quorum quorum = quorum();
             Uuid directory = directory(quorum.observers(), node);
             if (directory == null && directory(quorum.voters(), node) != null) {
@@ -59,7 +59,7 @@ public final class ScenarioVoters {
     /** Removes a voter, with retries. */
     public ScenarioVoters remove(ScenarioNode node) {
         ErrorCode error = ErrorCode.NONE;
-        for (int tries = 0; tries < MOST_TRIES; tries++) {
+        for (int tries = 0; tries < MAX_TRIES; tries++) {
             Uuid directory = directory(quorum().voters(), node);
             if (directory == null) {
                 story.timeline().note(node + " is no longer a voter");

@@ -12,7 +12,7 @@ import java.util.ArrayDeque;
 final class Flow {
 
     /** The limit of buffered bytes, which causes back-pressure. */
-    private static final int MOST_BYTES = 1 << 18;
+    private static final int MAX_BYTES = 1 << 18;
     private static final long NO_CUT = Long.MAX_VALUE;
 
     /** Bytes that were read together; empty for the end of the stream. */
@@ -36,7 +36,7 @@ final class Flow {
 
     /** Whether more bytes can be read. */
     boolean wantsMore() {
-        return !ended && heldBytes < MOST_BYTES;
+        return !ended && heldBytes < MAX_BYTES;
     }
 
     /** Whether the receiver's buffer is full. */

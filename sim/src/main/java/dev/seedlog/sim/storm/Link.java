@@ -4,10 +4,10 @@ package dev.seedlog.sim.storm;
  * The state of connections from a party to a node.
  *
  * @param requests whether bytes to the node are passed on
- * @param answers whether bytes from the node are passed on
+ * @param responses whether bytes from the node are passed on
  * @param delayNanos the delay in both directions
  */
-record Link(boolean requests, boolean answers, long delayNanos) {
+record Link(boolean requests, boolean responses, long delayNanos) {
 
     /** No faults. */
     static final Link CLEAR = new Link(true, true, 0);

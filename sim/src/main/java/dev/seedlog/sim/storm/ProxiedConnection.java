@@ -19,7 +19,7 @@ final class ProxiedConnection {
     private final SelectionKey nearKey;
     private final SelectionKey farKey;
     private final Flow requests;
-    private final Flow answers;
+    private final Flow responses;
     private int party = Parties.ALL;
     private boolean connecting;
     private boolean deaf;
@@ -37,7 +37,7 @@ final class ProxiedConnection {
         near.setOption(StandardSocketOptions.TCP_NODELAY, true);
         far.setOption(StandardSocketOptions.TCP_NODELAY, true);
         this.requests = new Flow(near, far, System.nanoTime());
-        this.answers = new Flow(far, near, System.nanoTime());
+        this.responses = new Flow(far, near, System.nanoTime());
         this.nearKey = near.register(selector, SelectionKey.OP_READ, this);
         this.farKey = far.register(selector, 0, this);
     }
@@ -68,7 +68,7 @@ final class ProxiedConnection {
     /** Breaks the connection after so many more bytes in either direction. */
     void cutAfter(int bytes) {
         requests.cutAfter(bytes);
-        answers.cutAfter(bytes);
+        responses.cutAfter(bytes);
     }
 
     /** Reads new bytes, and passes on those that are due. */
@@ -83,13 +83,13 @@ final class ProxiedConnection {
             if (ready(farKey) && farKey.isConnectable() && far.finishConnect()) {
                 connecting = false;
             }
-            if (ready(farKey) && farKey.isReadable() && answers.wantsMore()) {
-                answers.read(buffer, nowNanos, link.delayNanos(), deaf);
+            if (ready(farKey) && farKey.isReadable() && responses.wantsMore()) {
+                responses.read(buffer, nowNanos, link.delayNanos(), deaf);
             }
             identify();
             boolean connected = connect(link);
             boolean isOpen = !connected || deaf
-                    || (!link.requests() || requests.pass(nowNanos)) && (!link.answers() || answers.pass(nowNanos));
+                    || (!link.requests() || requests.pass(nowNanos)) && (!link.responses() || responses.pass(nowNanos));
             if (!isOpen) {
                 reset();
             } else {
@@ -118,7 +118,7 @@ final class ProxiedConnection {
             }
             return false;
         }
-        if (!far.isConnected() && !connecting && link.requests() && link.answers()) {
+        if (!far.isConnected() && !connecting && link.requests() && link.responses()) {
             connecting = !far.connect(target);
         }
         return far.isConnected();
@@ -129,9 +129,9 @@ final class ProxiedConnection {
             return;
         }
         nearKey.interestOps((requests.wantsMore() ? SelectionKey.OP_READ : 0)
-                | (answers.stuck() ? SelectionKey.OP_WRITE : 0));
+                | (responses.stuck() ? SelectionKey.OP_WRITE : 0));
         farKey.interestOps(connecting ? SelectionKey.OP_CONNECT : !connected ? 0
-                : (answers.wantsMore() ? SelectionKey.OP_READ : 0) | (requests.stuck() ? SelectionKey.OP_WRITE : 0));
+                : (responses.wantsMore() ? SelectionKey.OP_READ : 0) | (requests.stuck() ? SelectionKey.OP_WRITE : 0));
     }
 
     /** The time when bytes are due next. */
@@ -140,7 +140,7 @@ final class ProxiedConnection {
             return Long.MAX_VALUE;
         }
         return Math.min(link.requests() && !requests.stuck() ? requests.dueNanos() : Long.MAX_VALUE,
-                link.answers() && !answers.stuck() ? answers.dueNanos() : Long.MAX_VALUE);
+                link.responses() && !responses.stuck() ? responses.dueNanos() : Long.MAX_VALUE);
     }
 
     /** Resets both sides. */

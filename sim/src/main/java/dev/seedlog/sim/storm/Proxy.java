@@ -237,9 +237,9 @@ final class Proxy implements Closeable {
                 due = Math.min(due, Math.max(0, next - now));
             }
         }
-        long most = doors.stream().anyMatch(Door::isToOpen) ? BIND_RETRY_MILLIS : IDLE_MILLIS;
+        long max = doors.stream().anyMatch(Door::isToOpen) ? BIND_RETRY_MILLIS : IDLE_MILLIS;
         // At least 1, because 0 would wait forever.
-        return Math.max(1, Math.min(most, due / MILLI));
+        return Math.max(1, Math.min(max, due / MILLI));
     }
 
     private void release() {

@@ -74,7 +74,7 @@ public final class Storm implements FaultInjector {
 
     @Override
     public String unhealed() {
-        return nodes.stream().filter(node -> node.paused() || !node.is(NodeStage.SERVING)).map(StormNode::toString)
+        return nodes.stream().filter(node -> node.paused() || !node.is(NodeState.SERVING)).map(StormNode::toString)
                 .findFirst().orElse(null);
     }
 
@@ -84,16 +84,16 @@ public final class Storm implements FaultInjector {
             StormNode node = nodes.get(event.node() - 1);
             if (!event.ready()) {
                 ended(node, event.status());
-            } else if (node.is(NodeStage.STARTING)) {
-                node.become(NodeStage.SERVING);
+            } else if (node.is(NodeState.STARTING)) {
+                node.become(NodeState.SERVING);
             }
         }
         actions.in(LOOK_NANOS, this::look);
     }
 
     private void ended(StormNode node, int status) {
-        boolean expected = node.is(NodeStage.ENDING) && (!node.stopsCleanly() || status == ExitStatus.OK);
-        node.become(NodeStage.DOWN);
+        boolean expected = node.is(NodeState.ENDING) && (!node.stopsCleanly() || status == ExitStatus.OK);
+        node.become(NodeState.DOWN);
         node.setPaused(false);
         update(node);
         if (!expected) {
@@ -105,7 +105,7 @@ public final class Storm implements FaultInjector {
 
     private void inject(PlannedFault planned) {
         StormNode node = nodes.get(planned.node() - 1);
-        if (planned.fault().hitsProcess() && !(node.sound() && node.is(NodeStage.SERVING))) {
+        if (planned.fault().hitsProcess() && !(node.sound() && node.is(NodeState.SERVING))) {
             return;
         }
         hits.merge(planned.fault(), 1, Integer::sum);
@@ -163,8 +163,8 @@ public final class Storm implements FaultInjector {
     private void kill(StormNode node) {
         node.setStopsCleanly(false);
         node.setReachable(false);
-        if (!node.is(NodeStage.ENDING)) {
-            node.become(NodeStage.ENDING);
+        if (!node.is(NodeState.ENDING)) {
+            node.become(NodeState.ENDING);
         }
         update(node);
         cluster.kill(node.id());
@@ -172,7 +172,7 @@ public final class Storm implements FaultInjector {
 
     private Runnable stopped(StormNode node) {
         node.setStopsCleanly(true);
-        node.become(NodeStage.ENDING);
+        node.become(NodeState.ENDING);
         cluster.stop(node.id());
         return () -> startAgain(node);
     }
@@ -191,11 +191,11 @@ public final class Storm implements FaultInjector {
     /** A node with a full disk may stop. It is restarted after the disk has free space again. */
     private Runnable filled(StormNode node) {
         node.setStopsCleanly(false);
-        node.become(NodeStage.ENDING);
+        node.become(NodeState.ENDING);
         cluster.fillDisk();
         return () -> {
             cluster.freeDisk();
-            if (node.is(NodeStage.ENDING)) {
+            if (node.is(NodeState.ENDING)) {
                 kill(node);
             }
             startAgain(node);
@@ -212,12 +212,12 @@ public final class Storm implements FaultInjector {
     }
 
     private void startAgain(StormNode node) {
-        if (node.is(NodeStage.DOWN)) {
-            node.become(NodeStage.STARTING);
+        if (node.is(NodeState.DOWN)) {
+            node.become(NodeState.STARTING);
             node.setReachable(true);
             update(node);
             cluster.startNode(node.id());
-        } else if (node.is(NodeStage.ENDING)) {
+        } else if (node.is(NodeState.ENDING)) {
             actions.in(LOOK_NANOS, () -> startAgain(node));
         }
     }

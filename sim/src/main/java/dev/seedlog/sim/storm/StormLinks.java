@@ -92,7 +92,7 @@ final class StormLinks {
         for (Rule rule : rules) {
             if (rule.concerns(party, to)) {
                 Link worse = rule.link(to);
-                link = new Link(link.requests() && worse.requests(), link.answers() && worse.answers(),
+                link = new Link(link.requests() && worse.requests(), link.responses() && worse.responses(),
                         link.delayNanos() + worse.delayNanos());
             }
         }

@@ -4,7 +4,7 @@ package dev.seedlog.sim.storm;
 final class StormNode {
 
     private final int id;
-    private NodeStage stage = NodeStage.SERVING;
+    private NodeState state = NodeState.SERVING;
     private boolean paused;
     private boolean stopsCleanly;
     private boolean reachable = true;
@@ -19,16 +19,16 @@ final class StormNode {
         return id;
     }
 
-    boolean is(NodeStage one) {
-        return stage == one;
+    boolean is(NodeState one) {
+        return state == one;
     }
 
-    void become(NodeStage next) {
-        if (!stage.next().contains(next)) {
-            throw new IllegalStateException("node " + id + " cannot become " + next + ": it is " + stage);
+    void become(NodeState next) {
+        if (!state.next().contains(next)) {
+            throw new IllegalStateException("node " + id + " cannot become " + next + ": it is " + state);
         }
-        stage = next;
-        if (next == NodeStage.DOWN) {
+        state = next;
+        if (next == NodeState.DOWN) {
             reachable = false;
         }
     }
@@ -66,7 +66,7 @@ final class StormNode {
 
     /** Whether its process is running and not about to end. */
     boolean alive() {
-        return stage == NodeStage.STARTING || stage == NodeStage.SERVING;
+        return state == NodeState.STARTING || state == NodeState.SERVING;
     }
 
     /** Whether its process is running without any fault. */
@@ -76,6 +76,6 @@ final class StormNode {
 
     @Override
     public String toString() {
-        return "node " + id + " is " + stage + (paused ? " and paused" : "");
+        return "node " + id + " is " + state + (paused ? " and paused" : "");
     }
 }

@@ -58,14 +58,14 @@ public final class AclCalls {
                 .resourceNameFilter(GuestUser.NAME).patternTypeFilter(LITERAL).principalFilter(null).hostFilter(null)
                 .operation(ANY).permissionType(ANY).build();
         return new SimpleCall<>(Api.DESCRIBE_ACLS, SimpleCall.ANY, version -> request, (body, version) ->
-                AdminCall.Answer.of(DescribeAclsResponse.read(body, version).resources()));
+                AdminCall.Response.of(DescribeAclsResponse.read(body, version).resources()));
     }
 
     /** Creates ACLs at once. */
     public static AdminCall<Void> create(List<AclCreation> acls) {
         return new SimpleCall<>(Api.CREATE_ACLS, SimpleCall.ANY, version ->
                 CreateAclsRequest.builder().creations(acls).build(), (body, version) ->
-                AdminCall.Answer.failed(CreateAclsResponse.read(body, version).results().get(0).errorCode(), null));
+                AdminCall.Response.failed(CreateAclsResponse.read(body, version).results().get(0).errorCode(), null));
     }
 
     public static AdminCall<Void> delete(AclCreation acl) {
@@ -74,7 +74,7 @@ public final class AclCalls {
                         .resourceNameFilter(acl.resourceName()).patternTypeFilter(acl.resourcePatternType())
                         .principalFilter(acl.principal()).hostFilter(acl.host()).operation(acl.operation())
                         .permissionType(acl.permissionType()).build())).build(), (body, version) ->
-                AdminCall.Answer.failed(DeleteAclsResponse.read(body, version).filterResults().get(0).errorCode(),
+                AdminCall.Response.failed(DeleteAclsResponse.read(body, version).filterResults().get(0).errorCode(),
                         null));
     }
 }

@@ -98,7 +98,7 @@ public final class AuditorProgram implements NodeProgram {
     /** The only shard. It requests the offsets of each partition, and then reads up to the end offset. */
     private final class Shard extends ClientShard implements FetchListener {
 
-        private final PollBuffer answer = new PollBuffer(recorder());
+        private final PollBuffer response = new PollBuffer(recorder());
         private PollRecorder polls;
         private AdminClient admin;
         private Fetcher fetcher;
@@ -203,7 +203,7 @@ public final class AuditorProgram implements NodeProgram {
 
         @Override
         public void onRecord(TopicPartition partition, RecordReader record) {
-            answer.add(partition, fetcher.topicId(partition), record);
+            response.add(partition, fetcher.topicId(partition), record);
             records++;
             if (last) {
                 lookups.read(partition, record);
@@ -218,7 +218,7 @@ public final class AuditorProgram implements NodeProgram {
         public void onFetched(TopicPartition partition, ClientChannel channel, long position, long nextPosition,
                               long highWatermark) {
             int key = recorder().key(partition, fetcher.topicId(partition));
-            polls.polled(answer.take(key), position, nextPosition, last);
+            polls.polled(response.take(key), position, nextPosition, last);
             if (nextPosition >= ends.get(partition)) {
                 fetcher.unassign(partition);
                 done.put(partition, true);

@@ -33,12 +33,12 @@ final class BrokerCalls implements ChannelListener {
     }
 
     /** Starts a call. {@code then} gets the response; without one, the connection is closed. */
-    <T> void call(AdminCall<T> call, Consumer<AdminCall.Answer<T>> then) {
+    <T> void call(AdminCall<T> call, Consumer<AdminCall.Response<T>> then) {
         short version = version(call.api());
         if (!channel.send(call.api(), version, call.request(version), TIMEOUT_NANOS, new ResponseHandler() {
             @Override
-            public void onResponse(WireReader body, short answered) {
-                then.accept(call.read(body, answered));
+            public void onResponse(WireReader body, short responded) {
+                then.accept(call.read(body, responded));
             }
 
             @Override

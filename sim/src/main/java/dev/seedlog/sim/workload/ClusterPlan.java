@@ -24,13 +24,13 @@ public record ClusterPlan(ClientSettings client, long meanPauseNanos, List<Clust
      * The nodes of the cluster.
      *
      * @param brokers the brokers for replicas
-     * @param leastReplicas the smallest replication factor, at least min.insync.replicas
+     * @param minReplicas the smallest replication factor, at least min.insync.replicas
      * @param replicas the replication factor at the end
      * @param controllers the addresses of possible voters; empty with static voters
-     * @param leastVoters the smallest number of voters; two removals may be pending at a time
+     * @param minVoters the smallest number of voters; two removals may be pending at a time
      */
-    public record Shape(List<Integer> brokers, int leastReplicas, int replicas, Map<Integer, HostPort> controllers,
-                        int leastVoters) {
+    public record Shape(List<Integer> brokers, int minReplicas, int replicas, Map<Integer, HostPort> controllers,
+                        int minVoters) {
 
         /** Copies the collections. */
         public Shape {
@@ -44,7 +44,7 @@ public record ClusterPlan(ClientSettings client, long meanPauseNanos, List<Clust
      * may have a wrong address for that one.
      */
     boolean replacesVoters() {
-        return shape.leastVoters() == 1
+        return shape.minVoters() == 1
                 && actions.containsAll(EnumSet.of(ClusterAction.ADD_VOTER, ClusterAction.REMOVE_VOTER));
     }
 

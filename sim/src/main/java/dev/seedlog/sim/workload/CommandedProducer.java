@@ -38,7 +38,7 @@ public final class CommandedProducer implements NodeProgram {
     private int requested;
     private int acked;
     private int unknown;
-    private int refused;
+    private int rejected;
 
     public CommandedProducer(Workload workload, ClientSettings client, ProducerSettings settings) {
         this.workload = workload;
@@ -76,8 +76,8 @@ public final class CommandedProducer implements NodeProgram {
     }
 
     /** The number of records that were certainly not appended. */
-    public int refused() {
-        return refused;
+    public int rejected() {
+        return rejected;
     }
 
     /** The number of all records. */
@@ -87,7 +87,7 @@ public final class CommandedProducer implements NodeProgram {
 
     /** The number of records without a result. */
     public int pending() {
-        return requested - acked - unknown - refused;
+        return requested - acked - unknown - rejected;
     }
 
     @Override
@@ -172,9 +172,9 @@ public final class CommandedProducer implements NodeProgram {
         }
 
         @Override
-        public void onRefused(ProducerBatch batch, ErrorCode why) {
-            sends.onRefused(batch, why);
-            refused++;
+        public void onRejected(ProducerBatch batch, ErrorCode why) {
+            sends.onRejected(batch, why);
+            rejected++;
         }
     }
 }

@@ -45,7 +45,7 @@ final class Expected<T> implements AdminListener<T> {
     @Override
     public void onFailed(ErrorCode error, String message, boolean certain) {
         if (!allowed.contains(error)) {
-            recorder.broken("admin-refused", what + " is answered with " + error + " (" + message + ")");
+            recorder.broken("admin-rejected", what + " is answered with " + error + " (" + message + ")");
         }
         failed.failed(error, certain);
     }

@@ -12,7 +12,7 @@ import java.util.Set;
 /** Feature updates by the only operator that changes features, so a lower bound of the metadata.version is known. */
 final class FeatureActions {
 
-    private static final int MOST_LEVELS_BACK = 3;
+    private static final int MAX_LEVELS_BACK = 3;
 
     private final Workload workload;
     private final AdminClient admin;
@@ -89,7 +89,7 @@ final class FeatureActions {
         while (newRecords > MetadataVersion.LOWEST.level() && !MetadataVersion.ofLevel(newRecords).changesRecords()) {
             newRecords--;
         }
-        short level = (short) (newRecords - 1 - random.nextInt(MOST_LEVELS_BACK));
+        short level = (short) (newRecords - 1 - random.nextInt(MAX_LEVELS_BACK));
         admin.call(FeatureCalls.update(MetadataVersion.FEATURE, level, FeatureCalls.Change.SAFE_DOWNGRADE),
                 new Expected<>(workload.recorder(), "going back to metadata version " + level,
                         EnumSet.of(ErrorCode.INVALID_UPDATE_VERSION), done -> workload.recorder().broken(

@@ -40,7 +40,7 @@ final class GreedyClient implements ChannelListener {
     private static final int BYTES_PER_FETCHED_PARTITION = 37;
     private static final int LARGEST_RESPONSE_BYTES = 1_000_000;
     private static final long TIMEOUT_NANOS = Nanos.ofSeconds(10);
-    private static final int MOST_REQUESTS = 40;
+    private static final int MAX_REQUESTS = 40;
     /** The pause between requests until the quota is in force. */
     private static final long PAUSE_NANOS = Nanos.ofMillis(100);
     /** The clocks of client and broker may drift apart by half, and the client does not count request headers. */
@@ -150,7 +150,7 @@ final class GreedyClient implements ChannelListener {
             throttledNanos = sentNanos;
             env.probes().hit("client.throttled");
         }
-        if (++requests == MOST_REQUESTS) {
+        if (++requests == MAX_REQUESTS) {
             stop();
         } else if (throttled) {
             send();

@@ -39,15 +39,15 @@ final class GuestAttempt {
         this.operation = operation;
         this.number = number;
         this.calls = new BrokerCalls(env, buffers, broker, why -> over = true);
-        calls.call(AclCalls.describe(), answer -> {
-            before = answer.value();
+        calls.call(AclCalls.describe(), response -> {
+            before = response.value();
             sent = true;
             calls.call(requests.attempt(operation, number), this::onResult);
         });
     }
 
-    private void onResult(AdminCall.Answer<Void> answer) {
-        result = answer.error();
+    private void onResult(AdminCall.Response<Void> response) {
+        result = response.error();
         calls.call(AclCalls.describe(), second -> {
             after = second.value();
             AdminCall<Long> resultCall = GuestCalls.resultOf(operation);

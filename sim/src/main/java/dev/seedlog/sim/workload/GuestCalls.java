@@ -79,7 +79,7 @@ final class GuestCalls {
                     ProduceRequest.TopicProduceData.builder().name(GuestUser.NAME).partitionData(List.of(
                             ProduceRequest.PartitionProduceData.builder().index(0)
                                     .records(Payload.of(batches.build())).build())).build())).build();
-        }, (body, version) -> AdminCall.Answer.failed(ProduceResponse.read(body, version).responses().get(0)
+        }, (body, version) -> AdminCall.Response.failed(ProduceResponse.read(body, version).responses().get(0)
                 .partitionResponses().get(0).errorCode(), null));
     }
 
@@ -91,12 +91,12 @@ final class GuestCalls {
         return new SimpleCall<>(Api.FETCH, SimpleCall.ANY, version -> request, (body, version) -> {
             FetchResponse response = FetchResponse.read(body, version);
             if (response.errorCode() != 0) {
-                return AdminCall.Answer.failed(response.errorCode(), null);
+                return AdminCall.Response.failed(response.errorCode(), null);
             }
             FetchResponse.PartitionData result = response.responses().get(0).partitions().get(0);
             boolean hasRecords = result.records() != null && result.records().sizeBytes() > 0;
             // A client that got records was not denied, whatever the error is.
-            return AdminCall.Answer.failed(hasRecords ? ErrorCode.NONE.code() : result.errorCode(), null);
+            return AdminCall.Response.failed(hasRecords ? ErrorCode.NONE.code() : result.errorCode(), null);
         });
     }
 
@@ -106,8 +106,8 @@ final class GuestCalls {
                         .build())).build();
         return new SimpleCall<>(Api.OFFSET_FETCH, SimpleCall.ANY, version -> request, (body, version) -> {
             OffsetFetchResponse response = OffsetFetchResponse.read(body, version);
-            return response.errorCode() != 0 ? AdminCall.Answer.failed(response.errorCode(), null)
-                    : AdminCall.Answer.of(response.topics().get(0).partitions().get(0).committedOffset());
+            return response.errorCode() != 0 ? AdminCall.Response.failed(response.errorCode(), null)
+                    : AdminCall.Response.of(response.topics().get(0).partitions().get(0).committedOffset());
         });
     }
 
@@ -115,9 +115,9 @@ final class GuestCalls {
         AdminCall<SortedMap<String, String>> call = ConfigCalls.describeTopic(GuestUser.NAME, List.of(CONFIG));
         return new SimpleCall<>(call.api(), call.target(), version -> call.request((short) version),
                 (body, version) -> {
-                    AdminCall.Answer<SortedMap<String, String>> answer = call.read(body, version);
-                    return new AdminCall.Answer<>(answer.error(), answer.message(),
-                            answer.value() == null ? null : Long.valueOf(answer.value().get(CONFIG)));
+                    AdminCall.Response<SortedMap<String, String>> response = call.read(body, version);
+                    return new AdminCall.Response<>(response.error(), response.message(),
+                            response.value() == null ? null : Long.valueOf(response.value().get(CONFIG)));
                 });
     }
 }

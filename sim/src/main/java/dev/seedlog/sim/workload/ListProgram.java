@@ -68,7 +68,7 @@ public final class ListProgram implements KillableProgram {
         private static final long WAIT_FOR_TOPICS_NANOS = 300_000_000;
         private static final long LOOK_NANOS = 10_000_000;
         private static final int PERMILLE = 1000;
-        private static final int MOST_LISTS = 2;
+        private static final int MAX_LISTS = 2;
         private static final int ABORT_PERCENT = 10;
         /** One list in this many is read without an append. */
         private static final int ONLY_READ_EVERY = 3;
@@ -153,7 +153,7 @@ public final class ListProgram implements KillableProgram {
         private void write() {
             int partitions = cluster().view().partitionCount(plan.topic());
             int first = random.nextInt(partitions);
-            int count = 1 + random.nextInt(Math.min(MOST_LISTS, partitions));
+            int count = 1 + random.nextInt(Math.min(MAX_LISTS, partitions));
             batches = new ArrayList<>();
             for (int i = 0; i < count; i++) {
                 boolean onlyReads = reads.nextInt(ONLY_READ_EVERY) == 0;

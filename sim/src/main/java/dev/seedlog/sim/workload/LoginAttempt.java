@@ -50,7 +50,7 @@ final class LoginAttempt {
     }
 
     /** Sends the proof. The client does not check that the broker knows the password, too: an attacker would not. */
-    private void prove(AdminCall.Answer<byte[]> salt) {
+    private void prove(AdminCall.Response<byte[]> salt) {
         try {
             client.receive(salt.value());
         } catch (SaslException e) {
@@ -60,8 +60,8 @@ final class LoginAttempt {
         do {
             complete = client.compute();
         } while (!complete);
-        login.call(PasswordCalls.authenticate(client.next()), answer -> {
-            accepted = answer.error() == ErrorCode.NONE;
+        login.call(PasswordCalls.authenticate(client.next()), response -> {
+            accepted = response.error() == ErrorCode.NONE;
             login.close();
         });
     }
@@ -87,8 +87,8 @@ final class LoginAttempt {
         return password == number && accepted != null && accepted;
     }
 
-    /** Whether the broker has refused this password. */
-    boolean hasRefused(int number) {
+    /** Whether the broker has rejected this password. */
+    boolean hasRejected(int number) {
         return password == number && accepted != null && !accepted;
     }
 
@@ -101,8 +101,8 @@ final class LoginAttempt {
         recorder.counts().loggedIn(accepted);
         boolean isRight = password != PasswordCalls.NONE && password == before;
         if (accepted != isRight) {
-            recorder.broken(accepted ? "wrong-password" : "login-refused", "a broker with password " + before
-                    + (accepted ? " accepted " : " refused ") + password + "; 0 is one that was never set");
+            recorder.broken(accepted ? "wrong-password" : "login-rejected", "a broker with password " + before
+                    + (accepted ? " accepted " : " rejected ") + password + "; 0 is one that was never set");
         }
     }
 }

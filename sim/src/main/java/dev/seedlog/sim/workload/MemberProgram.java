@@ -192,7 +192,7 @@ public final class MemberProgram implements KillableProgram {
         @Override
         public void onStopped(ErrorCode why) {
             if (why != ErrorCode.NONE) {
-                recorder().broken("group-refused", "a member of " + plan.group().groupId() + " is refused with " + why);
+                recorder().broken("group-rejected", "a member of " + plan.group().groupId() + " is rejected with " + why);
             }
             // Closed after this turn, because the connections are in use.
             death.startIn(0);

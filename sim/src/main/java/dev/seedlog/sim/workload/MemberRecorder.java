@@ -99,7 +99,7 @@ final class MemberRecorder {
         }
 
         @Override
-        public void onAnswer(SortedMap<TopicPartition, ErrorCode> results) {
+        public void onResponse(SortedMap<TopicPartition, ErrorCode> results) {
             List<TopicPartition> done = new ArrayList<>();
             ErrorCode first = ErrorCode.NONE;
             boolean known = true;

@@ -128,9 +128,9 @@ final class OffsetLookups {
         pending.add(partition);
         admin.call(question, new AdminListener<>() {
             @Override
-            public void onDone(T answer) {
+            public void onDone(T response) {
                 pending.remove(partition);
-                then.accept(answer);
+                then.accept(response);
             }
 
             @Override

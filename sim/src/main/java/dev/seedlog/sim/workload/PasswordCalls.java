@@ -42,14 +42,14 @@ final class PasswordCalls {
 
     static AdminCall<Void> set(int number) {
         byte[] salt = USER.getBytes(StandardCharsets.UTF_8);
-        int iterations = ScramHash.LEAST_ITERATIONS + number;
+        int iterations = ScramHash.MIN_ITERATIONS + number;
         byte[] salted = SaltedPassword.compute(HASH, password(number), salt, iterations);
         AlterUserScramCredentialsRequest request = AlterUserScramCredentialsRequest.builder().upsertions(List.of(
                 AlterUserScramCredentialsRequest.ScramCredentialUpsertion.builder().name(USER).mechanism(HASH.id())
                         .iterations(iterations).salt(BufferSlice.of(salt)).saltedPassword(BufferSlice.of(salted))
                         .build())).build();
         return new SimpleCall<>(Api.ALTER_USER_SCRAM_CREDENTIALS, SimpleCall.ANY, version -> request,
-                (body, version) -> AdminCall.Answer.failed(AlterUserScramCredentialsResponse.read(body, version)
+                (body, version) -> AdminCall.Response.failed(AlterUserScramCredentialsResponse.read(body, version)
                         .results().get(0).errorCode(), null));
     }
 
@@ -62,12 +62,12 @@ final class PasswordCalls {
                     DescribeUserScramCredentialsResponse response =
                             DescribeUserScramCredentialsResponse.read(body, version);
                     if (response.errorCode() != 0) {
-                        return AdminCall.Answer.failed(response.errorCode(), null);
+                        return AdminCall.Response.failed(response.errorCode(), null);
                     }
                     DescribeUserScramCredentialsResult result = response.results().get(0);
-                    return result.errorCode() == ErrorCode.RESOURCE_NOT_FOUND.code() ? AdminCall.Answer.of(NONE)
-                            : AdminCall.Answer.of(result.credentialInfos().get(0).iterations()
-                                    - ScramHash.LEAST_ITERATIONS);
+                    return result.errorCode() == ErrorCode.RESOURCE_NOT_FOUND.code() ? AdminCall.Response.of(NONE)
+                            : AdminCall.Response.of(result.credentialInfos().get(0).iterations()
+                                    - ScramHash.MIN_ITERATIONS);
                 });
     }
 
@@ -75,7 +75,7 @@ final class PasswordCalls {
     static AdminCall<Void> handshake() {
         return new SimpleCall<>(Api.SASL_HANDSHAKE, SimpleCall.ANY, version -> SaslHandshakeRequest.builder()
                 .mechanism(HASH.toString()).build(), (body, version) ->
-                AdminCall.Answer.failed(SaslHandshakeResponse.read(body, version).errorCode(), null));
+                AdminCall.Response.failed(SaslHandshakeResponse.read(body, version).errorCode(), null));
     }
 
     /** Sends a message of a login. The result is the broker's message. */
@@ -83,8 +83,8 @@ final class PasswordCalls {
         return new SimpleCall<>(Api.SASL_AUTHENTICATE, SimpleCall.ANY, version -> SaslAuthenticateRequest.builder()
                 .authBytes(BufferSlice.of(message)).build(), (body, version) -> {
                     SaslAuthenticateResponse response = SaslAuthenticateResponse.read(body, version);
-                    return response.errorCode() != 0 ? AdminCall.Answer.failed(response.errorCode(), null)
-                            : AdminCall.Answer.of(response.authBytes().toByteArray());
+                    return response.errorCode() != 0 ? AdminCall.Response.failed(response.errorCode(), null)
+                            : AdminCall.Response.of(response.authBytes().toByteArray());
                 });
     }
 }

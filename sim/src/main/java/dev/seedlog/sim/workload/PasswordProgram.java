@@ -138,7 +138,7 @@ public final class PasswordProgram implements NodeProgram {
             }
             if (unsupported || newest != PasswordCalls.NONE && left.isEmpty()) {
                 workload().setLoggingIn(false);
-            } else if (newest == PasswordCalls.NONE || last != null && last.hasRefused(newest)) {
+            } else if (newest == PasswordCalls.NONE || last != null && last.hasRejected(newest)) {
                 // A delayed request may have set an earlier password again.
                 change();
             } else {

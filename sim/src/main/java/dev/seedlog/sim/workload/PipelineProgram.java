@@ -66,7 +66,7 @@ public final class PipelineProgram implements KillableProgram {
     private static final class Shard extends ClientShard implements ConsumeTransformProduce.Application {
 
         private static final long WAIT_NANOS = 300_000_000;
-        private static final int MOST_REST_MS = 6_000;
+        private static final int MAX_REST_MS = 6_000;
 
         private final TransactionPlan.Pipeline plan;
         private final Derivations derivations;
@@ -203,8 +203,8 @@ public final class PipelineProgram implements KillableProgram {
         @Override
         public void onStopped(ErrorCode why) {
             if (!begin.armed()) {
-                recorder().broken("group-refused", "a member of " + plan.settings().group().groupId()
-                        + " is refused with " + why);
+                recorder().broken("group-rejected", "a member of " + plan.settings().group().groupId()
+                        + " is rejected with " + why);
             }
         }
 
@@ -212,7 +212,7 @@ public final class PipelineProgram implements KillableProgram {
             polls.crashed();
             pipeline = null;
             fenced = true;
-            begin.startIn(1_000_000L * random.nextInt(MOST_REST_MS));
+            begin.startIn(1_000_000L * random.nextInt(MAX_REST_MS));
         }
 
         @Override
@@ -299,8 +299,8 @@ public final class PipelineProgram implements KillableProgram {
         }
 
         @Override
-        public void onRefused(ProducerBatch batch, ErrorCode why) {
-            transactions.onRefused(batch, why);
+        public void onRejected(ProducerBatch batch, ErrorCode why) {
+            transactions.onRejected(batch, why);
         }
     }
 }

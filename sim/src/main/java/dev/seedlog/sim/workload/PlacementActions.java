@@ -20,7 +20,7 @@ import java.util.function.Consumer;
 /** The actions of an operator on replicas and leaders. */
 final class PlacementActions {
 
-    private static final int MOST_REPLICAS = 4;
+    private static final int MAX_REPLICAS = 4;
     private static final String UNCLEAN_ELECTION = "unclean.leader.election.enable";
 
     private final Workload workload;
@@ -46,8 +46,8 @@ final class PlacementActions {
     }
 
     private int someCount() {
-        int most = Math.min(MOST_REPLICAS, shape.brokers().size());
-        return shape.leastReplicas() + random.nextInt(most - shape.leastReplicas() + 1);
+        int max = Math.min(MAX_REPLICAS, shape.brokers().size());
+        return shape.minReplicas() + random.nextInt(max - shape.minReplicas() + 1);
     }
 
     void reassign(TopicPartition partition) {

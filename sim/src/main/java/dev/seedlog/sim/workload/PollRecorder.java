@@ -49,7 +49,7 @@ final class PollRecorder {
     void polled(Polled shown, long position, long nextPosition, boolean last) {
         if (shown.size() > 0 || position != nextPosition || last) {
             Extras extras = Extras.of(Extras.POSITIONS, Map.of(shown.key(), List.of(position, nextPosition)));
-            lane.invoke(F.POLL, OpValue.mops(Mop.Poll.UNANSWERED)).ok(OpValue.mops(new Mop.Poll(List.of(shown))),
+            lane.invoke(F.POLL, OpValue.mops(Mop.Poll.NO_RESPONSE)).ok(OpValue.mops(new Mop.Poll(List.of(shown))),
                     last ? extras.with(Extras.FINAL, true) : extras);
         }
     }
@@ -64,7 +64,7 @@ final class PollRecorder {
             begins(key);
             return;
         }
-        lane.invoke(F.POLL, OpValue.mops(Mop.Poll.UNANSWERED)).fail(Extras.of(Extras.ERROR, Extras.OFFSET_OUT_OF_RANGE)
+        lane.invoke(F.POLL, OpValue.mops(Mop.Poll.NO_RESPONSE)).fail(Extras.of(Extras.ERROR, Extras.OFFSET_OUT_OF_RANGE)
                 .with(Extras.POSITIONS, Map.of(key, List.of(position, position))));
     }
 

@@ -60,8 +60,8 @@ final class QuorumActions {
         quorum(quorum -> {
             if (voters.hasLost()) {
                 removeLost(quorum);
-            } else if (quorum.voters().size() > shape.leastVoters()
-                    && (shape.leastVoters() == 1 || voters.isSettled())) {
+            } else if (quorum.voters().size() > shape.minVoters()
+                    && (shape.minVoters() == 1 || voters.isSettled())) {
                 remove(quorum.voters().get(random.nextInt(quorum.voters().size())));
             }
         });

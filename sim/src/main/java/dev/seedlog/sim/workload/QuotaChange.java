@@ -43,8 +43,8 @@ record QuotaChange(String clientId, String key, Double limit) implements AdminCa
     }
 
     @Override
-    public Answer<Void> read(WireReader body, short version) {
-        AlterClientQuotasResponse.EntryData answer = AlterClientQuotasResponse.read(body, version).entries().get(0);
-        return Answer.failed(answer.errorCode(), answer.errorMessage());
+    public Response<Void> read(WireReader body, short version) {
+        AlterClientQuotasResponse.EntryData response = AlterClientQuotasResponse.read(body, version).entries().get(0);
+        return Response.failed(response.errorCode(), response.errorMessage());
     }
 }

@@ -36,7 +36,7 @@ public final class Recorder {
     /** A partition's topic is about to be deleted. */
     public static final F DELETE_TOPIC = F.of("delete-topic");
 
-    private static final int MOST_LANES = 10_000;
+    private static final int MAX_LANES = 10_000;
 
     /** A partition of one topic. A topic that is created again has the same name, but another id. */
     private record Partition(Uuid topicId, TopicPartition name) {
@@ -71,7 +71,7 @@ public final class Recorder {
     public Recorder(LongSupplier nowNanos, Extras description) {
         this.nowNanos = nowNanos;
         this.timeouts = nowNanos;
-        this.history = new HistoryRecorder(this::take, nowNanos, MOST_LANES);
+        this.history = new HistoryRecorder(this::take, nowNanos, MAX_LANES);
         this.admins = history.laneGroup();
         history.begin(description);
     }
@@ -258,7 +258,7 @@ public final class Recorder {
         Set<ErrorCode> fenced = EnumSet.of(ErrorCode.PRODUCER_FENCED, ErrorCode.INVALID_PRODUCER_EPOCH,
                 ErrorCode.INVALID_TXN_STATE);
         if (!fenced.contains(why)) {
-            broken("transaction-refused", "a transactional producer was refused with " + why);
+            broken("transaction-rejected", "a transactional producer was rejected with " + why);
         } else if (!mayBeFenced) {
             broken("fenced-wrongly", "a transactional producer was fenced with " + why + ", but no other one had its "
                     + "transactional id, and no transaction had timed out");

@@ -77,14 +77,14 @@ final class SendRecorder implements ProducerListener {
     }
 
     @Override
-    public void onRefused(ProducerBatch batch, ErrorCode why) {
+    public void onRejected(ProducerBatch batch, ErrorCode why) {
         // A batch may be larger than a segment.
         boolean expected = why == ErrorCode.REQUEST_TIMED_OUT || why == ErrorCode.MESSAGE_TOO_LARGE
                 || why == ErrorCode.RECORD_LIST_TOO_LARGE || why == ErrorCode.UNKNOWN_TOPIC_ID;
         if (!expected) {
-            recorder.broken("refused", "a batch for " + batch.partition() + " is refused with " + why);
+            recorder.broken("rejected", "a batch for " + batch.partition() + " is rejected with " + why);
         }
-        open.remove(batch).refused(why);
+        open.remove(batch).rejected(why);
     }
 
     /** A batch and its operation, which begins with the first attempt. */
@@ -108,7 +108,7 @@ final class SendRecorder implements ProducerListener {
             attempts++;
             if (operation == null) {
                 key = toKey;
-                operation = lanes.invoke(F.SEND, steps(Mop.Send.UNANSWERED), recordKeys.isEmpty() ? producerIs()
+                operation = lanes.invoke(F.SEND, steps(Mop.Send.NO_RESPONSE), recordKeys.isEmpty() ? producerIs()
                         : producerIs().with(Extras.RECORD_KEYS, recordKeys));
             }
         }
@@ -129,7 +129,7 @@ final class SendRecorder implements ProducerListener {
             }
         }
 
-        private void refused(ErrorCode why) {
+        private void rejected(ErrorCode why) {
             if (operation != null) {
                 operation.fail(producerIs().with(Extras.ERROR, why == ErrorCode.REQUEST_TIMED_OUT
                         ? new Keyword("never-written") : RegisterOp.keyword(why)));

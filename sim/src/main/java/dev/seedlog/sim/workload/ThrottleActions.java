@@ -21,7 +21,7 @@ final class ThrottleActions {
 
     private static final String REPLICAS = ".replication.throttled.replicas";
     private static final String RATE = ".replication.throttled.rate";
-    private static final int MOST_PARTITIONS = 8;
+    private static final int MAX_PARTITIONS = 8;
 
     private final Workload workload;
     private final AdminClient admin;
@@ -58,7 +58,7 @@ final class ThrottleActions {
 
     private String allReplicas() {
         List<String> replicas = new ArrayList<>();
-        for (int partition = 0; partition < MOST_PARTITIONS; partition++) {
+        for (int partition = 0; partition < MAX_PARTITIONS; partition++) {
             for (int broker : brokers) {
                 replicas.add(partition + ":" + broker);
             }

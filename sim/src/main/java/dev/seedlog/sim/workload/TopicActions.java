@@ -15,7 +15,7 @@ import java.util.TreeMap;
 /** The actions of an administrator on topics and their configurations. */
 final class TopicActions {
 
-    private static final int MOST_PARTITIONS = 8;
+    private static final int MAX_PARTITIONS = 8;
     private static final short BY_DEFAULT = -1;
 
     private final Workload workload;
@@ -46,7 +46,7 @@ final class TopicActions {
     }
 
     void addPartition(TopicPlan topic, int partitions) {
-        if (partitions > 0 && partitions < MOST_PARTITIONS) {
+        if (partitions > 0 && partitions < MAX_PARTITIONS) {
             admin.call(TopicCalls.addPartitions(topic.name(), partitions + 1),
                     new Expected<>(workload.recorder(), "adding a partition to " + topic.name(),
                             gone(topic, ErrorCode.INVALID_PARTITIONS, ErrorCode.INVALID_REPLICATION_FACTOR),

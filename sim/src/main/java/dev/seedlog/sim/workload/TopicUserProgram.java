@@ -61,8 +61,8 @@ public final class TopicUserProgram implements NodeProgram {
         }
 
         @Override
-        public Answer<Void> read(WireReader body, short version) {
-            return Answer.failed(MetadataResponse.read(body, version).topics().get(0).errorCode(), null);
+        public Response<Void> read(WireReader body, short version) {
+            return Response.failed(MetadataResponse.read(body, version).topics().get(0).errorCode(), null);
         }
     }
 

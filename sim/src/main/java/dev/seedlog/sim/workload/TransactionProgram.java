@@ -57,15 +57,15 @@ public final class TransactionProgram implements KillableProgram {
 
         private static final long WAIT_FOR_TOPICS_NANOS = 300_000_000;
         private static final int PERMILLE = 1000;
-        private static final int MOST_BATCHES = 4;
-        private static final int MOST_RECORDS = 3;
-        private static final int MOST_VALUE_BYTES = 60;
+        private static final int MAX_BATCHES = 4;
+        private static final int MAX_RECORDS = 3;
+        private static final int MAX_VALUE_BYTES = 60;
         private static final int KEYS = 100;
         /** One transaction in this many may stay open for up to twice its timeout. */
         private static final int SLOW_EVERY = 12;
         /** One commit in this many is abandoned before its response, so its outcome is unknown. */
         private static final int ABANDONED_EVERY = 10;
-        private static final int MOST_ABANDONED_NANOS = 10_000_000;
+        private static final int MAX_ABANDONED_NANOS = 10_000_000;
 
         private final TransactionPlan.Writer plan;
         private final RandomSource random;
@@ -129,13 +129,13 @@ public final class TransactionProgram implements KillableProgram {
             List<ProducerBatch> batches = new ArrayList<>();
             int partitions = cluster().view().partitionCount(plan.topic());
             boolean compacted = workload().topic(plan.topic()).compacted();
-            int count = 1 + random.nextInt(MOST_BATCHES);
+            int count = 1 + random.nextInt(MAX_BATCHES);
             for (int i = 0; i < count; i++) {
                 List<BufferSlice> keys = new ArrayList<>();
                 List<BufferSlice> values = new ArrayList<>();
-                for (int j = random.nextInt(MOST_RECORDS); j >= 0; j--) {
+                for (int j = random.nextInt(MAX_RECORDS); j >= 0; j--) {
                     values.add(RecordBytes.encode(Values.of(transactions.producer(), counter++),
-                            RecordBytes.MIN_BYTES + random.nextInt(MOST_VALUE_BYTES)));
+                            RecordBytes.MIN_BYTES + random.nextInt(MAX_VALUE_BYTES)));
                     if (compacted) {
                         // Most keys are rare, so their newest record may be followed by an aborted one only.
                         keys.add(RecordBytes.encode(random.nextInt(1 + random.nextInt(KEYS)), RecordBytes.MIN_BYTES));
@@ -148,9 +148,9 @@ public final class TransactionProgram implements KillableProgram {
             producer.begin();
             batches.forEach(producer::add);
             producer.advance();
-            long mostNanos = random.nextInt(SLOW_EVERY) == 0 ? 2_000_000L * plan.transaction().timeoutMs()
+            long maxNanos = random.nextInt(SLOW_EVERY) == 0 ? 2_000_000L * plan.transaction().timeoutMs()
                     : plan.meanPauseNanos() / 4;
-            end.startIn(random.nextInt(4) == 0 ? mostNanos / PERMILLE * random.nextInt(PERMILLE) : 0);
+            end.startIn(random.nextInt(4) == 0 ? maxNanos / PERMILLE * random.nextInt(PERMILLE) : 0);
         }
 
         private void finish() {
@@ -168,7 +168,7 @@ public final class TransactionProgram implements KillableProgram {
                 transactions.committing();
                 producer.commit();
                 if (abandoned.nextInt(ABANDONED_EVERY) == 0) {
-                    end.startIn(abandoned.nextInt(MOST_ABANDONED_NANOS));
+                    end.startIn(abandoned.nextInt(MAX_ABANDONED_NANOS));
                 }
             }
         }

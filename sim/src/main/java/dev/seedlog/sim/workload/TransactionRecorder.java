@@ -63,7 +63,7 @@ final class TransactionRecorder implements ProducerListener {
         committing = false;
         extras = Extras.of(Extras.PRODUCER, producer);
         List<Long> recordKeys = recordKeys();
-        open = lane.invoke(F.SEND, steps(Mop.Send.UNANSWERED),
+        open = lane.invoke(F.SEND, steps(Mop.Send.NO_RESPONSE),
                 recordKeys.isEmpty() ? extras : extras.with(Extras.RECORD_KEYS, recordKeys));
     }
 
@@ -117,7 +117,7 @@ final class TransactionRecorder implements ProducerListener {
     boolean ended(boolean mayBeCommitted) {
         boolean isUnknown = open != null && committing && mayBeCommitted;
         if (isUnknown) {
-            open.info(steps(Mop.Send.UNANSWERED), extras);
+            open.info(steps(Mop.Send.NO_RESPONSE), extras);
             open = null;
         } else if (open != null) {
             aborted();
@@ -164,7 +164,7 @@ final class TransactionRecorder implements ProducerListener {
     }
 
     @Override
-    public void onRefused(ProducerBatch batch, ErrorCode why) {
+    public void onRejected(ProducerBatch batch, ErrorCode why) {
         // The transaction is aborted.
     }
 }

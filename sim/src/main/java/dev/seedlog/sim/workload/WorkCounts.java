@@ -24,7 +24,7 @@ public final class WorkCounts {
     private long listTransactions;
     private long passwords;
     private long logins;
-    private long refusedLogins;
+    private long rejectedLogins;
     private final Map<String, Long> done = new TreeMap<>();
     private final Map<GuestOperation, Long> allowed = new EnumMap<>(GuestOperation.class);
     private final Map<GuestOperation, Long> denied = new EnumMap<>(GuestOperation.class);
@@ -61,7 +61,7 @@ public final class WorkCounts {
             acked++;
             knows(send.key(), send.offset());
         } else if (step instanceof Mop.Poll poll) {
-            poll.answer().forEach(shown -> {
+            poll.response().forEach(shown -> {
                 polled += shown.size();
                 if (shown.size() > 0) {
                     knows(shown.key(), shown.offsets()[shown.size() - 1]);
@@ -107,7 +107,7 @@ public final class WorkCounts {
     /** Counts a login whose password was known to be right or wrong. */
     void loggedIn(boolean accepted) {
         logins += accepted ? 1 : 0;
-        refusedLogins += accepted ? 0 : 1;
+        rejectedLogins += accepted ? 0 : 1;
     }
 
     /** The number of changes of a password. */
@@ -121,8 +121,8 @@ public final class WorkCounts {
     }
 
     /** The number of logins with a wrong password. */
-    public long refusedLogins() {
-        return refusedLogins;
+    public long rejectedLogins() {
+        return rejectedLogins;
     }
 
     /** The number of aborted transactions. */

@@ -150,9 +150,9 @@ public final class WorkloadDraw {
         versions.put(Api.FETCH, fetch);
         // If min_bytes exceeded max_bytes, every fetch would wait until its timeout.
         int minBytes = pick(1, 1, 500);
-        int least = minBytes == 1 ? 300 : 600;
-        return new FetcherSettings(pick(300, 500, 2_000, 10_000), minBytes, pick(2 * least, 10_000, 1 << 22),
-                pick(least, 5_000, 1 << 20), chance(60) && fetch >= 7, MILLI * pick(20, 100, 500));
+        int min = minBytes == 1 ? 300 : 600;
+        return new FetcherSettings(pick(300, 500, 2_000, 10_000), minBytes, pick(2 * min, 10_000, 1 << 22),
+                pick(min, 5_000, 1 << 20), chance(60) && fetch >= 7, MILLI * pick(20, 100, 500));
     }
 
     private List<MemberPlan> group(String name) {

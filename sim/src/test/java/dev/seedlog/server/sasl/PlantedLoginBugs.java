@@ -19,22 +19,22 @@ public final class PlantedLoginBugs {
         @Advice.OnMethodExit
         static void exit(@Advice.FieldValue("ofTokens") Map<ScramUser, ScramCredentials.Credential> kept,
                          @Advice.Argument(0) ScramHash hash, @Advice.Argument(1) String name,
-                         @Advice.Return(readOnly = false) ScramCredentials.Credential answer) {
-            if (answer.user() != null) {
-                kept.putIfAbsent(new ScramUser(hash.id(), name), answer);
-                answer = kept.get(new ScramUser(hash.id(), name));
+                         @Advice.Return(readOnly = false) ScramCredentials.Credential response) {
+            if (response.user() != null) {
+                kept.putIfAbsent(new ScramUser(hash.id(), name), response);
+                response = kept.get(new ScramUser(hash.id(), name));
             }
         }
     }
 
-    /** Refuses about half of all correct passwords. */
-    public static final class HalfOfProofsRefused {
-        private HalfOfProofsRefused() {
+    /** Rejects about half of all correct passwords. */
+    public static final class HalfOfProofsRejected {
+        private HalfOfProofsRejected() {
         }
 
         @Advice.OnMethodExit
-        static void exit(@Advice.Argument(0) byte[] proof, @Advice.Return(readOnly = false) boolean answer) {
-            answer &= proof[0] >= 0;
+        static void exit(@Advice.Argument(0) byte[] proof, @Advice.Return(readOnly = false) boolean response) {
+            response &= proof[0] >= 0;
         }
     }
 }

@@ -165,7 +165,7 @@ class CheckCommandTest {
             for (int i = 0; i < 125_000; i++) {
                 producer.invoke(F.SEND, OpValue.mops(new Mop.Send(0, i)))
                         .ok(OpValue.mops(new Mop.Send(0, i, i)));
-                consumer.invoke(F.POLL, OpValue.mops(Mop.Poll.UNANSWERED))
+                consumer.invoke(F.POLL, OpValue.mops(Mop.Poll.NO_RESPONSE))
                         .ok(OpValue.mops(new Mop.Poll(List.of(new Polled(0, new long[] {i}, new long[] {i})))));
             }
             recorder.finish();

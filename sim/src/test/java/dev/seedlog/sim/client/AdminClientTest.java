@@ -66,9 +66,9 @@ class AdminClientTest {
         assertEquals(0, stage.ask(RecordCalls.offset(ORDERS, RecordCalls.LATEST)).result);
         assertEquals(0, stage.ask(RecordCalls.offset(ORDERS, RecordCalls.EARLIEST)).result);
         assertEquals(0, stage.ask(RecordCalls.deleteBefore(ORDERS, -1)).result);
-        ClientStage.AdminResult<Long> refused = stage.ask(RecordCalls.deleteBefore(ORDERS, 5));
-        assertEquals(ErrorCode.OFFSET_OUT_OF_RANGE, refused.error);
-        assertTrue(refused.certain);
+        ClientStage.AdminResult<Long> rejected = stage.ask(RecordCalls.deleteBefore(ORDERS, 5));
+        assertEquals(ErrorCode.OFFSET_OUT_OF_RANGE, rejected.error);
+        assertTrue(rejected.certain);
     }
 
     @Test
@@ -117,9 +117,9 @@ class AdminClientTest {
             }
 
             @Override
-            public Answer<Void> read(WireReader body, short version) {
+            public Response<Void> read(WireReader body, short version) {
                 growing.read(body, version);
-                return Answer.failed(ErrorCode.BROKER_NOT_AVAILABLE.code(), null);
+                return Response.failed(ErrorCode.BROKER_NOT_AVAILABLE.code(), null);
             }
         });
         assertFalse(told.certain);

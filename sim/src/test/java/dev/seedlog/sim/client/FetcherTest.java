@@ -125,13 +125,13 @@ class FetcherTest {
                     .needsNoPermission()
                     .handledBy((context, request) -> context.respond(metadata()));
             apis.serve(Api.FETCH, FetchRequest::read).needsNoPermission().handledBy((context, request) ->
-                    env.timers().create("wait", () -> answer(context)).startIn(WAIT_MS * 1_000_000L));
+                    env.timers().create("wait", () -> respond(context)).startIn(WAIT_MS * 1_000_000L));
             host = new ConnectionManager(env, new ConnectionLimits(10_000, 10, 10, 600_000),
                     new RequestPipeline(apis, new RequestFailures(env.clock(), env.probes())));
             host.listen("PLAINTEXT", new HostPort("0.0.0.0", 9092), false);
         }
 
-        private void answer(RequestContext context) {
+        private void respond(RequestContext context) {
             context.respond(FetchResponse.builder().responses(List.of(FetchResponse.FetchableTopicResponse.builder()
                     .topic(PARTITION.topic()).topicId(TOPIC).partitions(List.of(fetched.get())).build())).build());
         }

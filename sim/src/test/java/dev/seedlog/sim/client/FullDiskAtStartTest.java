@@ -13,14 +13,14 @@ import org.junit.jupiter.api.Test;
 /** A new node on a disk that becomes full at any point of its start. */
 class FullDiskAtStartTest {
 
-    private static final int MOST_BYTES = 3_000;
+    private static final int MAX_BYTES = 3_000;
     private static final int STEP_BYTES = 20;
 
     @Test
     void aNodeOnAFullDiskServesOrStopsWithAReason() {
         int ended = 0;
         int served = 0;
-        for (int bytes = 0; bytes <= MOST_BYTES; bytes += STEP_BYTES) {
+        for (int bytes = 0; bytes <= MAX_BYTES; bytes += STEP_BYTES) {
             SimNode node = start(bytes);
             if (node.running()) {
                 served++;

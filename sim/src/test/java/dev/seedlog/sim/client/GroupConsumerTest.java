@@ -225,8 +225,8 @@ class GroupConsumerTest {
         }
 
         @Override
-        public void onRefused(ProducerBatch batch, ErrorCode why) {
-            throw new AssertionError("a batch is refused with " + why);
+        public void onRejected(ProducerBatch batch, ErrorCode why) {
+            throw new AssertionError("a batch is rejected with " + why);
         }
     }
 
@@ -312,7 +312,7 @@ class GroupConsumerTest {
         }
 
         @Override
-        public void onAnswer(SortedMap<TopicPartition, ErrorCode> results) {
+        public void onResponse(SortedMap<TopicPartition, ErrorCode> results) {
             boolean all = results.values().stream().allMatch(error -> error == ErrorCode.NONE);
             commits += all ? 1 : 0;
         }

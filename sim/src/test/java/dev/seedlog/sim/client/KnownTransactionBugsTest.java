@@ -140,7 +140,7 @@ class KnownTransactionBugsTest {
                     t.late.advanceToEpoch((short) (Short.MAX_VALUE - 1), writer.transactionalId, writer.session);
             assertEquals(ErrorCode.NONE, t.late.produce(writer.transactionalId, last, 0));
             ProducerSession next = t.late.endForNext(writer.transactionalId, last, true);
-            assertEquals(next, t.late.endForNext(writer.transactionalId, last, true), "the answer was lost");
+            assertEquals(next, t.late.endForNext(writer.transactionalId, last, true), "the response was lost");
             assertNotEquals(last.producerId(), next.producerId());
             assertEquals(ErrorCode.NONE, t.late.produce(writer.transactionalId, next, 0));
             assertEquals(ErrorCode.NONE, t.late.end(writer.transactionalId, next, true));

@@ -58,7 +58,7 @@ final class SingleRequests {
     /** The highest versions of clients that add partitions to transactions themselves. */
     private static final Map<Api, Short> FIRST_PROTOCOL =
             Map.of(Api.PRODUCE, (short) 11, Api.END_TXN, (short) 4, Api.ADD_PARTITIONS_TO_TXN, (short) 3);
-    private static final int MOST_IN_FLIGHT = 1_000;
+    private static final int MAX_IN_FLIGHT = 1_000;
     private static final long LOOK_NANOS = 1_000_000;
 
     private final ClientStage stage;
@@ -74,7 +74,7 @@ final class SingleRequests {
      *
      * @param <T> the part of it that matters
      */
-    static final class Answer<T> {
+    static final class Response<T> {
         private T value;
         private boolean lost;
     }
@@ -93,16 +93,16 @@ final class SingleRequests {
     }
 
     /** Waits for a response. */
-    <T> T await(Answer<T> answer) {
-        stage.await(() -> answer.value != null || answer.lost);
-        if (answer.lost) {
+    <T> T await(Response<T> response) {
+        stage.await(() -> response.value != null || response.lost);
+        if (response.lost) {
             throw new AssertionError("the connection was lost");
         }
-        return answer.value;
+        return response.value;
     }
 
     /** Sends InitProducerId without waiting. */
-    Answer<ErrorCode> beginInit(String transactionalId) {
+    Response<ErrorCode> beginInit(String transactionalId) {
         return send(Api.INIT_PRODUCER_ID, InitProducerIdRequest.builder().transactionalId(transactionalId)
                 .transactionTimeoutMs(60_000).producerId(-1).producerEpoch((short) -1).build(),
                 (body, version) -> ErrorCode.forCode(InitProducerIdResponse.read(body, version).errorCode()));
@@ -129,7 +129,7 @@ final class SingleRequests {
         return new ProducerSession(response.producerId(), response.producerEpoch());
     }
 
-    private Answer<EndTxnResponse> beginEnd(String transactionalId, ProducerSession session, boolean commit) {
+    private Response<EndTxnResponse> beginEnd(String transactionalId, ProducerSession session, boolean commit) {
         return send(Api.END_TXN, EndTxnRequest.builder().transactionalId(transactionalId)
                 .producerId(session.producerId()).producerEpoch(session.epoch()).committed(commit).build(),
                 EndTxnResponse::read);
@@ -139,8 +139,8 @@ final class SingleRequests {
     ProducerSession advanceToEpoch(short epoch, String transactionalId, ProducerSession session) {
         ProducerSession next = session;
         while (next.epoch() < epoch) {
-            Answer<EndTxnResponse> last = null;
-            for (int i = 0; i < MOST_IN_FLIGHT && next.epoch() < epoch; i++) {
+            Response<EndTxnResponse> last = null;
+            for (int i = 0; i < MAX_IN_FLIGHT && next.epoch() < epoch; i++) {
                 last = beginEnd(transactionalId, next, false);
                 next = new ProducerSession(next.producerId(), (short) (next.epoch() + 1));
             }
@@ -155,7 +155,7 @@ final class SingleRequests {
     }
 
     /** Sends a batch without waiting. It belongs to no transaction if the id is null. */
-    Answer<ErrorCode> beginProduce(String transactionalId, ProducerSession session, int sequence) {
+    Response<ErrorCode> beginProduce(String transactionalId, ProducerSession session, int sequence) {
         BatchBuilder builder = new BatchBuilder(codecs, CompressionLevels.DEFAULT).begin(0, Compression.NONE)
                 .producer(session.producerId(), session.epoch(), sequence).transactional(transactionalId != null);
         builder.append(clock.epochMillis(), null, BufferSlice.of(new byte[] {99}));
@@ -192,7 +192,7 @@ final class SingleRequests {
                 .builder().producerId(session.producerId()).producerEpoch(session.epoch()).transactionResult(commit)
                 .transactionVersion(version).topics(List.of(WritableTxnMarkerTopic.builder().name(partition.topic())
                         .partitionIndexes(List.of(partition.partition())).build())).build())).build(),
-                (body, answered) -> ErrorCode.forCode(WriteTxnMarkersResponse.read(body, answered).markers().get(0)
+                (body, responded) -> ErrorCode.forCode(WriteTxnMarkersResponse.read(body, responded).markers().get(0)
                         .topics().get(0).partitions().get(0).errorCode())));
     }
 
@@ -216,20 +216,20 @@ final class SingleRequests {
                         .partitions().get(0).committedOffset()));
     }
 
-    private <T> Answer<T> send(Api api, WireMessage request, BiFunction<WireReader, Short, T> reader) {
-        Answer<T> answer = new Answer<>();
+    private <T> Response<T> send(Api api, WireMessage request, BiFunction<WireReader, Short, T> reader) {
+        Response<T> response = new Response<>();
         orders.add(() -> cluster.leaderChannel(PARTITION).send(api, request, new ResponseHandler() {
             @Override
             public void onResponse(WireReader body, short version) {
-                answer.value = reader.apply(body, version);
+                response.value = reader.apply(body, version);
             }
 
             @Override
             public void onLost(CloseReason why) {
-                answer.lost = true;
+                response.lost = true;
             }
         }));
-        return answer;
+        return response;
     }
 
     private void send() {

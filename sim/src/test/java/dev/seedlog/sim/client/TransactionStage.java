@@ -159,7 +159,7 @@ final class TransactionStage implements AutoCloseable {
         }
 
         @Override
-        public void onRefused(ProducerBatch batch, ErrorCode why) {
+        public void onRejected(ProducerBatch batch, ErrorCode why) {
             // The tests check the transactions instead.
         }
 

@@ -254,7 +254,7 @@ class TransactionalProducerTest {
         }
 
         @Override
-        public void onRefused(ProducerBatch batch, ErrorCode why) {
+        public void onRejected(ProducerBatch batch, ErrorCode why) {
             // The tests check the result of the transaction instead.
         }
     }

@@ -43,11 +43,11 @@ class FaultBudgetTest {
     private List<ServerNode> nodes;
     private long offset;
 
-    private FaultBudget budget(boolean forcedAcks, int minIsr) {
+    private FaultBudget budget(boolean flushedAcks, int minIsr) {
         Topology topology = new Topology(List.of(broker(1), broker(2), broker(3)), 2,
                 Map.of("min.insync.replicas", String.valueOf(minIsr)));
         SwarmConfig config = new SwarmConfig(SimOptions.calm(), topology,
-                Map.of(SwarmConfig.FORCED_ACKS, String.valueOf(forcedAcks)),
+                Map.of(SwarmConfig.FLUSHED_ACKS, String.valueOf(flushedAcks)),
                 new WorkloadPlan(List.of(), List.of(), List.of(), List.of(), List.of()),
                 new FaultMix(Map.of(), 0, 0), 0, ClusterFeatures.LATEST, false);
         ServerCluster cluster = new ServerCluster(new SimWorld(1),
@@ -104,7 +104,7 @@ class FaultBudgetTest {
     }
 
     @Test
-    void allowsAllPowerCutsWithForcedAcknowledgements() {
+    void allowsAllPowerCutsWithFlushedAcknowledgements() {
         FaultBudget budget = budget(true, 1);
         budget.powerCut(nodes.get(0));
         assertTrue(budget.allowsPowerCut(nodes.get(1)));
@@ -117,7 +117,7 @@ class FaultBudgetTest {
         budget.diskLost(nodes.get(0));
         assertFalse(budget.allowsPowerCut(nodes.get(1)));
         assertFalse(budget.allowsLostDisk(nodes.get(1)));
-        assertFalse(budget.allowsFailedForce(nodes.get(1)));
+        assertFalse(budget.allowsFailedFlush(nodes.get(1)));
         register(1);
         assertTrue(budget.allowsPowerCut(nodes.get(1)));
     }
@@ -128,9 +128,9 @@ class FaultBudgetTest {
         FaultBudget budget = budget(false, 2);
         commit(PartitionChangeRecord.builder().topicId(TOPIC).leader(-1).isr(List.of())
                 .eligibleLeaderReplicas(List.of(1, 2)).build());
-        assertTrue(budget.allowsFailedForce(nodes.get(1)));
+        assertTrue(budget.allowsFailedFlush(nodes.get(1)));
         commit(PartitionChangeRecord.builder().topicId(TOPIC).eligibleLeaderReplicas(List.of(2)).build());
-        assertFalse(budget.allowsFailedForce(nodes.get(1)));
+        assertFalse(budget.allowsFailedFlush(nodes.get(1)));
     }
 
     @Test

@@ -25,7 +25,7 @@ public final class SingleFault {
 
     private static final long MEAN_NANOS = 6_000_000_000L;
     private static final int IN_TURN_PERMILLE = 500;
-    private static final long MOST_DOWN_NANOS = 1_000_000_000L;
+    private static final long MAX_DOWN_NANOS = 1_000_000_000L;
     private static final int OFTEN_PERMILLE = 500;
 
     private SingleFault() {
@@ -50,7 +50,7 @@ public final class SingleFault {
         boolean replicated = losesRecords(kind) || kind != null && kind.isOfClusters();
         WorkloadPlan work = withStaticVoters(quiet.work());
         return new SwarmConfig(world, replicated ? cluster(kind) : Topology.SOLE, quiet.node(),
-                replicated ? work.forReplicas() : work, new FaultMix(means, IN_TURN_PERMILLE, MOST_DOWN_NANOS),
+                replicated ? work.forReplicas() : work, new FaultMix(means, IN_TURN_PERMILLE, MAX_DOWN_NANOS),
                 quiet.faultNanos(), quiet.features(), false);
     }
 
@@ -85,10 +85,10 @@ public final class SingleFault {
             members.add(new Topology.Member(id,
                     EnumSet.of(id <= controllers ? ProcessRole.CONTROLLER : ProcessRole.BROKER)));
         }
-        String least = kind == FaultKind.ISOLATED_LEADER || losesRecords(kind) ? "2" : "1";
+        String min = kind == FaultKind.ISOLATED_LEADER || losesRecords(kind) ? "2" : "1";
         return new Topology(members, 2, Map.of("default.replication.factor", "2",
                 "offsets.topic.replication.factor", "2", "replica.lag.time.max.ms", "5000",
-                "min.insync.replicas", least));
+                "min.insync.replicas", min));
     }
 
     private static SimOptions often(SimOptions world, FaultKind kind) {

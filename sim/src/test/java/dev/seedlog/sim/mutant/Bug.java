@@ -9,7 +9,7 @@ package dev.seedlog.sim.mutant;
  */
 record Bug(String className, String method, Class<?> advice) {
 
-    /** Refuses a class that does not exist: nothing would be planted, and nothing found. */
+    /** Rejects a class that does not exist: nothing would be planted, and nothing found. */
     Bug {
         if (Bug.class.getResource("/" + className.replace('.', '/') + ".class") == null) {
             throw new IllegalArgumentException("a bug is planted in " + className + ", which does not exist");

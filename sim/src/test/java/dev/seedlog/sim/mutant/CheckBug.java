@@ -11,8 +11,8 @@ enum CheckBug {
     READ_BEYOND_HIGH_WATERMARK("above-high-watermark", VerdictOfSeed.NONE,
             Bug.in("log.PartitionLog", "readForConsumer/4", PlantedBugs.NoBound.class)),
     /** Some appended batches get the error MESSAGE_TOO_LARGE. */
-    REFUSED_AFTER_ALL("G1a", VerdictOfSeed.NONE,
-            Bug.in("replica.leader.PartitionLeader", "append/3", PlantedBugs.RefusedAfterAll.class)),
+    REJECTED_AFTER_ALL("G1a", VerdictOfSeed.NONE,
+            Bug.in("replica.leader.PartitionLeader", "append/3", PlantedBugs.RejectedAfterAll.class)),
     /** Some records are returned twice, in different responses. */
     READ_TWICE("nonmonotonic-poll", VerdictOfSeed.NONE,
             Bug.in("client.FetchDecoder", "decode/3", PlantedBugs.OneBack.class)),
@@ -24,7 +24,7 @@ enum CheckBug {
     /** A frame is processed without its last bytes if they arrive in very small pieces. */
     TINY_PIECE_ENDS_FRAME("inconsistent-offsets", "chunks", SingleFaultBug.TINY_PIECE_ENDS_FRAME.bug()),
     /** A retried batch that is already in the log gets an error instead of its first response. */
-    DUPLICATE_REFUSED("duplicate", "partition", SingleFaultBug.DUPLICATE_REFUSED.bug()),
+    DUPLICATE_REJECTED("duplicate", "partition", SingleFaultBug.DUPLICATE_REJECTED.bug()),
     /** The earliest offset is returned five records too late. */
     START_TOLD_TOO_LATE("lost-write", VerdictOfSeed.NONE,
             Bug.in("replica.OffsetSearch", "atStart/1", PlantedBugs.StartTooLate.class)),
@@ -43,9 +43,9 @@ enum CheckBug {
     /** A client stops connecting to a broker after some attempts. */
     TIRED_OF_CONNECTING("no-progress", "refuse", SingleFaultBug.TIRED_OF_CONNECTING.bug()),
     /** Records with a timestamp an hour ahead are rejected, whatever is configured. */
-    AHEAD_BY_AN_HOUR_REFUSED("refused", "clock-back", SingleFaultBug.AHEAD_BY_AN_HOUR_REFUSED.bug()),
+    AHEAD_BY_AN_HOUR_REJECTED("rejected", "clock-back", SingleFaultBug.AHEAD_BY_AN_HOUR_REJECTED.bug()),
     /** A request that is rejected because of a full queue gets an error that is not retriable. */
-    FULL_QUEUE_FATAL("admin-refused", "rare-paths", SingleFaultBug.FULL_QUEUE_FATAL.bug()),
+    FULL_QUEUE_FATAL("admin-rejected", "rare-paths", SingleFaultBug.FULL_QUEUE_FATAL.bug()),
     /** A topic configuration is acknowledged but not applied. */
     SETTING_FORGOTTEN("nonlinearizable", VerdictOfSeed.NONE,
             Bug.in("controller.AlterConfigsHandler", "withClearedElr/0", PlantedBugs.NoneOfThem.class)),
@@ -67,7 +67,7 @@ enum CheckBug {
     GENERATIONS_COME_ROUND("nonmonotonic-generation", VerdictOfSeed.NONE,
             Bug.in("group.classic.ClassicGroup", "nextGeneration/1", PlantedBugs.GenerationsComeRound.class)),
     /** No member can join the second generation of a group. */
-    NOBODY_JOINS_THE_SECOND("group-refused", VerdictOfSeed.NONE,
+    NOBODY_JOINS_THE_SECOND("group-rejected", VerdictOfSeed.NONE,
             Bug.in("group.classic.ClassicGroup", "accepts/2", PlantedBugs.NotInTheSecond.class)),
     /** A new batch is sent before a batch that has to be retried. */
     NEW_BEFORE_RETRIED("nonmonotonic-send", "half-open",
@@ -91,7 +91,7 @@ enum CheckBug {
     PRODUCER_IDS_COME_ROUND("producer-id-reused", "client-kill", SingleFaultBug.PRODUCER_IDS_COME_ROUND.bug()),
     /** Some topics are created although the response is an error. */
     CREATED_AFTER_ALL("create-topics", VerdictOfSeed.NONE,
-            Bug.in("controller.CreateTopicsHandler", "createOrRefuse/1", PlantedBugs.CreatedAfterAll.class)),
+            Bug.in("controller.CreateTopicsHandler", "createOrReject/1", PlantedBugs.CreatedAfterAll.class)),
     /** A broker stops if it is not registered within 40 ms. */
     REGISTERED_SOON_OR_NEVER("node-exit", "kill",
             Bug.in("node.BrokerTiming", "registrationTimeoutMs/0", PlantedBugs.FortyMillis.class)),
@@ -131,7 +131,7 @@ enum CheckBug {
     FETCHED_EPOCH_UNTOLD("stale-position", VerdictOfSeed.ALL,
             Bug.in("client.FetchedEpochs", "last/0", PlantedClientBugs.NoEpoch.class)),
     /** A fenced transactional producer gets INVALID_PRODUCER_ID_MAPPING. */
-    FENCED_AS_UNKNOWN("transaction-refused", VerdictOfSeed.NONE,
+    FENCED_AS_UNKNOWN("transaction-rejected", VerdictOfSeed.NONE,
             Bug.in("machine.Producer", "require/1", PlantedTransactionBugs.FencedAsUnknown.class)),
     /** The permissions in the API table are not checked. */
     TABLE_PERMISSIONS_IGNORED("acl-ignored", VerdictOfSeed.NONE,
@@ -172,9 +172,9 @@ enum CheckBug {
     /** A broker keeps the first password of a user that it has seen. */
     FORMER_PASSWORD_KEPT("wrong-password", VerdictOfSeed.ALL,
             Bug.in("server.sasl.ScramCredentials", "ofUser/2", PlantedLoginBugs.FormerPasswordKept.class)),
-    /** About half of all logins with the correct password are refused. */
-    HALF_OF_PROOFS_REFUSED("login-refused", VerdictOfSeed.NONE,
-            Bug.in("wire.sasl.ScramHash", "isProof/3", PlantedLoginBugs.HalfOfProofsRefused.class)),
+    /** About half of all logins with the correct password are rejected. */
+    HALF_OF_PROOFS_REJECTED("login-rejected", VerdictOfSeed.NONE,
+            Bug.in("wire.sasl.ScramHash", "isProof/3", PlantedLoginBugs.HalfOfProofsRejected.class)),
     /** A client gets a throttle time, but its connection is not muted. */
     THROTTLED_BUT_READ("quota-exceeded", VerdictOfSeed.NONE,
             Bug.in("server.connection.ClientConnection", "mute/1", PlantedBugs.Nothing.class)),
@@ -182,7 +182,7 @@ enum CheckBug {
     THROTTLED_HUNDREDFOLD("throttled-too-long", VerdictOfSeed.NONE,
             Bug.in("server.quota.ShardQuotas$Limit", "charge/1", PlantedClusterBugs.Hundredfold.class)),
     /** A repeated EndTxn gets PRODUCER_FENCED, because its coordinator does not know who has ended the transaction. */
-    REPEATED_COMMIT_FENCED("fenced-wrongly", "pause", TransactionBug.REPEATED_COMMIT_REFUSED.bug()),
+    REPEATED_COMMIT_FENCED("fenced-wrongly", "pause", TransactionBug.REPEATED_COMMIT_REJECTED.bug()),
     /** A partition without records of a transaction gets a commit marker, whatever the outcome is. */
     EMPTY_COMMITS("wrong-marker", VerdictOfSeed.NONE,
             Bug.in("replica.leader.PartitionLeader", "endTransaction/1", PlantedTransactionBugs.EmptyCommits.class)),

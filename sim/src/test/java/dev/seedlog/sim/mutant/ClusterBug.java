@@ -25,10 +25,10 @@ enum ClusterBug {
     STALE_ISR_OBEYED(Bug.in("controller.AlterPartitionHandler", "problem/4", PlantedClusterBugs.StaleObeyed.class),
             "anIsrChangeOfAnEarlierLeaderEpochIsRejected"),
     /** The unflushed records of a voter count towards the high watermark of the metadata log. */
-    UNFORCED_METADATA_COUNTED(Bug.in("raft.LogTracker", "isForced/0", PlantedBugs.Always.class),
-            "metadataThatAMajorityHasNotForcedIsNotCommitted"),
+    UNFLUSHED_METADATA_COUNTED(Bug.in("raft.LogTracker", "isFlushed/0", PlantedBugs.Always.class),
+            "metadataThatAMajorityHasNotFlushedIsNotCommitted"),
     /** A vote is sent before it is durable. */
-    UNFORCED_VOTE_GIVEN(Bug.in("raft.QuorumStateTracker", "isForced/0", PlantedBugs.Always.class),
+    UNFLUSHED_VOTE_GIVEN(Bug.in("raft.QuorumStateTracker", "isFlushed/0", PlantedBugs.Always.class),
             "aVoteIsNotCountedBeforeItIsDurable"),
     /** A restarted quorum leader continues to lead its old epoch. */
     OLD_EPOCH_RESUMED(Bug.in("raft.RoleChanges", "initialize/0", PlantedRaftBugs.OldEpochResumed.class),
@@ -57,7 +57,7 @@ enum ClusterBug {
     THROTTLE_IGNORED(Bug.in("replica.throttle.ByteBudget", "isExceeded/0", PlantedClusterBugs.Never.class),
             "aThrottledReplicaCatchesUpAfterTheThrottleIsRemoved"),
     /** A coordinator acknowledges uncommitted records when it is replaced (KAFKA-20634). */
-    ANSWERED_WHEN_REPLACED(Bug.in("machine.MachineHost", "end/0", PlantedClusterBugs.AnsweredAtTheEnd.class),
+    RESPONDS_WHEN_REPLACED(Bug.in("machine.MachineHost", "end/0", PlantedClusterBugs.RespondsAtTheEnd.class),
             "aReplacedCoordinatorAcknowledgesNoLostCommit"),
     /** A coordinator returns offsets without proving that it was not replaced. */
     LEADERSHIP_ASSUMED(Bug.in("coordinator.CoordinatorPartition", "confirmation/1", PlantedBugs.NoneOfThem.class),

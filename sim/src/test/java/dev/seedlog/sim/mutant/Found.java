@@ -10,14 +10,14 @@ import java.util.function.LongFunction;
  */
 record Found(long seed, String verdict) {
 
-    static Found first(LongFunction<String> world, long from, int most) {
-        for (long seed = from; seed < from + most; seed++) {
+    static Found first(LongFunction<String> world, long from, int max) {
+        for (long seed = from; seed < from + max; seed++) {
             String verdict = world.apply(seed);
             if (!verdict.isEmpty()) {
                 return new Found(seed, verdict);
             }
         }
-        return new Found(from + most - 1, "");
+        return new Found(from + max - 1, "");
     }
 
     /** The verdict on the same seed without the bug. If it is not empty, the bug was not found. */

@@ -18,7 +18,7 @@ import java.util.function.LongPredicate;
  */
 enum Mutant {
     /** A retried batch that is already in the log gets an error instead of its first response. */
-    DUPLICATE_REFUSED(Bug.in("log.producer.ProducerStates", "prepare/3", PlantedBugs.DuplicateRefused.class),
+    DUPLICATE_REJECTED(Bug.in("log.producer.ProducerStates", "prepare/3", PlantedBugs.DuplicateRejected.class),
             new Trait(200, "duplicate")),
     /** Only the last batch of a producer is remembered, instead of the last five. */
     DUPLICATE_WINDOW_OF_ONE(Bug.in("log.producer.ProducerEntry", "find/2", PlantedBugs.WindowOfOne.class),
@@ -40,7 +40,7 @@ enum Mutant {
             new Trait(seed -> SwarmDraw.draw(seed).topology().replicas() > 1
                     && SwarmDraw.draw(seed).faults().mean(FaultKind.BIT_ROT) > 0, 600, "no-progress")),
     /** A failed flush counts as successful. */
-    FORCE_ERROR_SWALLOWED(Bug.in("log.FlushTracker", "onOperation/1", PlantedBugs.NoFailure.class),
+    FLUSH_ERROR_SWALLOWED(Bug.in("log.FlushTracker", "onOperation/1", PlantedBugs.NoFailure.class),
             new Trait(200, "replicas-differ", "lost-write", "no-progress", "node-failed")),
     /** Compaction removes the newest record of each key. */
     NEWEST_COMPACTED(Bug.in("log.compaction.OffsetMap", "offsetOf/1", PlantedBugs.OneMore.class),
@@ -95,13 +95,13 @@ enum Mutant {
     STALE_ISR_OBEYED(ClusterBug.STALE_ISR_OBEYED.bug(),
             Trait.losing(FaultKind.ISOLATED_LEADER, 1_000, "node-failed")),
     /** The unflushed records of a voter count towards the high watermark of the metadata log. */
-    UNFORCED_METADATA_COUNTED(ClusterBug.UNFORCED_METADATA_COUNTED.bug(),
+    UNFLUSHED_METADATA_COUNTED(ClusterBug.UNFLUSHED_METADATA_COUNTED.bug(),
             Trait.ofQuorum(FaultKind.BLACKOUT, 300)),
     /** A restarted quorum leader continues to lead its old epoch. */
     OLD_EPOCH_RESUMED(ClusterBug.OLD_EPOCH_RESUMED.bug(),
             Trait.ofQuorum(FaultKind.BLACKOUT, 300)),
     /** A vote is sent before it is durable. */
-    UNFORCED_VOTE_GIVEN(ClusterBug.UNFORCED_VOTE_GIVEN.bug(),
+    UNFLUSHED_VOTE_GIVEN(ClusterBug.UNFLUSHED_VOTE_GIVEN.bug(),
             Trait.ofQuorum(FaultKind.CONTROLLER_CHAIN, 600)),
     /** A quorum leader commits records of an earlier epoch by counting replicas (Raft 5.4.2). */
     EARLIER_EPOCH_COUNTED(ClusterBug.EARLIER_EPOCH_COUNTED.bug(),
@@ -111,19 +111,19 @@ enum Mutant {
      * The expected effect of a bug.
      *
      * @param shownBy selects the seeds that can show it; only these are run
-     * @param mostSeeds the number of seeds within which it must be found, from any first seed, including those that are
+     * @param maxSeeds the number of seeds within which it must be found, from any first seed, including those that are
      *     not run
      * @param symptoms the possible violations; each run that finds the bug has one of them
      */
-    private record Trait(LongPredicate shownBy, int mostSeeds, String... symptoms) {
+    private record Trait(LongPredicate shownBy, int maxSeeds, String... symptoms) {
 
-        Trait(int mostSeeds, String... symptoms) {
-            this(seed -> true, mostSeeds, symptoms);
+        Trait(int maxSeeds, String... symptoms) {
+            this(seed -> true, maxSeeds, symptoms);
         }
 
         /** The seeds with a compound fault, in clusters that have enough nodes for it. */
-        Trait(FaultKind shownBy, int mostSeeds, String... symptoms) {
-            this(seed -> DrawnFaults.mayHit(shownBy, seed), mostSeeds, symptoms);
+        Trait(FaultKind shownBy, int maxSeeds, String... symptoms) {
+            this(seed -> DrawnFaults.mayHit(shownBy, seed), maxSeeds, symptoms);
         }
 
         /** The seeds with a topic that is compacted while transactions are open. */
@@ -133,16 +133,16 @@ enum Mutant {
         }
 
         /** Replicas differ, which their checks or consumers detect, or they never converge. */
-        private static Trait losing(FaultKind shownBy, int mostSeeds, String... others) {
+        private static Trait losing(FaultKind shownBy, int maxSeeds, String... others) {
             List<String> symptoms = new ArrayList<>(List.of("replicas-differ", "lost-write", "inconsistent-offsets",
                     "lost-commit", "no-progress", "offset-out-of-range", "hot-loop"));
             symptoms.addAll(List.of(others));
-            return new Trait(shownBy, mostSeeds, symptoms.toArray(new String[0]));
+            return new Trait(shownBy, maxSeeds, symptoms.toArray(new String[0]));
         }
 
         /** The metadata logs of controllers differ, and the one that detects it stops. */
-        private static Trait ofQuorum(FaultKind shownBy, int mostSeeds) {
-            return new Trait(shownBy, mostSeeds, "node-failed", "node-exit");
+        private static Trait ofQuorum(FaultKind shownBy, int maxSeeds) {
+            return new Trait(shownBy, maxSeeds, "node-failed", "node-exit");
         }
     }
 
@@ -169,7 +169,7 @@ enum Mutant {
     }
 
     /** The number of seeds within which the bug must be found, from any first seed. */
-    int mostSeeds() {
-        return trait.mostSeeds;
+    int maxSeeds() {
+        return trait.maxSeeds;
     }
 }

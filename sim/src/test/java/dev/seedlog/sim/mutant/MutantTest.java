@@ -24,7 +24,7 @@ class MutantTest {
         BiFunction<String, Long, String> world = MutantWorld.with(mutant.bug());
         for (long from : BEGINNINGS.subList(0, RANGES)) {
             Found found = Found.first(
-                    seed -> mutant.mayShow(seed) ? world.apply(VerdictOfSeed.ALL, seed) : "", from, mutant.mostSeeds());
+                    seed -> mutant.mayShow(seed) ? world.apply(VerdictOfSeed.ALL, seed) : "", from, mutant.maxSeeds());
             assertTrue(mutant.explains(found.verdict()), mutant + " from seed " + from + " on: " + found);
             assertEquals("", found.verdictWithoutBug(VerdictOfSeed.ALL), "also without " + mutant);
         }

@@ -50,7 +50,7 @@ class MutantsAreListedTest {
     void eachMutantIsListedWithItsLimit() throws IOException {
         List<String> planted = new ArrayList<>();
         for (Mutant mutant : Mutant.values()) {
-            planted.add(mutant + " " + mutant.mostSeeds());
+            planted.add(mutant + " " + mutant.maxSeeds());
         }
         assertEquals(planted, found(MUTANT));
     }

@@ -6,8 +6,8 @@ import dev.seedlog.env.RandomSource;
 import dev.seedlog.log.PartitionLog;
 import dev.seedlog.log.append.AppendStatus;
 import dev.seedlog.log.recovery.RecoveryHints;
-import dev.seedlog.machine.Refusal;
-import dev.seedlog.machine.RefusedException;
+import dev.seedlog.machine.Rejection;
+import dev.seedlog.machine.RejectedException;
 import dev.seedlog.replica.OffsetFound;
 import dev.seedlog.replica.leader.AppendOutcome;
 import dev.seedlog.replica.leader.PartitionLeader;
@@ -39,13 +39,13 @@ final class PlantedBugs {
         }
 
         @Advice.OnMethodExit
-        static void exit(@Advice.Return(readOnly = false) boolean answer) {
-            answer = true;
+        static void exit(@Advice.Return(readOnly = false) boolean response) {
+            response = true;
         }
     }
 
-    static final class DuplicateRefused {
-        private DuplicateRefused() {
+    static final class DuplicateRejected {
+        private DuplicateRejected() {
         }
 
         @Advice.OnMethodExit
@@ -264,8 +264,8 @@ final class PlantedBugs {
         }
 
         @Advice.OnMethodExit
-        static void exit(@Advice.Return(readOnly = false) Refusal refusal) {
-            refusal = Refusal.of(ErrorCode.UNKNOWN_SERVER_ERROR);
+        static void exit(@Advice.Return(readOnly = false) Rejection rejection) {
+            rejection = Rejection.of(ErrorCode.UNKNOWN_SERVER_ERROR);
         }
     }
 
@@ -280,8 +280,8 @@ final class PlantedBugs {
         }
     }
 
-    static final class RefusedAfterAll {
-        private RefusedAfterAll() {
+    static final class RejectedAfterAll {
+        private RejectedAfterAll() {
         }
 
         @Advice.OnMethodExit
@@ -309,8 +309,8 @@ final class PlantedBugs {
         }
 
         @Advice.OnMethodExit
-        static void exit(@Advice.Return(readOnly = false) long answer) {
-            answer = answer + 1;
+        static void exit(@Advice.Return(readOnly = false) long response) {
+            response = response + 1;
         }
     }
 
@@ -319,8 +319,8 @@ final class PlantedBugs {
         }
 
         @Advice.OnMethodExit
-        static void exit(@Advice.Return(readOnly = false) List<?> answer) {
-            answer = List.of();
+        static void exit(@Advice.Return(readOnly = false) List<?> response) {
+            response = List.of();
         }
     }
 
@@ -398,8 +398,8 @@ final class PlantedBugs {
 
         @Advice.OnMethodExit
         static void exit(@Advice.FieldValue("generation") int generation,
-                         @Advice.Return(readOnly = false) boolean answer) {
-            answer &= generation != 2;
+                         @Advice.Return(readOnly = false) boolean response) {
+            response &= generation != 2;
         }
     }
 
@@ -409,9 +409,9 @@ final class PlantedBugs {
 
         @Advice.OnMethodExit
         static void exit(@Advice.FieldValue("random") RandomSource random,
-                         @Advice.Return(readOnly = false) CreatableTopicResult answer) {
+                         @Advice.Return(readOnly = false) CreatableTopicResult response) {
             if (random.nextInt(3) == 0) {
-                answer = CreatableTopicResult.builder().name(answer.name())
+                response = CreatableTopicResult.builder().name(response.name())
                         .errorCode(ErrorCode.UNKNOWN_SERVER_ERROR.code()).build();
             }
         }
@@ -449,15 +449,15 @@ final class PlantedBugs {
         }
     }
 
-    static final class LateAssignmentRefused {
-        private LateAssignmentRefused() {
+    static final class LateAssignmentRejected {
+        private LateAssignmentRejected() {
         }
 
         @Advice.OnMethodEnter
         static void enter(@Advice.FieldValue("stateSinceMs") long sinceMs,
                           @Advice.Argument(0) Map<String, ?> assignments, @Advice.Argument(1) long nowMs) {
             if (nowMs - sinceMs > 15 && !assignments.isEmpty()) {
-                throw new RefusedException(ErrorCode.INVALID_REQUEST, null);
+                throw new RejectedException(ErrorCode.INVALID_REQUEST, null);
             }
         }
     }
@@ -501,8 +501,8 @@ final class PlantedBugs {
         }
 
         @Advice.OnMethodExit
-        static void exit(@Advice.Return(readOnly = false) EpochEndOffset answer) {
-            answer = answer.toBuilder().endOffset(answer.endOffset() + 1).build();
+        static void exit(@Advice.Return(readOnly = false) EpochEndOffset response) {
+            response = response.toBuilder().endOffset(response.endOffset() + 1).build();
         }
     }
 }

@@ -81,7 +81,7 @@ final class PlantedClientBugs {
         @Advice.OnMethodExit
         static void exit(@Advice.Return boolean damaged) {
             if (damaged) {
-                throw new IllegalStateException("the answer is damaged");
+                throw new IllegalStateException("the response is damaged");
             }
         }
     }

@@ -75,9 +75,9 @@ final class PlantedClusterBugs {
         @Advice.OnMethodExit
         static void exit(@Advice.FieldValue("isr") List<Integer> isr,
                          @Advice.FieldValue("mayLead") IntPredicate mayLead, @Advice.Argument(0) int replica,
-                         @Advice.Return(readOnly = false) boolean answer) {
+                         @Advice.Return(readOnly = false) boolean response) {
             if (isr.isEmpty()) {
-                answer = mayLead.test(replica);
+                response = mayLead.test(replica);
             }
         }
     }
@@ -121,8 +121,8 @@ final class PlantedClusterBugs {
         }
 
         @Advice.OnMethodExit
-        static void exit(@Advice.Return(readOnly = false) boolean answer) {
-            answer = false;
+        static void exit(@Advice.Return(readOnly = false) boolean response) {
+            response = false;
         }
     }
 
@@ -132,8 +132,8 @@ final class PlantedClusterBugs {
         }
 
         @Advice.OnMethodExit
-        static void exit(@Advice.Argument(1) Object existing, @Advice.Return(readOnly = false) boolean answer) {
-            answer = existing != null;
+        static void exit(@Advice.Argument(1) Object existing, @Advice.Return(readOnly = false) boolean response) {
+            response = existing != null;
         }
     }
 
@@ -161,8 +161,8 @@ final class PlantedClusterBugs {
         }
 
         @Advice.OnMethodExit
-        static void exit(@Advice.Return(readOnly = false) int answer) {
-            answer = 1;
+        static void exit(@Advice.Return(readOnly = false) int response) {
+            response = 1;
         }
     }
 
@@ -171,8 +171,8 @@ final class PlantedClusterBugs {
         }
 
         @Advice.OnMethodExit
-        static void exit(@Advice.Return(readOnly = false) int answer) {
-            answer *= 100;
+        static void exit(@Advice.Return(readOnly = false) int response) {
+            response *= 100;
         }
     }
 
@@ -189,8 +189,8 @@ final class PlantedClusterBugs {
     }
 
     /** Acknowledges all waiting requests before their commit. */
-    static final class AnsweredAtTheEnd {
-        private AnsweredAtTheEnd() {
+    static final class RespondsAtTheEnd {
+        private RespondsAtTheEnd() {
         }
 
         @Advice.OnMethodEnter

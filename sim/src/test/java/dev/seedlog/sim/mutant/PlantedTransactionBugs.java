@@ -6,7 +6,7 @@ import dev.seedlog.log.append.AppendStatus;
 import dev.seedlog.log.producer.ProducerEntry;
 import dev.seedlog.log.segment.AbortedTransaction;
 import dev.seedlog.machine.Producer;
-import dev.seedlog.machine.RefusedException;
+import dev.seedlog.machine.RejectedException;
 import dev.seedlog.record.RecordBatch;
 import dev.seedlog.replica.leader.TransactionMarker;
 import dev.seedlog.txn.Transaction;
@@ -22,8 +22,8 @@ final class PlantedTransactionBugs {
     private PlantedTransactionBugs() {
     }
 
-    static final class RepeatedRefused {
-        private RepeatedRefused() {
+    static final class RepeatedRejected {
+        private RepeatedRejected() {
         }
 
         @Advice.OnMethodExit
@@ -67,25 +67,25 @@ final class PlantedTransactionBugs {
         }
     }
 
-    static final class NoRefusal {
-        private NoRefusal() {
+    static final class NoRejection {
+        private NoRejection() {
         }
 
         @Advice.OnMethodExit
-        static void exit(@Advice.Return(readOnly = false) ErrorCode refusal) {
-            refusal = null;
+        static void exit(@Advice.Return(readOnly = false) ErrorCode rejection) {
+            rejection = null;
         }
     }
 
-    static final class UnknownRefused {
-        private UnknownRefused() {
+    static final class UnknownRejected {
+        private UnknownRejected() {
         }
 
         @Advice.OnMethodExit
         static void exit(@Advice.Argument(0) ProducerEntry known, @Advice.Argument(1) RecordBatch batch,
-                         @Advice.Return(readOnly = false) AppendStatus refusal) {
+                         @Advice.Return(readOnly = false) AppendStatus rejection) {
             if (known == null && batch.baseSequence() != 0) {
-                refusal = AppendStatus.OUT_OF_ORDER_SEQUENCE_NUMBER;
+                rejection = AppendStatus.OUT_OF_ORDER_SEQUENCE_NUMBER;
             }
         }
     }
@@ -130,10 +130,10 @@ final class PlantedTransactionBugs {
         private FencedAsUnknown() {
         }
 
-        @Advice.OnMethodExit(onThrowable = RefusedException.class)
+        @Advice.OnMethodExit(onThrowable = RejectedException.class)
         static void exit(@Advice.Thrown(readOnly = false) Throwable thrown) {
             if (thrown != null) {
-                thrown = new RefusedException(ErrorCode.INVALID_PRODUCER_ID_MAPPING, null);
+                thrown = new RejectedException(ErrorCode.INVALID_PRODUCER_ID_MAPPING, null);
             }
         }
     }

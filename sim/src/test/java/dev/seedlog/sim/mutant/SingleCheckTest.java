@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 @EnabledIfSystemProperty(named = "seedlog.mutants", matches = "all")
 class SingleCheckTest {
 
-    private static final int MOST_SEEDS = 1_000;
+    private static final int MAX_SEEDS = 1_000;
 
     @ParameterizedTest
     @EnumSource(CheckBug.class)
@@ -24,7 +24,7 @@ class SingleCheckTest {
         Quarter.assumeHas(bug);
         BiFunction<String, Long, String> world = MutantWorld.with(bug.bug());
         Found found = Found.first(seed -> bug.mayShow(seed) ? only(bug.check(), world.apply(bug.faults(), seed)) : "",
-                1, MOST_SEEDS);
+                1, MAX_SEEDS);
         assertNotEquals("", found.verdict(), "in each run something else than " + bug.check() + " finds " + bug
                 + ", or nothing does");
         assertEquals("", found.verdictWithoutBug(bug.faults()), "also without " + bug);
@@ -36,7 +36,7 @@ class SingleCheckTest {
         Quarter.assumeHas(bug);
         BiFunction<String, Long, String> world = MutantWorld.with(bug.bug());
         Found found = Found.first(seed -> bug.mayShow(seed) ? among(bug.check(), world.apply(bug.faults(), seed)) : "",
-                1, MOST_SEEDS);
+                1, MAX_SEEDS);
         assertNotEquals("", found.verdict(), "in no run " + bug.check() + " finds " + bug);
         assertEquals("", found.verdictWithoutBug(bug.faults()), "also without " + bug);
     }

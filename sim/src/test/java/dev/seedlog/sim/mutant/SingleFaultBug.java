@@ -3,11 +3,11 @@ package dev.seedlog.sim.mutant;
 /** Bugs that are found with a single kind of fault, and not without faults. */
 enum SingleFaultBug {
     /** A retried batch that is already in the log gets an error instead of its first response. */
-    DUPLICATE_REFUSED(Mutant.DUPLICATE_REFUSED.bug()),
+    DUPLICATE_REJECTED(Mutant.DUPLICATE_REJECTED.bug()),
     /** Recovery keeps a torn end and appends after it. */
     TORN_END_KEPT(Bug.in("log.recovery.SegmentRecovery", "cut/1", PlantedBugs.Nothing.class)),
     /** A flush does not cover the names of new files and the topic id. */
-    NAMES_NOT_FORCED(Bug.in("log.FlushTracker", "forceNewNames/1", PlantedBugs.Nothing.class)),
+    NAMES_NOT_FLUSHED(Bug.in("log.FlushTracker", "flushNewNames/1", PlantedBugs.Nothing.class)),
     /** Everything that a killed process has written is treated as flushed. */
     LEFTOVERS_BELIEVED(Bug.in("log.FlushTracker", "onLoadedAfterKill/0", PlantedBugs.Nothing.class)),
     /** Recovery deletes a log without its first segments if no checkpoint says that it was flushed. */
@@ -16,20 +16,20 @@ enum SingleFaultBug {
     /** After a clean shutdown, the log end offset is one too low. */
     LAST_RECORD_FORGOTTEN(Bug.in("log.segment.Segment", "readNextOffset/0", PlantedBugs.LastForgotten.class)),
     /** Records with a timestamp 0.1 s ahead are rejected, whatever is configured. */
-    AHEAD_BY_A_MOMENT_REFUSED(Bug.in("record.ValidationRules", "timestampAfterMaxMs/0",
+    AHEAD_BY_A_MOMENT_REJECTED(Bug.in("record.ValidationRules", "timestampAfterMaxMs/0",
             PlantedBugs.MomentAtMost.class)),
     /** Records with a timestamp an hour ahead are rejected, whatever is configured. */
-    AHEAD_BY_AN_HOUR_REFUSED(Bug.in("record.ValidationRules", "timestampAfterMaxMs/0",
+    AHEAD_BY_AN_HOUR_REJECTED(Bug.in("record.ValidationRules", "timestampAfterMaxMs/0",
             PlantedBugs.AnHourAtMost.class)),
     /** Records older than an hour are rejected, whatever is configured. */
-    HOUR_OLD_REFUSED(Bug.in("record.ValidationRules", "timestampBeforeMaxMs/0", PlantedBugs.AnHourAtMost.class)),
+    HOUR_OLD_REJECTED(Bug.in("record.ValidationRules", "timestampBeforeMaxMs/0", PlantedBugs.AnHourAtMost.class)),
     /** Records older than 0.5 s are rejected, whatever is configured. */
-    MOMENT_OLD_REFUSED(Bug.in("record.ValidationRules", "timestampBeforeMaxMs/0", PlantedBugs.InstantAtMost.class)),
+    MOMENT_OLD_REJECTED(Bug.in("record.ValidationRules", "timestampBeforeMaxMs/0", PlantedBugs.InstantAtMost.class)),
     /** Any client may commit offsets for a group with members. */
     STRANGERS_COMMIT(Bug.in("group.classic.CommitPermission", "require/3", PlantedBugs.Nothing.class)),
     /** An assignment that arrives more than 15 ms after the start of a generation is rejected. */
-    LATE_ASSIGNMENT_REFUSED(Bug.in("group.classic.ClassicGroup", "toRecord/2",
-            PlantedBugs.LateAssignmentRefused.class)),
+    LATE_ASSIGNMENT_REJECTED(Bug.in("group.classic.ClassicGroup", "toRecord/2",
+            PlantedBugs.LateAssignmentRejected.class)),
     /** Checksums of fetched batches are not checked. */
     CHECKSUM_UNCHECKED(Bug.in("record.RecordBatch", "isCrcValid/0", PlantedBugs.Always.class)),
     /** A client stops connecting to a broker after some attempts. */
@@ -43,9 +43,9 @@ enum SingleFaultBug {
     /** A write to a full disk counts as successful. */
     FULL_DISK_SWALLOWED(Bug.in("log.segment.Segment", "write/3", PlantedBugs.RoomForAll.class)),
     /** A failed flush counts as successful. */
-    FORCE_ERROR_SWALLOWED(Mutant.FORCE_ERROR_SWALLOWED.bug()),
+    FLUSH_ERROR_SWALLOWED(Mutant.FLUSH_ERROR_SWALLOWED.bug()),
     /** A request that is rejected because of a full queue gets an error that is not retriable. */
-    FULL_QUEUE_FATAL(Bug.in("machine.MachineRefusals", "full/0", PlantedBugs.UnknownError.class)),
+    FULL_QUEUE_FATAL(Bug.in("machine.MachineRejections", "full/0", PlantedBugs.UnknownError.class)),
     /** A broker does not report the new log directory of a replica. */
     NEW_DIRECTORY_UNTOLD(Bug.in("replica.DirectoryAssignments", "assign/2", PlantedBugs.Nothing.class)),
     /** Recovery does not notice a segment that has vanished from the middle of a log. */
@@ -57,9 +57,9 @@ enum SingleFaultBug {
     /** A leader acknowledges with fewer in-sync replicas than min.insync.replicas. */
     MIN_ISR_IGNORED(ClusterBug.MIN_ISR_IGNORED.bug()),
     /** A vote is sent before it is durable. */
-    UNFORCED_VOTE_GIVEN(ClusterBug.UNFORCED_VOTE_GIVEN.bug()),
+    UNFLUSHED_VOTE_GIVEN(ClusterBug.UNFLUSHED_VOTE_GIVEN.bug()),
     /** The unflushed records of a voter count towards the high watermark of the metadata log. */
-    UNFORCED_METADATA_COUNTED(ClusterBug.UNFORCED_METADATA_COUNTED.bug());
+    UNFLUSHED_METADATA_COUNTED(ClusterBug.UNFLUSHED_METADATA_COUNTED.bug());
 
     private final Bug bug;
 

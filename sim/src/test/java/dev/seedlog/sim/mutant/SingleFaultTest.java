@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Each kind of fault is necessary: there is a bug that it shows alone. */
 class SingleFaultTest {
 
-    private static final int MOST_SEEDS = 100;
+    private static final int MAX_SEEDS = 100;
     private static final int CALM_SEEDS = 10;
     private static final Map<SingleFaultBug, BiFunction<String, Long, String>> WORLDS =
             new EnumMap<>(SingleFaultBug.class);
@@ -42,7 +42,7 @@ class SingleFaultTest {
     @EnabledIfSystemProperty(named = "seedlog.mutants", matches = "all")
     void thisKindAloneShowsItsBug(FaultBug telltale) {
         Quarter.assumeHas(telltale.bug());
-        Found found = Found.first(seed -> world(telltale.bug()).apply(telltale.kind().id(), seed), 1, MOST_SEEDS);
+        Found found = Found.first(seed -> world(telltale.bug()).apply(telltale.kind().id(), seed), 1, MAX_SEEDS);
         assertNotEquals("", found.verdict(), telltale + " does not show " + telltale.bug());
         assertEquals("", found.verdictWithoutBug(telltale.kind().id()), "also without " + telltale.bug());
     }

@@ -10,9 +10,9 @@ enum TransactionBug {
     /** A marker does not void a verification that is on its way (KAFKA-14884). */
     VERIFIED_FOREVER(Bug.in("replica.leader.TransactionVerification", "onMarker/0", PlantedBugs.Nothing.class),
             "aVerifiedBatchIsNotAppendedAfterTheMarkerOfItsTransaction"),
-    /** A marker that is written already is refused because of its epoch (KAFKA-19999). */
-    REPEATED_MARKER_REFUSED(Bug.in("log.producer.ProducerStates", "checkRaisedEpoch/2",
-            PlantedTransactionBugs.RepeatedRefused.class), "aMarkerWhoseAnswerWasLostIsAcceptedAgain"),
+    /** A marker that is written already is rejected because of its epoch (KAFKA-19999). */
+    REPEATED_MARKER_REJECTED(Bug.in("log.producer.ProducerStates", "checkRaisedEpoch/2",
+            PlantedTransactionBugs.RepeatedRejected.class), "aMarkerWhoseResponseWasLostIsAcceptedAgain"),
     /** The marker of a transaction voids the verification of the next one (KAFKA-18575). */
     VOID_BY_EARLIER_MARKER(Bug.in("replica.leader.TransactionVerification", "onMarker/0",
             PlantedTransactionBugs.AlwaysVoid.class), "aTransactionBeginsWhileTheMarkersOfTheLastOneAreWritten"),
@@ -29,11 +29,11 @@ enum TransactionBug {
     MARKERS_DO_NOT_COUNT(Bug.in("log.producer.ProducerStates", "prepareMarker/3",
             PlantedProducerBugs.IdleTimeKept.class), "aProducerIsRememberedForItsWholeTimeAfterAMarker"),
     /** A transaction may begin with any sequence number (KAFKA-18202). */
-    ANY_SEQUENCE_BEGINS(Bug.in("replica.leader.TransactionVerification", "refusalOf/2",
-            PlantedTransactionBugs.NoRefusal.class), "aTransactionBeginsWithTheFirstSequenceNumber"),
+    ANY_SEQUENCE_BEGINS(Bug.in("replica.leader.TransactionVerification", "rejectionOf/2",
+            PlantedTransactionBugs.NoRejection.class), "aTransactionBeginsWithTheFirstSequenceNumber"),
     /** An unknown idempotent producer has to begin with sequence number 0. */
-    UNKNOWN_PRODUCER_REFUSED(Bug.in("log.producer.ProducerStates", "refusalOf/3",
-            PlantedTransactionBugs.UnknownRefused.class), "anIdempotentProducerThatIsUnknownContinuesWithItsSequence"),
+    UNKNOWN_PRODUCER_REJECTED(Bug.in("log.producer.ProducerStates", "rejectionOf/3",
+            PlantedTransactionBugs.UnknownRejected.class), "anIdempotentProducerThatIsUnknownContinuesWithItsSequence"),
     /** A new coordinator does not load transactions that have only begun. */
     BEGINNING_FORGOTTEN(Bug.in("machine.MachineHost", "replay/2", PlantedTransactionBugs.OngoingForgotten.class),
             "aCoordinatorThatTakesOverKnowsThePartitionsOfTheTransaction"),
@@ -41,7 +41,7 @@ enum TransactionBug {
     MARKER_OF_ANY_EPOCH(Bug.in("replica.leader.PartitionLeader", "endTransaction/1",
             PlantedTransactionBugs.PresentEpoch.class), "anAbortOfAnEarlierEpochDoesNotEndTheTransaction"),
     /** A coordinator forgets who has ended a transaction, so a repeated commit gets an error. */
-    REPEATED_COMMIT_REFUSED(Bug.in("txn.Transaction", "endedBy/0", PlantedTransactionBugs.EndedByNobody.class),
+    REPEATED_COMMIT_REJECTED(Bug.in("txn.Transaction", "endedBy/0", PlantedTransactionBugs.EndedByNobody.class),
             "aCommitThatIsRepeatedSucceedsAgain"),
     /** The last stable offset is one too high. */
     STABLE_ONE_TOO_FAR(Bug.in("log.producer.ProducerStates", "firstUnstableOffset/0",

@@ -16,7 +16,7 @@ import dev.seedlog.histories.Polled;
 import dev.seedlog.histories.check.HistoryChecker;
 import dev.seedlog.histories.edn.HistoryReader;
 import dev.seedlog.histories.edn.HistoryWriter;
-import dev.seedlog.sim.cluster.LyingForces;
+import dev.seedlog.sim.cluster.LyingFlushes;
 import dev.seedlog.sim.cluster.NodeFactory;
 import dev.seedlog.sim.cluster.SeedlogNodes;
 import dev.seedlog.sim.draw.FaultKind;
@@ -84,7 +84,7 @@ class SeedRunTest {
     }
 
     @Test
-    void aWrittenHistoryWithoutAnAcknowledgedRecordIsRefused() throws IOException {
+    void aWrittenHistoryWithoutAnAcknowledgedRecordIsRejected() throws IOException {
         List<Op> forged = new ArrayList<>();
         for (Op op : history(3)) {
             boolean last = op.type() == OpType.OK && op.extras().flag(Extras.FINAL);
@@ -98,10 +98,10 @@ class SeedRunTest {
     }
 
     private static OpValue withoutLastRecord(OpValue.Mops polls) {
-        if (((Mop.Poll) polls.steps().get(0)).answer().isEmpty()) {
+        if (((Mop.Poll) polls.steps().get(0)).response().isEmpty()) {
             return polls;
         }
-        Polled shown = ((Mop.Poll) polls.steps().get(0)).answer().get(0);
+        Polled shown = ((Mop.Poll) polls.steps().get(0)).response().get(0);
         int kept = Math.max(0, shown.size() - 1);
         return OpValue.mops(new Mop.Poll(List.of(new Polled(shown.key(), Arrays.copyOf(shown.offsets(), kept),
                 Arrays.copyOf(shown.values(), kept)))));
@@ -133,16 +133,16 @@ class SeedRunTest {
     }
 
     @Test
-    void aDiskWithoutForcesLosesAcknowledgedRecords() {
-        assertFound("lost-write", LyingForces::new);
+    void aDiskWithoutFlushesLosesAcknowledgedRecords() {
+        assertFound("lost-write", LyingFlushes::new);
     }
 
     /** Some seed must show a violation of this kind with the changed node. */
     private static void assertFound(String kind, UnaryOperator<NodeProgram> change) {
         NodeFactory node = new SeedlogNodes();
         for (int seed = 1; seed <= SEEDS; seed++) {
-            NodeFactory changed = (settings, observer) -> change.apply(node.create(forced(settings), observer));
-            SeedResult result = SeedRun.run(seed, withForcedAcks(SwarmDraw.draw(seed)), changed,
+            NodeFactory changed = (settings, observer) -> change.apply(node.create(flushed(settings), observer));
+            SeedResult result = SeedRun.run(seed, withFlushedAcks(SwarmDraw.draw(seed)), changed,
                     RunOptions.USUAL);
             if (result.violations().stream().map(Violation::kind).anyMatch(kind::equals)) {
                 assertEquals(Verdict.VIOLATED, result.verdict());
@@ -155,15 +155,15 @@ class SeedRunTest {
         throw new AssertionError("no seed shows " + kind);
     }
 
-    private static SwarmConfig withForcedAcks(SwarmConfig drawn) {
+    private static SwarmConfig withFlushedAcks(SwarmConfig drawn) {
         Map<String, String> node = new TreeMap<>(drawn.node());
-        node.put(SwarmConfig.FORCED_ACKS, "true");
+        node.put(SwarmConfig.FLUSHED_ACKS, "true");
         return new SwarmConfig(drawn.world(), drawn.topology(), node, drawn.work(), drawn.faults(), drawn.faultNanos(),
                 drawn.features(), drawn.beyondBudget());
     }
 
-    private static Map<String, String> forced(Map<String, String> settings) {
-        assertEquals("true", settings.get(SwarmConfig.FORCED_ACKS));
+    private static Map<String, String> flushed(Map<String, String> settings) {
+        assertEquals("true", settings.get(SwarmConfig.FLUSHED_ACKS));
         return settings;
     }
 }

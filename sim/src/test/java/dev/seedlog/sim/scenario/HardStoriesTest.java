@@ -133,7 +133,7 @@ class HardStoriesTest {
     }
 
     @Test
-    void metadataThatAMajorityHasNotForcedIsNotCommitted() {
+    void metadataThatAMajorityHasNotFlushedIsNotCommitted() {
         try (var t = ScenarioSetup.seeded(6).controllers(3).brokers(1).topic("orders")) {
             var controller = t.controller();
             t.nodes().stream().filter(node -> node.id() <= 3 && node != controller).forEach(ScenarioNode::stickDisk);
@@ -375,7 +375,7 @@ class HardStoriesTest {
      * Meanwhile the follower fetches other partitions. Without new records, this fetch waits for a minute and a half.
      */
     @Test
-    void fetchingResumesAtOnceAfterASlowForce() {
+    void fetchingResumesAtOnceAfterASlowFlush() {
         try (var t = ScenarioSetup.seeded(12).brokers(2).controllers(1).shards(1).with("seedlog.fsync.acks", "true")
                 .with("replica.fetch.wait.max.ms", "90000").with("replica.lag.time.max.ms", "200000")
                 .with("replica.socket.timeout.ms", "100000").topic("orders", minIsr(2), partitions(4))) {

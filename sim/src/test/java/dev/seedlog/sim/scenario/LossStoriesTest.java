@@ -49,7 +49,7 @@ class LossStoriesTest {
             var leader = t.leaderOf("orders-0");
             var follower = t.followersOf("orders-0").get(0).expectCaughtUp();
             t.controller().stickDisk();
-            // Entries that arrive during this force are forced together, and so committed at once.
+            // Entries that arrive during this flush are flushed together, and so committed at once.
             var creation = t.beginTopic("payments");
             follower.kill();
             t.runFor(3_000);

@@ -160,7 +160,7 @@ class AclTest extends BrokerTest {
     private static int produceAsTool(TestClient client) {
         client.sendAs("__admin_client", Api.PRODUCE, 9,
                 DataPath.produceRequest("__transaction_state", Uuid.ZERO, 0, DataPath.ALL, DataPath.batch(1)));
-        return DataPath.only(client.answer(Api.PRODUCE, 9, ProduceResponse::read)).errorCode();
+        return DataPath.only(client.response(Api.PRODUCE, 9, ProduceResponse::read)).errorCode();
     }
 
     private List<Integer> produce(TestClient client, String... topics) {
@@ -235,8 +235,8 @@ class AclTest extends BrokerTest {
             int session = fetch(alice, 0, 0, topic).sessionId();
             sendWaitingFetch(alice, session, 1);
             sendWaitingFetch(alice, session, 2, "secret");
-            assertEquals(List.of(), topicsWithRecords(alice.answer(Api.FETCH, 12, FetchResponse::read)));
-            assertEquals(List.of(DENIED), errors(alice.answer(Api.FETCH, 12, FetchResponse::read)));
+            assertEquals(List.of(), topicsWithRecords(alice.response(Api.FETCH, 12, FetchResponse::read)));
+            assertEquals(List.of(DENIED), errors(alice.response(Api.FETCH, 12, FetchResponse::read)));
         }
     }
 
@@ -249,7 +249,7 @@ class AclTest extends BrokerTest {
             assertEquals(List.of(0), produce(admin, topic));
             sendWaitingFetch(alice, 0, -1, topic);
             forbid(admin, topic);
-            FetchResponse response = alice.answer(Api.FETCH, 12, FetchResponse::read);
+            FetchResponse response = alice.response(Api.FETCH, 12, FetchResponse::read);
             assertEquals(List.of(DENIED), errors(response));
             assertEquals(List.of(), topicsWithRecords(response));
             assertEquals(-1, DataPath.partitions(response).get(0).highWatermark());
@@ -284,7 +284,7 @@ class AclTest extends BrokerTest {
         world().runFor(Nanos.ofSeconds(1));
         assertFalse(alice.hasFrame());
         forbid(admin, "g");
-        JoinGroupResponse response = alice.answer(Api.JOIN_GROUP, 3, JoinGroupResponse::read);
+        JoinGroupResponse response = alice.response(Api.JOIN_GROUP, 3, JoinGroupResponse::read);
         assertEquals(ErrorCode.GROUP_AUTHORIZATION_FAILED.code(), response.errorCode());
         assertEquals(List.of(), response.members());
     }
@@ -300,7 +300,7 @@ class AclTest extends BrokerTest {
         admin.send(Api.JOIN_GROUP, 3, join());
         world().runFor(Nanos.ofSeconds(1));
         JoinGroupResponse follower = alice.call(Api.JOIN_GROUP, 3, join(), JoinGroupResponse::read);
-        JoinGroupResponse leader = admin.answer(Api.JOIN_GROUP, 3, JoinGroupResponse::read);
+        JoinGroupResponse leader = admin.response(Api.JOIN_GROUP, 3, JoinGroupResponse::read);
         SyncGroupRequest.Builder sync = SyncGroupRequest.builder().groupId("g").generationId(leader.generationId());
         alice.send(Api.SYNC_GROUP, 3, sync.memberId(follower.memberId()).build());
         world().runFor(Nanos.ofSeconds(1));
@@ -310,7 +310,7 @@ class AclTest extends BrokerTest {
                 SyncGroupRequest.SyncGroupRequestAssignment.builder().memberId(follower.memberId())
                         .assignment(BufferSlice.of(new byte[8])).build())).build(), SyncGroupResponse::read)
                 .errorCode());
-        SyncGroupResponse response = alice.answer(Api.SYNC_GROUP, 3, SyncGroupResponse::read);
+        SyncGroupResponse response = alice.response(Api.SYNC_GROUP, 3, SyncGroupResponse::read);
         assertEquals(ErrorCode.GROUP_AUTHORIZATION_FAILED.code(), response.errorCode());
         assertEquals(0, response.assignment().lengthBytes());
     }
@@ -355,7 +355,7 @@ class AclTest extends BrokerTest {
         world().runFor(Nanos.ofSeconds(1));
         assertFalse(alice.hasFrame());
         forbid(admin, resource);
-        return alice.answer(Api.TXN_OFFSET_COMMIT, 5, TxnOffsetCommitResponse::read).topics().get(0).partitions()
+        return alice.response(Api.TXN_OFFSET_COMMIT, 5, TxnOffsetCommitResponse::read).topics().get(0).partitions()
                 .get(0).errorCode();
     }
 
@@ -375,7 +375,7 @@ class AclTest extends BrokerTest {
         world().runFor(Nanos.ofSeconds(1));
         assertFalse(alice.hasFrame());
         forbid(admin, "a");
-        assertEquals(DENIED, DataPath.only(alice.answer(Api.PRODUCE, 12, ProduceResponse::read)).errorCode());
+        assertEquals(DENIED, DataPath.only(alice.response(Api.PRODUCE, 12, ProduceResponse::read)).errorCode());
     }
 
     @Test

@@ -215,10 +215,10 @@ class AlterReplicaLogDirsTest extends BrokerTest {
                 world().runFor(1_000_000);
             }
             for (int i = random.nextInt(4); i > 0; i--) {
-                var answer = DataPath.produce(client(), "orders", 0, DataPath.bytes(
+                var response = DataPath.produce(client(), "orders", 0, DataPath.bytes(
                         Batches.at(DataPath.NOW + acknowledged).producer(7, 0, (int) acknowledged).records(1, 100)));
-                assertEquals(0, answer.errorCode());
-                assertEquals(acknowledged++, answer.baseOffset());
+                assertEquals(0, response.errorCode());
+                assertEquals(acknowledged++, response.baseOffset());
             }
             world().runFor(random.nextInt(4_000_000));
             if (random.nextInt(2) == 0) {

@@ -79,23 +79,23 @@ abstract class BadInputTest extends BrokerTest {
     }
 
     @Test
-    void badBatchesAreRefusedWithTheProtocolsError() {
+    void badBatchesAreRejectedWithTheProtocolsError() {
         for (BadBatch bad : BadBatch.all()) {
             for (int version : new int[] {3, 7, DataPath.PRODUCE_VERSION}) {
-                assertRefused(bad, version);
+                assertRejected(bad, version);
             }
         }
     }
 
     @Test
-    void decompressionBombsAreRefused() {
+    void decompressionBombsAreRejected() {
         for (BadBatch bad : BadBatch.bombs()) {
-            assertRefused(bad, DataPath.PRODUCE_VERSION);
+            assertRejected(bad, DataPath.PRODUCE_VERSION);
         }
     }
 
     @Test
-    void overlappingSequencesAreRefusedAndTheProducerContinues() {
+    void overlappingSequencesAreRejectedAndTheProducerContinues() {
         assertEquals(0, produceIdempotent(0, 5).errorCode());
         for (int[] overlap : new int[][] {{3, 5}, {0, 4}, {1, 5}, {4, 2}, {9, 1}, {Integer.MAX_VALUE, 1}}) {
             assertEquals(ErrorCode.OUT_OF_ORDER_SEQUENCE_NUMBER.code(),
@@ -106,7 +106,7 @@ abstract class BadInputTest extends BrokerTest {
     }
 
     @Test
-    void illegalTopicNamesAreRefusedEverywhere() {
+    void illegalTopicNamesAreRejectedEverywhere() {
         for (String name : List.of("", ".", "..", "a b", "a/b", "../../etc", "a\u0000b", "ü", "a,b", "x".repeat(250),
                 "\uD83D\uDE00", "a\\b", "a:b", "a\nb", "*", "%2e")) {
             assertEquals(ErrorCode.INVALID_TOPIC_EXCEPTION.code(), create(name), "creating '" + name + "'");
@@ -129,31 +129,31 @@ abstract class BadInputTest extends BrokerTest {
         assertServesANewClient(bad.name());
     }
 
-    private void assertRefused(BadBatch bad, int version) {
-        ProduceResponse.PartitionProduceResponse answer = DataPath.only(client().call(Api.PRODUCE, version,
+    private void assertRejected(BadBatch bad, int version) {
+        ProduceResponse.PartitionProduceResponse response = DataPath.only(client().call(Api.PRODUCE, version,
                 DataPath.produceRequest(TOPIC, Uuid.ZERO, 0, DataPath.ALL, bad.records()), ProduceResponse::read));
-        ErrorCode error = ErrorCode.forCode(answer.errorCode());
+        ErrorCode error = ErrorCode.forCode(response.errorCode());
         assertTrue(bad.errors().contains(error), () -> bad.name() + " in version " + version + " is answered with "
                 + error);
-        assertEquals(-1, answer.baseOffset(), bad.name());
+        assertEquals(-1, response.baseOffset(), bad.name());
         assertServesANewClient(bad.name());
     }
 
     private void assertServesANewClient(String after) {
         TestClient other = connect();
-        ProduceResponse.PartitionProduceResponse answer = DataPath.produce(other, TOPIC, 0, DataPath.batch(1));
-        assertEquals(0, answer.errorCode(), "after " + after);
-        acknowledged.add(answer.baseOffset());
+        ProduceResponse.PartitionProduceResponse response = DataPath.produce(other, TOPIC, 0, DataPath.batch(1));
+        assertEquals(0, response.errorCode(), "after " + after);
+        acknowledged.add(response.baseOffset());
         other.close();
     }
 
     private ProduceResponse.PartitionProduceResponse produceIdempotent(int sequence, int records) {
-        ProduceResponse.PartitionProduceResponse answer = DataPath.produce(client(), TOPIC, 0,
+        ProduceResponse.PartitionProduceResponse response = DataPath.produce(client(), TOPIC, 0,
                 DataPath.bytes(Batches.at(DataPath.NOW).producer(99, 0, sequence).records(records, 1)));
-        if (answer.errorCode() == 0) {
-            acknowledged.add(answer.baseOffset());
+        if (response.errorCode() == 0) {
+            acknowledged.add(response.baseOffset());
         }
-        return answer;
+        return response;
     }
 
     private short create(String name) {

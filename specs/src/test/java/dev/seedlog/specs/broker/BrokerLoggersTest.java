@@ -64,13 +64,13 @@ class BrokerLoggersTest extends BrokerTest {
 
     @Test
     void unknownLoggersAndLevelsAreRejected() {
-        assertRefused(InvalidConfigurationException.class, "no.such.Logger", "INFO", AlterConfigOp.OpType.SET);
-        assertRefused(InvalidConfigurationException.class, LOGGER, "LOUD", AlterConfigOp.OpType.SET);
-        assertRefused(InvalidRequestException.class, LOGGER, "INFO", AlterConfigOp.OpType.APPEND);
-        assertRefused(InvalidRequestException.class, "root", null, AlterConfigOp.OpType.DELETE);
+        assertRejected(InvalidConfigurationException.class, "no.such.Logger", "INFO", AlterConfigOp.OpType.SET);
+        assertRejected(InvalidConfigurationException.class, LOGGER, "LOUD", AlterConfigOp.OpType.SET);
+        assertRejected(InvalidRequestException.class, LOGGER, "INFO", AlterConfigOp.OpType.APPEND);
+        assertRejected(InvalidRequestException.class, "root", null, AlterConfigOp.OpType.DELETE);
     }
 
-    private void assertRefused(Class<?> error, String logger, String level, AlterConfigOp.OpType type) {
+    private void assertRejected(Class<?> error, String logger, String level, AlterConfigOp.OpType type) {
         assertInstanceOf(error, assertThrows(ExecutionException.class, () -> alter(logger, level, type)).getCause());
     }
 

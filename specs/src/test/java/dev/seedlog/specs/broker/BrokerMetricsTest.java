@@ -108,9 +108,9 @@ class BrokerMetricsTest extends BrokerTest {
             for (int i = 0; i < 2; i++) {
                 client().send(Api.PRODUCE, 9, DataPath.produceRequest("t", Uuid.ZERO, 0, (short) 1, DataPath.batch(1)));
             }
-            client().answer(Api.FETCH, DataPath.FETCH_VERSION, FetchResponse::read);
-            client().answer(Api.PRODUCE, 9, ProduceResponse::read);
-            client().answer(Api.PRODUCE, 9, ProduceResponse::read);
+            client().response(Api.FETCH, DataPath.FETCH_VERSION, FetchResponse::read);
+            client().response(Api.PRODUCE, 9, ProduceResponse::read);
+            client().response(Api.PRODUCE, 9, ProduceResponse::read);
         });
         assertMoved(changes, TOPICS + "TotalProduceRequestsPerSec", 2, TOPICS + "TotalFetchRequestsPerSec", 1);
     }

@@ -168,11 +168,11 @@ abstract class BrokerTest extends WorldTest {
         }
         CreateTopicsRequest.CreatableTopic topic = CreateTopicsRequest.CreatableTopic.builder().name(name)
                 .numPartitions(partitions).replicationFactor((short) 1).configs(own).build();
-        CreateTopicsResponse answer = client.call(Api.CREATE_TOPICS, CREATE_TOPICS_VERSION,
+        CreateTopicsResponse response = client.call(Api.CREATE_TOPICS, CREATE_TOPICS_VERSION,
                 CreateTopicsRequest.builder().timeoutMs(30_000).topics(List.of(topic)).build(),
                 CreateTopicsResponse::read);
-        assertEquals(0, answer.topics().get(0).errorCode(), answer.topics().get(0).errorMessage());
-        return answer.topics().get(0).topicId();
+        assertEquals(0, response.topics().get(0).errorCode(), response.topics().get(0).errorMessage());
+        return response.topics().get(0).topicId();
     }
 
     /** The value of a topic's configuration in the node's response; null if there is no such topic. */
@@ -212,24 +212,24 @@ abstract class BrokerTest extends WorldTest {
         }
 
         /** Waits for the next response, which must be one of this API. */
-        <T extends WireMessage> T answer(Api api, int version, RequestReader<T> reader) {
+        <T extends WireMessage> T response(Api api, int version, RequestReader<T> reader) {
             byte[] frame = nextFrame();
             WireReader body = new WireReader().wrap(BufferSlice.of(frame));
             ResponseHeader.read(body, api.responseHeaderVersion((short) version));
-            T answer = reader.read(body, (short) version);
+            T response = reader.read(body, (short) version);
             body.requireEnd(api.toString());
-            return answer;
+            return response;
         }
 
         /** Sends a request and waits for the response. */
         <T extends WireMessage> T call(Api api, int version, WireMessage request, RequestReader<T> reader) {
             send(api, version, request);
-            return answer(api, version, reader);
+            return response(api, version, reader);
         }
 
         /** Waits for the next frame and returns its content. */
         byte[] nextFrame() {
-            world().runUntil("an answer", () -> peer.closed() || hasFrame());
+            world().runUntil("a response", () -> peer.closed() || hasFrame());
             if (!hasFrame()) {
                 throw new AssertionError("the node closed the connection: " + peer.closings());
             }

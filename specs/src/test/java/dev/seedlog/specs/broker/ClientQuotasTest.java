@@ -154,9 +154,9 @@ class ClientQuotasTest extends BrokerTest {
         restartWith("controller.quota.window.num", "2", "controller.quota.window.size.seconds", "3");
         alter("client-id", CLIENT_ID, "controller_mutation_rate", 1);
         assertEquals(0, create("a", 7, 7).topics().get(0).errorCode(), "the quota of six partitions was saved");
-        CreateTopicsResponse refused = create("b", 1, 7);
-        assertEquals(ErrorCode.THROTTLING_QUOTA_EXCEEDED.code(), refused.topics().get(0).errorCode());
-        assertTrue(refused.throttleTimeMs() > 500 && refused.throttleTimeMs() <= 1_000, refused::toString);
+        CreateTopicsResponse rejected = create("b", 1, 7);
+        assertEquals(ErrorCode.THROTTLING_QUOTA_EXCEEDED.code(), rejected.topics().get(0).errorCode());
+        assertTrue(rejected.throttleTimeMs() > 500 && rejected.throttleTimeMs() <= 1_000, rejected::toString);
         CreateTopicsResponse older = create("c", 2, 5);
         assertEquals(0, older.topics().get(0).errorCode(), "older clients only get a throttle time");
         assertTrue(older.throttleTimeMs() > 1_000, older::toString);
@@ -209,20 +209,20 @@ class ClientQuotasTest extends BrokerTest {
 
     @Test
     void impossibleQuotasAreRejected() {
-        assertRefused("client-id", "a", "producer_byte_rate", 0.0);
-        assertRefused("client-id", "a", "producer_byte_rate", -1.0);
-        assertRefused("client-id", "a", "producer_byte_rate", Double.NaN);
-        assertRefused("client-id", "a", "producer_byte_rate", 1.5);
-        assertRefused("client-id", "a", "connection_creation_rate", 1.0);
-        assertRefused("client-id", "", "producer_byte_rate", 1.0);
-        assertRefused("ip", "10.0.0.1", "producer_byte_rate", 1.0);
-        assertRefused("ip", "no address", "connection_creation_rate", 1.0);
-        assertRefused("ip", "10.0.0.1", "connection_creation_rate", 3e9);
-        assertRefused("group", "g", "producer_byte_rate", 1.0);
+        assertRejected("client-id", "a", "producer_byte_rate", 0.0);
+        assertRejected("client-id", "a", "producer_byte_rate", -1.0);
+        assertRejected("client-id", "a", "producer_byte_rate", Double.NaN);
+        assertRejected("client-id", "a", "producer_byte_rate", 1.5);
+        assertRejected("client-id", "a", "connection_creation_rate", 1.0);
+        assertRejected("client-id", "", "producer_byte_rate", 1.0);
+        assertRejected("ip", "10.0.0.1", "producer_byte_rate", 1.0);
+        assertRejected("ip", "no address", "connection_creation_rate", 1.0);
+        assertRejected("ip", "10.0.0.1", "connection_creation_rate", 3e9);
+        assertRejected("group", "g", "producer_byte_rate", 1.0);
         assertEquals(Map.of(), describe(client()));
     }
 
-    private void assertRefused(String type, String name, String key, Double value) {
+    private void assertRejected(String type, String name, String key, Double value) {
         assertEquals(ErrorCode.INVALID_REQUEST.code(), change(client(), type, name, key, value).errorCode());
     }
 
@@ -231,9 +231,9 @@ class ClientQuotasTest extends BrokerTest {
     }
 
     private static ProduceResponse produce(TestClient from) {
-        ProduceResponse answer = from.call(Api.PRODUCE, DataPath.PRODUCE_VERSION, request(), ProduceResponse::read);
-        assertEquals(0, DataPath.only(answer).errorCode());
-        return answer;
+        ProduceResponse response = from.call(Api.PRODUCE, DataPath.PRODUCE_VERSION, request(), ProduceResponse::read);
+        assertEquals(0, DataPath.only(response).errorCode());
+        return response;
     }
 
     private void alter(String type, String name, String key, double value) {
@@ -256,10 +256,10 @@ class ClientQuotasTest extends BrokerTest {
     }
 
     private static Map<String, Double> describe(TestClient operator) {
-        DescribeClientQuotasResponse answer = operator.call(Api.DESCRIBE_CLIENT_QUOTAS, 1,
+        DescribeClientQuotasResponse response = operator.call(Api.DESCRIBE_CLIENT_QUOTAS, 1,
                 DescribeClientQuotasRequest.builder().build(), DescribeClientQuotasResponse::read);
         Map<String, Double> all = new TreeMap<>();
-        for (DescribeClientQuotasResponse.EntryData entry : new ArrayList<>(answer.entries())) {
+        for (DescribeClientQuotasResponse.EntryData entry : new ArrayList<>(response.entries())) {
             entry.values().forEach(value -> all.put(entry.entity() + " " + value.key(), value.value()));
         }
         return all;

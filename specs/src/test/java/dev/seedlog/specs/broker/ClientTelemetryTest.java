@@ -60,7 +60,7 @@ class ClientTelemetryTest extends BrokerTest {
     private static GetTelemetrySubscriptionsResponse ask(TestClient client, String clientId, Uuid instance) {
         client.sendAs(clientId, Api.GET_TELEMETRY_SUBSCRIPTIONS, 0,
                 GetTelemetrySubscriptionsRequest.builder().clientInstanceId(instance).build());
-        return client.answer(Api.GET_TELEMETRY_SUBSCRIPTIONS, 0, GetTelemetrySubscriptionsResponse::read);
+        return client.response(Api.GET_TELEMETRY_SUBSCRIPTIONS, 0, GetTelemetrySubscriptionsResponse::read);
     }
 
     /** A client that has a subscription to all metrics. */
@@ -75,7 +75,7 @@ class ClientTelemetryTest extends BrokerTest {
                 .clientInstanceId(subscription.clientInstanceId()).subscriptionId(subscription.subscriptionId())
                 .compressionType(compression.id).metrics(BufferSlice.of(metrics)).terminating(terminating)
                 .build());
-        return ErrorCode.forCode(client.answer(Api.PUSH_TELEMETRY, 0, PushTelemetryResponse::read).errorCode());
+        return ErrorCode.forCode(client.response(Api.PUSH_TELEMETRY, 0, PushTelemetryResponse::read).errorCode());
     }
 
     private static byte[] gauge(String name, double value, CompressionType compression) {
@@ -140,7 +140,7 @@ class ClientTelemetryTest extends BrokerTest {
     }
 
     @Test
-    void pushesThatAreTooFrequentOrForAnOldSubscriptionAreRefused() {
+    void pushesThatAreTooFrequentOrForAnOldSubscriptionAreRejected() {
         TestClient client = connect();
         GetTelemetrySubscriptionsResponse old = subscribed(client);
         byte[] metrics = gauge("x", 1, CompressionType.NONE);
@@ -161,7 +161,7 @@ class ClientTelemetryTest extends BrokerTest {
     }
 
     @Test
-    void aPushThatIsTooLargeIsRefused() {
+    void aPushThatIsTooLargeIsRejected() {
         TestClient client = connect();
         GetTelemetrySubscriptionsResponse subscription = subscribed(client);
         assertEquals(ErrorCode.TELEMETRY_TOO_LARGE,

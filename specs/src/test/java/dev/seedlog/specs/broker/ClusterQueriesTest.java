@@ -45,10 +45,10 @@ class ClusterQueriesTest extends BrokerTest {
     @Test
     void everyVersionOfApiVersionsListsTheServedApis() {
         for (int version = 0; version <= 4; version++) {
-            ApiVersionsResponse answer = client().call(Api.API_VERSIONS, version, ApiVersionsRequest.builder()
+            ApiVersionsResponse response = client().call(Api.API_VERSIONS, version, ApiVersionsRequest.builder()
                     .clientSoftwareName("test").clientSoftwareVersion("1.0").build(), ApiVersionsResponse::read);
-            assertEquals(0, answer.errorCode(), "version " + version);
-            ApiVersionsResponse.ApiVersion produce = answer.apiKeys().get(0);
+            assertEquals(0, response.errorCode(), "version " + version);
+            ApiVersionsResponse.ApiVersion produce = response.apiKeys().get(0);
             assertEquals(0, produce.apiKey());
             assertEquals(0, produce.minVersion(), "librdkafka requires version 0");
             assertEquals(Api.PRODUCE.highestVersion(), produce.maxVersion());
@@ -60,14 +60,14 @@ class ClusterQueriesTest extends BrokerTest {
         client().sendRaw(java.nio.ByteBuffer.allocate(14).putInt(10).putShort(Api.API_VERSIONS.id())
                 .putShort((short) 77)
                 .putInt(5).putShort((short) -1).array());
-        ApiVersionsResponse answer = client().answer(Api.API_VERSIONS, 0, ApiVersionsResponse::read);
-        assertEquals(ErrorCode.UNSUPPORTED_VERSION.code(), answer.errorCode());
-        assertEquals(List.of(Api.API_VERSIONS.id()), answer.apiKeys().stream().map(each -> each.apiKey()).toList());
+        ApiVersionsResponse response = client().response(Api.API_VERSIONS, 0, ApiVersionsResponse::read);
+        assertEquals(ErrorCode.UNSUPPORTED_VERSION.code(), response.errorCode());
+        assertEquals(List.of(Api.API_VERSIONS.id()), response.apiKeys().stream().map(each -> each.apiKey()).toList());
         assertFalse(client().closed());
     }
 
     @Test
-    void aClientThatDoesNotNameItselfIsRefused() {
+    void aClientThatDoesNotNameItselfIsRejected() {
         for (String name : List.of("", "-x", "a b", "x".repeat(10) + "-", "ü")) {
             assertEquals(ErrorCode.INVALID_REQUEST.code(), client()
                     .call(Api.API_VERSIONS, 4, ApiVersionsRequest.builder()
@@ -79,12 +79,12 @@ class ClusterQueriesTest extends BrokerTest {
     @Test
     void everyVersionOfMetadataListsAllTopicsAndTheBroker() {
         for (int version = 0; version <= Api.METADATA.highestVersion(); version++) {
-            MetadataResponse answer = metadata(version, version == 0 ? List.of() : null);
+            MetadataResponse response = metadata(version, version == 0 ? List.of() : null);
             assertEquals(List.of("alerts", "orders", "users"),
-                    answer.topics().stream().map(each -> each.name()).sorted().toList(), "version " + version);
-            assertEquals(1, answer.brokers().size());
-            assertEquals(node().bootstrap().port(), answer.brokers().get(0).port());
-            answer.topics().forEach(topic -> topic.partitions().forEach(partition -> {
+                    response.topics().stream().map(each -> each.name()).sorted().toList(), "version " + version);
+            assertEquals(1, response.brokers().size());
+            assertEquals(node().bootstrap().port(), response.brokers().get(0).port());
+            response.topics().forEach(topic -> topic.partitions().forEach(partition -> {
                 assertEquals(0, partition.errorCode());
                 assertEquals(1, partition.leaderId());
             }));
@@ -100,21 +100,21 @@ class ClusterQueriesTest extends BrokerTest {
 
     @Test
     void topicsAreFoundById() {
-        MetadataResponse answer = metadata(12, List.of(byId(ordersId), byId(new Uuid(1, 2)), byId(Uuid.ZERO)));
-        assertEquals("orders", answer.topics().get(0).name());
-        assertEquals(3, answer.topics().get(0).partitions().size());
+        MetadataResponse response = metadata(12, List.of(byId(ordersId), byId(new Uuid(1, 2)), byId(Uuid.ZERO)));
+        assertEquals("orders", response.topics().get(0).name());
+        assertEquals(3, response.topics().get(0).partitions().size());
         for (int i = 1; i < 3; i++) {
-            assertEquals(ErrorCode.UNKNOWN_TOPIC_ID.code(), answer.topics().get(i).errorCode());
-            assertNull(answer.topics().get(i).name());
+            assertEquals(ErrorCode.UNKNOWN_TOPIC_ID.code(), response.topics().get(i).errorCode());
+            assertNull(response.topics().get(i).name());
         }
     }
 
     @Test
-    void idsAndNullNamesAreRefusedBeforeTheyWereServed() {
+    void idsAndNullNamesAreRejectedBeforeTheyWereServed() {
         for (int version = 10; version <= 11; version++) {
             for (MetadataRequest.MetadataRequestTopic asked : List.of(byId(ordersId), byId(Uuid.ZERO))) {
-                MetadataResponse answer = metadata(version, List.of(asked));
-                assertEquals(ErrorCode.INVALID_REQUEST.code(), answer.topics().get(0).errorCode(), "version "
+                MetadataResponse response = metadata(version, List.of(asked));
+                assertEquals(ErrorCode.INVALID_REQUEST.code(), response.topics().get(0).errorCode(), "version "
                         + version);
             }
         }
@@ -155,21 +155,21 @@ class ClusterQueriesTest extends BrokerTest {
 
     @Test
     void aCursorBehindTheLastPartitionContinuesWithTheNextTopic() {
-        DescribeTopicPartitionsResponse answer = describePartitions(cursor("orders", Integer.MAX_VALUE), 100);
-        assertEquals(List.of(), answer.topics().get(0).partitions());
-        assertEquals("users", answer.topics().get(1).name());
-        assertNull(answer.nextCursor());
+        DescribeTopicPartitionsResponse response = describePartitions(cursor("orders", Integer.MAX_VALUE), 100);
+        assertEquals(List.of(), response.topics().get(0).partitions());
+        assertEquals("users", response.topics().get(1).name());
+        assertNull(response.nextCursor());
         assertEquals("users", describePartitions(cursor("p", 0), 100).topics().get(0).name(),
                 "the topic of the cursor is deleted");
     }
 
     @Test
-    void aCursorThatWasNotGivenOutIsRefused() {
-        DescribeTopicPartitionsResponse answer = client().call(Api.DESCRIBE_TOPIC_PARTITIONS, 0,
+    void aCursorThatWasNotGivenOutIsRejected() {
+        DescribeTopicPartitionsResponse response = client().call(Api.DESCRIBE_TOPIC_PARTITIONS, 0,
                 DescribeTopicPartitionsRequest.builder().topics(List.of(
                         DescribeTopicPartitionsRequest.TopicRequest.builder().name("users").build()))
                         .cursor(cursor("orders", 0)).build(), DescribeTopicPartitionsResponse::read);
-        assertEquals(ErrorCode.INVALID_REQUEST.code(), answer.topics().get(0).errorCode());
+        assertEquals(ErrorCode.INVALID_REQUEST.code(), response.topics().get(0).errorCode());
         describePartitions(cursor("orders", -1), 100).topics()
                 .forEach(topic -> assertEquals(ErrorCode.INVALID_REQUEST.code(), topic.errorCode()));
     }
@@ -177,19 +177,19 @@ class ClusterQueriesTest extends BrokerTest {
     @Test
     void everyVersionOfDescribeClusterNamesTheBroker() {
         for (int version = 0; version <= Api.DESCRIBE_CLUSTER.highestVersion(); version++) {
-            DescribeClusterResponse answer = client().call(Api.DESCRIBE_CLUSTER, version,
+            DescribeClusterResponse response = client().call(Api.DESCRIBE_CLUSTER, version,
                     DescribeClusterRequest.builder().includeClusterAuthorizedOperations(true).build(),
                     DescribeClusterResponse::read);
-            assertEquals(0, answer.errorCode(), "version " + version);
-            assertEquals(1, answer.controllerId());
-            assertEquals(1, answer.brokers().size());
-            assertFalse(answer.clusterId().isEmpty());
+            assertEquals(0, response.errorCode(), "version " + version);
+            assertEquals(1, response.controllerId());
+            assertEquals(1, response.brokers().size());
+            assertFalse(response.clusterId().isEmpty());
         }
         for (int type : new int[] {2, 3, 0, -1}) {
-            DescribeClusterResponse refused = client().call(Api.DESCRIBE_CLUSTER, 1, DescribeClusterRequest.builder()
+            DescribeClusterResponse rejected = client().call(Api.DESCRIBE_CLUSTER, 1, DescribeClusterRequest.builder()
                     .endpointType((byte) type).build(), DescribeClusterResponse::read);
             assertEquals((type == 2 ? ErrorCode.MISMATCHED_ENDPOINT_TYPE : ErrorCode.UNSUPPORTED_ENDPOINT_TYPE).code(),
-                    refused.errorCode());
+                    rejected.errorCode());
         }
     }
 
@@ -197,11 +197,11 @@ class ClusterQueriesTest extends BrokerTest {
     void everyVersionOfDescribeLogDirsReturnsTheSizes() {
         DataPath.produce(client(), "orders", 1, DataPath.batch(10));
         for (int version = 1; version <= Api.DESCRIBE_LOG_DIRS.highestVersion(); version++) {
-            DescribeLogDirsResponse answer = client().call(Api.DESCRIBE_LOG_DIRS, version,
+            DescribeLogDirsResponse response = client().call(Api.DESCRIBE_LOG_DIRS, version,
                     DescribeLogDirsRequest.builder().topics(List.of(
                             DescribeLogDirsRequest.DescribableLogDirTopic.builder().topic("orders")
                                     .partitions(List.of(1)).build())).build(), DescribeLogDirsResponse::read);
-            DescribeLogDirsResponse.DescribeLogDirsResult directory = answer.results().get(0);
+            DescribeLogDirsResponse.DescribeLogDirsResult directory = response.results().get(0);
             assertEquals(0, directory.errorCode());
             assertEquals(1, directory.topics().size(), "version " + version);
             assertEquals(DataPath.batch(10).length, directory.topics().get(0).partitions().get(0).partitionSize());
@@ -212,10 +212,10 @@ class ClusterQueriesTest extends BrokerTest {
     void producerIdsAreEachGivenOutOnce() {
         long last = -1;
         for (int version = 0; version <= Api.INIT_PRODUCER_ID.highestVersion(); version++) {
-            InitProducerIdResponse answer = initProducerId(version, null, -1, -1);
-            assertEquals(0, answer.errorCode(), "version " + version);
-            assertTrue(answer.producerId() > last);
-            last = answer.producerId();
+            InitProducerIdResponse response = initProducerId(version, null, -1, -1);
+            assertEquals(0, response.errorCode(), "version " + version);
+            assertTrue(response.producerId() > last);
+            last = response.producerId();
         }
         node().kill();
         world().runUntil("the node is dead", () -> !node().running());
@@ -234,10 +234,10 @@ class ClusterQueriesTest extends BrokerTest {
     }
 
     private MetadataResponse metadata(int version, List<MetadataRequest.MetadataRequestTopic> topics) {
-        MetadataResponse answer = client().call(Api.METADATA, version,
+        MetadataResponse response = client().call(Api.METADATA, version,
                 MetadataRequest.builder().topics(topics).allowAutoTopicCreation(true).build(), MetadataResponse::read);
-        assertNotNull(answer.topics());
-        return answer;
+        assertNotNull(response.topics());
+        return response;
     }
 
     private static MetadataRequest.MetadataRequestTopic byId(Uuid id) {

@@ -47,8 +47,8 @@ class ColdFetchTest extends BrokerTest {
                 DataPath.fetchRequest("t", wanted).minBytes(1).maxWaitMs(maxWaitMs).build());
     }
 
-    private static List<FetchResponse.PartitionData> answer(TestClient consumer) {
-        return DataPath.partitions(consumer.answer(Api.FETCH, DataPath.FETCH_VERSION, FetchResponse::read));
+    private static List<FetchResponse.PartitionData> response(TestClient consumer) {
+        return DataPath.partitions(consumer.response(Api.FETCH, DataPath.FETCH_VERSION, FetchResponse::read));
     }
 
     @Test
@@ -56,7 +56,7 @@ class ColdFetchTest extends BrokerTest {
         allIsCold(true);
         long begun = now();
         sendFetch(client(), 0, 0);
-        assertEquals(List.of(0L), DataPath.baseOffsets(answer(client()).get(0)));
+        assertEquals(List.of(0L), DataPath.baseOffsets(response(client()).get(0)));
         assertTrue(now() - begun < 50 * MS_NANOS, "by the disk, not by a deadline");
     }
 
@@ -72,12 +72,12 @@ class ColdFetchTest extends BrokerTest {
 
         allIsCold(false);
         sendFetch(other, 20_000, 1);
-        assertEquals(List.of(0L), DataPath.baseOffsets(answer(other).get(0)));
+        assertEquals(List.of(0L), DataPath.baseOffsets(response(other).get(0)));
         assertFalse(stuck.hasFrame());
 
         long unstuck = now();
         disk().unstick();
-        assertEquals(List.of(0L), DataPath.baseOffsets(answer(stuck).get(0)));
+        assertEquals(List.of(0L), DataPath.baseOffsets(response(stuck).get(0)));
         assertTrue(now() - unstuck < 50 * MS_NANOS, "by the disk, not by the deadline");
     }
 
@@ -90,7 +90,7 @@ class ColdFetchTest extends BrokerTest {
         world().runFor(50 * MS_NANOS);
         allIsCold(false);
         sendFetch(client(), 20_000, 0, 1);
-        List<FetchResponse.PartitionData> found = answer(client());
+        List<FetchResponse.PartitionData> found = response(client());
         assertEquals(List.of(), DataPath.baseOffsets(found.get(0)), "still on its way");
         assertEquals(3, found.get(0).highWatermark());
         assertEquals(List.of(0L), DataPath.baseOffsets(found.get(1)));
@@ -102,7 +102,7 @@ class ColdFetchTest extends BrokerTest {
         allIsCold(true);
         long begun = now();
         sendFetch(client(), 300, 0);
-        FetchResponse.PartitionData found = answer(client()).get(0);
+        FetchResponse.PartitionData found = response(client()).get(0);
         long waitedNanos = now() - begun;
         assertEquals(0, found.errorCode());
         assertEquals(List.of(), DataPath.baseOffsets(found));
@@ -111,6 +111,6 @@ class ColdFetchTest extends BrokerTest {
 
         disk().unstick();
         sendFetch(client(), 20_000, 0);
-        assertEquals(List.of(0L), DataPath.baseOffsets(answer(client()).get(0)));
+        assertEquals(List.of(0L), DataPath.baseOffsets(response(client()).get(0)));
     }
 }

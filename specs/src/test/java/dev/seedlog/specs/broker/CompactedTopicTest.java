@@ -96,10 +96,10 @@ class CompactedTopicTest extends BrokerTest {
 
     private void put(String key, String value) {
         builder.begin(0, Compression.NONE).append(DataPath.NOW, slice(key), value == null ? null : slice(value));
-        ProduceResponse.PartitionProduceResponse answer =
+        ProduceResponse.PartitionProduceResponse response =
                 DataPath.produce(client(), TOPIC, 0, builder.build().toByteArray());
-        assertEquals(0, answer.errorCode());
-        end = answer.baseOffset() + 1;
+        assertEquals(0, response.errorCode());
+        end = response.baseOffset() + 1;
         newest.put(key, value);
         if (value == null) {
             newest.remove(key);
@@ -111,7 +111,7 @@ class CompactedTopicTest extends BrokerTest {
     }
 
     private Map<String, String> read() {
-        // After a start, records are only committed when they were forced again.
+        // After a start, records are only committed when they were flushed again.
         for (int i = 0; DataPath.fetch(client(), TOPIC, 0, 0).highWatermark() < end; i++) {
             assertTrue(i < 1_000, "nothing is committed");
             world().runFor(1_000_000);

@@ -168,7 +168,7 @@ class ConnectionSettingsTest extends BrokerTest {
         world().runFor(Nanos.ofMillis(1_000));
         long written = DataPath.listOffset(other, 7, "t", LATEST).offset();
         client().nextFrame();
-        assertEquals(0, DataPath.only(client().answer(Api.PRODUCE, DataPath.PRODUCE_VERSION, ProduceResponse::read))
+        assertEquals(0, DataPath.only(client().response(Api.PRODUCE, DataPath.PRODUCE_VERSION, ProduceResponse::read))
                 .errorCode());
         return written;
     }

@@ -128,7 +128,7 @@ class DamagedDirectoryTest extends BrokerTest {
     }
 
     @Test
-    void anotherNodesDirectoryIsRefused() {
+    void anotherNodesDirectoryIsRejected() {
         produceAndStop();
         settings.put("node.id", "2");
         assertFalse(mayStartAgain());

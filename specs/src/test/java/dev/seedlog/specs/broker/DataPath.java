@@ -52,8 +52,8 @@ final class DataPath {
                 produceRequest(topic, Uuid.ZERO, partition, ALL, records), ProduceResponse::read));
     }
 
-    static ProduceResponse.PartitionProduceResponse only(ProduceResponse answer) {
-        return answer.responses().get(0).partitionResponses().get(0);
+    static ProduceResponse.PartitionProduceResponse only(ProduceResponse response) {
+        return response.responses().get(0).partitionResponses().get(0);
     }
 
     static FetchRequest.FetchPartition from(int partition, long offset) {
@@ -76,9 +76,9 @@ final class DataPath {
     }
 
     /** The partitions of all topics of a response. */
-    static List<FetchResponse.PartitionData> partitions(FetchResponse answer) {
+    static List<FetchResponse.PartitionData> partitions(FetchResponse response) {
         List<FetchResponse.PartitionData> all = new ArrayList<>();
-        answer.responses().forEach(topic -> all.addAll(topic.partitions()));
+        response.responses().forEach(topic -> all.addAll(topic.partitions()));
         return all;
     }
 

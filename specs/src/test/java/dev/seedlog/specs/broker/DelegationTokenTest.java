@@ -184,7 +184,7 @@ class DelegationTokenTest extends BrokerTest {
         assertEquals(0, expire(alice, token.hmac(), -1).errorCode());
         assertEquals(0, DataPath.produce(alice, "a", 0, DataPath.batch(1)).errorCode());
         assertError(ErrorCode.TOPIC_AUTHORIZATION_FAILED, DataPath.partitions(
-                worker.answer(Api.FETCH, DataPath.FETCH_VERSION, FetchResponse::read)).get(0).errorCode());
+                worker.response(Api.FETCH, DataPath.FETCH_VERSION, FetchResponse::read)).get(0).errorCode());
         worker.send(Api.LIST_GROUPS, 1, ListGroupsRequest.builder().build());
         worker.awaitClosed();
         assertFalse(worker.hasFrame());
@@ -316,8 +316,8 @@ class DelegationTokenTest extends BrokerTest {
         alice.send(Api.RENEW_DELEGATION_TOKEN, 2, renewal(token.hmac(), -1));
         world().runFor(Nanos.ofMillis(500));
         alice.send(Api.RENEW_DELEGATION_TOKEN, 2, renewal(BufferSlice.of(other), -1));
-        assertEquals(0, alice.answer(Api.RENEW_DELEGATION_TOKEN, 2, RenewDelegationTokenResponse::read).errorCode());
+        assertEquals(0, alice.response(Api.RENEW_DELEGATION_TOKEN, 2, RenewDelegationTokenResponse::read).errorCode());
         assertError(ErrorCode.DELEGATION_TOKEN_NOT_FOUND,
-                alice.answer(Api.RENEW_DELEGATION_TOKEN, 2, RenewDelegationTokenResponse::read).errorCode());
+                alice.response(Api.RENEW_DELEGATION_TOKEN, 2, RenewDelegationTokenResponse::read).errorCode());
     }
 }

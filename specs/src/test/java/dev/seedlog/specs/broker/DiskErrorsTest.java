@@ -40,7 +40,7 @@ class DiskErrorsTest extends BrokerTest {
     /** A kind of disk failure. */
     enum Trouble {
         WRITES(faults -> faults.failWrites(1000)),
-        FORCES(faults -> faults.failForces(1000));
+        FLUSHES(faults -> faults.failFlushes(1000));
 
         private final Consumer<DiskFaults> begin;
 
@@ -59,11 +59,11 @@ class DiskErrorsTest extends BrokerTest {
     }
 
     private ProduceResponse.PartitionProduceResponse produce(int partition) {
-        ProduceResponse.PartitionProduceResponse answer = DataPath.produce(client(), "t", partition, DataPath.batch(3));
-        if (answer.errorCode() == 0) {
+        ProduceResponse.PartitionProduceResponse response = DataPath.produce(client(), "t", partition, DataPath.batch(3));
+        if (response.errorCode() == 0) {
             acknowledged.merge(partition, 3, Integer::sum);
         }
-        return answer;
+        return response;
     }
 
     private void produceToAll() {
@@ -161,9 +161,9 @@ class DiskErrorsTest extends BrokerTest {
         }
         client().send(Api.PRODUCE, DataPath.PRODUCE_VERSION, DataPath.produceRequest("t", Uuid.ZERO, onFirst,
                 DataPath.ALL, DataPath.batch(3)));
-        ProduceResponse.PartitionProduceResponse answer =
-                DataPath.only(client().answer(Api.PRODUCE, DataPath.PRODUCE_VERSION, ProduceResponse::read));
-        assertEquals(STORAGE_ERROR, answer.errorCode());
+        ProduceResponse.PartitionProduceResponse response =
+                DataPath.only(client().response(Api.PRODUCE, DataPath.PRODUCE_VERSION, ProduceResponse::read));
+        assertEquals(STORAGE_ERROR, response.errorCode());
         world().runUntil("the node ends", () -> !node().running());
         assertNotEquals(0, node().exitStatus());
         assertTrue(node().fatalReason().contains("/data"), node().fatalReason());
@@ -175,19 +175,19 @@ class DiskErrorsTest extends BrokerTest {
 
     @Test
     void aTopicThatWaitsForItsCommitIsAnsweredWhenTheMetadataLogFails() {
-        disk().faults().where(path -> path.contains("__cluster_metadata")).failForces(1000);
+        disk().faults().where(path -> path.contains("__cluster_metadata")).failFlushes(1000);
         client().send(Api.CREATE_TOPICS, 7, CreateTopicsRequest.builder().timeoutMs(30_000)
                 .topics(List.of(CreateTopicsRequest.CreatableTopic.builder().name("u")
                         .numPartitions(1).replicationFactor((short) 1).build())).build());
-        var answer = client().answer(Api.CREATE_TOPICS, 7, CreateTopicsResponse::read);
-        assertNotEquals(0, answer.topics().get(0).errorCode());
+        var response = client().response(Api.CREATE_TOPICS, 7, CreateTopicsResponse::read);
+        assertNotEquals(0, response.topics().get(0).errorCode());
         world().runUntil("the node ends", () -> !node().running());
         assertNotEquals(0, node().exitStatus());
         assertTrue(node().fatalReason().contains("/data"), node().fatalReason());
     }
 
     @Test
-    void aFullDiskRefusesAndLosesNothing() {
+    void aFullDiskRejectsAndLosesNothing() {
         createTopic("t", PARTITIONS);
         produceToAll();
         disk().setCapacity(disk().usedBytes() + 10);
@@ -244,10 +244,10 @@ class DiskErrorsTest extends BrokerTest {
         disk().faults().where(path -> path.startsWith(SimNodeWorld.OTHER_DIRECTORY)).failReads(1000);
         client().send(Api.PRODUCE, DataPath.PRODUCE_VERSION, DataPath.produceRequest("t", Uuid.ZERO, partition,
                 DataPath.ALL, DataPath.batch(3)));
-        FetchResponse answer = reader.answer(Api.FETCH, DataPath.FETCH_VERSION, FetchResponse::read);
-        assertEquals(STORAGE_ERROR, DataPath.partitions(answer).get(0).errorCode());
+        FetchResponse response = reader.response(Api.FETCH, DataPath.FETCH_VERSION, FetchResponse::read);
+        assertEquals(STORAGE_ERROR, DataPath.partitions(response).get(0).errorCode());
         world().runFor(SECOND_NANOS);
-        assertFalse(reader.hasFrame(), "there was one answer");
+        assertFalse(reader.hasFrame(), "there was one response");
         assertTrue(node().running());
     }
 

@@ -65,14 +65,14 @@ class DynamicBrokerConfigsTest extends BrokerTest {
 
     @Test
     void rejectsReadOnlySettingsWithKafkasMessage() {
-        assertRefused("1", "log.dirs", "/x", "Cannot update these configs dynamically: [log.dirs]");
-        assertRefused("1", "log.retention.hours", "1",
+        assertRejected("1", "log.dirs", "/x", "Cannot update these configs dynamically: [log.dirs]");
+        assertRejected("1", "log.retention.hours", "1",
                 "Cannot update these configs dynamically: [log.retention.hours]");
-        assertRefused("", "listeners", "PLAINTEXT://:1",
+        assertRejected("", "listeners", "PLAINTEXT://:1",
                 "Cannot update these configs at default cluster level, broker id must be specified: [listeners]");
-        assertRefused("1", "ssl.keystore.location", "/x", "These security configs can be dynamically updated only"
+        assertRejected("1", "ssl.keystore.location", "/x", "These security configs can be dynamically updated only"
                 + " per-listener using the listener prefix: [ssl.keystore.location]");
-        assertRefused("1", "log.cleaner.backoff.ms", "soon", "Invalid value 'soon'");
+        assertRejected("1", "log.cleaner.backoff.ms", "soon", "Invalid value 'soon'");
         assertTrue(describe("1").stream().filter(each -> each.name().equals("log.dirs"))
                 .allMatch(DescribeConfigsResourceResult::readOnly));
     }
@@ -80,8 +80,8 @@ class DynamicBrokerConfigsTest extends BrokerTest {
     @Test
     void rejectsSettingsThatNoListenerFollows() {
         String unknown = "listener.name.client.ssl.client.auth";
-        assertRefused("1", unknown, "required", unknown + ": there is no listener CLIENT; there are ");
-        assertRefused("1", "listener.name.plaintext.plain.ssl.keystore.location", "/x",
+        assertRejected("1", unknown, "required", unknown + ": there is no listener CLIENT; there are ");
+        assertRejected("1", "listener.name.plaintext.plain.ssl.keystore.location", "/x",
                 "set listener.name.plaintext.ssl.keystore.location");
         AlterConfigsResponse.AlterConfigsResourceResponse replaced = client().call(Api.ALTER_CONFIGS, 2,
                 AlterConfigsRequest.builder().resources(List.of(AlterConfigsRequest.AlterConfigsResource.builder()
@@ -143,14 +143,14 @@ class DynamicBrokerConfigsTest extends BrokerTest {
     }
 
     private void set(String broker, String key, String value) {
-        IncrementalAlterConfigsResponse.AlterConfigsResourceResponse answer = alter(broker, key, value, SET);
-        assertEquals(0, answer.errorCode(), answer.errorMessage());
+        IncrementalAlterConfigsResponse.AlterConfigsResourceResponse response = alter(broker, key, value, SET);
+        assertEquals(0, response.errorCode(), response.errorMessage());
     }
 
-    private void assertRefused(String broker, String key, String value, String message) {
-        IncrementalAlterConfigsResponse.AlterConfigsResourceResponse answer = alter(broker, key, value, SET);
-        assertEquals(ErrorCode.INVALID_CONFIG.code(), answer.errorCode());
-        assertTrue(answer.errorMessage().contains(message), answer.errorMessage());
+    private void assertRejected(String broker, String key, String value, String message) {
+        IncrementalAlterConfigsResponse.AlterConfigsResourceResponse response = alter(broker, key, value, SET);
+        assertEquals(ErrorCode.INVALID_CONFIG.code(), response.errorCode());
+        assertTrue(response.errorMessage().contains(message), response.errorMessage());
     }
 
     private IncrementalAlterConfigsResponse.AlterConfigsResourceResponse alter(String broker, String key, String value,

@@ -54,7 +54,7 @@ class FetchSessionTest extends BrokerTest {
     }
 
     @Test
-    void aWrongEpochOrIdIsRefused() {
+    void aWrongEpochOrIdIsRejected() {
         assertEquals(ErrorCode.INVALID_FETCH_SESSION_EPOCH.code(), next(5).errorCode());
         assertEquals(ErrorCode.FETCH_SESSION_ID_NOT_FOUND.code(), DataPath.fetch(client(),
                 FetchRequest.builder().sessionId(sessionId + 1).sessionEpoch(1)).errorCode());

@@ -51,7 +51,7 @@ class FuzzedRequestsTest extends BrokerTest {
     private static final int FRAMES_PER_CONNECTION = 5;
     private static final long ROUND_NANOS = Nanos.ofMillis(20);
     /** A thousand fetch sessions are kept, and reused buffers grow to the size of the largest metadata change. */
-    private static final long MOST_GROWTH_BYTES = 4L * 1024 * 1024;
+    private static final long MAX_GROWTH_BYTES = 4L * 1024 * 1024;
     /** Until then, the files of deleted topics and the telemetry of closed clients are kept. */
     private static final long CLEAN_UP_NANOS = Nanos.ofSeconds(190);
     /** The serial collector frees all memory in every fourth collection only. */
@@ -98,7 +98,7 @@ class FuzzedRequestsTest extends BrokerTest {
         fuzzer.send(FRAMES);
         // A client may have added thousands of partitions to the topic.
         long growth = usedHeapBytes(Set.of()) - before;
-        assertTrue(growth < MOST_GROWTH_BYTES, "the heap has grown by " + growth + " bytes");
+        assertTrue(growth < MAX_GROWTH_BYTES, "the heap has grown by " + growth + " bytes");
         assertHealthy();
     }
 
@@ -204,7 +204,7 @@ class FuzzedRequestsTest extends BrokerTest {
                 world().runFor(ROUND_NANOS);
                 run(machine, env -> peers.forEach(peer -> peer.connection().close(CloseReason.DONE)));
                 for (Peer peer : peers) {
-                    seen += answers(peer.received()) + (peer.closed() ? 1 : 0);
+                    seen += responses(peer.received()) + (peer.closed() ? 1 : 0);
                 }
             }
         }
@@ -241,8 +241,8 @@ class FuzzedRequestsTest extends BrokerTest {
             return ByteBuffer.allocate(request.length).putInt(changed.length).put(changed).array();
         }
 
-        /** Counts the answers, without those to the login. */
-        private int answers(byte[] received) {
+        /** Counts the responses, without those to the login. */
+        private int responses(byte[] received) {
             int count = 0;
             ByteBuffer left = ByteBuffer.wrap(received);
             while (left.remaining() >= 2 * Integer.BYTES) {

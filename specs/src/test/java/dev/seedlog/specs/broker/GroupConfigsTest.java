@@ -82,7 +82,7 @@ class GroupConfigsTest extends BrokerTest {
     }
 
     @Test
-    void subscriptionsOfMetricsAreRefusedAsByKafka() {
+    void subscriptionsOfMetricsAreRejectedAsByKafka() {
         for (String[] setting : new String[][] {{"interval.ms", "100"}, {"interval.ms", "3600001"},
             {"interval.ms", "soon"}, {"interval.ms", ""}, {"interval.ms", "9999999999"}, {"metrics", "*"},
             {"metrics", ""}, {"metrics", "a,,b"}, {"metrics", "a,a"}, {"metrics", " a , b "}, {"match", ""},

@@ -130,7 +130,7 @@ class GroupSettingsTest extends BrokerTest {
         client().send(Api.JOIN_GROUP, JOIN_VERSION, joining(10_000));
         world().runFor(Nanos.ofMillis(4_900));
         assertEquals(1, metrics().get(groups + "PreparingRebalance"));
-        JoinGroupResponse joined = client().answer(Api.JOIN_GROUP, JOIN_VERSION, JoinGroupResponse::read);
+        JoinGroupResponse joined = client().response(Api.JOIN_GROUP, JOIN_VERSION, JoinGroupResponse::read);
         assertEquals(0, metrics().get(groups + "PreparingRebalance"));
         assertEquals(1, metrics().get(groups + "CompletingRebalance"));
         assertEquals(0, metrics().get(groups + "Stable"));

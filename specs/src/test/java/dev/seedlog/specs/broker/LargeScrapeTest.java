@@ -17,9 +17,9 @@ class LargeScrapeTest extends BrokerTest {
 
     private final ThreadMXBean thread = (ThreadMXBean) ManagementFactory.getThreadMXBean();
 
-    private void assertBytesPerPartition(long most, long startBytes, String what) {
+    private void assertBytesPerPartition(long max, long startBytes, String what) {
         long each = (thread.getCurrentThreadAllocatedBytes() - startBytes) / PARTITIONS;
-        assertTrue(each <= most, () -> what + " allocates " + each + " bytes for each partition");
+        assertTrue(each <= max, () -> what + " allocates " + each + " bytes for each partition");
     }
 
     /** A shard is blocked while it creates its report, so each partition must cost little. */

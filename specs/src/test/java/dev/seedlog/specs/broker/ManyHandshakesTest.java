@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Test;
 class ManyHandshakesTest extends BrokerTest {
 
     private static final int HANDSHAKES = Integer.getInteger("seedlog.test.handshakes", 100);
-    private static final long MOST_GROWTH_BYTES = 4L * 1024 * 1024;
+    private static final long MAX_GROWTH_BYTES = 4L * 1024 * 1024;
     private static final int KINDS = 6;
 
     private final TestCertificates certificates = TestCertificates.get();
@@ -69,7 +69,7 @@ class ManyHandshakesTest extends BrokerTest {
         shakeHands(context, HANDSHAKES);
         world().runUntil("the node has closed all connections", () -> openFiles() <= files);
         long growth = usedBytes() - memory;
-        assertTrue(growth < MOST_GROWTH_BYTES, "memory has grown by " + growth + " bytes");
+        assertTrue(growth < MAX_GROWTH_BYTES, "memory has grown by " + growth + " bytes");
         shakeHands(context, KINDS);
     }
 
@@ -102,9 +102,9 @@ class ManyHandshakesTest extends BrokerTest {
             socket.setTcpNoDelay(true);
             socket.setEnabledProtocols(new String[] {protocol});
             socket.getOutputStream().write(frame(Api.API_VERSIONS, 0, 7, ApiVersionsRequest.builder().build()));
-            DataInputStream answer = new DataInputStream(socket.getInputStream());
-            assertTrue(answer.readInt() > 0);
-            assertEquals(7, answer.readInt());
+            DataInputStream response = new DataInputStream(socket.getInputStream());
+            assertTrue(response.readInt() > 0);
+            assertEquals(7, response.readInt());
             // The next client cannot resume this session.
             socket.getSession().invalidate();
         }

@@ -77,7 +77,7 @@ class MissingFirstSegmentTest extends BrokerTest {
     }
 
     @Test
-    void aLogThatWasForcedIsSetAsideWithoutItsTopicIdToo() {
+    void aLogThatWasFlushedIsSetAsideWithoutItsTopicIdToo() {
         produce();
         world().runFor(70_000_000_000L);
         kill();
@@ -97,7 +97,7 @@ class MissingFirstSegmentTest extends BrokerTest {
     }
 
     @Test
-    void forcesFilesLeftInThePageCacheByAKill() {
+    void flushesFilesLeftInThePageCacheByAKill() {
         createTopic("t", 1, "flush.messages", "1");
         kill();
         startAgain();
@@ -108,7 +108,7 @@ class MissingFirstSegmentTest extends BrokerTest {
     }
 
     @Test
-    void aLogThatWasForcedIsServedFromItsSecondSegmentToo() {
+    void aLogThatWasFlushedIsServedFromItsSecondSegmentToo() {
         produce();
         world().runFor(70_000_000_000L);
         kill();

@@ -98,12 +98,12 @@ class NoisyNeighbourTest extends BrokerTest {
     }
 
     private void limit() {
-        AlterClientQuotasResponse answer = client().call(Api.ALTER_CLIENT_QUOTAS, 1,
+        AlterClientQuotasResponse response = client().call(Api.ALTER_CLIENT_QUOTAS, 1,
                 AlterClientQuotasRequest.builder().entries(List.of(AlterClientQuotasRequest.EntryData.builder()
                         .entity(List.of(AlterClientQuotasRequest.EntityData.builder().entityType("client-id")
                                 .entityName("wild").build()))
                         .ops(List.of(AlterClientQuotasRequest.OpData.builder().key("producer_byte_rate").value(RATE)
                                 .build())).build())).build(), AlterClientQuotasResponse::read);
-        assertTrue(answer.entries().get(0).errorCode() == 0, answer::toString);
+        assertTrue(response.entries().get(0).errorCode() == 0, response::toString);
     }
 }

@@ -82,11 +82,11 @@ class OffsetsTest extends BrokerTest {
     void aDuplicatePartitionIsRejected() {
         ListOffsetsRequest.ListOffsetsPartition once = ListOffsetsRequest.ListOffsetsPartition.builder()
                 .partitionIndex(0).currentLeaderEpoch(-1).timestamp(LATEST).build();
-        ListOffsetsResponse answer = client().call(Api.LIST_OFFSETS, 7, ListOffsetsRequest.builder().topics(List.of(
+        ListOffsetsResponse response = client().call(Api.LIST_OFFSETS, 7, ListOffsetsRequest.builder().topics(List.of(
                 ListOffsetsRequest.ListOffsetsTopic.builder().name("t").partitions(List.of(once, once)).build()))
                 .build(),
                 ListOffsetsResponse::read);
-        answer.topics().get(0).partitions().forEach(
+        response.topics().get(0).partitions().forEach(
                 each -> assertEquals(ErrorCode.INVALID_REQUEST.code(), each.errorCode()));
     }
 

@@ -48,7 +48,7 @@ class OnThreeShardsTest {
     }
 
     @Nested
-    class Forced extends SharedForcesTest {
+    class Flushed extends SharedFlushesTest {
         @Override
         protected int shards() {
             return SHARDS;

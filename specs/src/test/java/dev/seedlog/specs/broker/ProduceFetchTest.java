@@ -28,11 +28,11 @@ class ProduceFetchTest extends BrokerTest {
     void everyVersionOfProduceAppends() {
         for (int version = 3; version <= Api.PRODUCE.highestVersion(); version++) {
             boolean byId = version >= 13;
-            ProduceResponse.PartitionProduceResponse answer = DataPath.only(client().call(Api.PRODUCE, version,
+            ProduceResponse.PartitionProduceResponse response = DataPath.only(client().call(Api.PRODUCE, version,
                     DataPath.produceRequest(byId ? "" : "t", byId ? topicId : Uuid.ZERO, 0, DataPath.ALL,
                             DataPath.batch(1)), ProduceResponse::read));
-            assertEquals(0, answer.errorCode(), "version " + version);
-            assertEquals(version - 3, answer.baseOffset(), "version " + version);
+            assertEquals(0, response.errorCode(), "version " + version);
+            assertEquals(version - 3, response.baseOffset(), "version " + version);
         }
     }
 
@@ -41,10 +41,10 @@ class ProduceFetchTest extends BrokerTest {
         DataPath.produce(client(), "t", 0, DataPath.batch(5));
         for (int version = 4; version <= Api.FETCH.highestVersion(); version++) {
             boolean byId = version >= 13;
-            FetchResponse answer = client().call(Api.FETCH, version, FetchRequest.builder().maxBytes(10_000).topics(
+            FetchResponse response = client().call(Api.FETCH, version, FetchRequest.builder().maxBytes(10_000).topics(
                     List.of(FetchRequest.FetchTopic.builder().topic(byId ? "" : "t").topicId(byId ? topicId : Uuid.ZERO)
                             .partitions(List.of(DataPath.from(0, 2))).build())).build(), FetchResponse::read);
-            FetchResponse.PartitionData data = answer.responses().get(0).partitions().get(0);
+            FetchResponse.PartitionData data = response.responses().get(0).partitions().get(0);
             assertEquals(0, data.errorCode(), "version " + version);
             assertEquals(5, data.highWatermark(), "version " + version);
             assertEquals(List.of(0L), DataPath.baseOffsets(data), "version " + version);
@@ -67,7 +67,7 @@ class ProduceFetchTest extends BrokerTest {
     }
 
     @Test
-    void aPartitionThatIsNotThereIsRefusedAndTheOthersAreNot() {
+    void aPartitionThatIsNotThereIsRejectedAndTheOthersAreNot() {
         assertEquals(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION.code(),
                 DataPath.produce(client(), "none", 0, DataPath.batch(1)).errorCode());
         for (int partition : new int[] {3, -1, Integer.MAX_VALUE, Integer.MIN_VALUE}) {
@@ -121,7 +121,7 @@ class ProduceFetchTest extends BrokerTest {
         byte[] two = frame(Api.PRODUCE, 9, 2, DataPath.produceRequest("t", Uuid.ZERO, 0, DataPath.ALL, batch.clone()));
         client().sendRaw(java.nio.ByteBuffer.allocate(one.length + two.length).put(one).put(two).array());
         for (int i = 0; i < 2; i++) {
-            assertEquals(0, DataPath.only(client().answer(Api.PRODUCE, 9, ProduceResponse::read)).baseOffset());
+            assertEquals(0, DataPath.only(client().response(Api.PRODUCE, 9, ProduceResponse::read)).baseOffset());
         }
         assertEquals(3, DataPath.fetch(client(), "t", 0, 0).highWatermark());
     }
@@ -135,16 +135,16 @@ class ProduceFetchTest extends BrokerTest {
         world().runFor(50_000_000);
         assertFalse(consumer.hasFrame());
         DataPath.produce(client(), "t", 1, DataPath.batch(1));
-        FetchResponse answer = consumer.answer(Api.FETCH, DataPath.FETCH_VERSION, FetchResponse::read);
-        assertEquals(List.of(0L), DataPath.baseOffsets(DataPath.partitions(answer).get(1)));
+        FetchResponse response = consumer.response(Api.FETCH, DataPath.FETCH_VERSION, FetchResponse::read);
+        assertEquals(List.of(0L), DataPath.baseOffsets(DataPath.partitions(response).get(1)));
     }
 
     @Test
     void aFetchThatFindsTooLittleIsAnsweredWhenItsWaitIsOver() {
         DataPath.produce(client(), "t", 0, DataPath.batch(1));
-        FetchResponse answer = DataPath.fetch(client(),
+        FetchResponse response = DataPath.fetch(client(),
                 DataPath.fetchRequest("t", DataPath.from(0, 0)).minBytes(10_000).maxWaitMs(200));
-        assertEquals(List.of(0L), DataPath.baseOffsets(DataPath.partitions(answer).get(0)));
+        assertEquals(List.of(0L), DataPath.baseOffsets(DataPath.partitions(response).get(0)));
     }
 
     @Test
@@ -154,8 +154,8 @@ class ProduceFetchTest extends BrokerTest {
         }
         client().send(Api.FETCH, DataPath.FETCH_VERSION, DataPath.fetchRequest("t", DataPath.from(0, 0))
                 .minBytes(1 << 20).maxBytes(200).maxWaitMs(Integer.MAX_VALUE).build());
-        FetchResponse answer = client().answer(Api.FETCH, DataPath.FETCH_VERSION, FetchResponse::read);
-        assertEquals(200, DataPath.partitions(answer).get(0).records().sizeBytes());
+        FetchResponse response = client().response(Api.FETCH, DataPath.FETCH_VERSION, FetchResponse::read);
+        assertEquals(200, DataPath.partitions(response).get(0).records().sizeBytes());
     }
 
     @Test
@@ -165,9 +165,9 @@ class ProduceFetchTest extends BrokerTest {
         }
         client().send(Api.FETCH, DataPath.FETCH_VERSION, DataPath.fetchRequest("t", DataPath.from(0, 0),
                 DataPath.from(1, 0)).minBytes(1_500).maxBytes(1_500).maxWaitMs(Integer.MAX_VALUE).build());
-        FetchResponse answer = client().answer(Api.FETCH, DataPath.FETCH_VERSION, FetchResponse::read);
-        assertEquals(List.of(0L), DataPath.baseOffsets(DataPath.partitions(answer).get(0)));
-        assertEquals(0, DataPath.partitions(answer).get(1).records().sizeBytes());
+        FetchResponse response = client().response(Api.FETCH, DataPath.FETCH_VERSION, FetchResponse::read);
+        assertEquals(List.of(0L), DataPath.baseOffsets(DataPath.partitions(response).get(0)));
+        assertEquals(0, DataPath.partitions(response).get(1).records().sizeBytes());
     }
 
     @Test
@@ -193,7 +193,7 @@ class ProduceFetchTest extends BrokerTest {
     }
 
     @Test
-    void offsetsOutsideOfTheLogAreRefused() {
+    void offsetsOutsideOfTheLogAreRejected() {
         DataPath.produce(client(), "t", 0, DataPath.batch(5));
         for (long offset : new long[] {-1, 6, Long.MAX_VALUE, Long.MIN_VALUE}) {
             assertEquals(ErrorCode.OFFSET_OUT_OF_RANGE.code(), DataPath.fetch(client(), "t", 0, offset).errorCode());

@@ -109,9 +109,9 @@ class SaslLoginTest extends BrokerTest {
 
     @Test
     void clientsChooseAmongTheEnabledMechanisms() {
-        SaslHandshakeResponse refused = choose(client(), 1, "GSSAPI");
-        assertEquals(ErrorCode.UNSUPPORTED_SASL_MECHANISM.code(), refused.errorCode());
-        assertEquals(List.of("PLAIN", "SCRAM-SHA-256"), refused.mechanisms());
+        SaslHandshakeResponse rejected = choose(client(), 1, "GSSAPI");
+        assertEquals(ErrorCode.UNSUPPORTED_SASL_MECHANISM.code(), rejected.errorCode());
+        assertEquals(List.of("PLAIN", "SCRAM-SHA-256"), rejected.mechanisms());
         client().awaitClosed();
         restartWith("listener.name.clients.sasl.enabled.mechanisms", "PLAIN");
         assertEquals(List.of("PLAIN"), choose(client(), 1, "SCRAM-SHA-256").mechanisms());
@@ -129,7 +129,7 @@ class SaslLoginTest extends BrokerTest {
         world().runFor(Nanos.ofMillis(6_500));
         assertFalse(client().hasFrame());
         assertEquals(ErrorCode.SASL_AUTHENTICATION_FAILED.code(),
-                client().answer(Api.SASL_AUTHENTICATE, 2, SaslAuthenticateResponse::read).errorCode());
+                client().response(Api.SASL_AUTHENTICATE, 2, SaslAuthenticateResponse::read).errorCode());
         client().awaitClosed();
         assertFalse(client().hasFrame());
     }
@@ -164,7 +164,7 @@ class SaslLoginTest extends BrokerTest {
         client().sendRaw(Arrays.copyOf(request, 5_000));
         world().runFor(Nanos.ofMillis(100));
         client().sendRaw(Arrays.copyOfRange(request, 5_000, request.length));
-        assertTrue(client().answer(Api.LIST_GROUPS, 4, ListGroupsResponse::read).groups().isEmpty());
+        assertTrue(client().response(Api.LIST_GROUPS, 4, ListGroupsResponse::read).groups().isEmpty());
 
         // A login can be as large as a token of OAUTHBEARER.
         TestClient inPieces = connect();
@@ -175,7 +175,7 @@ class SaslLoginTest extends BrokerTest {
         world().runFor(Nanos.ofMillis(100));
         inPieces.sendRaw(Arrays.copyOfRange(login, 10, login.length));
         assertEquals(ErrorCode.SASL_AUTHENTICATION_FAILED.code(),
-                inPieces.answer(Api.SASL_AUTHENTICATE, 2, SaslAuthenticateResponse::read).errorCode());
+                inPieces.response(Api.SASL_AUTHENTICATE, 2, SaslAuthenticateResponse::read).errorCode());
     }
 
     @Test

@@ -46,7 +46,7 @@ class SeveralShardsTest extends BrokerTest {
 
     private static final long MILLI = 1_000_000;
     private static final int PARTITIONS = 6;
-    private static final int MOST_CONNECTIONS = 8;
+    private static final int MAX_CONNECTIONS = 8;
     private static final List<String> GROUPS = List.of("a", "b", "c", "d", "e", "f", "g");
 
     private final List<TestClient> everyShard = new ArrayList<>();
@@ -65,7 +65,7 @@ class SeveralShardsTest extends BrokerTest {
 
     @Override
     protected Map<String, String> config() {
-        return Map.of("max.connections", String.valueOf(MOST_CONNECTIONS), "offsets.topic.num.partitions", "5");
+        return Map.of("max.connections", String.valueOf(MAX_CONNECTIONS), "offsets.topic.num.partitions", "5");
     }
 
     /** Opens a connection to each shard, because the node assigns connections in turn. */
@@ -123,16 +123,16 @@ class SeveralShardsTest extends BrokerTest {
         world().runFor(200 * MILLI);
         assertFalse(reader.hasFrame(), "one batch is not enough");
         produceOne(everyShard.get(2), 1);
-        FetchResponse answer = reader.answer(Api.FETCH, DataPath.FETCH_VERSION, FetchResponse::read);
-        assertEquals(List.of(0, 1), withRecords(answer));
+        FetchResponse response = reader.response(Api.FETCH, DataPath.FETCH_VERSION, FetchResponse::read);
+        assertEquals(List.of(0, 1), withRecords(response));
     }
 
     @Test
     void anExpiredFetchReturnsAvailableRecords() {
         produceOne(everyShard.get(1), 4);
-        FetchResponse answer = DataPath.fetch(everyShard.get(0), fetchAll(100_000, 500));
-        assertEquals(List.of(4), withRecords(answer));
-        assertEquals(PARTITIONS, DataPath.partitions(answer).size());
+        FetchResponse response = DataPath.fetch(everyShard.get(0), fetchAll(100_000, 500));
+        assertEquals(List.of(4), withRecords(response));
+        assertEquals(PARTITIONS, DataPath.partitions(response).size());
     }
 
     @Test
@@ -207,20 +207,20 @@ class SeveralShardsTest extends BrokerTest {
             all.add(ListOffsetsRequest.ListOffsetsPartition.builder().partitionIndex(partition).currentLeaderEpoch(-1)
                     .timestamp(-1).build());
         }
-        ListOffsetsResponse answer = everyShard.get(2).call(Api.LIST_OFFSETS, 7, ListOffsetsRequest.builder()
+        ListOffsetsResponse response = everyShard.get(2).call(Api.LIST_OFFSETS, 7, ListOffsetsRequest.builder()
                 .replicaId(-1).topics(List.of(ListOffsetsRequest.ListOffsetsTopic.builder().name("t").partitions(all)
                         .build())).build(), ListOffsetsResponse::read);
-        assertEquals(repeated(3), answer.topics().get(0).partitions().stream()
+        assertEquals(repeated(3), response.topics().get(0).partitions().stream()
                 .map(ListOffsetsResponse.ListOffsetsPartitionResponse::offset).toList());
     }
 
     @Test
     void everyShardsLogsAreInTheDirectory() {
         produceToAll(everyShard.get(0), 1, DataPath.ALL);
-        DescribeLogDirsResponse answer = everyShard.get(1).call(Api.DESCRIBE_LOG_DIRS, 4,
+        DescribeLogDirsResponse response = everyShard.get(1).call(Api.DESCRIBE_LOG_DIRS, 4,
                 DescribeLogDirsRequest.builder().topics(null).build(), DescribeLogDirsResponse::read);
-        assertEquals(1, answer.results().size());
-        DescribeLogDirsResponse.DescribeLogDirsResult result = answer.results().get(0);
+        assertEquals(1, response.results().size());
+        DescribeLogDirsResponse.DescribeLogDirsResult result = response.results().get(0);
         long used = 0;
         TreeSet<Integer> partitions = new TreeSet<>();
         for (DescribeLogDirsResponse.DescribeLogDirsTopic topic : result.topics()) {
@@ -266,7 +266,7 @@ class SeveralShardsTest extends BrokerTest {
     @Test
     void connectionsAreCountedForTheWholeNode() {
         List<TestClient> more = new ArrayList<>();
-        for (int i = everyShard.size(); i < MOST_CONNECTIONS; i++) {
+        for (int i = everyShard.size(); i < MAX_CONNECTIONS; i++) {
             more.add(connect());
         }
         for (TestClient client : more) {
@@ -274,7 +274,7 @@ class SeveralShardsTest extends BrokerTest {
         }
         for (int i = 0; i < 3; i++) {
             TestClient tooMany = connect();
-            world().runUntil("it is refused", tooMany::closed);
+            world().runUntil("it is rejected", tooMany::closed);
         }
         more.get(0).close();
         world().runFor(100 * MILLI);
@@ -330,13 +330,13 @@ class SeveralShardsTest extends BrokerTest {
         return found[0];
     }
 
-    private static List<Integer> withRecords(FetchResponse answer) {
-        return DataPath.partitions(answer).stream().filter(each -> !DataPath.baseOffsets(each).isEmpty())
+    private static List<Integer> withRecords(FetchResponse response) {
+        return DataPath.partitions(response).stream().filter(each -> !DataPath.baseOffsets(each).isEmpty())
                 .map(FetchResponse.PartitionData::partitionIndex).toList();
     }
 
-    private static List<Long> baseOffsets(ProduceResponse answer) {
-        return answer.responses().get(0).partitionResponses().stream()
+    private static List<Long> baseOffsets(ProduceResponse response) {
+        return response.responses().get(0).partitionResponses().stream()
                 .map(ProduceResponse.PartitionProduceResponse::baseOffset).toList();
     }
 
@@ -358,9 +358,9 @@ class SeveralShardsTest extends BrokerTest {
         assertTrue(found.coordinators().stream().allMatch(each -> each.errorCode() == 0), found::toString);
         world().runFor(1_000 * MILLI);
         for (int i = 0; i < GROUPS.size(); i++) {
-            OffsetCommitResponse answer = everyShard.get(i % everyShard.size()).call(Api.OFFSET_COMMIT, 8,
+            OffsetCommitResponse response = everyShard.get(i % everyShard.size()).call(Api.OFFSET_COMMIT, 8,
                     commit(GROUPS.get(i), i), OffsetCommitResponse::read);
-            assertEquals(0, answer.topics().get(0).partitions().get(0).errorCode(), GROUPS.get(i));
+            assertEquals(0, response.topics().get(0).partitions().get(0).errorCode(), GROUPS.get(i));
         }
     }
 
@@ -380,15 +380,15 @@ class SeveralShardsTest extends BrokerTest {
                 .map(each -> OffsetFetchRequest.OffsetFetchRequestGroup.builder().groupId(each).topics(List.of(
                         OffsetFetchRequest.OffsetFetchRequestTopics.builder().name("t").partitionIndexes(List.of(0))
                                 .build())).build()).toList();
-        OffsetFetchResponse[] answer = new OffsetFetchResponse[1];
+        OffsetFetchResponse[] response = new OffsetFetchResponse[1];
         do {
             // A coordinator may still be loading.
-            answer[0] = client.call(Api.OFFSET_FETCH, 8, OffsetFetchRequest.builder().groups(groups).build(),
+            response[0] = client.call(Api.OFFSET_FETCH, 8, OffsetFetchRequest.builder().groups(groups).build(),
                     OffsetFetchResponse::read);
-        } while (answer[0].groups().stream().anyMatch(each -> each.errorCode() != 0));
-        assertEquals(GROUPS, answer[0].groups().stream().map(OffsetFetchResponse.OffsetFetchResponseGroup::groupId)
+        } while (response[0].groups().stream().anyMatch(each -> each.errorCode() != 0));
+        assertEquals(GROUPS, response[0].groups().stream().map(OffsetFetchResponse.OffsetFetchResponseGroup::groupId)
                 .toList());
-        return answer[0].groups().stream().map(each -> each.topics().get(0).partitions().get(0).committedOffset())
+        return response[0].groups().stream().map(each -> each.topics().get(0).partitions().get(0).committedOffset())
                 .toList();
     }
 }

@@ -116,10 +116,10 @@ class SslClientsTest extends BrokerTest {
         String prefix = "listener.name.ssl.ssl.keystore.";
         assertEquals("CN=node,O=Test", nameOfNode());
         try (Admin admin = Admin.create(settings)) {
-            ExecutionException refused = assertThrows(ExecutionException.class,
+            ExecutionException rejected = assertThrows(ExecutionException.class,
                     () -> admin.incrementalAlterConfigs(Map.of(broker, List.of(set(prefix + "key", "garbage")))).all()
                             .get(PATIENCE_SECONDS, TimeUnit.SECONDS));
-            assertTrue(refused.getMessage().contains("there is no private key"), refused.getMessage());
+            assertTrue(rejected.getMessage().contains("there is no private key"), rejected.getMessage());
             admin.incrementalAlterConfigs(Map.of(broker, List.of(
                     set(prefix + "key", certificates.elsewhere().keyAsPem()),
                     set(prefix + "certificate.chain", certificates.elsewhere().certificatesAsPem())))).all()

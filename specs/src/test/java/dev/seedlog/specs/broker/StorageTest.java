@@ -63,8 +63,8 @@ class StorageTest extends BrokerTest {
         createTopic("t", PARTITIONS);
         disk().faults().where(path -> path.startsWith(SECOND)).failWrites(1_000);
         client().send(Api.PRODUCE, 9, toAllPartitions());
-        ProduceResponse answer = client().answer(Api.PRODUCE, 9, ProduceResponse::read);
-        List<Short> errors = answer.responses().get(0).partitionResponses().stream().map(each -> each.errorCode())
+        ProduceResponse response = client().response(Api.PRODUCE, 9, ProduceResponse::read);
+        List<Short> errors = response.responses().get(0).partitionResponses().stream().map(each -> each.errorCode())
                 .toList();
         assertEquals(PARTITIONS / 2, errors.stream().filter(error -> error == 0).count(), errors.toString());
         assertEquals(PARTITIONS / 2,
@@ -85,8 +85,8 @@ class StorageTest extends BrokerTest {
         world().runFor(10_000_000);
         disk().faults().where(path -> path.startsWith(SECOND)).failWrites(1_000);
         client().send(Api.PRODUCE, 9, toAllPartitions());
-        FetchResponse answer = consumer.answer(Api.FETCH, DataPath.FETCH_VERSION, FetchResponse::read);
-        assertTrue(DataPath.partitions(answer).stream().anyMatch(each -> each.errorCode() != 0));
+        FetchResponse response = consumer.response(Api.FETCH, DataPath.FETCH_VERSION, FetchResponse::read);
+        assertTrue(DataPath.partitions(response).stream().anyMatch(each -> each.errorCode() != 0));
     }
 
     @Test

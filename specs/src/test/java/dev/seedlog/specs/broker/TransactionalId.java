@@ -40,12 +40,12 @@ final class TransactionalId {
     }
 
     ErrorCode init(int timeoutMs) {
-        InitProducerIdResponse answer = client.get().call(Api.INIT_PRODUCER_ID, 5, InitProducerIdRequest.builder()
+        InitProducerIdResponse response = client.get().call(Api.INIT_PRODUCER_ID, 5, InitProducerIdRequest.builder()
                 .transactionalId(id).transactionTimeoutMs(timeoutMs).build(), InitProducerIdResponse::read);
-        if (answer.errorCode() == 0) {
-            producer = answer;
+        if (response.errorCode() == 0) {
+            producer = response;
         }
-        return ErrorCode.forCode(answer.errorCode());
+        return ErrorCode.forCode(response.errorCode());
     }
 
     /** Retries until the coordinator is available. */

@@ -57,7 +57,7 @@ class TurnBudgetTest extends BrokerTest {
     }
 
     private static ProduceResponse.PartitionProduceResponse response(TestClient client) {
-        return DataPath.only(client.answer(Api.PRODUCE, DataPath.PRODUCE_VERSION, ProduceResponse::read));
+        return DataPath.only(client.response(Api.PRODUCE, DataPath.PRODUCE_VERSION, ProduceResponse::read));
     }
 
     private double metric(String name) {

@@ -128,7 +128,7 @@ class UnreadableTransactionsTest extends BrokerTest {
         // Kafka's tools have this client id, and may write to internal topics.
         client().sendAs("__admin_client", Api.PRODUCE, DataPath.PRODUCE_VERSION, DataPath.produceRequest(TOPIC,
                 Uuid.ZERO, DAMAGED, DataPath.ALL, batch.build().toByteArray()));
-        assertEquals(0, DataPath.only(client().answer(Api.PRODUCE, DataPath.PRODUCE_VERSION, ProduceResponse::read))
+        assertEquals(0, DataPath.only(client().response(Api.PRODUCE, DataPath.PRODUCE_VERSION, ProduceResponse::read))
                 .errorCode());
     }
 

@@ -46,7 +46,7 @@ class WaitingFetchWorkTest extends BrokerTest {
         assertTrue(moreBytes < 20_000 * PARTITIONS, moreBytes + " more bytes were allocated");
         assertFalse(consumer.hasFrame());
         produceToAll();
-        FetchResponse response = consumer.answer(Api.FETCH, DataPath.FETCH_VERSION, FetchResponse::read);
+        FetchResponse response = consumer.response(Api.FETCH, DataPath.FETCH_VERSION, FetchResponse::read);
         DataPath.partitions(response).forEach(partition -> assertEquals(ROUNDS, partition.highWatermark()));
     }
 

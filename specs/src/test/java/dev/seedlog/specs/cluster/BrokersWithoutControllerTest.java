@@ -35,16 +35,16 @@ class BrokersWithoutControllerTest {
         for (HostPort at : List.of(cluster.member(4).clients(), cluster.awaitLeader().controllers())) {
             for (int version = 0; version <= 2; version++) {
                 long beganNanos = cluster.world.nowNanos();
-                DescribeQuorumResponse answer = cluster.describeQuorum(at, version);
+                DescribeQuorumResponse response = cluster.describeQuorum(at, version);
                 assertTrue(cluster.world.nowNanos() - beganNanos < SECOND, "version " + version + " at " + at);
-                DescribeQuorumResponse.PartitionData quorum = answer.topics().get(0).partitions().get(0);
+                DescribeQuorumResponse.PartitionData quorum = response.topics().get(0).partitions().get(0);
                 assertEquals(0, quorum.errorCode());
                 assertEquals(List.of(1, 2, 3), quorum.currentVoters().stream()
                         .map(DescribeQuorumResponse.ReplicaState::replicaId).sorted().toList());
                 assertEquals(version < 2, quorum.observers().stream()
                         .allMatch(observer -> observer.replicaDirectoryId().equals(Uuid.ZERO)));
                 assertEquals(version < 2 ? List.of() : List.of("CONTROLLER://node1:9093", "CONTROLLER://node2:9093",
-                        "CONTROLLER://node3:9093"), answer.nodes().stream().map(BrokersWithoutControllerTest::listener)
+                        "CONTROLLER://node3:9093"), response.nodes().stream().map(BrokersWithoutControllerTest::listener)
                         .sorted().toList());
             }
         }
@@ -92,11 +92,11 @@ class BrokersWithoutControllerTest {
     }
 
     private static String partitions(SimCluster cluster, HostPort at, String node) {
-        DescribeConfigsResponse answer = cluster.call(at, Api.DESCRIBE_CONFIGS, 4, DescribeConfigsRequest.builder()
+        DescribeConfigsResponse response = cluster.call(at, Api.DESCRIBE_CONFIGS, 4, DescribeConfigsRequest.builder()
                 .resources(List.of(DescribeConfigsRequest.DescribeConfigsResource.builder().resourceType(BROKER)
                         .resourceName(node).configurationKeys(List.of("num.partitions")).build()))
                 .build(), DescribeConfigsResponse::read);
-        assertEquals(0, answer.results().get(0).errorCode());
-        return answer.results().get(0).configs().get(0).value();
+        assertEquals(0, response.results().get(0).errorCode());
+        return response.results().get(0).configs().get(0).value();
     }
 }

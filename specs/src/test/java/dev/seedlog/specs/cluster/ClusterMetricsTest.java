@@ -116,9 +116,9 @@ class ClusterMetricsTest {
     private int coordinatorOf(String group) {
         int[] found = {-1};
         cluster.await("the coordinator of " + group, () -> {
-            FindCoordinatorResponse answer = cluster.call(cluster.member(1).clients(), Api.FIND_COORDINATOR, 2,
+            FindCoordinatorResponse response = cluster.call(cluster.member(1).clients(), Api.FIND_COORDINATOR, 2,
                     FindCoordinatorRequest.builder().key(group).build(), FindCoordinatorResponse::read);
-            found[0] = answer.errorCode() == 0 ? answer.nodeId() : -1;
+            found[0] = response.errorCode() == 0 ? response.nodeId() : -1;
             return found[0] > 0;
         });
         return found[0];

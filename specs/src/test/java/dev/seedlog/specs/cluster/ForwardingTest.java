@@ -15,7 +15,7 @@ import dev.seedlog.forwarding.ControllerChannels;
 import dev.seedlog.forwarding.ControllerGateway;
 import dev.seedlog.forwarding.ControllerLocation;
 import dev.seedlog.forwarding.QuorumCalls;
-import dev.seedlog.machine.Refusal;
+import dev.seedlog.machine.Rejection;
 import dev.seedlog.machine.Reply;
 import dev.seedlog.metadata.AclsImage;
 import dev.seedlog.metadata.MetadataImage;
@@ -122,13 +122,13 @@ class ForwardingTest {
                                                                     ControllerCall<Q, A> call, Q request) {
         way.submit(call, request, TIMEOUT_MS, new Reply<A>() {
             @Override
-            public void answer(A answer) {
+            public void respond(A response) {
                 outcomes.add(name + " answered");
             }
 
             @Override
-            public void refuse(Refusal refusal) {
-                outcomes.add(name + " " + refusal.error());
+            public void reject(Rejection rejection) {
+                outcomes.add(name + " " + rejection.error());
             }
         });
     }
@@ -229,7 +229,7 @@ class ForwardingTest {
             @Override
             public <Q extends WireMessage, A extends WireMessage> void submit(
                     ControllerCall<Q, A> any, short version, Q decided, long timeoutMs, Reply<A> reply) {
-                reply.answer(null);
+                reply.respond(null);
             }
         };
         world.runFor(SECOND);

@@ -118,7 +118,7 @@ class KilledReplicasTest {
     }
 
     @Test
-    void withForcedAcknowledgementsAPowerCutKeepsTheIsr() {
+    void withFlushedAcknowledgementsAPowerCutKeepsTheIsr() {
         SimCluster cluster = cluster(4, 3, "seedlog.fsync.acks", "true");
         SimTopic topic = new SimTopic(cluster, "orders", 2, 1, 2, 3);
         topic.produceAll(1, 10);

@@ -35,13 +35,13 @@ class LeaderHintsTest {
         return part;
     }
 
-    private void assertNamesTheLeader(FetchResponse answer, ErrorCode error) {
-        FetchResponse.PartitionData part = answer.responses().get(0).partitions().get(0);
+    private void assertNamesTheLeader(FetchResponse response, ErrorCode error) {
+        FetchResponse.PartitionData part = response.responses().get(0).partitions().get(0);
         assertEquals(error.code(), part.errorCode());
         assertEquals(1, part.currentLeader().leaderId());
         assertEquals(topic.seenBy(1).leaderEpoch(), part.currentLeader().leaderEpoch());
-        assertEquals(1, answer.nodeEndpoints().size());
-        FetchResponse.NodeEndpoint endpoint = answer.nodeEndpoints().get(0);
+        assertEquals(1, response.nodeEndpoints().size());
+        FetchResponse.NodeEndpoint endpoint = response.nodeEndpoints().get(0);
         assertEquals(1, endpoint.nodeId());
         assertEquals(cluster.member(1).clients(), new HostPort(endpoint.host(), endpoint.port()));
     }
@@ -52,11 +52,11 @@ class LeaderHintsTest {
         begin(shards);
         for (int broker = 2; broker <= 3; broker++) {
             for (int version = 10; version <= 13; version++) {
-                ProduceResponse answer = topic.misdirectedProduce(broker, version);
-                assertEquals(1, only(answer).currentLeader().leaderId());
-                assertEquals(topic.seenBy(1).leaderEpoch(), only(answer).currentLeader().leaderEpoch());
-                assertEquals(1, answer.nodeEndpoints().size());
-                ProduceResponse.NodeEndpoint endpoint = answer.nodeEndpoints().get(0);
+                ProduceResponse response = topic.misdirectedProduce(broker, version);
+                assertEquals(1, only(response).currentLeader().leaderId());
+                assertEquals(topic.seenBy(1).leaderEpoch(), only(response).currentLeader().leaderEpoch());
+                assertEquals(1, response.nodeEndpoints().size());
+                ProduceResponse.NodeEndpoint endpoint = response.nodeEndpoints().get(0);
                 assertEquals(1, endpoint.nodeId());
                 assertEquals(cluster.member(1).clients(), new HostPort(endpoint.host(), endpoint.port()));
             }

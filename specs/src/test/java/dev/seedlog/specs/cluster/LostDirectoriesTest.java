@@ -63,7 +63,7 @@ class LostDirectoriesTest {
         cluster.awaitReady();
     }
 
-    /** Damages forced records of a log, with which broker 1 must start. */
+    /** Damages flushed records of a log, with which broker 1 must start. */
     private void damageLogOfOrders() {
         String log = (isInOther(1, "orders") ? OTHER : "/data") + "/orders-0";
         // The recovery point is after the records by then.

@@ -215,14 +215,14 @@ class ReplicationSettingsTest {
     /** The response of broker 1 or 2 to a consumer in the rack of the other one. */
     private static FetchResponse.PartitionData fetchFromOtherRack(SimCluster cluster, int broker, SimTopic topic,
                                                                   long offset, int lastFetchedEpoch) {
-        FetchResponse answer = cluster.call(cluster.member(broker).clients(), Api.FETCH, 13, FetchRequest.builder()
+        FetchResponse response = cluster.call(cluster.member(broker).clients(), Api.FETCH, 13, FetchRequest.builder()
                 .maxBytes(1_000).sessionEpoch(-1).rackId("rack" + (3 - broker))
                 .topics(List.of(FetchRequest.FetchTopic.builder()
                         .topicId(topic.id()).partitions(List.of(FetchRequest.FetchPartition.builder().partition(0)
                                 .fetchOffset(offset).lastFetchedEpoch(lastFetchedEpoch).currentLeaderEpoch(-1)
                                 .partitionMaxBytes(1_000).build())).build()))
                 .build(), FetchResponse::read);
-        return answer.responses().get(0).partitions().get(0);
+        return response.responses().get(0).partitions().get(0);
     }
 
     @Test
@@ -264,13 +264,13 @@ class ReplicationSettingsTest {
 
     @Test
     void anOffsetCommitTimesOut() {
-        long soon = refusedCommitMs("300");
-        long late = refusedCommitMs("9000");
+        long soon = rejectedCommitMs("300");
+        long late = rejectedCommitMs("9000");
         assertTrue(soon >= 300 && soon < 1_000 && late >= 9_000 && late < 10_000, soon + " and " + late + " ms");
     }
 
     /** Two replicas must have each committed record, and one of them receives nothing. */
-    private static long refusedCommitMs(String timeoutMs) {
+    private static long rejectedCommitMs(String timeoutMs) {
         SimCluster cluster = twoBrokers("offsets.commit.timeout.ms", timeoutMs, "replica.lag.time.max.ms", "100000",
                 "offsets.topic.replication.factor", "2", "offsets.topic.num.partitions", "1");
         new SimTopic(cluster, "orders", 1, 1, 2);

@@ -202,7 +202,7 @@ class ReplicationTest {
     }
 
     @Test
-    void withForcedAcknowledgementsAFullPowerCutLosesNothing() {
+    void withFlushedAcknowledgementsAFullPowerCutLosesNothing() {
         SimCluster cluster = calm(7, "seedlog.fsync.acks", "true");
         SimTopic topic = new SimTopic(cluster, "orders", 2, 1, 2, 3);
         topic.produceAll(1, 10);
@@ -231,9 +231,9 @@ class ReplicationTest {
      */
     static void disturbed(long seed) {
         SeededRandom random = new SeededRandom(seed);
-        boolean forcedAcks = random.nextInt(2) == 0;
+        boolean flushedAcks = random.nextInt(2) == 0;
         SimCluster cluster = threeBrokers(seed, SimOptions.drawn(random), 1 + random.nextInt(3),
-                "seedlog.fsync.acks", String.valueOf(forcedAcks),
+                "seedlog.fsync.acks", String.valueOf(flushedAcks),
                 "replica.lag.time.max.ms", String.valueOf(2_000 + 1_000 * random.nextInt(10)),
                 "leader.imbalance.check.interval.seconds", String.valueOf(2 + random.nextInt(20)),
                 "log.segment.bytes", "1048576", "broker.session.timeout.ms", "6000");
@@ -241,7 +241,7 @@ class ReplicationTest {
         for (int round = 0; round < 4; round++) {
             int victim = 1 + random.nextInt(3);
             int asked = victim % 3 + 1;
-            disturb(cluster, random, victim, forcedAcks);
+            disturb(cluster, random, victim, flushedAcks);
             for (int i = 0; i < 5; i++) {
                 produceIfLed(cluster, topic, asked);
                 cluster.world.runFor(random.nextInt(4) * SECOND / 2);
@@ -270,7 +270,7 @@ class ReplicationTest {
         }
     }
 
-    private static void disturb(SimCluster cluster, SeededRandom random, int victim, boolean forcedAcks) {
+    private static void disturb(SimCluster cluster, SeededRandom random, int victim, boolean flushedAcks) {
         switch (random.nextInt(8)) {
             case 0 -> cluster.member(victim).machine().killInWritingTurn();
             case 1 -> cluster.member(victim).machine().powerCut();
@@ -289,7 +289,7 @@ class ReplicationTest {
                 cluster.await("it stops", () -> !cluster.member(victim).machine().running());
             }
             case 6 -> {
-                for (int id = 1; id <= (forcedAcks ? 3 : 1); id++) {
+                for (int id = 1; id <= (flushedAcks ? 3 : 1); id++) {
                     cluster.member(id).machine().powerCut();
                 }
             }

@@ -84,17 +84,17 @@ class SeveralNodesTest {
         SimCluster cluster = threeControllersTwoBrokers(5, SimOptions.calm()).start().awaitReady();
         cluster.world.runFor(2 * SECOND);
         for (int id = 1; id <= 3; id++) {
-            DescribeClusterResponse answer = cluster.call(cluster.member(id).controllers(), Api.DESCRIBE_CLUSTER, 1,
+            DescribeClusterResponse response = cluster.call(cluster.member(id).controllers(), Api.DESCRIBE_CLUSTER, 1,
                     DescribeClusterRequest.builder().endpointType((byte) 2).build(), DescribeClusterResponse::read);
-            assertEquals("the-cluster", answer.clusterId());
-            assertEquals(cluster.awaitLeader().id(), answer.controllerId());
-            assertEquals(List.of(1, 2, 3), answer.brokers().stream()
+            assertEquals("the-cluster", response.clusterId());
+            assertEquals(cluster.awaitLeader().id(), response.controllerId());
+            assertEquals(List.of(1, 2, 3), response.brokers().stream()
                     .map(DescribeClusterResponse.DescribeClusterBroker::brokerId).toList());
         }
     }
 
     @Test
-    void aMemberOfAFixedQuorumThatIsNotFormattedRefusesToStart() {
+    void aMemberOfAFixedQuorumThatIsNotFormattedRejectsToStart() {
         SimCluster cluster = threeOfBoth(6);
         cluster.start(cluster.member(1));
         cluster.await("it ends", () -> !cluster.member(1).machine().running());

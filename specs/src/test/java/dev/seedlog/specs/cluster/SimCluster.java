@@ -322,9 +322,9 @@ final class SimCluster {
     /** Sends a request on a connection of its own. Returns null if that is closed without a response. */
     <A extends WireMessage> A tryCall(HostPort to, Api api, int version, WireMessage request, RequestReader<A> reader) {
         Call<A> call = begin(to, api, version, request, reader);
-        await("an answer to " + api + " from " + to, () -> call.over);
+        await("a response to " + api + " from " + to, () -> call.over);
         client.submit(env -> call.channel.close(CloseReason.DONE));
-        return call.answer;
+        return call.response;
     }
 
     private <A extends WireMessage> Call<A> begin(HostPort to, Api api, int version, WireMessage request,
@@ -344,25 +344,25 @@ final class SimCluster {
     /** Sends a request without waiting. {@code then} gets the response, unless the connection is lost. */
     <A extends WireMessage> void callLater(HostPort to, Api api, int version, WireMessage request,
                                            RequestReader<A> reader, Consumer<A> then) {
-        begin(to, api, version, request, reader).then = answer -> {
-            if (answer != null) {
-                then.accept(answer);
+        begin(to, api, version, request, reader).then = response -> {
+            if (response != null) {
+                then.accept(response);
             }
         };
     }
 
     /** Sends a request, and closes its connection after a time without waiting for the response. */
     void sendAndLeave(HostPort to, Api api, int version, WireMessage request, long stayNanos) {
-        Call<WireMessage> call = begin(to, api, version, request, (in, answered) -> null);
+        Call<WireMessage> call = begin(to, api, version, request, (in, responded) -> null);
         world.runFor(stayNanos);
         client.submit(env -> call.channel.close(CloseReason.DONE));
     }
 
     /** Sends a request and returns the response. */
     <A extends WireMessage> A call(HostPort to, Api api, int version, WireMessage request, RequestReader<A> reader) {
-        A answer = tryCall(to, api, version, request, reader);
-        assertTrue(answer != null, () -> to + " did not answer " + api);
-        return answer;
+        A response = tryCall(to, api, version, request, reader);
+        assertTrue(response != null, () -> to + " did not answer " + api);
+        return response;
     }
 
     /** Creates a topic with one partition through a broker. Retries, as clients do, if the controller is busy. */
@@ -389,7 +389,7 @@ final class SimCluster {
     /** Requests a topic without waiting. The callback gets the error code. */
     void createTopicLater(Member broker, String name, IntConsumer error) {
         begin(broker.clients(), Api.CREATE_TOPICS, CREATE_TOPICS_VERSION, creation(name), CreateTopicsResponse::read)
-                .then = answer -> error.accept(answer == null ? NETWORK_EXCEPTION : answer.topics().get(0).errorCode());
+                .then = response -> error.accept(response == null ? NETWORK_EXCEPTION : response.topics().get(0).errorCode());
     }
 
     private static CreateTopicsRequest creation(String name) {
@@ -418,10 +418,10 @@ final class SimCluster {
     }
 
     boolean sees(Member broker, String topic) {
-        MetadataResponse answer = tryCall(broker.clients(), Api.METADATA, METADATA_VERSION, MetadataRequest.builder()
+        MetadataResponse response = tryCall(broker.clients(), Api.METADATA, METADATA_VERSION, MetadataRequest.builder()
                 .topics(List.of(MetadataRequest.MetadataRequestTopic.builder().name(topic).build()))
                 .allowAutoTopicCreation(false).build(), MetadataResponse::read);
-        return answer != null && answer.topics().get(0).errorCode() == 0;
+        return response != null && response.topics().get(0).errorCode() == 0;
     }
 
     MetadataResponse metadata(Member broker) {
@@ -446,12 +446,12 @@ final class SimCluster {
         for (int tries = 0; tries < 600; tries++) {
             for (Member member : members) {
                 if (member.isController() && member.machine().running()) {
-                    DescribeQuorumResponse answer = tryCall(member.controllers(), Api.DESCRIBE_QUORUM, 2,
+                    DescribeQuorumResponse response = tryCall(member.controllers(), Api.DESCRIBE_QUORUM, 2,
                             DescribeQuorumRequest.builder().topics(List.of(DescribeQuorumRequest.TopicData.builder()
                                     .topicName("__cluster_metadata").partitions(List.of(DescribeQuorumRequest
                                             .PartitionData.builder().partitionIndex(0).build())).build())).build(),
                             DescribeQuorumResponse::read);
-                    if (answer != null && answer.topics().get(0).partitions().get(0).errorCode() == 0) {
+                    if (response != null && response.topics().get(0).partitions().get(0).errorCode() == 0) {
                         return member;
                     }
                 }
@@ -465,7 +465,7 @@ final class SimCluster {
     private static final class Call<A extends WireMessage> implements ChannelListener, ResponseHandler {
         private final RequestReader<A> reader;
         private RequestChannel channel;
-        private A answer;
+        private A response;
         private Consumer<A> then = told -> { };
         private boolean over;
 
@@ -475,7 +475,7 @@ final class SimCluster {
 
         @Override
         public void onResponse(WireReader body, short version) {
-            answer = reader.read(body, version);
+            response = reader.read(body, version);
             end();
         }
 
@@ -487,7 +487,7 @@ final class SimCluster {
         private void end() {
             if (!over) {
                 over = true;
-                then.accept(answer);
+                then.accept(response);
             }
         }
 

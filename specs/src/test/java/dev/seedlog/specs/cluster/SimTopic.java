@@ -88,10 +88,10 @@ final class SimTopic {
 
     /** The partition in the metadata of a broker. */
     MetadataResponse.MetadataResponsePartition seenBy(int broker) {
-        MetadataResponse answer = cluster.call(cluster.member(broker).clients(), Api.METADATA, 12,
+        MetadataResponse response = cluster.call(cluster.member(broker).clients(), Api.METADATA, 12,
                 MetadataRequest.builder().topics(List.of(MetadataRequest.MetadataRequestTopic.builder().name(name)
                         .build())).build(), MetadataResponse::read);
-        return answer.topics().get(0).partitions().get(0);
+        return response.topics().get(0).partitions().get(0);
     }
 
     /** Waits until a broker returns this leader. */
@@ -112,10 +112,10 @@ final class SimTopic {
     /** Deletes the topic, and waits until this broker does not have it any more. */
     void delete(int broker) {
         SimCluster.Member member = cluster.member(broker);
-        DeleteTopicsResponse answer = cluster.call(member.clients(), Api.DELETE_TOPICS, 6, DeleteTopicsRequest.builder()
+        DeleteTopicsResponse response = cluster.call(member.clients(), Api.DELETE_TOPICS, 6, DeleteTopicsRequest.builder()
                 .timeoutMs(30_000).topics(List.of(DeleteTopicsRequest.DeleteTopicState.builder().name(name)
                         .build())).build(), DeleteTopicsResponse::read);
-        assertEquals(0, answer.responses().get(0).errorCode());
+        assertEquals(0, response.responses().get(0).errorCode());
         cluster.await("the topic is deleted", () -> !cluster.sees(member, name));
     }
 
@@ -129,21 +129,21 @@ final class SimTopic {
 
     /** Moves the partition to other brokers, without waiting for them. */
     void reassign(Integer... brokers) {
-        AlterPartitionReassignmentsResponse answer = cluster.call(cluster.member(brokers[0]).clients(),
+        AlterPartitionReassignmentsResponse response = cluster.call(cluster.member(brokers[0]).clients(),
                 Api.ALTER_PARTITION_REASSIGNMENTS, 0, AlterPartitionReassignmentsRequest.builder().topics(List.of(
                         ReassignableTopic.builder().name(name).partitions(List.of(
                                 ReassignablePartition.builder().replicas(List.of(brokers)).build())).build())).build(),
                 AlterPartitionReassignmentsResponse::read);
-        assertEquals(0, answer.responses().get(0).partitions().get(0).errorCode());
+        assertEquals(0, response.responses().get(0).partitions().get(0).errorCode());
     }
 
     /** Starts to move a broker's replica to another log directory. */
     void moveTo(int broker, String directory) {
-        AlterReplicaLogDirsResponse answer = cluster.call(cluster.member(broker).clients(), Api.ALTER_REPLICA_LOG_DIRS,
+        AlterReplicaLogDirsResponse response = cluster.call(cluster.member(broker).clients(), Api.ALTER_REPLICA_LOG_DIRS,
                 2, AlterReplicaLogDirsRequest.builder().dirs(List.of(AlterReplicaLogDir.builder().path(directory)
                         .topics(List.of(AlterReplicaLogDirTopic.builder().name(name).partitions(List.of(0)).build()))
                         .build())).build(), AlterReplicaLogDirsResponse::read);
-        assertEquals(0, answer.results().get(0).partitions().get(0).errorCode());
+        assertEquals(0, response.results().get(0).partitions().get(0).errorCode());
     }
 
     SimTopic awaitIsr(int askedBroker, Integer... brokers) {
@@ -159,11 +159,11 @@ final class SimTopic {
 
     ErrorCode produce(int broker, short acks) {
         long value = ++lastValue;
-        ProduceResponse answer = produce(broker, acks, 9, value);
-        if (answer == null) {
+        ProduceResponse response = produce(broker, acks, 9, value);
+        if (response == null) {
             return ErrorCode.NETWORK_EXCEPTION;
         }
-        ErrorCode error = ErrorCode.forCode(answer.responses().get(0).partitionResponses().get(0).errorCode());
+        ErrorCode error = ErrorCode.forCode(response.responses().get(0).partitionResponses().get(0).errorCode());
         if (error == ErrorCode.NONE && acks == -1) {
             acknowledged.add(value);
         }

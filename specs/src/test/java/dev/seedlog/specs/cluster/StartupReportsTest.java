@@ -50,7 +50,7 @@ class StartupReportsTest {
     void reportsTheControllersThatABrokerCannotReach() {
         SimCluster cluster = cluster(1, "controller", "controller", "broker");
         cluster.start(cluster.member(3), reports);
-        assertSays(cluster, "returns the cluster id", "node1:9093 (REFUSED)", "node2:9093 (REFUSED)");
+        assertSays(cluster, "returns the cluster id", "node1:9093 (REJECTED)", "node2:9093 (REJECTED)");
     }
 
     @Test
@@ -59,7 +59,7 @@ class StartupReportsTest {
         cluster.format(cluster.member(2), false);
         cluster.start(cluster.member(2), reports);
         assertSays(cluster, "elect a leader", "1@node1:9093, 2@node2:9093, 3@node3:9093",
-                "without a connection: node1:9093 (REFUSED), node3:9093 (REFUSED)");
+                "without a connection: node1:9093 (REJECTED), node3:9093 (REJECTED)");
     }
 
     @Test
@@ -80,7 +80,7 @@ class StartupReportsTest {
     }
 
     @Test
-    void reportsTheCurrentStageOnASlowDisk() {
+    void reportsTheCurrentStateOnASlowDisk() {
         SimOptions options = SimOptions.calm();
         SimOptions.DiskOptions disk = options.disk();
         SimCluster cluster = new SimCluster(8, options.withDisk(new SimOptions.DiskOptions(7 * SECOND, 7 * SECOND, 0,

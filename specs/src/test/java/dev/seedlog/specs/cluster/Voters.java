@@ -41,21 +41,21 @@ final class Voters {
 
     /** Requests an addition from a node. Returns the error. */
     int add(HostPort at, SimCluster.Member member, Uuid directory) {
-        AddRaftVoterResponse answer = cluster.call(at, Api.ADD_RAFT_VOTER, 1, addition(member, directory),
+        AddRaftVoterResponse response = cluster.call(at, Api.ADD_RAFT_VOTER, 1, addition(member, directory),
                 AddRaftVoterResponse::read);
-        return answer.errorCode();
+        return response.errorCode();
     }
 
     /** Requests an addition without waiting. Runs {@code done} after a successful response. */
     void addLater(HostPort at, SimCluster.Member member, Uuid directory, Runnable done) {
         cluster.callLater(at, Api.ADD_RAFT_VOTER, 1, addition(member, directory), AddRaftVoterResponse::read,
-                answer -> runIfDone(answer.errorCode(), done));
+                response -> runIfDone(response.errorCode(), done));
     }
 
     /** Requests a removal without waiting. Runs {@code done} after a successful response. */
     void removeLater(HostPort at, int id, Uuid directory, Runnable done) {
         cluster.callLater(at, Api.REMOVE_RAFT_VOTER, 0, removal(id, directory), RemoveRaftVoterResponse::read,
-                answer -> runIfDone(answer.errorCode(), done));
+                response -> runIfDone(response.errorCode(), done));
     }
 
     private static void runIfDone(int error, Runnable done) {
@@ -74,9 +74,9 @@ final class Voters {
 
     /** Requests a removal from a node. Returns the error. */
     int remove(HostPort at, int id, Uuid directory) {
-        RemoveRaftVoterResponse answer = cluster.call(at, Api.REMOVE_RAFT_VOTER, 0, removal(id, directory),
+        RemoveRaftVoterResponse response = cluster.call(at, Api.REMOVE_RAFT_VOTER, 0, removal(id, directory),
                 RemoveRaftVoterResponse::read);
-        return answer.errorCode();
+        return response.errorCode();
     }
 
     private static RemoveRaftVoterRequest removal(int id, Uuid directory) {

@@ -45,7 +45,7 @@ public final class DataDirectory {
         settings.put("transaction.state.log.replication.factor", "1");
         settings.put("transaction.state.log.min.isr", "1");
         settings.put("group.initial.rebalance.delay.ms", "0");
-        // Kafka answers DeleteRecords before it is durable. A kill would undo it.
+        // Kafka responses DeleteRecords before it is durable. A kill would undo it.
         settings.put("log.flush.start.offset.checkpoint.interval.ms", "200");
         settings.put("log.initial.task.delay.ms", "200");
         dynamicVoters();

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 class FullDiskTest {
 
     private static final int PARTITIONS = 4;
-    private static final int MOST_RECORDS = 200;
+    private static final int MAX_RECORDS = 200;
 
     @TempDir
     private Path folder;
@@ -99,7 +99,7 @@ class FullDiskTest {
 
     /** Produces records. Returns false if that failed. */
     private boolean fill(KafkaProducer<byte[], byte[]> producer, int partition) throws Exception {
-        for (int i = 0; i < MOST_RECORDS; i++) {
+        for (int i = 0; i < MAX_RECORDS; i++) {
             try {
                 long offset = producer.send(new ProducerRecord<>("t", partition, null, new byte[50_000]))
                         .get(30, TimeUnit.SECONDS).offset();

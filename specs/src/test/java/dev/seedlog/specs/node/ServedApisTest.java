@@ -68,9 +68,9 @@ class ServedApisTest {
     @Test
     void anUnknownVersionOfApiVersionsGetsTheSupportedVersions() throws Exception {
         try (RealNode node = start()) {
-            ApiVersionsResponse answer = ask(ports.client(), UNKNOWN_VERSION);
-            assertEquals(35, answer.errorCode());
-            assertEquals(Api.API_VERSIONS.id(), answer.apiKeys().get(0).apiKey());
+            ApiVersionsResponse response = ask(ports.client(), UNKNOWN_VERSION);
+            assertEquals(35, response.errorCode());
+            assertEquals(Api.API_VERSIONS.id(), response.apiKeys().get(0).apiKey());
             node.stop();
             assertTrue(node.awaitEnd(30_000), "the node stops");
         }

@@ -89,9 +89,9 @@ class BrokerLifecycleTest {
     @Test
     void aSlowControllerDoesNotPreventRegistration() {
         // Longer than the broker waits for a response.
-        long forceNanos = 6 * SECOND;
+        long flushNanos = 6 * SECOND;
         SimOptions slow = SimOptions.calm().withDisk(
-                new SimOptions.DiskOptions(forceNanos, forceNanos, 0, 1L << 33));
+                new SimOptions.DiskOptions(flushNanos, flushNanos, 0, 1L << 33));
         SingleController controller = new SingleController(new SimWorld(1, slow), SnapshotPolicy.DEFAULT);
         controller.begin();
         assertTrue(controller.world.runUntil(() -> controller.node.serves(), 200 * SECOND),

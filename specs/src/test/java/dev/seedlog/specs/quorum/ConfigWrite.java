@@ -1,7 +1,7 @@
 package dev.seedlog.specs.quorum;
 
 import dev.seedlog.controller.AlterConfigsHandler;
-import dev.seedlog.machine.Refusal;
+import dev.seedlog.machine.Rejection;
 import dev.seedlog.machine.Reply;
 import dev.seedlog.metadata.ConfigResource;
 import dev.seedlog.quorum.ControllerHost;
@@ -29,14 +29,14 @@ final class ConfigWrite implements Reply<IncrementalAlterConfigsResponse> {
     }
 
     @Override
-    public void answer(IncrementalAlterConfigsResponse answer) {
-        if (answer.responses().get(0).errorCode() == 0) {
+    public void respond(IncrementalAlterConfigsResponse response) {
+        if (response.responses().get(0).errorCode() == 0) {
             onAcknowledged.run();
         }
     }
 
     @Override
-    public void refuse(Refusal refusal) {
+    public void reject(Rejection rejection) {
         // The write was not acknowledged.
     }
 }

@@ -100,7 +100,7 @@ class KafkaDirectoryTest {
     }
 
     @Test
-    void featuresThatAreNotImplementedAreRefusedByName() throws Exception {
+    void featuresThatAreNotImplementedAreRejectedByName() throws Exception {
         formatter().run();
         start(QuorumNodeSetup.oneOf(1, "one"));
         assertEquals(5, machine.exitStatus());

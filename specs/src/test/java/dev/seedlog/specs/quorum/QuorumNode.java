@@ -18,7 +18,7 @@ import dev.seedlog.log.config.LogConfig;
 import dev.seedlog.log.directory.DirectoryIdentity;
 import dev.seedlog.log.directory.LogDirectory;
 import dev.seedlog.log.file.LogDirectoryOffline;
-import dev.seedlog.machine.Refusal;
+import dev.seedlog.machine.Rejection;
 import dev.seedlog.machine.Reply;
 import dev.seedlog.metadata.BootstrapRecords;
 import dev.seedlog.metadata.ClusterFeatures;
@@ -159,20 +159,20 @@ final class QuorumNode implements ShardProgram, LogDirectory.Listener, BrokerLif
     private <Q extends WireMessage, A extends WireMessage> void submit(ControllerCall<Q, A> call, Q request) {
         wanted.add(() -> controller.submit(call, request, 30_000, new Reply<>() {
             @Override
-            public void answer(A response) {
+            public void respond(A response) {
                 // The tests read the result in the metadata.
             }
 
             @Override
-            public void refuse(Refusal refusal) {
-                Assertions.fail(refusal.message());
+            public void reject(Rejection rejection) {
+                Assertions.fail(rejection.message());
             }
         }));
     }
 
     /** Whether the broker is unfenced. */
     boolean serves() {
-        return lifecycle != null && lifecycle.stage() == BrokerLifecycle.Stage.RUNNING;
+        return lifecycle != null && lifecycle.state() == BrokerLifecycle.State.RUNNING;
     }
 
     @Override

@@ -31,12 +31,12 @@ class SingleVoterTest {
     }
 
     @Test
-    void answersOnlyAfterTheForce() {
+    void respondsOnlyAfterTheFlush() {
         SingleController one = new SingleController(new SimWorld(2), SnapshotPolicy.DEFAULT).start();
         long end = one.node.quorum.driver().endOffset();
         one.node.set("key", "value", one.acknowledged);
         assertTrue(one.world.runUntil(() -> one.node.quorum.driver().endOffset() > end, 1_000_000_000L));
-        assertEquals(new TreeMap<>(), one.acknowledged, "answered before the force");
+        assertEquals(new TreeMap<>(), one.acknowledged, "answered before the flush");
         one.machine.powerCut();
         one.start();
         assertEquals(new TreeMap<>(), one.acknowledged);
@@ -71,11 +71,11 @@ class SingleVoterTest {
         one.machine.kill();
         one.begin();
         assertTrue(one.world.runUntil(() -> one.node != null && one.node.quorum != null, 1_000_000_000L));
-        assertEquals(RaftDriver.Stage.OPENING, one.node.quorum.driver().stage());
+        assertEquals(RaftDriver.State.OPENING, one.node.quorum.driver().state());
         one.node.quorum.shutdown(1_000_000_000L, () -> { });
         one.settle();
         // Its log may be closed by now, and nothing may be appended to it.
-        assertEquals(RaftDriver.Stage.STOPPED, one.node.quorum.driver().stage());
+        assertEquals(RaftDriver.State.STOPPED, one.node.quorum.driver().state());
     }
 
     @Test

@@ -59,7 +59,7 @@ class ThreeVotersTest {
             text.append("; ").append(machines.get(i)).append(machines.get(i).running() ? " runs" : " does not run")
                     .append(' ').append(machines.get(i).fatalReason());
             if (nodes[i] != null && nodes[i].quorum != null) {
-                text.append(", ").append(nodes[i].quorum.driver().stage()).append(", ")
+                text.append(", ").append(nodes[i].quorum.driver().state()).append(", ")
                         .append(nodes[i].quorum.driver().quorumState()).append(", ends at ")
                         .append(nodes[i].quorum.driver().endOffset());
             }
@@ -78,7 +78,7 @@ class ThreeVotersTest {
 
     private boolean takesPart(int number) {
         return nodes[number] != null && nodes[number].quorum != null
-                && nodes[number].quorum.driver().stage() == RaftDriver.Stage.RUNNING;
+                && nodes[number].quorum.driver().state() == RaftDriver.State.RUNNING;
     }
 
     private boolean allHave(Map<String, String> expected) {

@@ -50,13 +50,13 @@ final class KafkaValidator {
             Samples.readByKafka(bytes);
             return new Verdict(true, Errors.NONE, result.maxTimestampMs(), stored, "");
         } catch (RecordValidationException e) {
-            return refused(Errors.forException(e.invalidException()), e);
+            return rejected(Errors.forException(e.invalidException()), e);
         } catch (RuntimeException | OutOfMemoryError e) {
-            return refused(Errors.forException(e), e);
+            return rejected(Errors.forException(e), e);
         }
     }
 
-    private static Verdict refused(Errors error, Throwable why) {
+    private static Verdict rejected(Errors error, Throwable why) {
         return new Verdict(false, error, -1, null, String.valueOf(why.getMessage()));
     }
 

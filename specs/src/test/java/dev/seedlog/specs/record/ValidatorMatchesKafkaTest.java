@@ -86,7 +86,7 @@ class ValidatorMatchesKafkaTest {
         Verdict kafka = KafkaValidator.validate(bytes.clone(), rules, BASE_OFFSET, LEADER_EPOCH);
         String context = what + ": Kafka says " + kafka + ", we say " + validation.error() + " "
                 + validation.message();
-        if (isOnlyOursToRefuse(Samples.wrap(bytes))) {
+        if (isOnlyOursToReject(Samples.wrap(bytes))) {
             assertEquals(Errors.INVALID_RECORD.code(), validation.error().errorCode().code(), context);
             return;
         }
@@ -145,7 +145,7 @@ class ValidatorMatchesKafkaTest {
     }
 
     /** Whether only Seedlog always rejects the batch. Kafka rejects it only when it has to rewrite it. */
-    private static boolean isOnlyOursToRefuse(RecordBatch batch) {
+    private static boolean isOnlyOursToReject(RecordBatch batch) {
         if (batch.producerId() == RecordBatch.NO_PRODUCER_ID) {
             return batch.isTransactional();
         }

@@ -48,9 +48,9 @@ class BrokenRulesTest {
         "Object f() throws Exception { return Class.forName(\"x\").getMethod(\"y\").invoke(null); }",
         "java.util.function.Supplier<Object> f() { return java.util.concurrent.ThreadLocalRandom::current; }",
     })
-    void aClassThatIsNotListedIsRefused(String body) {
+    void aClassThatIsNotListedIsRejected(String body) {
         snippets.writeClass("dev.seedlog.base.Bad", body);
-        assertRefused(HouseRules.onlyAllowedClasses(), "Bad");
+        assertRejected(HouseRules.onlyAllowedClasses(), "Bad");
     }
 
     @Test
@@ -94,34 +94,34 @@ class BrokenRulesTest {
         "private static final org.agrona.MutableDirectBuffer B = new org.agrona.concurrent.UnsafeBuffer(new byte[1]);",
         "private static final org.agrona.collections.MutableLong N = new org.agrona.collections.MutableLong();",
     })
-    void aStaticThatCanChangeIsRefused(String body) {
+    void aStaticThatCanChangeIsRejected(String body) {
         snippets.writeClass("dev.seedlog.base.Bad", body);
-        assertRefused(HouseRules.noMutableStatics(), "Bad");
+        assertRejected(HouseRules.noMutableStatics(), "Bad");
     }
 
     @ParameterizedTest
     @CsvSource({"base, env", "env, wire", "record, log", "raft, metadata", "metadata, raft", "log, raft",
         "group, txn", "replica, controller", "machine, group", "client, server", "server, client",
         "client, node", "request, txn", "quorum, coordinator", "request, server"})
-    void aForbiddenLayerDependencyIsRefused(String user, String used) {
+    void aForbiddenLayerDependencyIsRejected(String user, String used) {
         snippets.writeClass("dev.seedlog." + used + ".deep.Used", "");
         snippets.writeClass("dev.seedlog." + user + ".Bad", "Object f() { return dev.seedlog." + used
                 + ".deep.Used.class; }");
-        assertRefused(HouseRules.layers(), user + " must not use " + used);
+        assertRejected(HouseRules.layers(), user + " must not use " + used);
     }
 
     @Test
-    void aPackageThatIsNoLayerIsRefused() {
+    void aPackageThatIsNoLayerIsRejected() {
         snippets.writeClass("dev.seedlog.util.Helpers", "");
-        assertRefused(HouseRules.layers(), "'util', which is no layer");
+        assertRejected(HouseRules.layers(), "'util', which is no layer");
     }
 
     @Test
-    void aHandlerThatFindsAReplicaWithoutAGrantIsRefused() {
+    void aHandlerThatFindsAReplicaWithoutAGrantIsRejected() {
         snippets.writeClass("dev.seedlog.replica.Replicas", "public Object find() { return null; }");
         snippets.writeClass("dev.seedlog.server.partition.CarelessHandler",
                 "Object read(dev.seedlog.replica.Replicas replicas) { return replicas.find(); }");
-        assertRefused(HouseRules.replicasNeedAGrant(), "CarelessHandler");
+        assertRejected(HouseRules.replicasNeedAGrant(), "CarelessHandler");
     }
 
     @ParameterizedTest
@@ -130,15 +130,15 @@ class BrokenRulesTest {
         "record Key(String topic) { } java.util.List<java.util.Set<Key>> keys;",
         "org.agrona.collections.LongHashSet producerIds;",
     })
-    void aTableThatIsSlowWithCollidingKeysIsRefused(String body) {
+    void aTableThatIsSlowWithCollidingKeysIsRejected(String body) {
         snippets.writeClass("dev.seedlog.log.Bad", body);
-        assertRefused(HouseRules.comparableHashKeys(), "Bad");
+        assertRejected(HouseRules.comparableHashKeys(), "Bad");
     }
 
     @Test
-    void aClassCalledFutureIsRefused() {
+    void aClassCalledFutureIsRejected() {
         snippets.writeClass("dev.seedlog.base.AppendFuture", "");
-        assertRefused(HouseRules.nothingCalledFuture(), "AppendFuture");
+        assertRejected(HouseRules.nothingCalledFuture(), "AppendFuture");
     }
 
     @Test
@@ -150,20 +150,20 @@ class BrokenRulesTest {
 
     @ParameterizedTest
     @CsvSource({"sim.draw, sim.fault", "log, log.recovery", "replica.leader, replica.fetch"})
-    void aRingOfPackagesIsRefused(String first, String second) {
+    void aRingOfPackagesIsRejected(String first, String second) {
         snippets.writeClass("dev.seedlog." + first + ".First", "dev.seedlog." + second + ".Second next;");
         snippets.writeClass("dev.seedlog." + second + ".Second", "dev.seedlog." + first + ".First next;");
-        assertRefused(HouseRules.noPackageRings(), "Cycle detected");
+        assertRejected(HouseRules.noPackageRings(), "Cycle detected");
     }
 
     @Test
-    void aClassThatUsesTooManyOthersIsRefused() {
+    void aClassThatUsesTooManyOthersIsRejected() {
         writeClasses("dev.seedlog.base.Used", CouplingRule.MAX_USED_FILES + 1);
         writeUser("dev.seedlog.log.Good", CouplingRule.MAX_USED_FILES);
         writeUser("dev.seedlog.wire.Generated", CouplingRule.MAX_USED_FILES + 1);
         assertFalse(evaluate(HouseRules.boundedCoupling(), snippets.compile()).hasViolation());
         writeUser("dev.seedlog.log.Bad", CouplingRule.MAX_USED_FILES + 1);
-        assertRefused(HouseRules.boundedCoupling(), "dev.seedlog.log.Bad uses 41 files");
+        assertRejected(HouseRules.boundedCoupling(), "dev.seedlog.log.Bad uses 41 files");
     }
 
     private void writeClasses(String name, int count) {
@@ -183,10 +183,10 @@ class BrokenRulesTest {
     @ParameterizedTest
     @CsvSource({"core, net-real", "core, net-sim", "core, sim", "core, histories", "net-real, net-sim",
         "net-sim, net-real", "net-real, sim", "histories, core", "histories, sim"})
-    void aModuleThatUsesOneItMayNotIsRefused(String user, String used) {
+    void aModuleThatUsesOneItMayNotIsRejected(String user, String used) {
         snippets.writeClass(packageOf(used) + ".Used", "");
         snippets.writeClass(packageOf(user) + ".Bad", packageOf(used) + ".Used field;");
-        assertRefused(HouseRules.modules(BrokenRulesTest::moduleByPackage), user + " must not use " + used);
+        assertRejected(HouseRules.modules(BrokenRulesTest::moduleByPackage), user + " must not use " + used);
     }
 
     @Test
@@ -205,7 +205,7 @@ class BrokenRulesTest {
                 .findFirst();
     }
 
-    private void assertRefused(ArchRule rule, String culprit) {
+    private void assertRejected(ArchRule rule, String culprit) {
         EvaluationResult result = evaluate(rule, snippets.compile());
         assertTrue(result.hasViolation(), "the rule accepted the class");
         assertTrue(result.getFailureReport().toString().contains(culprit), result.getFailureReport()::toString);

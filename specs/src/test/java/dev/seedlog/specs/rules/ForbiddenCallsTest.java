@@ -53,9 +53,9 @@ class ForbiddenCallsTest {
         "void f(org.agrona.collections.Long2LongHashMap m) { for (long l : m.keySet()) { } }",
         "void f(org.agrona.collections.IntHashSet s) { for (int i : s) { } }",
     })
-    void aCallWhoseAnswerDependsOnTheMachineIsRefused(String body) {
-        ForbiddenApiException refused = assertThrows(ForbiddenApiException.class, () -> check(body));
-        assertTrue(refused.getMessage().contains("forbidden"), refused.getMessage());
+    void aCallWhoseAnswerDependsOnTheMachineIsRejected(String body) {
+        ForbiddenApiException rejected = assertThrows(ForbiddenApiException.class, () -> check(body));
+        assertTrue(rejected.getMessage().contains("forbidden"), rejected.getMessage());
     }
 
     @ParameterizedTest

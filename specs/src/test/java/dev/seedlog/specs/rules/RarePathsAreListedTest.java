@@ -19,10 +19,10 @@ import org.junit.jupiter.api.Test;
  */
 class RarePathsAreListedTest {
 
-    private static final Pattern FORCED = Pattern.compile("\\bfaults(?:\\(\\))?\\.at\\(([^)]*)\\)");
+    private static final Pattern FLUSHED = Pattern.compile("\\bfaults(?:\\(\\))?\\.at\\(([^)]*)\\)");
     private static final Pattern PROBE = Pattern.compile("\\bprobes(?:\\(\\))?\\.hit\\(([^;]*)\\);");
     private static final Pattern ID = Pattern.compile("\"([a-z-]+(?:\\.[a-z-]+)+)\"");
-    private static final Pattern FORCED_ROW = Pattern.compile("\\| `([a-z.-]+)` \\|[^|]*\\| `(\\w+)` \\|\n");
+    private static final Pattern FLUSHED_ROW = Pattern.compile("\\| `([a-z.-]+)` \\|[^|]*\\| `(\\w+)` \\|\n");
     private static final Pattern PROBE_ROW =
             Pattern.compile("\\| `([a-z.-]+)` \\|[^|]*\\| `(\\w+)` \\| (expected|rare) \\|\n");
 
@@ -31,10 +31,10 @@ class RarePathsAreListedTest {
             read(Project.ROOT.resolve("sim/src/main/resources/dev/seedlog/sim/run/rare-paths.txt"));
 
     @Test
-    void theForcedPathsAreThoseOfTheSources() throws IOException {
-        TreeSet<String> inSources = inSources(FORCED);
+    void theFlushedPathsAreThoseOfTheSources() throws IOException {
+        TreeSet<String> inSources = inSources(FLUSHED);
         assertTrue(inSources.size() > 10, inSources.toString());
-        assertEquals(inSources, rows(FORCED_ROW));
+        assertEquals(inSources, rows(FLUSHED_ROW));
     }
 
     @Test
@@ -47,7 +47,7 @@ class RarePathsAreListedTest {
     @Test
     void theSimulatorHasAllOfThem() {
         TreeSet<String> listed = new TreeSet<>();
-        FORCED_ROW.matcher(document).results().forEach(row -> listed.add("path " + row.group(1) + " expected"));
+        FLUSHED_ROW.matcher(document).results().forEach(row -> listed.add("path " + row.group(1) + " expected"));
         PROBE_ROW.matcher(document).results()
                 .forEach(row -> listed.add("probe " + row.group(1) + " " + row.group(3)));
         assertEquals(listed, new TreeSet<>(known.lines().toList()));

@@ -65,7 +65,7 @@ class WireDifferentialTest {
 
     @ParameterizedTest
     @MethodSource("messages")
-    void versionsOutsideOfTheStableOnesAreRefused(MessageSchema message) {
+    void versionsOutsideOfTheStableOnesAreRejected(MessageSchema message) {
         WireMessage empty = SeedlogBridge.build(message, Map.of());
         for (int version : new int[] {message.versions().from() - 1, message.versions().to() + 1}) {
             assertThrows(UnsupportedVersionException.class, () -> SeedlogBridge.write(empty, version));

@@ -30,7 +30,7 @@ class WireFieldRulesTest {
 
     @ParameterizedTest
     @MethodSource("messages")
-    void aFieldThatAVersionLacksIsRefusedIfItMattersAndDroppedIfNot(MessageSchema message) {
+    void aFieldThatAVersionLacksIsRejectedIfItMattersAndDroppedIfNot(MessageSchema message) {
         for (int version = message.versions().from(); version <= message.versions().to(); version++) {
             int current = version;
             for (Variants.Variant variant : Variants.of(message, version,
@@ -50,7 +50,7 @@ class WireFieldRulesTest {
 
     @ParameterizedTest
     @MethodSource("messages")
-    void nullIsWrittenWhereTheVersionAllowsItAndRefusedElsewhere(MessageSchema message) {
+    void nullIsWrittenWhereTheVersionAllowsItAndRejectedElsewhere(MessageSchema message) {
         for (int version = message.versions().from(); version <= message.versions().to(); version++) {
             int current = version;
             for (Variants.Variant variant : Variants.of(message, version,

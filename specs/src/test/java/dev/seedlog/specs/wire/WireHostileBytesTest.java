@@ -68,7 +68,7 @@ class WireHostileBytesTest {
 
     @ParameterizedTest
     @MethodSource("messages")
-    void damagedBytesAreReadOrRefusedWithinBoundedMemory(MessageSchema message) {
+    void damagedBytesAreReadOrRejectedWithinBoundedMemory(MessageSchema message) {
         forSomeValues(message, (bytes, version, random) -> {
             for (int i = 0; i < 40; i++) {
                 readWithinBounds(message, Damage.damaged(bytes, random), version);

@@ -87,7 +87,7 @@ final class HostileTopics {
     /** Appends a record to the denied topic, as a super user. */
     void appendSecret(Runnable then) {
         call(new SimpleCall<Void>(Api.PRODUCE, new AdminCall.LeaderOf(DENIED), version -> produce(DENIED, SECRET),
-                (body, version) -> AdminCall.Answer.failed(ProduceResponse.read(body, version).responses().get(0)
+                (body, version) -> AdminCall.Response.failed(ProduceResponse.read(body, version).responses().get(0)
                         .partitionResponses().get(0).errorCode(), null)), then);
     }
 

@@ -1,0 +1,27 @@
+package dev.seedlog.machine;
+
+/**
+ * The state of a machine on this node. A new leader goes through LOADING, CATCHING_UP and ACTIVE. When the leadership
+ * or the directory is lost, it becomes IDLE.
+ */
+public enum MachineState {
+
+    /** This node is not the leader. There is no state, and commands are rejected. */
+    IDLE,
+    /** The log is being read. Commands are rejected. */
+    LOADING,
+    /** The log is read, but not completely committed. Commands are rejected. */
+    CATCHING_UP,
+    /** Commands are accepted. */
+    ACTIVE;
+
+    /** Whether {@code next} may follow this state. */
+    public boolean canBecome(MachineState next) {
+        return switch (next) {
+            case IDLE -> this != IDLE;
+            case LOADING -> this == IDLE;
+            case CATCHING_UP -> this == LOADING;
+            case ACTIVE -> this == CATCHING_UP;
+        };
+    }
+}

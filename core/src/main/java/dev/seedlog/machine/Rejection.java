@@ -1,0 +1,17 @@
+package dev.seedlog.machine;
+
+import dev.seedlog.wire.ErrorCode;
+
+/**
+ * The error of a rejected command.
+ *
+ * @param error the error code
+ * @param message the error message; null for that of the code
+ */
+public record Rejection(ErrorCode error, String message) {
+
+    /** An error without its own message. */
+    public static Rejection of(ErrorCode error) {
+        return new Rejection(error, null);
+    }
+}

@@ -1,0 +1,24 @@
+package dev.seedlog.node;
+
+/** The states of a worker shard, in order. CLOSING may follow any other. */
+enum WorkerState {
+
+    /** Waits for the first shard. */
+    NEW,
+    /** Recovers its logs. */
+    LOADING,
+    /** The logs are recovered. */
+    LOADED,
+    /** Applies the metadata. Clients are not served yet. */
+    FOLLOWING,
+    /** Serves clients. */
+    SERVING,
+    /** Flushes its logs. */
+    CLOSING,
+    /** Everything is closed. */
+    CLOSED;
+
+    boolean canBecome(WorkerState next) {
+        return next.ordinal() == ordinal() + 1 || next == CLOSING && ordinal() < CLOSING.ordinal();
+    }
+}

@@ -1,0 +1,69 @@
+package dev.seedlog.specs.responses;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Compares the differences of all responses with the listed ones. */
+final class Comparison {
+
+    private final List<ListedDifference> listed = new ArrayList<>();
+    private final Set<String> found = new HashSet<>();
+    /** The versions of each difference that no line covers. */
+    private final Map<String, List<Integer>> notListed = new LinkedHashMap<>();
+
+    /** Accepts the differences that are listed in files of {@code specs/protocol}. */
+    Comparison(String... files) throws IOException {
+        for (String file : files) {
+            listed.addAll(ListedDifference.of(file));
+        }
+    }
+
+    /** Sends requests to both clusters, in every version that both serve. */
+    void askBoth(List<Request> requests, RespondingCluster kafka, RespondingCluster seedlog) throws Exception {
+        for (Request request : requests) {
+            short[] ofKafka = kafka.versions(request);
+            short[] ofSeedlog = seedlog.versions(request);
+            assertTrue(ofKafka != null && ofSeedlog != null, "both serve " + request);
+            int highest = Math.min(request.highestVersion(), Math.min(ofKafka[1], ofSeedlog[1]));
+            for (int version = Math.max(request.lowestVersion(), Math.max(ofKafka[0], ofSeedlog[0]));
+                    version <= highest; version++) {
+                add(request, version, kafka.respond(request, (short) version),
+                        seedlog.respond(request, (short) version));
+            }
+        }
+    }
+
+    private void add(Request request, int version, JsonNode kafka, JsonNode seedlog) {
+        for (Difference difference : Difference.between(kafka, seedlog)) {
+            List<ListedDifference> covering = listed.stream()
+                    .filter(line -> line.covers(request.api().name, difference)).toList();
+            covering.forEach(line -> found.add(line.line()));
+            if (covering.isEmpty()) {
+                notListed.computeIfAbsent(String.join("\t", request.api().name, difference.field(),
+                        difference.kafka(), difference.seedlog(), request.name()), any -> new ArrayList<>())
+                        .add(version);
+            }
+        }
+    }
+
+    /** The differences that are neither fixed nor listed, one in each line, with their versions. */
+    String notListed() {
+        return notListed.entrySet().stream().map(each -> each.getKey() + "\t" + each.getValue())
+                .collect(Collectors.joining("\n"));
+    }
+
+    /** The lines of a file that cover no difference and must be deleted. */
+    String notFound(String file) throws IOException {
+        return ListedDifference.of(file).stream().filter(line -> line.always() && !found.contains(line.line()))
+                .map(ListedDifference::line).collect(Collectors.joining("\n"));
+    }
+}

@@ -1,0 +1,80 @@
+package dev.seedlog.specs.responses;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.apache.kafka.common.acl.AccessControlEntry;
+import org.apache.kafka.common.acl.AclBinding;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.acl.AclPermissionType;
+import org.apache.kafka.common.resource.PatternType;
+import org.apache.kafka.common.resource.ResourcePattern;
+import org.apache.kafka.common.resource.ResourceType;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Sends the requests of {@link ResponsesMatchKafkaTest} and more to Apache Kafka and Seedlog: first by a client without
+ * permissions, then by one with some. The nodes and the client that prepares the clusters have another address, for
+ * which everything is allowed.
+ */
+@Tag("apache-kafka")
+class DenialsMatchKafkaTest {
+
+    private static final String NODES = "127.0.0.1";
+    private static final String CLIENT = "127.0.0.2";
+
+    @TempDir
+    private Path folder;
+
+    @Test
+    void aClientIsDeniedTheSameInTheSameWay() throws Exception {
+        try (RespondingCluster kafka = start("kafka", true); RespondingCluster seedlog = start("seedlog", false)) {
+            CompletableFuture.allOf(CompletableFuture.runAsync(kafka::begin),
+                    CompletableFuture.runAsync(seedlog::begin)).get();
+            Comparison comparison = new Comparison("differences.tsv", "differences-of-denials.tsv");
+            List<AclBinding> ofNodes = new ArrayList<>();
+            for (ResourceType type : List.of(ResourceType.TOPIC, ResourceType.GROUP, ResourceType.TRANSACTIONAL_ID)) {
+                ofNodes.add(acl(type, "*", NODES, AclOperation.ALL));
+            }
+            ofNodes.add(acl(ResourceType.CLUSTER, "kafka-cluster", NODES, AclOperation.ALL));
+            askAfter(ofNodes, comparison, kafka, seedlog, "requests.tsv", "denied-requests.tsv");
+            askAfter(List.of(acl(ResourceType.TOPIC, "orders", CLIENT, AclOperation.READ),
+                    acl(ResourceType.TOPIC, "orders", CLIENT, AclOperation.DESCRIBE_CONFIGS),
+                    acl(ResourceType.TOPIC, "new", CLIENT, AclOperation.CREATE),
+                    acl(ResourceType.GROUP, "live", CLIENT, AclOperation.DELETE),
+                    acl(ResourceType.GROUP, "offsets-only", CLIENT, AclOperation.READ),
+                    acl(ResourceType.TRANSACTIONAL_ID, "transaction", CLIENT, AclOperation.WRITE),
+                    acl(ResourceType.CLUSTER, "kafka-cluster", CLIENT, AclOperation.DESCRIBE)),
+                    comparison, kafka, seedlog, "requests.tsv", "denied-requests.tsv");
+            askAfter(List.of(acl(ResourceType.CLUSTER, "kafka-cluster", CLIENT, AclOperation.ALTER)),
+                    comparison, kafka, seedlog, "acl-requests.tsv");
+            assertEquals("", comparison.notListed(), "not in specs/protocol/differences-of-denials.tsv");
+            assertEquals("", comparison.notFound("differences-of-denials.tsv"), "listed there, but no difference");
+        }
+    }
+
+    private static void askAfter(List<AclBinding> acls, Comparison comparison, RespondingCluster kafka,
+                                 RespondingCluster seedlog, String... files) throws Exception {
+        kafka.restrict(CLIENT, acls);
+        seedlog.restrict(CLIENT, acls);
+        for (String file : files) {
+            comparison.askBoth(Request.of(file), kafka, seedlog);
+        }
+    }
+
+    private RespondingCluster start(String name, boolean isKafka) {
+        return new RespondingCluster(folder.resolve(name), isKafka)
+                .set("authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer")
+                .set("allow.everyone.if.no.acl.found", "true").set("super.users", "User:admin");
+    }
+
+    private static AclBinding acl(ResourceType type, String name, String host, AclOperation operation) {
+        return new AclBinding(new ResourcePattern(type, name, PatternType.LITERAL),
+                new AccessControlEntry("User:ANONYMOUS", host, operation, AclPermissionType.ALLOW));
+    }
+}

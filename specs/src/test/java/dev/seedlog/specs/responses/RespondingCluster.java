@@ -1,0 +1,147 @@
+package dev.seedlog.specs.responses;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.TextNode;
+import dev.seedlog.specs.interop.DataDirectory;
+import dev.seedlog.specs.interop.ForkedJvm;
+import java.io.EOFException;
+import java.net.SocketException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AdminClientConfig;
+import org.apache.kafka.common.acl.AclBinding;
+import org.apache.kafka.common.protocol.ApiKeys;
+
+/**
+ * One node, Apache Kafka or Seedlog, with the topics of the sample. Its responses have names instead of its own ids.
+ */
+final class RespondingCluster implements AutoCloseable {
+
+    private static final String RANDOM_ID = "[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}";
+
+    private final boolean isKafka;
+    private final DataDirectory directory;
+    private final Map<Boolean, Map<Short, short[]>> versions = new HashMap<>();
+    private final Map<String, String> namesOfIds = new LinkedHashMap<>();
+    private ForkedJvm process;
+    private SampleCluster sample;
+    private String askedFrom = "127.0.0.1";
+    private JsonConnection broker;
+    private JsonConnection controller;
+
+    RespondingCluster(Path folder, boolean isKafka) {
+        this.isKafka = isKafka;
+        this.directory = new DataDirectory(folder)
+                .set("log.retention.hours", "200").set("log.roll.hours", "100")
+                .set("log.initial.task.delay.ms", "20000").set("some.plugin.setting", "x");
+    }
+
+    /** Adds a configuration of the node. */
+    RespondingCluster set(String key, String value) {
+        directory.set(key, value);
+        return this;
+    }
+
+    /** Creates ACLs. Later requests come from another address of this machine. */
+    void restrict(String address, List<AclBinding> acls) throws Exception {
+        try (Admin admin = Admin.create(Map.of(AdminClientConfig.BOOTSTRAP_SERVERS_CONFIG, directory.bootstrap()))) {
+            admin.createAcls(acls).all().get(60, TimeUnit.SECONDS);
+        }
+        askedFrom = address;
+        connect();
+    }
+
+    /** Starts the node and creates its topics. Returns when it accepts requests. */
+    void begin() {
+        try {
+            if (isKafka) {
+                List<String> options = new ArrayList<>(DataDirectory.SUPPORTED_FEATURES);
+                options.add("--standalone");
+                directory.formatByKafka(options);
+            }
+            process = isKafka ? directory.startKafka() : directory.startSeedlog();
+            sample = new SampleCluster(directory.bootstrap());
+            connect();
+            nameIds();
+        } catch (Exception e) {
+            throw new AssertionError(directory.path() + ": " + e.getMessage(), e);
+        }
+    }
+
+    private void connect() throws Exception {
+        close(broker);
+        close(controller);
+        broker = new JsonConnection(askedFrom, directory.ports().client());
+        controller = new JsonConnection(askedFrom, directory.ports().controller());
+    }
+
+    private void nameIds() throws Exception {
+        JsonNode metadata = broker.ask(ApiKeys.METADATA, (short) 12, Request.JSON.readTree("{topics: null}"));
+        for (JsonNode topic : metadata.get("topics")) {
+            namesOfIds.put(topic.get("topicId").asText(), "$" + topic.get("name").asText());
+        }
+        namesOfIds.put(metadata.get("clusterId").asText(), "$cluster");
+        namesOfIds.put(directory.path().toString(), "$directory");
+        for (boolean ofController : List.of(false, true)) {
+            JsonNode told = (ofController ? controller : broker).ask(ApiKeys.API_VERSIONS, (short) 0,
+                    Request.JSON.readTree("{}"));
+            Map<Short, short[]> served = new HashMap<>();
+            for (JsonNode api : told.get("apiKeys")) {
+                served.put(api.get("apiKey").shortValue(),
+                        new short[] {api.get("minVersion").shortValue(), api.get("maxVersion").shortValue()});
+            }
+            versions.put(ofController, served);
+        }
+    }
+
+    /** The lowest and the highest version of a request's API that the node serves; null if there is none. */
+    short[] versions(Request request) {
+        return versions.get(request.controller()).get(request.api().id);
+    }
+
+    /** The response, or a text if there is none. */
+    JsonNode respond(Request request, short version) throws Exception {
+        String fields = request.fields();
+        for (Map.Entry<String, String> id : namesOfIds.entrySet()) {
+            fields = fields.replace("'" + id.getValue() + "'", "'" + id.getKey() + "'");
+        }
+        JsonNode response;
+        try {
+            response = (request.controller() ? controller : broker)
+                    .ask(request.api(), version, Request.JSON.readTree(fields));
+        } catch (EOFException | SocketException e) {
+            connect();
+            return TextNode.valueOf("the connection is closed");
+        }
+        String text = response.toString();
+        for (Map.Entry<String, String> id : namesOfIds.entrySet()) {
+            text = text.replace(id.getKey(), id.getValue());
+        }
+        text = text.replaceAll(":" + directory.ports().client() + "\\b", ":1")
+                .replaceAll(":" + directory.ports().controller() + "\\b", ":2").replaceAll(RANDOM_ID, "random");
+        return Request.JSON.readTree(text);
+    }
+
+    private static void close(AutoCloseable part) throws Exception {
+        if (part != null) {
+            part.close();
+        }
+    }
+
+    @Override
+    public void close() throws Exception {
+        close(broker);
+        close(controller);
+        try {
+            close(sample);
+        } finally {
+            close(process);
+        }
+    }
+}
