@@ -54,7 +54,7 @@ public final class Invariant {
      * @throws InvariantViolation if it does not hold
      */
     public static void check(boolean holds, String id, TopicPartition partition, String what, long first,
-                             long second) {
+            long second) {
         if (!holds) {
             throw new InvariantViolation(id, partition + ": " + String.format(Locale.ROOT, what, first, second));
         }

@@ -86,20 +86,20 @@ public final class ClassWarmUp implements NodeProgram {
             limit.startIn(LIMIT_NANOS);
             ClientSettings settings = new ClientSettings("class-warm-up", TIMEOUT_MS * MILLI, MILLI, 50 * MILLI,
                     Collections.emptySortedMap());
-            cluster = new ClusterClient(env, List.of(broker), settings, channel -> { });
+            cluster = new ClusterClient(env, List.of(broker), settings, channel -> {});
             AdminCall<Uuid> creation = TopicCalls.create(PARTITION.topic(), 1, (short) -1,
                     Collections.emptySortedMap());
             new AdminClient(env, cluster, TIMEOUT_MS * MILLI).call(creation, new AdminListener<>() {
-                    @Override
-                    public void onDone(Uuid topicId) {
-                        send();
-                    }
+                @Override
+                public void onDone(Uuid topicId) {
+                    send();
+                }
 
-                    @Override
-                    public void onFailed(ErrorCode error, String message, boolean certain) {
-                        end(false);
-                    }
-                });
+                @Override
+                public void onFailed(ErrorCode error, String message, boolean certain) {
+                    end(false);
+                }
+            });
         }
 
         private void send() {
@@ -122,7 +122,7 @@ public final class ClassWarmUp implements NodeProgram {
 
         @Override
         public void onFetched(TopicPartition partition, ClientChannel channel, long position, long nextPosition,
-                              long highWatermark) {
+                long highWatermark) {
             if (nextPosition > position) {
                 member.commit();
             }
@@ -220,7 +220,7 @@ public final class ClassWarmUp implements NodeProgram {
 
         @Override
         public void onAssigned(GroupGeneration generation, SortedSet<TopicPartition> owned,
-                               SortedSet<TopicPartition> added) {
+                SortedSet<TopicPartition> added) {
         }
 
         @Override

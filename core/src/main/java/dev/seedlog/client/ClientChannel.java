@@ -65,7 +65,7 @@ public final class ClientChannel {
 
     /** A channel that connects at once. */
     public ClientChannel(ShardEnv env, FrameBuffers buffers, HostPort to, ClientSettings settings,
-                         Observer observer) {
+            Observer observer) {
         this.env = env;
         this.buffers = buffers;
         this.to = to;

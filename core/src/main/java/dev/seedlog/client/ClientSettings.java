@@ -14,7 +14,7 @@ import java.util.Map;
  * @param highestVersions the highest version to use of some APIs; brokers must support it
  */
 public record ClientSettings(String clientId, long requestTimeoutNanos, long minBackoffNanos, long maxBackoffNanos,
-                             Map<Api, Short> highestVersions) {
+        Map<Api, Short> highestVersions) {
 
     /** The size limit of a response. */
     public static final int LARGEST_RESPONSE_BYTES = 64 * 1024 * 1024;

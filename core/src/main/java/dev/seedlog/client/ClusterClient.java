@@ -58,7 +58,7 @@ public final class ClusterClient {
      * @param observer receives the events of all connections, after this client
      */
     public ClusterClient(ShardEnv env, List<HostPort> brokers, ClientSettings settings,
-                         ClientChannel.Observer observer) {
+            ClientChannel.Observer observer) {
         this.env = env;
         this.settings = settings;
         this.observer = observer;

@@ -48,10 +48,11 @@ public final class ConfigCalls {
                 .configOperation(value == null ? DELETE : SET).value(value).build()));
         AlterConfigsResource resource = AlterConfigsResource.builder().resourceType(type).resourceName(name)
                 .configs(configs).build();
-        return new SimpleCall<>(Api.INCREMENTAL_ALTER_CONFIGS, SimpleCall.ANY, version ->
-                IncrementalAlterConfigsRequest.builder().resources(List.of(resource)).build(), (body, version) -> {
-                    for (AlterConfigsResourceResponse result
-                            : IncrementalAlterConfigsResponse.read(body, version).responses()) {
+        return new SimpleCall<>(Api.INCREMENTAL_ALTER_CONFIGS, SimpleCall.ANY,
+                version -> IncrementalAlterConfigsRequest.builder().resources(List.of(resource)).build(),
+                (body, version) -> {
+                    for (AlterConfigsResourceResponse result : IncrementalAlterConfigsResponse.read(body, version)
+                            .responses()) {
                         return AdminCall.Response.failed(result.errorCode(), result.errorMessage());
                     }
                     throw nothing("IncrementalAlterConfigs", name);

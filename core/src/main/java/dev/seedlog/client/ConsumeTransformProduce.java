@@ -41,7 +41,7 @@ public final class ConsumeTransformProduce {
      * @param transaction the transactions
      */
     public record Settings(GroupSettings group, FetcherSettings fetching, ProducerSettings sending,
-                           TransactionSettings transaction) {
+            TransactionSettings transaction) {
 
         /** Checks the group. */
         public Settings {
@@ -94,7 +94,7 @@ public final class ConsumeTransformProduce {
 
     /** Joins the group and fences earlier producers with the same transactional id. */
     public ConsumeTransformProduce(ShardEnv env, ClusterClient cluster, Settings settings, BatchBuilder builder,
-                                   RecordReader reader, Application application) {
+            RecordReader reader, Application application) {
         this.env = env;
         this.application = application;
         this.consumer = new GroupConsumer(env, cluster, settings.group(), new Members(), settings.fetching(), reader,
@@ -164,7 +164,7 @@ public final class ConsumeTransformProduce {
     private final class Members implements GroupListener {
         @Override
         public void onAssigned(GroupGeneration generation, SortedSet<TopicPartition> owned,
-                               SortedSet<TopicPartition> added) {
+                SortedSet<TopicPartition> added) {
             application.onAssigned(generation, owned, added);
         }
 
@@ -209,7 +209,7 @@ public final class ConsumeTransformProduce {
 
         @Override
         public void onFetched(TopicPartition partition, ClientChannel channel, long position, long nextPosition,
-                              long highWatermark) {
+                long highWatermark) {
             application.onFetched(partition, channel, position, nextPosition, highWatermark);
             Input input = fetched.computeIfAbsent(partition, unseen -> new Input(position));
             input.outputs.addAll(outputs);

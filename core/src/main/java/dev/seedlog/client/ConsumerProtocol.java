@@ -82,8 +82,8 @@ final class ConsumerProtocol {
         if (bytes != null && bytes.lengthBytes() > 0) {
             WireReader in = new WireReader().wrap(bytes);
             short version = readVersion(in, ConsumerProtocolAssignment.HIGHEST_VERSION);
-            for (ConsumerProtocolAssignment.TopicPartition topic
-                    : ConsumerProtocolAssignment.read(in, version).assignedPartitions()) {
+            for (ConsumerProtocolAssignment.TopicPartition topic : ConsumerProtocolAssignment.read(in, version)
+                    .assignedPartitions()) {
                 topic.partitions().forEach(partition -> assigned.add(new TopicPartition(topic.topic(), partition)));
             }
         }

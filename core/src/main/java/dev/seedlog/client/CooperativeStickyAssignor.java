@@ -19,7 +19,7 @@ final class CooperativeStickyAssignor implements GroupAssignor {
 
     @Override
     public Map<String, List<TopicPartition>> assign(Map<String, Integer> partitionCounts,
-                                                    SortedMap<String, ConsumerProtocol.Subscription> members) {
+            SortedMap<String, ConsumerProtocol.Subscription> members) {
         Map<TopicPartition, String> owners = owners(partitionCounts, members);
         Map<String, TreeSet<TopicPartition>> assigned = new TreeMap<>();
         members.keySet().forEach(member -> assigned.put(member, new TreeSet<>()));
@@ -46,7 +46,7 @@ final class CooperativeStickyAssignor implements GroupAssignor {
      * claim a partition, it has no owner.
      */
     private static Map<TopicPartition, String> owners(Map<String, Integer> partitionCounts,
-                                                      SortedMap<String, ConsumerProtocol.Subscription> members) {
+            SortedMap<String, ConsumerProtocol.Subscription> members) {
         Map<TopicPartition, String> owners = new TreeMap<>();
         Map<TopicPartition, Integer> generations = new TreeMap<>();
         members.forEach((member, subscription) -> {
@@ -68,7 +68,7 @@ final class CooperativeStickyAssignor implements GroupAssignor {
     }
 
     private static String poorest(String topic, SortedMap<String, ConsumerProtocol.Subscription> members,
-                                  Map<String, TreeSet<TopicPartition>> assigned) {
+            Map<String, TreeSet<TopicPartition>> assigned) {
         String poorest = null;
         for (Map.Entry<String, ConsumerProtocol.Subscription> member : members.entrySet()) {
             if (member.getValue().topics().contains(topic) && (poorest == null
@@ -80,7 +80,7 @@ final class CooperativeStickyAssignor implements GroupAssignor {
     }
 
     private static boolean moveOne(SortedMap<String, ConsumerProtocol.Subscription> members,
-                                   Map<String, TreeSet<TopicPartition>> assigned) {
+            Map<String, TreeSet<TopicPartition>> assigned) {
         for (TreeSet<TopicPartition> rich : assigned.values()) {
             Iterator<TopicPartition> last = rich.descendingIterator();
             while (last.hasNext()) {
@@ -97,7 +97,7 @@ final class CooperativeStickyAssignor implements GroupAssignor {
     }
 
     private static List<TopicPartition> withoutMoved(String member, SortedSet<TopicPartition> partitions,
-                                                     SortedMap<String, ConsumerProtocol.Subscription> members) {
+            SortedMap<String, ConsumerProtocol.Subscription> members) {
         List<TopicPartition> kept = new ArrayList<>();
         for (TopicPartition partition : partitions) {
             boolean othersHaveIt = members.entrySet().stream().anyMatch(other -> !other.getKey().equals(member)

@@ -58,7 +58,7 @@ final class CoordinatorLookup {
     }
 
     CoordinatorLookup(ShardEnv env, ClusterClient cluster, KeyType keyType, String key, long retryBackoffNanos,
-                      Listener listener) {
+            Listener listener) {
         this.cluster = cluster;
         this.keyType = keyType;
         this.key = key;

@@ -31,7 +31,8 @@ public final class FeatureCalls {
     public static AdminCall<Void> update(String feature, short level, Change change) {
         UpdateFeaturesRequest request = UpdateFeaturesRequest.builder().timeoutMs(TIMEOUT_MS)
                 .featureUpdates(List.of(FeatureUpdateKey.builder().feature(feature).maxVersionLevel(level)
-                        .upgradeType(change.code()).build())).build();
+                        .upgradeType(change.code()).build()))
+                .build();
         return new SimpleCall<>(Api.UPDATE_FEATURES, SimpleCall.ANY, version -> request, (body, version) -> {
             UpdateFeaturesResponse response = UpdateFeaturesResponse.read(body, version);
             for (UpdatableFeatureResult result : response.results()) {

@@ -16,7 +16,7 @@ public interface FetchListener {
      * @param nextPosition the first position of the next fetch
      */
     void onFetched(TopicPartition partition, ClientChannel channel, long position, long nextPosition,
-                   long highWatermark);
+            long highWatermark);
 
     /** ListOffsets returned the earliest or latest offset, from which fetching begins. */
     void onPosition(TopicPartition partition, ClientChannel channel, long position);

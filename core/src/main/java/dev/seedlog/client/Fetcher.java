@@ -48,7 +48,7 @@ public final class Fetcher {
 
     /** A fetcher that shares {@code cluster} with others of the same client. */
     public Fetcher(ShardEnv env, ClusterClient cluster, FetcherSettings settings, RecordReader reader,
-                   FetchListener listener) {
+            FetchListener listener) {
         this.env = env;
         this.cluster = cluster;
         this.settings = settings;
@@ -250,7 +250,7 @@ public final class Fetcher {
         }
 
         private void take(TopicPartition partition, PartitionData data, List<NodeEndpoint> endpoints,
-                          boolean askedAsFollower) {
+                boolean askedAsFollower) {
             FetchState state = states.get(partition);
             Long asked = session.askedPosition(partition);
             if (state == null || asked == null || state.position() != asked) {
@@ -300,7 +300,7 @@ public final class Fetcher {
          * @return true if the partition can be fetched from there at once
          */
         private boolean learnsLeader(TopicPartition partition, LeaderIdAndEpoch leader,
-                                     List<NodeEndpoint> endpoints) {
+                List<NodeEndpoint> endpoints) {
             HostPort address = null;
             for (NodeEndpoint endpoint : endpoints) {
                 if (endpoint.nodeId() == leader.leaderId()) {

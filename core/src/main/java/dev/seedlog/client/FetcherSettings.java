@@ -13,11 +13,11 @@ package dev.seedlog.client;
  * @param rack {@code client.rack}, to fetch from a near replica (KIP-392); empty to fetch from leaders only
  */
 public record FetcherSettings(int maxWaitMs, int minBytes, int maxBytes, int partitionMaxBytes, boolean sessions,
-                              long retryBackoffNanos, boolean readCommitted, String rack) {
+        long retryBackoffNanos, boolean readCommitted, String rack) {
 
     /** Settings without a rack. */
     public FetcherSettings(int maxWaitMs, int minBytes, int maxBytes, int partitionMaxBytes, boolean sessions,
-                           long retryBackoffNanos) {
+            long retryBackoffNanos) {
         this(maxWaitMs, minBytes, maxBytes, partitionMaxBytes, sessions, retryBackoffNanos, false, "");
     }
 

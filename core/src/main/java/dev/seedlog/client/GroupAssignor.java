@@ -16,5 +16,5 @@ interface GroupAssignor {
      * @return the partitions of every member
      */
     Map<String, List<TopicPartition>> assign(Map<String, Integer> partitionCounts,
-                                             SortedMap<String, ConsumerProtocol.Subscription> members);
+            SortedMap<String, ConsumerProtocol.Subscription> members);
 }

@@ -61,8 +61,8 @@ public final class GroupCalls {
     }
 
     public static AdminCall<Group> describe(String groupId) {
-        return new SimpleCall<>(Api.DESCRIBE_GROUPS, new AdminCall.CoordinatorOf(groupId), version ->
-                DescribeGroupsRequest.builder().groups(List.of(groupId)).build(), (body, version) -> {
+        return new SimpleCall<>(Api.DESCRIBE_GROUPS, new AdminCall.CoordinatorOf(groupId),
+                version -> DescribeGroupsRequest.builder().groups(List.of(groupId)).build(), (body, version) -> {
                     for (DescribedGroup group : DescribeGroupsResponse.read(body, version).groups()) {
                         return group.errorCode() == 0 ? AdminCall.Response.of(group(group))
                                 : AdminCall.Response.failed(group.errorCode(), group.errorMessage());
@@ -95,8 +95,8 @@ public final class GroupCalls {
 
     /** Deletes an empty group with its committed offsets. */
     public static AdminCall<Void> delete(String groupId) {
-        return new SimpleCall<>(Api.DELETE_GROUPS, new AdminCall.CoordinatorOf(groupId), version ->
-                DeleteGroupsRequest.builder().groupsNames(List.of(groupId)).build(), (body, version) -> {
+        return new SimpleCall<>(Api.DELETE_GROUPS, new AdminCall.CoordinatorOf(groupId),
+                version -> DeleteGroupsRequest.builder().groupsNames(List.of(groupId)).build(), (body, version) -> {
                     for (DeletableGroupResult result : DeleteGroupsResponse.read(body, version).results()) {
                         return AdminCall.Response.failed(result.errorCode(), null);
                     }
@@ -108,8 +108,9 @@ public final class GroupCalls {
     public static AdminCall<Void> deleteOffset(String groupId, TopicPartition partition) {
         OffsetDeleteRequestTopic topic = OffsetDeleteRequestTopic.builder().name(partition.topic()).partitions(List.of(
                 OffsetDeleteRequestPartition.builder().partitionIndex(partition.partition()).build())).build();
-        return new SimpleCall<>(Api.OFFSET_DELETE, new AdminCall.CoordinatorOf(groupId), version ->
-                OffsetDeleteRequest.builder().groupId(groupId).topics(List.of(topic)).build(), (body, version) -> {
+        return new SimpleCall<>(Api.OFFSET_DELETE, new AdminCall.CoordinatorOf(groupId),
+                version -> OffsetDeleteRequest.builder().groupId(groupId).topics(List.of(topic)).build(),
+                (body, version) -> {
                     OffsetDeleteResponse response = OffsetDeleteResponse.read(body, version);
                     if (response.errorCode() != 0) {
                         return AdminCall.Response.failed(response.errorCode(), null);
@@ -127,9 +128,11 @@ public final class GroupCalls {
     public static AdminCall<Void> commitOffset(String groupId, TopicPartition partition, long offset) {
         OffsetCommitRequestTopic topic = OffsetCommitRequestTopic.builder().name(partition.topic()).partitions(List.of(
                 OffsetCommitRequestPartition.builder().partitionIndex(partition.partition()).committedOffset(offset)
-                        .build())).build();
-        return new SimpleCall<>(Api.OFFSET_COMMIT, new AdminCall.CoordinatorOf(groupId), version ->
-                OffsetCommitRequest.builder().groupId(groupId).topics(List.of(topic)).build(), (body, version) -> {
+                        .build()))
+                .build();
+        return new SimpleCall<>(Api.OFFSET_COMMIT, new AdminCall.CoordinatorOf(groupId),
+                version -> OffsetCommitRequest.builder().groupId(groupId).topics(List.of(topic)).build(),
+                (body, version) -> {
                     for (OffsetCommitResponseTopic about : OffsetCommitResponse.read(body, version).topics()) {
                         for (OffsetCommitResponsePartition result : about.partitions()) {
                             return AdminCall.Response.failed(result.errorCode(), null);
@@ -148,8 +151,9 @@ public final class GroupCalls {
                 .partitionIndexes(IntList.of(partition.partition())).build();
         OffsetFetchRequestGroup asked =
                 OffsetFetchRequestGroup.builder().groupId(groupId).topics(List.of(topic)).build();
-        return new SimpleCall<>(Api.OFFSET_FETCH, new AdminCall.CoordinatorOf(groupId), version ->
-                OffsetFetchRequest.builder().requireStable(true).groups(List.of(asked)).build(), (body, version) -> {
+        return new SimpleCall<>(Api.OFFSET_FETCH, new AdminCall.CoordinatorOf(groupId),
+                version -> OffsetFetchRequest.builder().requireStable(true).groups(List.of(asked)).build(),
+                (body, version) -> {
                     for (OffsetFetchResponseGroup group : OffsetFetchResponse.read(body, version).groups()) {
                         if (group.errorCode() != 0) {
                             return AdminCall.Response.failed(group.errorCode(), null);

@@ -33,7 +33,7 @@ public final class GroupConsumer {
 
     /** A member that joins after {@link #subscribe}. */
     public GroupConsumer(ShardEnv env, ClusterClient cluster, GroupSettings settings, GroupListener listener,
-                         FetcherSettings fetching, RecordReader reader, FetchListener records) {
+            FetcherSettings fetching, RecordReader reader, FetchListener records) {
         this.cluster = cluster;
         this.settings = settings;
         this.listener = listener;
@@ -105,7 +105,7 @@ public final class GroupConsumer {
      * @return false if there is nothing to commit or no connection to the coordinator
      */
     public boolean commit() {
-        return commit(() -> { });
+        return commit(() -> {});
     }
 
     /** Commits, revokes all partitions and leaves the group. */

@@ -24,8 +24,8 @@ final class GroupLeader {
 
     SortedMap<String, BufferSlice> divide(SortedMap<String, ConsumerProtocol.Subscription> members) {
         Map<String, Integer> counts = new TreeMap<>();
-        members.values().forEach(member -> member.topics().forEach(topic ->
-                counts.put(topic, cluster.view().partitionCount(topic))));
+        members.values().forEach(
+                member -> member.topics().forEach(topic -> counts.put(topic, cluster.view().partitionCount(topic))));
         cluster.want(List.copyOf(counts.keySet()));
         dividedCounts = counts;
         SortedMap<String, BufferSlice> assignments = new TreeMap<>();

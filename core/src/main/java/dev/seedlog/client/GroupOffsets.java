@@ -41,7 +41,7 @@ final class GroupOffsets {
     }
 
     GroupOffsets(ShardEnv env, ClusterClient cluster, GroupSettings settings, GroupMembership membership,
-                 Owner owner) {
+            Owner owner) {
         this.cluster = cluster;
         this.membership = membership;
         this.requests = new GroupRequests(settings);

@@ -44,11 +44,12 @@ final class GroupRequests {
                 .rebalanceTimeoutMs(settings.rebalanceTimeoutMs()).memberId(generation.memberId())
                 .groupInstanceId(settings.instanceId()).protocolType(ConsumerProtocol.TYPE)
                 .protocols(List.of(JoinGroupRequestProtocol.builder().name(settings.protocol().wireName())
-                        .metadata(ConsumerProtocol.encode(subscription)).build())).build();
+                        .metadata(ConsumerProtocol.encode(subscription)).build()))
+                .build();
     }
 
     SyncGroupRequest sync(GroupGeneration generation, String protocol, SortedMap<String, BufferSlice> assignments,
-                          short version) {
+            short version) {
         List<SyncGroupRequestAssignment> all = new ArrayList<>();
         assignments.forEach((member, assignment) -> all.add(SyncGroupRequestAssignment.builder().memberId(member)
                 .assignment(assignment).build()));

@@ -13,6 +13,6 @@ package dev.seedlog.client;
  * @param autoCommitIntervalMs {@code auto.commit.interval.ms}; it also commits before each rebalance; 0 disables both
  */
 public record GroupSettings(String groupId, String instanceId, int sessionTimeoutMs, int rebalanceTimeoutMs,
-                            int heartbeatIntervalMs, GroupProtocol protocol, boolean fromEarliest,
-                            int autoCommitIntervalMs) {
+        int heartbeatIntervalMs, GroupProtocol protocol, boolean fromEarliest,
+        int autoCommitIntervalMs) {
 }

@@ -27,7 +27,7 @@ final class IdempotentSessions implements ProducerSessions {
     private boolean asking;
 
     IdempotentSessions(ShardEnv env, ClusterClient cluster, long retryBackoffNanos,
-                       Consumer<ProducerSession> onSession) {
+            Consumer<ProducerSession> onSession) {
         this.cluster = cluster;
         this.retryBackoffNanos = retryBackoffNanos;
         this.onSession = onSession;

@@ -69,7 +69,9 @@ public final class PlacementCalls {
         AlterReplicaLogDirsRequest request = AlterReplicaLogDirsRequest.builder().dirs(List.of(
                 AlterReplicaLogDirsRequest.AlterReplicaLogDir.builder().path(directory).topics(List.of(
                         AlterReplicaLogDirsRequest.AlterReplicaLogDirTopic.builder().name(partition.topic())
-                                .partitions(IntList.of(partition.partition())).build())).build())).build();
+                                .partitions(IntList.of(partition.partition())).build()))
+                        .build()))
+                .build();
         return new SimpleCall<>(Api.ALTER_REPLICA_LOG_DIRS, new AdminCall.LeaderOf(partition), version -> request,
                 (body, version) -> {
                     var response = AlterReplicaLogDirsResponse.read(body, version);
@@ -86,7 +88,9 @@ public final class PlacementCalls {
         AlterPartitionReassignmentsRequest request = AlterPartitionReassignmentsRequest.builder().timeoutMs(TIMEOUT_MS)
                 .topics(List.of(ReassignableTopic.builder().name(partition.topic()).partitions(List.of(
                         ReassignablePartition.builder().partitionIndex(partition.partition()).replicas(replicas)
-                                .build())).build())).build();
+                                .build()))
+                        .build()))
+                .build();
         return new SimpleCall<>(Api.ALTER_PARTITION_REASSIGNMENTS, SimpleCall.ANY, version -> request,
                 (body, version) -> {
                     var response = AlterPartitionReassignmentsResponse.read(body, version);
@@ -139,7 +143,8 @@ public final class PlacementCalls {
     private static AdminCall<Void> elect(byte type, TopicPartition partition) {
         ElectLeadersRequest request = ElectLeadersRequest.builder().electionType(type).timeoutMs(TIMEOUT_MS)
                 .topicPartitions(List.of(TopicPartitions.builder().topic(partition.topic())
-                        .partitions(IntList.of(partition.partition())).build())).build();
+                        .partitions(IntList.of(partition.partition())).build()))
+                .build();
         return new SimpleCall<>(Api.ELECT_LEADERS, SimpleCall.ANY, version -> request, (body, version) -> {
             ElectLeadersResponse response = ElectLeadersResponse.read(body, version);
             if (response.errorCode() != 0) {

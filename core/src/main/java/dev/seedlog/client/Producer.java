@@ -52,7 +52,7 @@ public final class Producer {
 
     /** A producer that shares {@code cluster} with others of the same client. */
     public Producer(ShardEnv env, ClusterClient cluster, ProducerSettings settings, BatchBuilder builder,
-                    ProducerListener listener) {
+            ProducerListener listener) {
         this(env, cluster, settings, builder, listener,
                 producer -> new IdempotentSessions(env, cluster, settings.retryBackoffNanos(), session -> {
                     producer.begin(session);
@@ -62,7 +62,7 @@ public final class Producer {
 
     /** A producer with another source of sessions. */
     Producer(ShardEnv env, ClusterClient cluster, ProducerSettings settings, BatchBuilder builder,
-             ProducerListener listener, Function<Producer, ProducerSessions> sessions) {
+            ProducerListener listener, Function<Producer, ProducerSessions> sessions) {
         this.env = env;
         this.cluster = cluster;
         this.settings = settings;
@@ -206,7 +206,7 @@ public final class Producer {
     }
 
     private void responded(ProducerBatch batch, ClientChannel channel, PartitionProduceResponse response,
-                          List<NodeEndpoint> endpoints) {
+            List<NodeEndpoint> endpoints) {
         PartitionQueue queue = queues.get(batch.partition());
         if (queue == null || !queue.contains(batch)) {
             // The producer was stopped, or the batch expired before.
@@ -224,7 +224,7 @@ public final class Producer {
     }
 
     private void rejected(PartitionQueue queue, ProducerBatch batch, ErrorCode error, LeaderIdAndEpoch leader,
-                         List<NodeEndpoint> endpoints) {
+            List<NodeEndpoint> endpoints) {
         switch (error) {
             case OUT_OF_ORDER_SEQUENCE_NUMBER, INVALID_PRODUCER_EPOCH, UNKNOWN_PRODUCER_ID -> {
                 if (queue.isHead(batch)) {

@@ -28,7 +28,7 @@ public final class ProducerBatch {
 
     /** A batch of records without keys. It takes ownership of the values. */
     public ProducerBatch(TopicPartition partition, Compression compression, long timestampMs,
-                         List<BufferSlice> values) {
+            List<BufferSlice> values) {
         this(partition, compression, timestampMs, List.of(), values);
     }
 
@@ -39,7 +39,7 @@ public final class ProducerBatch {
      * @param values null for a tombstone
      */
     public ProducerBatch(TopicPartition partition, Compression compression, long timestampMs, List<BufferSlice> keys,
-                         List<BufferSlice> values) {
+            List<BufferSlice> values) {
         if (!keys.isEmpty() && keys.size() != values.size()) {
             throw new IllegalArgumentException(keys.size() + " keys for " + values.size() + " values");
         }

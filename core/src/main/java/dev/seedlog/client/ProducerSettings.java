@@ -11,7 +11,7 @@ package dev.seedlog.client;
  * @param deliveryTimeoutNanos {@code delivery.timeout.ms}, or {@link #NEVER}
  */
 public record ProducerSettings(short acks, boolean idempotent, int maxInFlight, int timeoutMs,
-                               long retryBackoffNanos, long deliveryTimeoutNanos) {
+        long retryBackoffNanos, long deliveryTimeoutNanos) {
 
     /** Retries do not expire. */
     public static final long NEVER = Long.MAX_VALUE;

@@ -52,7 +52,8 @@ public final class QuorumCalls {
     public static AdminCall<Quorum> describe() {
         DescribeQuorumRequest request = DescribeQuorumRequest.builder().topics(List.of(
                 DescribeQuorumRequest.TopicData.builder().topicName(TOPIC).partitions(List.of(
-                        DescribeQuorumRequest.PartitionData.builder().partitionIndex(0).build())).build())).build();
+                        DescribeQuorumRequest.PartitionData.builder().partitionIndex(0).build())).build()))
+                .build();
         return new SimpleCall<>(Api.DESCRIBE_QUORUM, SimpleCall.ANY, version -> request, (body, version) -> {
             DescribeQuorumResponse response = DescribeQuorumResponse.read(body, version);
             if (response.errorCode() != 0) {
@@ -86,7 +87,8 @@ public final class QuorumCalls {
     public static AdminCall<Void> addVoter(int id, Uuid directoryId, String listener, HostPort address) {
         AddRaftVoterRequest request = AddRaftVoterRequest.builder().clusterId(null).timeoutMs(TIMEOUT_MS).voterId(id)
                 .voterDirectoryId(directoryId).listeners(List.of(AddRaftVoterRequest.Listener.builder().name(listener)
-                        .host(address.host()).port(address.port()).build())).ackWhenCommitted(true).build();
+                        .host(address.host()).port(address.port()).build()))
+                .ackWhenCommitted(true).build();
         return new SimpleCall<>(Api.ADD_RAFT_VOTER, SimpleCall.ANY, version -> request, (body, version) -> {
             AddRaftVoterResponse response = AddRaftVoterResponse.read(body, version);
             return AdminCall.Response.failed(response.errorCode(), response.errorMessage());

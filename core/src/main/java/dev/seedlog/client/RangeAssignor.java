@@ -15,7 +15,7 @@ final class RangeAssignor implements GroupAssignor {
 
     @Override
     public Map<String, List<TopicPartition>> assign(Map<String, Integer> partitionCounts,
-                                                    SortedMap<String, ConsumerProtocol.Subscription> members) {
+            SortedMap<String, ConsumerProtocol.Subscription> members) {
         Map<String, List<TopicPartition>> assigned = new TreeMap<>();
         members.keySet().forEach(member -> assigned.put(member, new ArrayList<>()));
         partitionCounts.forEach((topic, partitions) -> {

@@ -49,8 +49,8 @@ public final class RecordCalls {
     public static AdminCall<Long> deleteBefore(TopicPartition partition, long offset) {
         DeleteRecordsTopic topic = DeleteRecordsTopic.builder().name(partition.topic()).partitions(List.of(
                 DeleteRecordsPartition.builder().partitionIndex(partition.partition()).offset(offset).build())).build();
-        return new SimpleCall<>(Api.DELETE_RECORDS, new AdminCall.LeaderOf(partition), version ->
-                DeleteRecordsRequest.builder().topics(List.of(topic)).timeoutMs(TIMEOUT_MS).build(),
+        return new SimpleCall<>(Api.DELETE_RECORDS, new AdminCall.LeaderOf(partition),
+                version -> DeleteRecordsRequest.builder().topics(List.of(topic)).timeoutMs(TIMEOUT_MS).build(),
                 (body, version) -> {
                     for (DeleteRecordsTopicResult about : DeleteRecordsResponse.read(body, version).topics()) {
                         for (DeleteRecordsPartitionResult result : about.partitions()) {
@@ -70,9 +70,10 @@ public final class RecordCalls {
     public static AdminCall<Long> offset(TopicPartition partition, long timestampMs) {
         ListOffsetsTopic topic = ListOffsetsTopic.builder().name(partition.topic()).partitions(List.of(
                 ListOffsetsPartition.builder().partitionIndex(partition.partition()).currentLeaderEpoch(NO_EPOCH)
-                        .timestamp(timestampMs).build())).build();
-        return new SimpleCall<>(Api.LIST_OFFSETS, new AdminCall.LeaderOf(partition), version ->
-                ListOffsetsRequest.builder().replicaId(ANY_CONSUMER).topics(List.of(topic)).build(),
+                        .timestamp(timestampMs).build()))
+                .build();
+        return new SimpleCall<>(Api.LIST_OFFSETS, new AdminCall.LeaderOf(partition),
+                version -> ListOffsetsRequest.builder().replicaId(ANY_CONSUMER).topics(List.of(topic)).build(),
                 (body, version) -> {
                     for (ListOffsetsTopicResponse about : ListOffsetsResponse.read(body, version).topics()) {
                         for (ListOffsetsPartitionResponse result : about.partitions()) {
@@ -91,9 +92,10 @@ public final class RecordCalls {
     public static AdminCall<EpochEnd> epochEnd(TopicPartition partition, int leaderEpoch) {
         OffsetForLeaderTopic topic = OffsetForLeaderTopic.builder().topic(partition.topic()).partitions(List.of(
                 OffsetForLeaderPartition.builder().partition(partition.partition()).currentLeaderEpoch(NO_EPOCH)
-                        .leaderEpoch(leaderEpoch).build())).build();
-        return new SimpleCall<>(Api.OFFSET_FOR_LEADER_EPOCH, new AdminCall.LeaderOf(partition), version ->
-                OffsetForLeaderEpochRequest.builder().replicaId(ANY_CONSUMER).topics(List.of(topic)).build(),
+                        .leaderEpoch(leaderEpoch).build()))
+                .build();
+        return new SimpleCall<>(Api.OFFSET_FOR_LEADER_EPOCH, new AdminCall.LeaderOf(partition),
+                version -> OffsetForLeaderEpochRequest.builder().replicaId(ANY_CONSUMER).topics(List.of(topic)).build(),
                 (body, version) -> {
                     for (var about : OffsetForLeaderEpochResponse.read(body, version).topics()) {
                         for (var end : about.partitions()) {

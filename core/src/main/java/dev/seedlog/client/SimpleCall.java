@@ -15,8 +15,9 @@ import java.util.function.IntFunction;
  * @param reader reads the response
  * @param more errors that are retriable besides those of {@link AdminCall}
  */
-public record SimpleCall<T>(Api api, AdminCall.Target target, IntFunction<WireMessage> requests, ResponseReader<T> reader,
-                     Set<ErrorCode> more) implements AdminCall<T> {
+public record SimpleCall<T>(Api api, AdminCall.Target target, IntFunction<WireMessage> requests,
+        ResponseReader<T> reader,
+        Set<ErrorCode> more) implements AdminCall<T> {
 
     /** Any broker. */
     public static final AdminCall.Target ANY = new AdminCall.AnyBroker();

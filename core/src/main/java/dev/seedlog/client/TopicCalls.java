@@ -37,7 +37,7 @@ public final class TopicCalls {
      * @param configs the topic's configurations
      */
     public static AdminCall<Uuid> create(String topic, int partitions, short replicationFactor,
-                                         Map<String, String> configs) {
+            Map<String, String> configs) {
         List<CreatableTopicConfig> settings = new ArrayList<>();
         configs.forEach((name, value) -> settings.add(CreatableTopicConfig.builder().name(name).value(value).build()));
         CreatableTopic created = CreatableTopic.builder().name(topic).numPartitions(partitions)

@@ -41,7 +41,7 @@ final class TransactionOffsets {
     }
 
     TransactionOffsets(ShardEnv env, ClusterClient cluster, TransactionRequests requests, long retryBackoffNanos,
-                       Owner owner) {
+            Owner owner) {
         this.env = env;
         this.cluster = cluster;
         this.requests = requests;

@@ -56,7 +56,7 @@ final class TransactionRequests {
     }
 
     TxnOffsetCommitRequest commitOffsets(ProducerSession session, ConsumerGroupMetadata group,
-                                         SortedMap<TopicPartition, Long> offsets, ClusterView view, short version) {
+            SortedMap<TopicPartition, Long> offsets, ClusterView view, short version) {
         Map<String, List<TxnOffsetCommitRequestPartition>> byTopic = new TreeMap<>();
         offsets.forEach((partition, offset) -> byTopic.computeIfAbsent(partition.topic(), unseen -> new ArrayList<>())
                 .add(TxnOffsetCommitRequestPartition.builder().partitionIndex(partition.partition())

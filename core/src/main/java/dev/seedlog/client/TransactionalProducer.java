@@ -62,8 +62,8 @@ public final class TransactionalProducer {
      * @param listener the callbacks for transactions
      */
     public TransactionalProducer(ShardEnv env, ClusterClient cluster, ProducerSettings sending,
-                                 TransactionSettings settings, BatchBuilder builder, ProducerListener batches,
-                                 TransactionListener listener) {
+            TransactionSettings settings, BatchBuilder builder, ProducerListener batches,
+            TransactionListener listener) {
         if (!sending.idempotent()) {
             throw new IllegalArgumentException("a transactional producer must be idempotent");
         }

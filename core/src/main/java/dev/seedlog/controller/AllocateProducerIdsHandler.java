@@ -29,7 +29,7 @@ public final class AllocateProducerIdsHandler {
     }
 
     static Decision<MetadataRecord, AllocateProducerIdsResponse> decide(MetadataImage image,
-                                                                        AllocateProducerIdsRequest request) {
+            AllocateProducerIdsRequest request) {
         BrokerEpochs.require(image.cluster(), request.brokerId(), request.brokerEpoch());
         long first = Math.max(0, image.nextProducerId());
         if (first > Long.MAX_VALUE - BLOCK_SIZE) {

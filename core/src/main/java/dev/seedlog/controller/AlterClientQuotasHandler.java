@@ -1,8 +1,8 @@
 package dev.seedlog.controller;
 
 import dev.seedlog.machine.Decision;
-import dev.seedlog.machine.Rejection;
 import dev.seedlog.machine.RejectedException;
+import dev.seedlog.machine.Rejection;
 import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.MetadataRecord;
 import dev.seedlog.metadata.QuotaEntity;
@@ -153,7 +153,7 @@ public final class AlterClientQuotasHandler {
     }
 
     private static AlterClientQuotasResponse.EntryData result(AlterClientQuotasRequest.EntryData entry,
-                                                              Rejection rejection) {
+            Rejection rejection) {
         return AlterClientQuotasResponse.EntryData.builder().errorCode(rejection.error().code())
                 .errorMessage(rejection.message())
                 .entity(entry.entity().stream().map(part -> AlterClientQuotasResponse.EntityData.builder()
@@ -162,7 +162,8 @@ public final class AlterClientQuotasHandler {
     }
 
     private static final class Call
-            extends ControllerCall<AlterClientQuotasRequest, AlterClientQuotasResponse> {
+            extends
+                ControllerCall<AlterClientQuotasRequest, AlterClientQuotasResponse> {
         Call() {
             super(Api.ALTER_CLIENT_QUOTAS, AlterClientQuotasRequest::read, AlterClientQuotasResponse::read);
         }
@@ -174,7 +175,8 @@ public final class AlterClientQuotasHandler {
         }
 
         @Override
-        public AlterClientQuotasResponse rejected(AlterClientQuotasRequest request, short version, Rejection rejection) {
+        public AlterClientQuotasResponse rejected(AlterClientQuotasRequest request, short version,
+                Rejection rejection) {
             List<AlterClientQuotasResponse.EntryData> entries = new ArrayList<>();
             for (AlterClientQuotasRequest.EntryData entry : request.entries()) {
                 entries.add(AlterClientQuotasResponse.EntryData.builder().errorCode(rejection.error().code())

@@ -1,8 +1,8 @@
 package dev.seedlog.controller;
 
 import dev.seedlog.machine.Decision;
-import dev.seedlog.machine.Rejection;
 import dev.seedlog.machine.RejectedException;
+import dev.seedlog.machine.Rejection;
 import dev.seedlog.metadata.ConfigResource;
 import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.MetadataRecord;
@@ -33,8 +33,8 @@ public final class AlterConfigsHandler {
     /** AlterConfigs as nodes send it to the active controller. */
     public static final ControllerCall<AlterConfigsRequest, AlterConfigsResponse> CALL = new Call();
     /** IncrementalAlterConfigs as nodes send it to the active controller. */
-    public static final ControllerCall<IncrementalAlterConfigsRequest, IncrementalAlterConfigsResponse>
-            INCREMENTAL_CALL = new IncrementalCall();
+    public static final ControllerCall<IncrementalAlterConfigsRequest,
+            IncrementalAlterConfigsResponse> INCREMENTAL_CALL = new IncrementalCall();
 
     private static final String MIN_IN_SYNC_REPLICAS = "min.insync.replicas";
 
@@ -65,7 +65,8 @@ public final class AlterConfigsHandler {
                     .resourceType(resource.type()).resourceName(resource.name())
                     .errorCode(result.error().code()).errorMessage(result.message()).build());
         }
-        IncrementalAlterConfigsResponse response = IncrementalAlterConfigsResponse.builder().responses(responses).build();
+        IncrementalAlterConfigsResponse response =
+                IncrementalAlterConfigsResponse.builder().responses(responses).build();
         return request.validateOnly() ? Decision.read(response) : Decision.atomic(withClearedElr(), response);
     }
 
@@ -232,7 +233,7 @@ public final class AlterConfigsHandler {
     }
 
     private Map<String, String> replacement(ConfigResource resource,
-                                            List<AlterConfigsRequest.AlterableConfig> configs) {
+            List<AlterConfigsRequest.AlterableConfig> configs) {
         Map<String, String> changes = new TreeMap<>();
         for (String key : image.configs().of(resource).keySet()) {
             changes.put(key, null);
@@ -320,7 +321,8 @@ public final class AlterConfigsHandler {
     }
 
     private static final class IncrementalCall
-            extends ControllerCall<IncrementalAlterConfigsRequest, IncrementalAlterConfigsResponse> {
+            extends
+                ControllerCall<IncrementalAlterConfigsRequest, IncrementalAlterConfigsResponse> {
 
         IncrementalCall() {
             super(Api.INCREMENTAL_ALTER_CONFIGS, IncrementalAlterConfigsRequest::read,
@@ -335,7 +337,7 @@ public final class AlterConfigsHandler {
 
         @Override
         public IncrementalAlterConfigsResponse rejected(IncrementalAlterConfigsRequest request, short version,
-                                                       Rejection rejection) {
+                Rejection rejection) {
             List<IncrementalAlterConfigsResponse.AlterConfigsResourceResponse> responses = new ArrayList<>();
             for (IncrementalAlterConfigsRequest.AlterConfigsResource resource : request.resources()) {
                 responses.add(IncrementalAlterConfigsResponse.AlterConfigsResourceResponse.builder()

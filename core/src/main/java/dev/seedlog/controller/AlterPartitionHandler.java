@@ -33,9 +33,8 @@ public final class AlterPartitionHandler {
     /** The request as nodes send it to the active controller. */
     public static final ControllerCall<AlterPartitionRequest, AlterPartitionResponse> CALL =
             new SimpleCall<>(Api.ALTER_PARTITION, AlterPartitionRequest::read, AlterPartitionResponse::read,
-                    (call, request) ->
-                            new AlterPartitionHandler(call.controller().image(), call.controller().schema())
-                                    .decide(request),
+                    (call, request) -> new AlterPartitionHandler(call.controller().image(), call.controller().schema())
+                            .decide(request),
                     rejection -> AlterPartitionResponse.ofError(rejection.error()),
                     AlterPartitionResponse::errorCode);
 
@@ -136,7 +135,7 @@ public final class AlterPartitionHandler {
     }
 
     private ErrorCode problem(int broker, PartitionImage partition, AlterPartitionRequest.PartitionData asked,
-                              List<BrokerState> members) {
+            List<BrokerState> members) {
         if (asked.leaderEpoch() > partition.leaderEpoch() || asked.partitionEpoch() > partition.partitionEpoch()) {
             // The broker has newer metadata, so there is a newer controller.
             return ErrorCode.NOT_CONTROLLER;

@@ -1,8 +1,8 @@
 package dev.seedlog.controller;
 
 import dev.seedlog.machine.Decision;
-import dev.seedlog.machine.Rejection;
 import dev.seedlog.machine.RejectedException;
+import dev.seedlog.machine.Rejection;
 import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.MetadataRecord;
 import dev.seedlog.metadata.PartitionImage;
@@ -40,15 +40,16 @@ public final class AlterPartitionReassignmentsHandler {
      * ListPartitionReassignments as nodes send it to the active controller. Its timeout is ignored, because clients
      * send 0.
      */
-    public static final ControllerCall<ListPartitionReassignmentsRequest, ListPartitionReassignmentsResponse>
-            LIST_CALL =
-            new SimpleCall<>(Api.LIST_PARTITION_REASSIGNMENTS, ListPartitionReassignmentsRequest::read,
-                    ListPartitionReassignmentsResponse::read,
-                    (call, request) -> new AlterPartitionReassignmentsHandler(call.controller().image(),
-                            call.controller().schema()).list(request),
-                    rejection -> ListPartitionReassignmentsResponse.builder().errorCode(rejection.error().code())
-                            .errorMessage(rejection.message()).build(),
-                    ListPartitionReassignmentsResponse::errorCode);
+    public static final ControllerCall<ListPartitionReassignmentsRequest,
+            ListPartitionReassignmentsResponse> LIST_CALL =
+                    new SimpleCall<>(Api.LIST_PARTITION_REASSIGNMENTS, ListPartitionReassignmentsRequest::read,
+                            ListPartitionReassignmentsResponse::read,
+                            (call, request) -> new AlterPartitionReassignmentsHandler(call.controller().image(),
+                                    call.controller().schema()).list(request),
+                            rejection -> ListPartitionReassignmentsResponse.builder()
+                                    .errorCode(rejection.error().code())
+                                    .errorMessage(rejection.message()).build(),
+                            ListPartitionReassignmentsResponse::errorCode);
 
     private final MetadataImage image;
     private final LeadershipChanges changes;
@@ -98,12 +99,13 @@ public final class AlterPartitionReassignmentsHandler {
     }
 
     private MetadataRecord move(TopicImage topic, PartitionImage partition, ReassignablePartition asked,
-                                boolean mayChangeFactor) {
+            boolean mayChangeFactor) {
         NewPartitions.requireValid(image.cluster(), asked.replicas(), 0);
         int factor = without(partition.replicas(), partition.assignment().removing()).size();
         if (!mayChangeFactor && asked.replicas().size() != factor) {
-            throw new RejectedException(ErrorCode.INVALID_REPLICATION_FACTOR, "The replication factor would change from "
-                    + factor + " to " + asked.replicas().size() + ".");
+            throw new RejectedException(ErrorCode.INVALID_REPLICATION_FACTOR,
+                    "The replication factor would change from "
+                            + factor + " to " + asked.replicas().size() + ".");
         }
         List<Integer> removing = sorted(without(partition.replicas(), asked.replicas()));
         List<Integer> adding = sorted(without(asked.replicas(), partition.replicas()));
@@ -192,7 +194,8 @@ public final class AlterPartitionReassignmentsHandler {
 
     /** Each partition gets the error of the request as well, because clients read it there. */
     private static final class Call
-            extends ControllerCall<AlterPartitionReassignmentsRequest, AlterPartitionReassignmentsResponse> {
+            extends
+                ControllerCall<AlterPartitionReassignmentsRequest, AlterPartitionReassignmentsResponse> {
         Call() {
             super(Api.ALTER_PARTITION_REASSIGNMENTS, AlterPartitionReassignmentsRequest::read,
                     AlterPartitionReassignmentsResponse::read);
@@ -207,7 +210,7 @@ public final class AlterPartitionReassignmentsHandler {
 
         @Override
         public AlterPartitionReassignmentsResponse rejected(AlterPartitionReassignmentsRequest request, short version,
-                                                           Rejection rejection) {
+                Rejection rejection) {
             List<ReassignableTopicResponse> topics = new ArrayList<>();
             for (ReassignableTopic topic : request.topics()) {
                 List<ReassignablePartitionResponse> partitions = new ArrayList<>();

@@ -127,7 +127,8 @@ public final class AlterUserScramCredentialsHandler {
     }
 
     private static final class Call
-            extends ControllerCall<AlterUserScramCredentialsRequest, AlterUserScramCredentialsResponse> {
+            extends
+                ControllerCall<AlterUserScramCredentialsRequest, AlterUserScramCredentialsResponse> {
 
         Call() {
             super(Api.ALTER_USER_SCRAM_CREDENTIALS, Call::read, AlterUserScramCredentialsResponse::read);
@@ -150,7 +151,7 @@ public final class AlterUserScramCredentialsHandler {
 
         @Override
         public AlterUserScramCredentialsResponse rejected(AlterUserScramCredentialsRequest request, short version,
-                                                         Rejection rejection) {
+                Rejection rejection) {
             Set<String> users = new LinkedHashSet<>();
             request.deletions().forEach(deletion -> users.add(deletion.name()));
             request.upsertions().forEach(upsertion -> users.add(upsertion.name()));

@@ -73,7 +73,7 @@ public final class AssignReplicasToDirsHandler {
     }
 
     private ErrorCode assign(int broker, Uuid directory, Uuid topicId,
-                             AssignReplicasToDirsRequest.PartitionData reported) {
+            AssignReplicasToDirsRequest.PartitionData reported) {
         int partitionId = reported.partitionIndex();
         TopicImage topic = image.topics().topic(topicId);
         if (topic == null) {

@@ -52,7 +52,7 @@ public final class BrokerHeartbeatHandler {
      * @param registrationOffset the offset of the broker's registration
      */
     Decision<MetadataRecord, BrokerHeartbeatResponse> decide(BrokerHeartbeatRequest request, long registrationOffset,
-                                                             DecisionPoint at) {
+            DecisionPoint at) {
         BrokerImage broker = BrokerEpochs.require(image.cluster(), request.brokerId(), request.brokerEpoch());
         BrokerSession session = sessions.of(broker.id(), at.nowNanos());
         BrokerState current = state(broker, session);
@@ -116,7 +116,7 @@ public final class BrokerHeartbeatHandler {
     }
 
     private BrokerState next(BrokerState current, BrokerHeartbeatRequest request, BrokerImage broker,
-                             BrokerSession session, boolean caughtUp) {
+            BrokerSession session, boolean caughtUp) {
         return switch (current) {
             case FENCED -> {
                 // A broker in controlled shutdown can only serve again after a new registration.
@@ -137,7 +137,7 @@ public final class BrokerHeartbeatHandler {
             // circles.
             case CONTROLLED_SHUTDOWN -> !leads(broker.id())
                     && session.shutdownOffset() <= sessions.lowestActiveOffset(image.cluster())
-                    ? BrokerState.SHUTDOWN_NOW : BrokerState.CONTROLLED_SHUTDOWN;
+                            ? BrokerState.SHUTDOWN_NOW : BrokerState.CONTROLLED_SHUTDOWN;
             case SHUTDOWN_NOW -> BrokerState.SHUTDOWN_NOW;
         };
     }

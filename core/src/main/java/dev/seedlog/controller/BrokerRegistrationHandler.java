@@ -49,7 +49,7 @@ public final class BrokerRegistrationHandler {
     private final BrokerSessions sessions;
 
     BrokerRegistrationHandler(MetadataImage image, ControllerSettings settings, ConfigSchema schema,
-                              BrokerSessions sessions) {
+            BrokerSessions sessions) {
         this.image = image;
         this.settings = settings;
         this.schema = schema;

@@ -40,8 +40,8 @@ final class BrokerSessions {
      * the session always remain, so that a live broker has time for a heartbeat.
      */
     void backdate(int brokerId, long silentNanos) {
-        sessions.computeIfPresent(brokerId, (id, session) ->
-                new BrokerSession(session.lastContactNanos() - Math.min(silentNanos, timeoutNanos / 4)));
+        sessions.computeIfPresent(brokerId, (id,
+                session) -> new BrokerSession(session.lastContactNanos() - Math.min(silentNanos, timeoutNanos / 4)));
     }
 
     /** Records that a process registers now. */

@@ -58,7 +58,7 @@ public final class Controller implements ReplicatedMachine<MetadataRecord>, Cont
      * @param bootstrap the records of {@code bootstrap.checkpoint}, for an empty log
      */
     public Controller(ControllerSettings settings, ConfigSchema schema, RandomSource random,
-                      List<MetadataRecord> bootstrap, SupportedFeatures supported, MetadataBudget budget) {
+            List<MetadataRecord> bootstrap, SupportedFeatures supported, MetadataBudget budget) {
         this.budget = budget;
         this.settings = settings;
         this.schema = schema;
@@ -171,7 +171,8 @@ public final class Controller implements ReplicatedMachine<MetadataRecord>, Cont
     public long nextDeadlineNanos() {
         return active ? Math.min(sessions.nextDeadlineNanos(image.cluster()),
                 Math.min(Math.min(delegationTokens.nextCheckNanos(), nextUncleanElectionNanos),
-                        Math.min(nextRebalanceNanos, nextNoOpNanos))) : NEVER;
+                        Math.min(nextRebalanceNanos, nextNoOpNanos)))
+                : NEVER;
     }
 
     /**
@@ -180,8 +181,8 @@ public final class Controller implements ReplicatedMachine<MetadataRecord>, Cont
      */
     @Override
     public Decision<MetadataRecord, ?> onDeadline(DecisionPoint at) {
-        for (int stale = sessions.stale(image.cluster(), at.nowNanos()); stale >= 0;
-                stale = sessions.stale(image.cluster(), at.nowNanos())) {
+        for (int stale = sessions.stale(image.cluster(), at.nowNanos()); stale >= 0; stale =
+                sessions.stale(image.cluster(), at.nowNanos())) {
             BrokerImage broker = image.cluster().broker(stale);
             List<MetadataRecord> records = new BrokerHeartbeatHandler(image, schema, sessions).fenceBroker(broker, at);
             if (!records.isEmpty()) {
@@ -206,7 +207,7 @@ public final class Controller implements ReplicatedMachine<MetadataRecord>, Cont
     }
 
     private static Decision<MetadataRecord, ?> elect(List<MetadataRecord> elections,
-                                                     DecisionBuilder<MetadataRecord> decision, Runnable scheduleNext) {
+            DecisionBuilder<MetadataRecord> decision, Runnable scheduleNext) {
         elections.forEach(decision::append);
         if (elections.size() < MAX_ELECTIONS_AT_ONCE) {
             decision.change(scheduleNext);

@@ -16,8 +16,8 @@ import dev.seedlog.base.config.Config;
  * @param intervals the intervals of periodic tasks
  */
 public record ControllerSettings(String clusterId, int defaultPartitions, short defaultReplicationFactor,
-                                 int minInSyncReplicas, boolean deleteTopicEnable, long sessionTimeoutNanos,
-                                 Intervals intervals) {
+        int minInSyncReplicas, boolean deleteTopicEnable, long sessionTimeoutNanos,
+        Intervals intervals) {
 
     /**
      * The intervals of periodic tasks; 0 disables a task.

@@ -108,7 +108,8 @@ public final class CreateAclsHandler {
         public CreateAclsResponse rejected(CreateAclsRequest request, short version, Rejection rejection) {
             return CreateAclsResponse.builder().results(Collections.nCopies(request.creations().size(),
                     AclCreationResult.builder().errorCode(rejection.error().code())
-                            .errorMessage(rejection.message()).build())).build();
+                            .errorMessage(rejection.message()).build()))
+                    .build();
         }
 
         @Override

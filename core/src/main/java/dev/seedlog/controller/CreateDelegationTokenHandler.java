@@ -3,8 +3,8 @@ package dev.seedlog.controller;
 import dev.seedlog.base.BufferSlice;
 import dev.seedlog.env.RandomSource;
 import dev.seedlog.machine.Decision;
-import dev.seedlog.machine.Rejection;
 import dev.seedlog.machine.RejectedException;
+import dev.seedlog.machine.Rejection;
 import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.MetadataRecord;
 import dev.seedlog.wire.Api;
@@ -50,7 +50,7 @@ public final class CreateDelegationTokenHandler {
     }
 
     Decision<MetadataRecord, CreateDelegationTokenResponse> decide(CreateDelegationTokenRequest request, short version,
-                                                                   String client, long nowMillis) {
+            String client, long nowMillis) {
         tokens.requireEnabled(image);
         boolean isForClient = request.ownerPrincipalName() == null || request.ownerPrincipalName().isEmpty();
         String ownerType = isForClient ? USER : request.ownerPrincipalType();
@@ -64,7 +64,8 @@ public final class CreateDelegationTokenHandler {
         DelegationTokenRecord token = DelegationTokenRecord.builder().tokenId(RandomUuids.draw(random).toString())
                 .owner(ownerType + ":" + owner).requester(USER + ":" + client).renewers(renewers(request))
                 .issueTimestamp(nowMillis).maxTimestamp(maxTimestamp).expirationTimestamp(Math.min(maxTimestamp,
-                        DelegationTokens.after(nowMillis, tokens.settings().expiryTimeMs()))).build();
+                        DelegationTokens.after(nowMillis, tokens.settings().expiryTimeMs())))
+                .build();
         CreateDelegationTokenResponse.Builder response = CreateDelegationTokenResponse.builder();
         if (version >= FIRST_VERSION_WITH_REQUESTER) {
             response.tokenRequesterPrincipalType(USER).tokenRequesterPrincipalName(client);

@@ -2,8 +2,8 @@ package dev.seedlog.controller;
 
 import dev.seedlog.env.RandomSource;
 import dev.seedlog.machine.Decision;
-import dev.seedlog.machine.Rejection;
 import dev.seedlog.machine.RejectedException;
+import dev.seedlog.machine.Rejection;
 import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.MetadataRecord;
 import dev.seedlog.metadata.ReplicaAssignment;
@@ -132,7 +132,8 @@ public final class CreatePartitionsHandler {
     }
 
     private static final class Call
-            extends ControllerCall<CreatePartitionsRequest, CreatePartitionsResponse> {
+            extends
+                ControllerCall<CreatePartitionsRequest, CreatePartitionsResponse> {
 
         Call() {
             super(Api.CREATE_PARTITIONS, CreatePartitionsRequest::read, CreatePartitionsResponse::read);
@@ -142,8 +143,9 @@ public final class CreatePartitionsHandler {
         protected Decision<MetadataRecord, CreatePartitionsResponse> decide(
                 CallContext call, CreatePartitionsRequest request) {
             ControllerState controller = call.controller();
-            return call.charge(FIRST_WITH_QUOTA_ERROR, quota ->
-                    new CreatePartitionsHandler(controller.image(), controller.random(), quota).decide(request));
+            return call.charge(FIRST_WITH_QUOTA_ERROR,
+                    quota -> new CreatePartitionsHandler(controller.image(), controller.random(), quota)
+                            .decide(request));
         }
 
         @Override

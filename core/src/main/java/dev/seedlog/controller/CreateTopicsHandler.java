@@ -3,8 +3,8 @@ package dev.seedlog.controller;
 import dev.seedlog.base.Uuid;
 import dev.seedlog.env.RandomSource;
 import dev.seedlog.machine.Decision;
-import dev.seedlog.machine.Rejection;
 import dev.seedlog.machine.RejectedException;
+import dev.seedlog.machine.Rejection;
 import dev.seedlog.metadata.ConfigResource;
 import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.MetadataRecord;
@@ -49,7 +49,7 @@ public final class CreateTopicsHandler {
     private final RecordList records = new RecordList();
 
     CreateTopicsHandler(MetadataImage image, ControllerSettings settings, ConfigSchema schema, RandomSource random,
-                        MutationQuota quota) {
+            MutationQuota quota) {
         this.image = image;
         this.settings = settings;
         this.schema = schema;
@@ -186,14 +186,14 @@ public final class CreateTopicsHandler {
     }
 
     private CreatableTopicResult create(String name, TreePMap<String, String> configs,
-                                        Map<Integer, PartitionImage> partitions) {
+            Map<Integer, PartitionImage> partitions) {
         Uuid id = newId();
         RecordList ofTopic = new RecordList();
         ofTopic.add(TopicRecord.builder().name(name).topicId(id).build());
         configs.forEach((key, value) -> ofTopic.add(ConfigRecord.builder().resourceType(ConfigResource.TOPIC)
                 .resourceName(name).name(key).value(value).build()));
-        partitions.forEach((partition, created) ->
-                ofTopic.add(created.toRecord(id, partition, image.metadataVersion())));
+        partitions
+                .forEach((partition, created) -> ofTopic.add(created.toRecord(id, partition, image.metadataVersion())));
         records.addAll(ofTopic);
         return CreatableTopicResult.builder().errorMessage(null)
                 .name(name)

@@ -14,7 +14,7 @@ import dev.seedlog.wire.sasl.DelegationTokenKey;
  * @param checkIntervalNanos {@code delegation.token.expiry.check.interval.ms}
  */
 public record DelegationTokenSettings(DelegationTokenKey key, long maxLifetimeMs, long expiryTimeMs,
-                                      long checkIntervalNanos) {
+        long checkIntervalNanos) {
 
     /** Without delegation tokens. */
     static final DelegationTokenSettings DISABLED = new DelegationTokenSettings(null, 1, 1, 1);

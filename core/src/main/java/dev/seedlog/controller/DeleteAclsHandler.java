@@ -80,7 +80,8 @@ public final class DeleteAclsHandler {
         public DeleteAclsResponse rejected(DeleteAclsRequest request, short version, Rejection rejection) {
             return DeleteAclsResponse.builder().filterResults(Collections.nCopies(request.filters().size(),
                     DeleteAclsFilterResult.builder().errorCode(rejection.error().code())
-                            .errorMessage(rejection.message()).build())).build();
+                            .errorMessage(rejection.message()).build()))
+                    .build();
         }
 
         @Override

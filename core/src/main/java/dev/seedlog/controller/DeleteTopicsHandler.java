@@ -2,8 +2,8 @@ package dev.seedlog.controller;
 
 import dev.seedlog.base.Uuid;
 import dev.seedlog.machine.Decision;
-import dev.seedlog.machine.Rejection;
 import dev.seedlog.machine.RejectedException;
+import dev.seedlog.machine.Rejection;
 import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.MetadataRecord;
 import dev.seedlog.metadata.TopicImage;
@@ -148,8 +148,8 @@ public final class DeleteTopicsHandler {
         @Override
         protected Decision<MetadataRecord, DeleteTopicsResponse> decide(CallContext call, DeleteTopicsRequest request) {
             ControllerState controller = call.controller();
-            return call.charge(FIRST_WITH_QUOTA_ERROR, quota ->
-                    new DeleteTopicsHandler(controller.image(), controller.settings(), quota)
+            return call.charge(FIRST_WITH_QUOTA_ERROR,
+                    quota -> new DeleteTopicsHandler(controller.image(), controller.settings(), quota)
                             .decide(byState(request, call.version()), call.version()));
         }
 

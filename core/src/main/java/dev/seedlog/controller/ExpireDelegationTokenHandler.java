@@ -41,7 +41,7 @@ public final class ExpireDelegationTokenHandler {
     }
 
     Decision<MetadataRecord, ExpireDelegationTokenResponse> decide(ExpireDelegationTokenRequest request,
-                                                                   String principal, long nowMillis) {
+            String principal, long nowMillis) {
         DelegationTokenRecord token = tokens.find(image, request.hmac().toByteArray());
         DelegationTokens.requireRenewer(token, principal);
         if (request.expiryTimePeriodMs() < 0) {

@@ -169,7 +169,7 @@ final class LeadershipChanges {
     }
 
     private List<MetadataRecord> changes(Predicate<PartitionImage> affected, int gone, int live,
-                                         List<Integer> uncleanShutdown) {
+            List<Integer> uncleanShutdown) {
         List<MetadataRecord> records = new ArrayList<>();
         IntPredicate active = id -> id != gone && (id == live || image.cluster().isActive(id));
         for (TopicImage topic : image.topics().byId().values()) {

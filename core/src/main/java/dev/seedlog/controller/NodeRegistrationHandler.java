@@ -32,8 +32,7 @@ public final class NodeRegistrationHandler {
     /** UnregisterBroker as nodes send it to the active controller. */
     public static final ControllerCall<UnregisterBrokerRequest, UnregisterBrokerResponse> UNREGISTER_CALL =
             new SimpleCall<>(Api.UNREGISTER_BROKER, UnregisterBrokerRequest::read, UnregisterBrokerResponse::read,
-                    (call, request) ->
-                            unregister(call.controller().image(), call.controller().schema(), request),
+                    (call, request) -> unregister(call.controller().image(), call.controller().schema(), request),
                     rejection -> UnregisterBrokerResponse.builder().errorCode(rejection.error().code())
                             .errorMessage(rejection.message()).build(),
                     UnregisterBrokerResponse::errorCode);
@@ -42,7 +41,7 @@ public final class NodeRegistrationHandler {
     }
 
     static Decision<MetadataRecord, ControllerRegistrationResponse> register(MetadataImage image,
-                                                                            ControllerRegistrationRequest request) {
+            ControllerRegistrationRequest request) {
         if (!image.metadataVersion().hasControllerRegistration()) {
             throw new RejectedException(ErrorCode.UNSUPPORTED_VERSION,
                     "Controllers do not register at metadata version " + image.metadataVersion() + ".");
@@ -65,7 +64,7 @@ public final class NodeRegistrationHandler {
     }
 
     static Decision<MetadataRecord, UnregisterBrokerResponse> unregister(MetadataImage image, ConfigSchema schema,
-                                                                        UnregisterBrokerRequest request) {
+            UnregisterBrokerRequest request) {
         BrokerImage broker = image.cluster().broker(request.brokerId());
         if (broker == null) {
             throw new RejectedException(ErrorCode.BROKER_ID_NOT_REGISTERED,

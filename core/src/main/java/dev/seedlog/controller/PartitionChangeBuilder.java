@@ -63,7 +63,7 @@ final class PartitionChangeBuilder {
      * @param newDirectories the directory of a new replica, by broker
      */
     PartitionChangeBuilder(PartitionImage partition, Rules rules, IntPredicate mayLead, int minIsr,
-                     IntFunction<Uuid> newDirectories) {
+            IntFunction<Uuid> newDirectories) {
         this.newDirectories = newDirectories;
         this.partition = partition;
         this.rules = rules;
@@ -228,8 +228,8 @@ final class PartitionChangeBuilder {
         if (election == Election.UNCLEAN) {
             List<Integer> candidates = new ArrayList<>(without(replicas, adding));
             candidates.addAll(adding);
-            Optional<Integer> chosen = candidates.stream().filter(mayLead::test).findFirst().or(() ->
-                    candidates.stream().filter(partition::isIncomplete).filter(incompleteMayLead::test).findFirst());
+            Optional<Integer> chosen = candidates.stream().filter(mayLead::test).findFirst().or(() -> candidates
+                    .stream().filter(partition::isIncomplete).filter(incompleteMayLead::test).findFirst());
             electedUncleanly = chosen.isPresent();
             return chosen.orElse(PartitionImage.NO_LEADER);
         }

@@ -36,7 +36,7 @@ public final class RenewDelegationTokenHandler {
     }
 
     Decision<MetadataRecord, RenewDelegationTokenResponse> decide(RenewDelegationTokenRequest request,
-                                                                  String principal, long nowMillis) {
+            String principal, long nowMillis) {
         DelegationTokenRecord token = tokens.find(image, request.hmac().toByteArray());
         DelegationTokens.requireValid(token, nowMillis);
         DelegationTokens.requireRenewer(token, principal);

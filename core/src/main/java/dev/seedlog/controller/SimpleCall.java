@@ -17,8 +17,8 @@ final class SimpleCall<Q extends WireMessage, A extends WireMessage> extends Con
     private final Function<A, Short> error;
 
     SimpleCall(Api api, RequestReader<Q> requests, RequestReader<A> responses,
-               BiFunction<CallContext, Q, Decision<MetadataRecord, A>> decide, Function<Rejection, A> rejected,
-               Function<A, Short> error) {
+            BiFunction<CallContext, Q, Decision<MetadataRecord, A>> decide, Function<Rejection, A> rejected,
+            Function<A, Short> error) {
         super(api, requests, responses);
         this.decide = decide;
         this.rejected = rejected;

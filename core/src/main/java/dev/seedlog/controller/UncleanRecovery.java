@@ -41,7 +41,7 @@ final class UncleanRecovery {
                 allReported = false;
             } else if (bestReport == null || report.logEnd().isAfter(bestReport.logEnd())
                     || !bestReport.logEnd().isAfter(report.logEnd()) && partition.isIncomplete(best)
-                    && !partition.isIncomplete(broker)) {
+                            && !partition.isIncomplete(broker)) {
                 best = broker;
                 bestReport = report;
             }

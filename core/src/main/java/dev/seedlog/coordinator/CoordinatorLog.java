@@ -43,7 +43,7 @@ final class CoordinatorLog<T> implements MachineLog<T> {
      * @param commitTimes receives the time from the append to the commit
      */
     CoordinatorLog(PartitionLeader leader, RecordCodec<T> codec, CoordinatorTools tools,
-                   CommitTimes.Listener commitTimes) {
+            CommitTimes.Listener commitTimes) {
         this.leader = leader;
         this.codec = codec;
         this.clock = tools.clock();

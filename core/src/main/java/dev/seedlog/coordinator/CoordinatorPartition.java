@@ -62,7 +62,7 @@ final class CoordinatorPartition<T, M extends CoordinatorMachine<T>> {
     private boolean isDeleting;
 
     CoordinatorPartition(PartitionLeader leader, Supplier<MetadataImage> metadata, M machine, RecordCodec<T> codec,
-                         CoordinatorTools tools, LoadBuffer buffer, CommitTimes.Listener commitTimes) {
+            CoordinatorTools tools, LoadBuffer buffer, CommitTimes.Listener commitTimes) {
         this.leader = leader;
         this.metadata = metadata;
         this.machine = machine;
@@ -171,7 +171,8 @@ final class CoordinatorPartition<T, M extends CoordinatorMachine<T>> {
      * later requests see them (KAFKA-17507).
      */
     void endTransaction(TransactionMarker marker, Reply<ErrorCode> reply) {
-        Rejection rejection = host.state() == MachineState.ACTIVE ? log.admit() : MachineRejections.COORDINATOR.loading();
+        Rejection rejection =
+                host.state() == MachineState.ACTIVE ? log.admit() : MachineRejections.COORDINATOR.loading();
         if (rejection != null) {
             reply.reject(rejection);
             return;

@@ -53,7 +53,7 @@ public final class CoordinatorRuntime<T, M extends CoordinatorMachine<T>> implem
      * @param codec encodes the machine's records
      */
     public CoordinatorRuntime(String topic, Supplier<MetadataImage> metadata, Supplier<M> machines,
-                              RecordCodec<T> codec, CoordinatorTools tools) {
+            RecordCodec<T> codec, CoordinatorTools tools) {
         this.topic = topic;
         this.metadata = metadata;
         this.machines = machines;
@@ -114,7 +114,7 @@ public final class CoordinatorRuntime<T, M extends CoordinatorMachine<T>> implem
 
     /** Like {@link #submit}, for records that take effect when the producer's transaction is committed. */
     public <A> void submitInTransaction(String key, Producer producer,
-                                        Function<M, Command<T, A>> command, Reply<A> reply) {
+            Function<M, Command<T, A>> command, Reply<A> reply) {
         CoordinatorPartition<T, M> partition = led.get(partitionFor(key));
         if (partition == null) {
             reply.reject(MachineRejections.COORDINATOR.notLeader());

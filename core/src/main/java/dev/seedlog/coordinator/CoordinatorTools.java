@@ -17,5 +17,5 @@ import dev.seedlog.record.Codecs;
  * @param logs the settings for partitions
  */
 public record CoordinatorTools(Clock clock, Timers timers, Faults faults, RequestFailures failures, Codecs codecs,
-                               CoordinatorLogSettings logs) {
+        CoordinatorLogSettings logs) {
 }

@@ -4,4 +4,3 @@
  * answers until they are committed. The meaning of the records is the machine's.
  */
 package dev.seedlog.coordinator;
-

@@ -10,7 +10,7 @@ import dev.seedlog.base.Uuid;
 public interface Probes {
 
     /** Counts and reports nothing, as in production. */
-    Probes NONE = id -> { };
+    Probes NONE = id -> {};
 
     /** The rare path {@code id} ran. */
     void hit(String id);

@@ -13,5 +13,5 @@ package dev.seedlog.env;
  * @param probes rare paths that the simulator counts
  */
 public record ShardEnv(Clock clock, Timers timers, RandomSource random, Network network, Disk disk, Shards shards,
-                       Faults faults, Probes probes) {
+        Faults faults, Probes probes) {
 }

@@ -55,7 +55,7 @@ public final class BrokerConnections implements BrokerRequests {
 
     @Override
     public <A extends WireMessage> void send(int brokerId, Api api, short version, WireMessage request,
-                                             RequestReader<A> responses, long timeoutMs, Reply<A> reply) {
+            RequestReader<A> responses, long timeoutMs, Reply<A> reply) {
         HostPort address = closed ? null : addressOf(brokerId);
         if (address == null) {
             reply.reject(Rejection.of(ErrorCode.BROKER_NOT_AVAILABLE));
@@ -128,7 +128,8 @@ public final class BrokerConnections implements BrokerRequests {
 
     /** Handles a response. A malformed one closes the connection and counts as lost. */
     private record PendingResponse<A extends WireMessage>(Api api, RequestReader<A> responses, Reply<A> reply)
-            implements ResponseHandler {
+            implements
+                ResponseHandler {
         @Override
         public void onResponse(WireReader body, short version) {
             A response = responses.read(body, version);

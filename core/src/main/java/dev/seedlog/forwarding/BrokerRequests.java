@@ -18,5 +18,5 @@ public interface BrokerRequests {
      *     without a response, so that the request may have been executed
      */
     <A extends WireMessage> void send(int brokerId, Api api, short version, WireMessage request,
-                                      RequestReader<A> responses, long timeoutMs, Reply<A> reply);
+            RequestReader<A> responses, long timeoutMs, Reply<A> reply);
 }

@@ -68,7 +68,7 @@ public final class ControllerChannel implements ControllerGateway {
     private HostPort connectedTo;
     /** Whether the latest connection was established. */
     private boolean wasEstablished;
-    private Runnable onLost = () -> { };
+    private Runnable onLost = () -> {};
     private boolean pumping;
     private boolean closed;
 
@@ -79,7 +79,7 @@ public final class ControllerChannel implements ControllerGateway {
      * @param attemptNanos the time limit for a response, after which the connection is closed
      */
     ControllerChannel(ShardEnv env, FrameBuffers buffers, String clientId, ControllerLocation location,
-                      long attemptNanos, ChannelMetrics metrics) {
+            long attemptNanos, ChannelMetrics metrics) {
         this.env = env;
         this.buffers = buffers;
         this.clientId = clientId;
@@ -96,7 +96,7 @@ public final class ControllerChannel implements ControllerGateway {
 
     @Override
     public <Q extends WireMessage, A extends WireMessage> void submit(ControllerCall<Q, A> call, short version,
-                                                                      Q request, long timeoutMs, Reply<A> reply) {
+            Q request, long timeoutMs, Reply<A> reply) {
         if (closed) {
             reply.reject(Rejection.of(ErrorCode.NOT_CONTROLLER));
         } else if (unanswered() >= MAX_WAITING) {
@@ -224,8 +224,8 @@ public final class ControllerChannel implements ControllerGateway {
     }
 
     private void expire(TreeMap<Long, Pending<?, ?>> requests, long now) {
-        for (Long number = requests.isEmpty() ? null : requests.firstKey(); number != null;
-                number = requests.higherKey(number)) {
+        for (Long number = requests.isEmpty() ? null : requests.firstKey(); number != null; number =
+                requests.higherKey(number)) {
             Pending<?, ?> request = requests.get(number);
             if (request.deadlineNanos <= now) {
                 requests.remove(number);
@@ -318,7 +318,7 @@ public final class ControllerChannel implements ControllerGateway {
         private Reply<A> reply;
 
         private Pending(long number, ControllerCall<Q, A> call, short version, Q request, long deadlineNanos,
-                        Reply<A> reply) {
+                Reply<A> reply) {
             this.number = number;
             this.call = call;
             this.version = version;

@@ -16,11 +16,11 @@ public interface ControllerGateway {
      *     REQUEST_TIMED_OUT without a response, so that the request may have been executed
      */
     <Q extends WireMessage, A extends WireMessage> void submit(ControllerCall<Q, A> call, short version, Q request,
-                                                               long timeoutMs, Reply<A> reply);
+            long timeoutMs, Reply<A> reply);
 
     /** Sends a request in the latest version. */
     default <Q extends WireMessage, A extends WireMessage> void submit(ControllerCall<Q, A> call, Q request,
-                                                                       long timeoutMs, Reply<A> reply) {
+            long timeoutMs, Reply<A> reply) {
         submit(call, call.api().highestVersion(), request, timeoutMs, reply);
     }
 }

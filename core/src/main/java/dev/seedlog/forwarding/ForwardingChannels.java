@@ -34,7 +34,7 @@ final class ForwardingChannels implements ControllerGateway {
 
     @Override
     public <Q extends WireMessage, A extends WireMessage> void submit(ControllerCall<Q, A> call, short version,
-                                                                      Q request, long timeoutMs, Reply<A> reply) {
+            Q request, long timeoutMs, Reply<A> reply) {
         leastBusy().submit(call, version, request, timeoutMs, reply);
     }
 

@@ -31,7 +31,7 @@ public final class QuorumCalls {
         /** This node became the leader while the request waited. The client retries and gets a response. */
         @Override
         protected Decision<MetadataRecord, DescribeQuorumResponse> decide(CallContext call,
-                                                                          DescribeQuorumRequest request) {
+                DescribeQuorumRequest request) {
             return Decision.immediate(rejected(request, call.version(),
                     Rejection.of(ErrorCode.NOT_LEADER_OR_FOLLOWER)));
         }

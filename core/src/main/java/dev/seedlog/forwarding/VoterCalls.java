@@ -40,8 +40,9 @@ public final class VoterCalls {
         private final Function<Rejection, A> rejected;
         private final Function<A, Short> error;
 
-        private VoterCall(Api api, RequestReader<Q> requests, RequestReader<A> responses, Function<Rejection, A> rejected,
-                          Function<A, Short> error) {
+        private VoterCall(Api api, RequestReader<Q> requests, RequestReader<A> responses,
+                Function<Rejection, A> rejected,
+                Function<A, Short> error) {
             super(api, requests, responses);
             this.rejected = rejected;
             this.error = error;

@@ -14,7 +14,7 @@ import dev.seedlog.wire.coordinator.OffsetCommitKey;
  * @param producer the producer if the record belongs to a transaction, otherwise null
  */
 public record GroupRecord(CoordinatorRecordType type, WireMessage key, WireMessage value,
-                          Producer producer) {
+        Producer producer) {
 
     /** A record outside of a transaction. */
     public GroupRecord(CoordinatorRecordType type, WireMessage key, WireMessage value) {

@@ -12,5 +12,5 @@ import dev.seedlog.env.FileRegion;
  * @param region its bytes; the caller must release the reference
  */
 public record BatchPosition(long baseOffset, long lastOffset, long maxTimestampMs, int leaderEpoch,
-                            FileRegion region) {
+        FileRegion region) {
 }

@@ -115,7 +115,7 @@ final class CompactableStorage implements CompactableLog {
     public void replaceSegments(List<Segment> replaced, Segment compacted, long compactedBelow) {
         int number = log.segments.floor(replaced.get(0).baseOffset());
         Invariant.check(number >= 0 && number + replaced.size() < log.segments.size()
-                        && log.segments.all().subList(number, number + replaced.size()).equals(replaced),
+                && log.segments.all().subList(number, number + replaced.size()).equals(replaced),
                 "log-cleaning-pinned", log.partition,
                 "the segments that are compacted stay, and the active one is not among them");
         log.segments.replace(number, replaced.size(), compacted);

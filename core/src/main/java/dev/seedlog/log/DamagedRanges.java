@@ -44,8 +44,8 @@ public final class DamagedRanges {
     private Segment lastSuspected;
     private long lastSuspectedNanos;
     private boolean overwriting;
-    private Runnable onSuspected = () -> { };
-    private Runnable onChanged = () -> { };
+    private Runnable onSuspected = () -> {};
+    private Runnable onChanged = () -> {};
 
     /** A part of the log to verify: {@code sizeBytes} from the batch with {@code offset} on. */
     record Suspicion(long offset, long sizeBytes) {

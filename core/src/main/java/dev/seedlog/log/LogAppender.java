@@ -41,7 +41,7 @@ final class LogAppender {
     }
 
     AppendResult appendAsLeader(MutableDirectBuffer buffer, int offset, int lengthBytes, int leaderEpoch,
-                                AppendOrigin origin) {
+            AppendOrigin origin) {
         long next = queuedEndOffset;
         long timestampMs = RecordBatch.NO_TIMESTAMP;
         int batches = 0;
@@ -59,7 +59,7 @@ final class LogAppender {
     }
 
     private AppendResult assignOffsets(MutableDirectBuffer buffer, int offset, int lengthBytes, int leaderEpoch,
-                                       AppendOrigin origin) {
+            AppendOrigin origin) {
         long next = queuedEndOffset;
         long timestampMs = RecordBatch.NO_TIMESTAMP;
         for (cursor.wrap(buffer, offset, lengthBytes); cursor.next() == BatchCursor.Step.BATCH;) {
@@ -206,8 +206,8 @@ final class LogAppender {
 
     private int index(Segment active, BufferSlice batches, int from) {
         int position = from;
-        for (cursor.wrap(batches.buffer(), batches.offset(), batches.lengthBytes());
-                cursor.next() == BatchCursor.Step.BATCH;) {
+        for (cursor.wrap(batches.buffer(), batches.offset(),
+                batches.lengthBytes()); cursor.next() == BatchCursor.Step.BATCH;) {
             RecordBatch batch = cursor.batch();
             active.noteBatch(batch, position, log.config.indexIntervalBytes());
             log.epochs.assign(batch.partitionLeaderEpoch(), batch.baseOffset());

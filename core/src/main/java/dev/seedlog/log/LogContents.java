@@ -11,7 +11,7 @@ import java.util.function.LongSupplier;
  * @param snapshots the files of the producer snapshots
  */
 public record LogContents(SegmentList segments, LeaderEpochs epochs, ProducerStates producers, SnapshotFiles snapshots,
-                          DamagedRanges damage) {
+        DamagedRanges damage) {
 
     /**
      * Contents without a segment.

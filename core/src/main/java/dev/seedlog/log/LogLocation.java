@@ -62,7 +62,7 @@ public record LogLocation(LogContext context, TopicPartition partition, String d
 
     /** Makes the log that recovery has found here. It owns the contents of {@code recovered} from now on. */
     public PartitionLog open(RecoveredState recovered, LogConfig config, TurnWrites writes,
-                             PartitionLog.Listener listener) {
+            PartitionLog.Listener listener) {
         PartitionLog log = new PartitionLog(new LogState(this, recovered, config), writes, listener);
         log.flushes().onRecovered(recovered.unflushed());
         return log;

@@ -38,7 +38,7 @@ final class LogReader {
     }
 
     private LogRead read(long offset, int maxBytes, boolean minOneBatch, long upperBound, int warmEnd,
-                         boolean skipsEmpty) {
+            boolean skipsEmpty) {
         if (offset < log.logStartOffset || offset > log.logEndOffset) {
             return LogRead.OUT_OF_RANGE;
         }

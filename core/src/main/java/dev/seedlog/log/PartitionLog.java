@@ -84,7 +84,7 @@ public final class PartitionLog {
      */
     void exchangeFiles(PartitionLog copy, String directory) {
         Invariant.check(copy.log.logEndOffset == log.logEndOffset && copy.log.flushedEndOffset >= log.flushedEndOffset
-                        && copy.log.logStartOffset == log.logStartOffset && isQuiet() && copy.isQuiet(),
+                && copy.log.logStartOffset == log.logStartOffset && isQuiet() && copy.isQuiet(),
                 "log-copy-complete", log.partition,
                 "a log that ends at offset %d is replaced by a copy that ends at %d or is not as durable",
                 log.logEndOffset, copy.log.logEndOffset);
@@ -118,7 +118,7 @@ public final class PartitionLog {
      * @param lengthBytes the length of complete batches; exactly one from {@link AppendOrigin#CLIENT}
      */
     public AppendResult appendAsLeader(MutableDirectBuffer buffer, int offset, int lengthBytes, int leaderEpoch,
-                                       AppendOrigin origin) {
+            AppendOrigin origin) {
         checkAppendable();
         return storage.appender.appendAsLeader(buffer, offset, lengthBytes, leaderEpoch, origin);
     }

@@ -15,7 +15,7 @@ import java.util.List;
  * @param incomplete whether the log has fewer records than it had, and the controller may not know that yet
  */
 public record RecoveredState(Uuid topicId, LogContents contents, List<Long> listedSegments, Offsets offsets,
-                             boolean incomplete, Unflushed unflushed) {
+        boolean incomplete, Unflushed unflushed) {
 
     /**
      * The offsets of the log.
@@ -25,7 +25,7 @@ public record RecoveredState(Uuid topicId, LogContents contents, List<Long> list
      * @param recoveryPoint the records below it are flushed; {@link LogOffsets#NOT_KNOWN} if the checkpoint is lost
      */
     public record Offsets(long missingFrom, long logStartOffset, long compactedBelow, long highWatermark,
-                          long recoveryPoint, long logEndOffset) {
+            long recoveryPoint, long logEndOffset) {
 
         /** Value of {@link #missingFrom} if the log has all its segments. */
         public static final long NOTHING_MISSING = -1;
@@ -40,6 +40,6 @@ public record RecoveredState(Uuid topicId, LogContents contents, List<Long> list
      * @param snapshots the producer snapshots that recovery has rebuilt
      */
     public record Unflushed(boolean directoryMayBeNew, boolean afterKill, List<Segment> sealedSegments,
-                            List<ProducerSnapshot> snapshots) {
+            List<ProducerSnapshot> snapshots) {
     }
 }

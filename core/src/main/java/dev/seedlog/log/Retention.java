@@ -25,7 +25,7 @@ final class Retention {
     private boolean awaitingFlush;
 
     Retention(LogState log, FlushTracker flushes, LogAppender appender, DelayedDeletes deletes,
-              BooleanSupplier truncating) {
+            BooleanSupplier truncating) {
         this.log = log;
         this.flushes = flushes;
         this.appender = appender;

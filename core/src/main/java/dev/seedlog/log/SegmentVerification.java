@@ -41,7 +41,7 @@ public final class SegmentVerification {
     }
 
     private SegmentVerification(LogContext context, SegmentList segments, DamagedRanges damage, Segment segment,
-                                int position, long lastSegmentEnd, long tornFromOffset) {
+            int position, long lastSegmentEnd, long tornFromOffset) {
         this.context = context;
         this.damage = damage;
         this.segment = segment;
@@ -72,7 +72,7 @@ public final class SegmentVerification {
      * @param tornFromOffset invalid bytes from this offset on may be a torn write: the verification ends at them
      */
     public static SegmentVerification inRecovery(LogContext context, LogContents contents, Segment segment,
-                                                 long flushedEndOffset, long tornFromOffset) {
+            long flushedEndOffset, long tornFromOffset) {
         return new SegmentVerification(context, contents.segments(), contents.damage(), segment, 0, flushedEndOffset,
                 tornFromOffset);
     }

@@ -12,7 +12,8 @@ import java.util.TreeSet;
 public final class CommitQueue {
 
     private static final Comparator<PendingResponse<?>> BY_DEADLINE = Comparator
-            .<PendingResponse<?>>comparingLong(PendingResponse::deadlineNanos).thenComparingLong(PendingResponse::sequence);
+            .<PendingResponse<?>>comparingLong(PendingResponse::deadlineNanos)
+            .thenComparingLong(PendingResponse::sequence);
 
     private final int capacity;
     private final ArrayDeque<PendingResponse<?>> inOrder = new ArrayDeque<>();

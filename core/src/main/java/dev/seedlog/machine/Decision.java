@@ -15,7 +15,7 @@ import java.util.List;
  * @param response the response to the command's request; may be null
  */
 public record Decision<T, A>(Kind kind, List<T> records, List<Runnable> changes, List<Runnable> commitActions,
-                             List<DeferredResponse> deferredResponses, boolean isDeferred, A response) {
+        List<DeferredResponse> deferredResponses, boolean isDeferred, A response) {
 
     /** The ways to execute a decision. */
     public enum Kind {

@@ -11,7 +11,7 @@ package dev.seedlog.machine;
  * @param request the id of the request, to defer its response; {@link #NO_REQUEST} without a client
  */
 public record DecisionPoint(int leaderEpoch, long nextOffset, long highWatermark, long nowNanos, long epochMillis,
-                            long request) {
+        long request) {
 
     /** The decision has no client. */
     public static final long NO_REQUEST = 0;

@@ -56,7 +56,7 @@ public final class MachineHost<T> {
      * @param queueCapacity the limit of responses that wait for a commit
      */
     public MachineHost(ReplicatedMachine<T> machine, MachineLog<T> log, MachineRejections rejections, Clock clock,
-                       Timers timers, Faults faults, RequestFailures failures, int queueCapacity) {
+            Timers timers, Faults faults, RequestFailures failures, int queueCapacity) {
         this.machine = machine;
         this.log = log;
         this.rejections = rejections;

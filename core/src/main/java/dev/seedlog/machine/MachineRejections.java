@@ -11,7 +11,8 @@ import dev.seedlog.wire.ErrorCode;
  * @param timedOut the commit took longer than the client's timeout; it may still succeed
  * @param tooLarge the records do not fit into one batch
  */
-public record MachineRejections(Rejection notLeader, Rejection loading, Rejection full, Rejection timedOut, Rejection tooLarge) {
+public record MachineRejections(Rejection notLeader, Rejection loading, Rejection full, Rejection timedOut,
+        Rejection tooLarge) {
 
     /** The errors of the controller. */
     public static final MachineRejections CONTROLLER = new MachineRejections(

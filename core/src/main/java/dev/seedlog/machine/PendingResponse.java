@@ -16,7 +16,8 @@ final class PendingResponse<A> {
     private boolean done;
 
     /** Contains either a response, or an error that was decided on uncommitted state. */
-    PendingResponse(long commitOffset, long deadlineNanos, long sequence, A response, Rejection rejection, Reply<A> reply) {
+    PendingResponse(long commitOffset, long deadlineNanos, long sequence, A response, Rejection rejection,
+            Reply<A> reply) {
         this.commitOffset = commitOffset;
         this.deadlineNanos = deadlineNanos;
         this.sequence = sequence;

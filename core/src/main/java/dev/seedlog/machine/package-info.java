@@ -11,4 +11,3 @@
  * except for volatile state.
  */
 package dev.seedlog.machine;
-

@@ -14,7 +14,7 @@ import dev.seedlog.wire.metadata.AccessControlEntryRecord;
  * @param permissionType the permission
  */
 public record AclFilter(byte resourceType, String resourceName, byte patternType, String principal, String host,
-                        byte operation, byte permissionType) {
+        byte operation, byte permissionType) {
 
     /** The code for all values of a field. */
     public static final byte ANY = 1;

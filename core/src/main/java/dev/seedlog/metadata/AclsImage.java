@@ -13,7 +13,7 @@ import org.pcollections.TreePMap;
  * @param byResource the same ACLs by resource, for decisions
  */
 public record AclsImage(TreePMap<Uuid, AccessControlEntryRecord> byId,
-                        TreePMap<AclResource, TreePMap<Uuid, AccessControlEntryRecord>> byResource) {
+        TreePMap<AclResource, TreePMap<Uuid, AccessControlEntryRecord>> byResource) {
 
     /** There are no ACLs. */
     public static final AclsImage EMPTY = new AclsImage(TreePMap.empty(), TreePMap.empty());

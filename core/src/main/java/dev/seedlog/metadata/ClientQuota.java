@@ -34,7 +34,7 @@ public record ClientQuota(QuotaKey key, String user, String clientId, double lim
      * @return null if there is none
      */
     public static ClientQuota find(TreePMap<QuotaEntity, TreePMap<String, Double>> quotas, QuotaKey key, String user,
-                                   String clientId) {
+            String clientId) {
         ClientQuota found = ofUser(quotas, key, user, user, clientId);
         if (found == null) {
             found = ofUser(quotas, key, null, user, clientId);
@@ -53,7 +53,7 @@ public record ClientQuota(QuotaKey key, String user, String clientId, double lim
      * @param named the user in the entity; null for the default
      */
     private static ClientQuota ofUser(TreePMap<QuotaEntity, TreePMap<String, Double>> quotas, QuotaKey key,
-                                      String named, String user, String clientId) {
+            String named, String user, String clientId) {
         Double limit = clientId.isEmpty() ? null : either(quotas, key, QuotaEntity.ofUserAndClientId(named, clientId),
                 QuotaEntity.ofUserAndClientId(named, null));
         if (limit != null) {
@@ -64,14 +64,14 @@ public record ClientQuota(QuotaKey key, String user, String clientId, double lim
     }
 
     private static Double either(TreePMap<QuotaEntity, TreePMap<String, Double>> quotas, QuotaKey key,
-                                 QuotaEntity first, QuotaEntity second) {
+            QuotaEntity first, QuotaEntity second) {
         Double limit = limit(quotas, key, first);
         return limit == null ? limit(quotas, key, second) : limit;
     }
 
     /** The value of an entity's own quota, or null. */
     public static Double limit(TreePMap<QuotaEntity, TreePMap<String, Double>> quotas, QuotaKey key,
-                               QuotaEntity entity) {
+            QuotaEntity entity) {
         TreePMap<String, Double> values = quotas.get(entity);
         return values == null ? null : values.get(key.text());
     }

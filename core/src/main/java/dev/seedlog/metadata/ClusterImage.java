@@ -9,7 +9,7 @@ import org.pcollections.TreePMap;
  * @param controllers the controllers by id
  */
 public record ClusterImage(TreePMap<Integer, BrokerImage> brokers,
-                           TreePMap<Integer, ControllerImage> controllers) {
+        TreePMap<Integer, ControllerImage> controllers) {
 
     /** No nodes. */
     public static final ClusterImage EMPTY = new ClusterImage(TreePMap.empty(), TreePMap.empty());

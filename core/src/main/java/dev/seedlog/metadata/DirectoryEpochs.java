@@ -48,8 +48,8 @@ public record DirectoryEpochs(SortedMap<Uuid, Long> byDirectory) {
     /** The tagged field, or none if there is no directory. */
     public List<UnknownTaggedField> toFields() {
         ByteBuffer bytes = ByteBuffer.allocate(ENTRY_BYTES * byDirectory.size());
-        byDirectory.forEach((id, epoch) ->
-                bytes.putLong(id.mostSignificantBits()).putLong(id.leastSignificantBits()).putLong(epoch));
+        byDirectory.forEach((id, epoch) -> bytes.putLong(id.mostSignificantBits()).putLong(id.leastSignificantBits())
+                .putLong(epoch));
         return byDirectory.isEmpty() ? List.of() : List.of(new UnknownTaggedField(TAG, BufferSlice.of(bytes.array())));
     }
 

@@ -82,7 +82,7 @@ public final class ImageSnapshot {
     }
 
     private static void configs(ConfigResource resource, TreePMap<String, String> configs,
-                                List<MetadataRecord> out) {
+            List<MetadataRecord> out) {
         configs.forEach((key, value) -> out.add(MetadataRecord.of(ConfigRecord.builder()
                 .resourceType(resource.type()).resourceName(resource.name()).name(key).value(value).build())));
     }

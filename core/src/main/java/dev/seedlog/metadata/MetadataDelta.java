@@ -123,7 +123,7 @@ public final class MetadataDelta {
     }
 
     private <K extends Comparable<? super K>, V> void compare(TreePMap<K, V> first, TreePMap<K, V> second,
-                                                             SortedSet<K> different) {
+            SortedSet<K> different) {
         for (K key : first.keySet()) {
             if (!Objects.equals(first.get(key), second.get(key))) {
                 different.add(key);

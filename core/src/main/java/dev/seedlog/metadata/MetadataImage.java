@@ -12,7 +12,7 @@ package dev.seedlog.metadata;
  * @param security quotas, ACLs, credentials and tokens
  */
 public record MetadataImage(FeaturesImage features, ClusterImage cluster, TopicsImage topics, ConfigsImage configs,
-                            long nextProducerId, SecurityImage security) {
+        long nextProducerId, SecurityImage security) {
 
     /** The image of an empty log. */
     public static final MetadataImage EMPTY = new MetadataImage(FeaturesImage.EMPTY, ClusterImage.EMPTY,

@@ -20,7 +20,7 @@ import java.util.List;
  * @param partitionEpoch the number of changes
  */
 public record PartitionImage(ReplicaAssignment assignment, IntList isr, IntList elr, IntList lastKnownElr,
-                             LeaderRecoveryState recovery, int leader, int leaderEpoch, int partitionEpoch) {
+        LeaderRecoveryState recovery, int leader, int leaderEpoch, int partitionEpoch) {
 
     /** The partition has no leader. */
     public static final int NO_LEADER = -1;

@@ -33,7 +33,7 @@ final class SecurityChanges {
     }
 
     private static <K, V> void report(String kind, SortedSet<K> changed, TreePMap<K, V> before, TreePMap<K, V> after,
-                                    Function<V, String> description, Consumer<String> listener) {
+            Function<V, String> description, Consumer<String> listener) {
         int lines = 0;
         for (K key : changed) {
             V was = before.get(key);

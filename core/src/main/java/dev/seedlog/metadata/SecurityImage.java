@@ -13,9 +13,9 @@ import org.pcollections.TreePMap;
  * @param tokens the delegation tokens by id
  */
 public record SecurityImage(TreePMap<QuotaEntity, TreePMap<String, Double>> quotas,
-                            AclsImage acls,
-                            TreePMap<ScramUser, UserScramCredentialRecord> scram,
-                            TreePMap<String, DelegationTokenRecord> tokens) {
+        AclsImage acls,
+        TreePMap<ScramUser, UserScramCredentialRecord> scram,
+        TreePMap<String, DelegationTokenRecord> tokens) {
 
     /** Nothing is set. */
     public static final SecurityImage EMPTY = new SecurityImage(TreePMap.empty(), AclsImage.EMPTY,

@@ -40,7 +40,7 @@ final class SettingChanges {
     }
 
     private static void compare(String name, Map<String, ?> before, Map<String, ?> after, boolean isShown,
-                                Consumer<String> listener) {
+            Consumer<String> listener) {
         Map<String, ?> was = before == null ? Collections.emptyMap() : before;
         Map<String, ?> is = after == null ? Collections.emptyMap() : after;
         TreeSet<String> keys = new TreeSet<>(was.keySet());

@@ -64,7 +64,8 @@ public sealed interface MetricValue {
      * @param mean the rate since the start
      */
     record Rate(String event, long count, double mean, double oneMinute, double fiveMinutes, double fifteenMinutes)
-            implements MetricValue {
+            implements
+                MetricValue {
         @Override
         public MetricValue plus(MetricValue other) {
             Rate more = (Rate) other;
@@ -94,7 +95,7 @@ public sealed interface MetricValue {
      * @param recent the values of the last one to two minutes
      */
     record Distribution(double unit, long count, double sum, double sumOfSquares, long smallest, long largest,
-                        Histogram recent) implements MetricValue {
+            Histogram recent) implements MetricValue {
 
         private static final double PERCENT = 100;
 

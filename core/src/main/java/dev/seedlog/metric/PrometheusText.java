@@ -176,8 +176,8 @@ public final class PrometheusText {
     }
 
     private StringBuilder family(String name, String type) {
-        return families.computeIfAbsent(name, unseen ->
-                new StringBuilder("# TYPE ").append(unseen).append(' ').append(type).append('\n'));
+        return families.computeIfAbsent(name,
+                unseen -> new StringBuilder("# TYPE ").append(unseen).append(' ').append(type).append('\n'));
     }
 
     /** Joins the parts in lower case. Other characters than letters, digits and colons become one underscore. */

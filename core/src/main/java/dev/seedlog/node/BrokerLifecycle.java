@@ -100,7 +100,7 @@ public final class BrokerLifecycle {
      * @param registration returns the current content of the registration
      */
     public BrokerLifecycle(ShardEnv env, int brokerId, ControllerGateway controller, LongSupplier appliedOffset,
-                           Supplier<BrokerRegistration> registration, BrokerTiming timing, Listener listener) {
+            Supplier<BrokerRegistration> registration, BrokerTiming timing, Listener listener) {
         this.env = env;
         this.controller = controller;
         this.appliedOffset = appliedOffset;

@@ -30,8 +30,8 @@ import java.util.function.Predicate;
  * @param epochs the epochs of the online log directories
  */
 public record BrokerRegistration(int brokerId, String clusterId, List<BrokerRegistrationRequest.Listener> listeners,
-                                 String rack, List<Uuid> logDirs, long previousBrokerEpoch,
-                                 List<DirectoryHistory> histories, DirectoryEpochs epochs) {
+        String rack, List<Uuid> logDirs, long previousBrokerEpoch,
+        List<DirectoryHistory> histories, DirectoryEpochs epochs) {
 
     private static final short PLAINTEXT = 0;
     private static final long NO_EPOCH = -1;
@@ -45,7 +45,7 @@ public record BrokerRegistration(int brokerId, String clusterId, List<BrokerRegi
 
     /** A registration of directories whose histories and epochs are not known. */
     public BrokerRegistration(int brokerId, String clusterId, List<BrokerRegistrationRequest.Listener> listeners,
-                              String rack, List<Uuid> logDirs, long previousBrokerEpoch) {
+            String rack, List<Uuid> logDirs, long previousBrokerEpoch) {
         this(brokerId, clusterId, listeners, rack, logDirs, previousBrokerEpoch, List.of(), DirectoryEpochs.NONE);
     }
 
@@ -131,17 +131,18 @@ public record BrokerRegistration(int brokerId, String clusterId, List<BrokerRegi
      * @param done called when the broker may register
      */
     public void beginRun(List<LogDirectory> directories, BrokerImage registered, Uuid incarnationId,
-                         boolean acksFlushed, Runnable done) {
+            boolean acksFlushed, Runnable done) {
         Uuid since = hasLostNothing() ? registered.incarnationId() : null;
         List<LogDirectory> online = directories.stream().filter(each -> each.health().isOnline()).toList();
         Predicate<LogDirectory> kept = each -> registered != null
                 && registered.hasOnlineDirectory(each.directoryId());
         beginRun(online.stream().filter(kept).toList(), incarnationId, since, acksFlushed,
-                () -> beginRun(online.stream().filter(kept.negate()).toList(), incarnationId, since, acksFlushed, done));
+                () -> beginRun(online.stream().filter(kept.negate()).toList(), incarnationId, since, acksFlushed,
+                        done));
     }
 
     private static void beginRun(List<LogDirectory> directories, Uuid incarnationId, Uuid since, boolean acksFlushed,
-                                 Runnable done) {
+            Runnable done) {
         if (directories.isEmpty()) {
             done.run();
             return;

@@ -27,7 +27,7 @@ final class ControllerApis {
 
     /** Registers the APIs. The listeners are open already, because other voters must know their ports. */
     static void register(ApiTable apis, AdminTools tools, BrokerWatches watches, Probes probes,
-                         RequestFailures failures, MemoryBudget memory) {
+            RequestFailures failures, MemoryBudget memory) {
         MetadataQuorum quorum = tools.quorum();
         Authorizer authorizer = StandardAuthorizer.of(tools.node(), quorum::image, quorum.driver().clock(), memory);
         RequestStage[] stages = RequestStages.inOrder(ClientQuotas.NONE, quorum.driver().clock(), authorizer,

@@ -58,7 +58,7 @@ final class DataPlane {
     private final TransactionVerifier verifier;
 
     DataPlane(ShardEnv env, NodeConfig config, List<? extends LogStore> directories, MetadataView metadata,
-              Codecs codecs, ShardControllerRequests controller, Runnable onRecovered) {
+            Codecs codecs, ShardControllerRequests controller, Runnable onRecovered) {
         this.controller = controller;
         brokerConfigs = new EffectiveBrokerConfigs(config);
         LogDirectories all = new LogDirectories(directories, env.shards().self());

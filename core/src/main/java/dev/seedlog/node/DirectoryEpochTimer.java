@@ -20,7 +20,7 @@ final class DirectoryEpochTimer {
     private final Timer timer;
 
     DirectoryEpochTimer(Timers timers, List<LogDirectory> directories, long intervalMs,
-                        Consumer<DirectoryEpochs> onFlushed) {
+            Consumer<DirectoryEpochs> onFlushed) {
         this.directories = directories;
         this.intervalNanos = Nanos.ofMillis(intervalMs);
         this.onFlushed = onFlushed;

@@ -16,7 +16,7 @@ import java.util.List;
  * @param credentials the first credentials of SCRAM; equal for all of its controllers
  */
 public record FormatOptions(String clusterId, boolean standalone, boolean ignoreFormatted, ClusterFeatures features,
-                            List<MetadataRecord> credentials) {
+        List<MetadataRecord> credentials) {
 
     /** Copies the credentials. */
     public FormatOptions {

@@ -38,7 +38,7 @@ final class FormatShard implements ShardProgram, NodeDirectories.Listener {
     private boolean failed;
 
     FormatShard(NodeConfig config, CodecInstances instances, FormatOptions options,
-                Formatting formatting, ShardEnv env, NodeControl control) {
+            Formatting formatting, ShardEnv env, NodeControl control) {
         this.config = config;
         this.options = options;
         this.formatting = formatting;

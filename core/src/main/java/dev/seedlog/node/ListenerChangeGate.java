@@ -47,7 +47,7 @@ final class ListenerChangeGate implements ControllerGateway {
 
     @Override
     public <Q extends WireMessage, A extends WireMessage> void submit(ControllerCall<Q, A> call, short version,
-                                                                      Q request, long timeoutMs, Reply<A> reply) {
+            Q request, long timeoutMs, Reply<A> reply) {
         try {
             if (request instanceof IncrementalAlterConfigsRequest alter) {
                 alter.resources().stream().filter(each -> isThisBroker(each.resourceType(), each.resourceName()))

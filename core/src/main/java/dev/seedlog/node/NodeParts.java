@@ -20,7 +20,7 @@ import dev.seedlog.server.shard.ShardMailbox;
  * @param logLevels the levels of the node's loggers
  */
 record NodeParts(NodeConfig config, ShardEnv env, Codecs codecs, NodeDirectories directories, NodeListeners listeners,
-                 ConnectionRates admission, WorkerShards workers, LogLevels logLevels) {
+        ConnectionRates admission, WorkerShards workers, LogLevels logLevels) {
 
     /** Sends messages to other shards. */
     ShardMailbox mailbox() {

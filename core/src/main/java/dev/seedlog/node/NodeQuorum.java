@@ -93,7 +93,7 @@ final class NodeQuorum {
 
     private void create(QuorumSettings settings, QuorumTools tools) {
         quorum = new MetadataQuorum(toControllers(), node.directories().metadata(), settings, tools,
-                new MetadataQuorum.Listeners(onMetadata, () -> { }, onFatal));
+                new MetadataQuorum.Listeners(onMetadata, () -> {}, onFatal));
         channels = new ControllerChannels(toControllers(), config.nodeId(), quorum,
                 config.config().getInt(BrokerConfigKeys.BROKER_SESSION_TIMEOUT_MS));
         metrics = new MetadataMetrics(quorum, env.clock(), config.has(ProcessRole.BROKER));

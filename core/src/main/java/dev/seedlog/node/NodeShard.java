@@ -62,7 +62,7 @@ final class NodeShard implements ShardProgram, NodeDirectories.Listener {
     private Optional<BrokerRole> broker = Optional.empty();
 
     NodeShard(NodeConfig config, CodecInstances instances, QuorumObserver observer, ShardEnv env,
-                NodeControl control) {
+            NodeControl control) {
         this.observer = observer;
         this.config = config;
         this.env = env;

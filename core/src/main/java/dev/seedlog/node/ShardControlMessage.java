@@ -49,7 +49,7 @@ sealed interface ShardControlMessage extends ShardMessage {
      * @param offers the APIs of the node
      */
     record Follow(MetadataImage image, long offset, int kraftVersion, Map<String, HostPort> listeners,
-                  List<ApiDefinition<?>> offers) implements ShardControlMessage {
+            List<ApiDefinition<?>> offers) implements ShardControlMessage {
     }
 
     /** To the first shard: the metadata is applied. */

@@ -51,7 +51,7 @@ final class ShardServing {
 
     /** Creates the services that every shard has. */
     ShardServing(ShardEnv env, NodeConfig config, DataPlane data, MetadataView metadata, FeatureFacts features,
-                 ShardMailbox mailbox) {
+            ShardMailbox mailbox) {
         shard = new ServiceHost(env, config, data, metadata, mailbox);
         GroupService groups = new GroupService(shard);
         add(new PartitionService(shard));

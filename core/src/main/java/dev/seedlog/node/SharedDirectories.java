@@ -24,7 +24,7 @@ final class SharedDirectories {
 
     /** Creates the worker's view of the directories. */
     SharedDirectories(ShardEnv env, ShardMailbox mailbox, List<ShardControlMessage.Directory> directories,
-                      int maxOpenFiles, DirectoryShare.Listener listener) {
+            int maxOpenFiles, DirectoryShare.Listener listener) {
         this.mailbox = mailbox;
         for (ShardControlMessage.Directory directory : directories) {
             Uuid id = directory.id() == null ? Uuid.ZERO : directory.id();

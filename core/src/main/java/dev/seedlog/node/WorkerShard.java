@@ -109,10 +109,10 @@ final class WorkerShard implements ShardProgram {
         metadataOffset = load.offset();
         directories = new SharedDirectories(env, mailbox, load.directories(),
                 NodeLimits.of(env, config).openLogFiles(env.shards().count()), (share, reason) -> {
-            if (data != null) {
-                data.replicas().directoryOffline(share);
-            }
-        });
+                    if (data != null) {
+                        data.replicas().directoryOffline(share);
+                    }
+                });
         data = new DataPlane(env, config, directories.all(), () -> image, codecs, controller,
                 this::loaded);
         data.recovery().start(data.owners());

@@ -76,11 +76,12 @@ final class WorkerShards {
 
     /** Lets them apply the metadata and share the listeners. */
     void follow(MetadataQuorum quorum, Map<String, HostPort> listeners, List<ApiDefinition<?>> offers,
-                Runnable done) {
+            Runnable done) {
         begin(done);
         following = true;
-        mailbox.sendToOthers(new ShardControlMessage.Follow(quorum.image(), quorum.appliedOffset(), quorum.kraftVersion(),
-                new LinkedHashMap<>(listeners), offers));
+        mailbox.sendToOthers(
+                new ShardControlMessage.Follow(quorum.image(), quorum.appliedOffset(), quorum.kraftVersion(),
+                        new LinkedHashMap<>(listeners), offers));
         endIfAllDid();
     }
 
@@ -178,8 +179,8 @@ final class WorkerShards {
     }
 
     private void admit(int from, ShardControlMessage.Arrived client) {
-        Consumer<ConnectionAdmission.Decision> reply = decision ->
-                mailbox.send(from, new ShardControlMessage.Admitted(client.number(), decision));
+        Consumer<ConnectionAdmission.Decision> reply =
+                decision -> mailbox.send(from, new ShardControlMessage.Admitted(client.number(), decision));
         ConnectionAdmission.Decision decision = admission.ask(client.listener(), client.address(), reply);
         if (decision != ConnectionAdmission.Decision.LATER) {
             reply.accept(decision);

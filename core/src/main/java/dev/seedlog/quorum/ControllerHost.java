@@ -166,18 +166,18 @@ public final class ControllerHost implements ControllerGateway {
 
     @Override
     public <Q extends WireMessage, A extends WireMessage> void submit(ControllerCall<Q, A> call, short version,
-                                                                      Q request, long timeoutMs, Reply<A> reply) {
+            Q request, long timeoutMs, Reply<A> reply) {
         submit(active -> active.command(call, request, version), timeoutMs, reply, call.api() == Api.BROKER_HEARTBEAT);
     }
 
     /** Submits a command of this node, not of a client. */
     public <A> void submit(Function<Controller, Command<MetadataRecord, A>> command, long timeoutMs,
-                           Reply<A> reply) {
+            Reply<A> reply) {
         submit(command, timeoutMs, reply, false);
     }
 
     private <A> void submit(Function<Controller, Command<MetadataRecord, A>> command, long timeoutMs,
-                            Reply<A> reply, boolean isHeartbeat) {
+            Reply<A> reply, boolean isHeartbeat) {
         long deadline = env.clock().nanoTime() + Math.min(Math.max(0, timeoutMs), Long.MAX_VALUE / (4 * NANOS_PER_MS))
                 * NANOS_PER_MS;
         if (!isActive()) {

@@ -27,7 +27,7 @@ final class KernelRecovery {
 
     /** Creates a recovery from a metadata log that is open. */
     KernelRecovery(ShardEnv env, LogDirectory directory, QuorumSettings settings, QuorumTools tools,
-                   SnapshotStore snapshots, PartitionLog log) {
+            SnapshotStore snapshots, PartitionLog log) {
         this.env = env;
         this.directory = directory;
         this.settings = settings;

@@ -50,8 +50,8 @@ public final class MetadataBootstrap {
     private int writing;
 
     private MetadataBootstrap(ShardEnv env, LogDirectory directory, QuorumSettings settings, QuorumTools tools,
-                              Formatting formatting, List<MetadataRecord> first,
-                              Consumer<List<MetadataRecord>> onReady, Consumer<String> onFailure) {
+            Formatting formatting, List<MetadataRecord> first,
+            Consumer<List<MetadataRecord>> onReady, Consumer<String> onFailure) {
         this.env = env;
         this.directory = directory;
         this.settings = settings;
@@ -78,8 +78,9 @@ public final class MetadataBootstrap {
         }
         throw new ConfigException("the metadata directory " + path + " is not formatted. For a new cluster, "
                 + (isStaticVoter ? "format the directories of all controllers with the same cluster id before the first"
-                        + " start (seedlog format --cluster-id ID)" : "run 'seedlog format --standalone --cluster-id"
-                        + " ID'; to join one, add its controllers to controller.quorum.bootstrap.servers")
+                        + " start (seedlog format --cluster-id ID)"
+                        : "run 'seedlog format --standalone --cluster-id"
+                                + " ID'; to join one, add its controllers to controller.quorum.bootstrap.servers")
                 + ". If this node has lost its disk, see specs/OPERATION.md, \"A lost disk\"");
     }
 
@@ -131,8 +132,8 @@ public final class MetadataBootstrap {
      * @param onFailure receives the reason why the node cannot start
      */
     public static void prepare(ShardEnv env, LogDirectory directory, QuorumSettings settings, QuorumTools tools,
-                               Formatting formatting, List<MetadataRecord> first,
-                               Consumer<List<MetadataRecord>> onReady, Consumer<String> onFailure) {
+            Formatting formatting, List<MetadataRecord> first,
+            Consumer<List<MetadataRecord>> onReady, Consumer<String> onFailure) {
         new MetadataBootstrap(env, directory, settings, tools, formatting, first, onReady, onFailure).run();
     }
 

@@ -54,7 +54,7 @@ final class MetadataCopy {
      * @param visitor receives the usable batches after the snapshot
      */
     static MetadataCopy read(Disk disk, RecordReader records, String directory, String ending, long verifyFrom,
-                             BatchVisitor visitor) {
+            BatchVisitor visitor) {
         MetadataCopy copy = new MetadataCopy(disk, records, directory, visitor);
         for (DirectoryEntry entry : disk.list(directory)) {
             if (entry.name().endsWith(ending)) {

@@ -35,7 +35,7 @@ public final class MetadataLoader {
     private SnapshotId lastSnapshot = SnapshotId.NONE;
 
     MetadataLoader(ShardEnv env, RaftDriver driver, QuorumTools tools, SupportedFeatures supported,
-                   MetadataListener listener) {
+            MetadataListener listener) {
         this.env = env;
         this.driver = driver;
         this.tools = tools;

@@ -48,7 +48,7 @@ final class MetadataLogReader {
 
     /** Like {@link #readSome}, but only verifies the batches. */
     long verifySome(long from, long to) {
-        return readSome(from, to, batch -> { });
+        return readSome(from, to, batch -> {});
     }
 
     /** The batch that contains an offset. */

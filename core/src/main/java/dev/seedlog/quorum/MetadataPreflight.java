@@ -106,7 +106,8 @@ public final class MetadataPreflight {
                 }
                 case BEGIN_TRANSACTION -> beforeTransaction = features;
                 case ABORT_TRANSACTION -> features = beforeTransaction == null ? features : beforeTransaction;
-                default -> { }
+                default -> {
+                }
             }
         }
     }

@@ -58,7 +58,7 @@ public final class MetadataQuorum implements ControllerLocation {
      * @param directory the metadata log directory, which is open
      */
     public MetadataQuorum(ShardEnv env, LogDirectory directory, QuorumSettings settings, QuorumTools tools,
-                          Listeners listeners) {
+            Listeners listeners) {
         this.env = env;
         this.tools = tools;
         this.driver = new RaftDriver(env, directory, settings, tools, new Events());

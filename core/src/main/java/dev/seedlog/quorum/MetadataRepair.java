@@ -53,7 +53,7 @@ final class MetadataRepair {
      * @param afterDisk returns a callback that runs the next step if the disk operation has succeeded
      */
     MetadataRepair(ShardEnv env, LogDirectory directory, TopicPartition partition, QuorumTools tools,
-                   Function<Runnable, DiskDone> afterDisk) {
+            Function<Runnable, DiskDone> afterDisk) {
         this.env = env;
         this.directory = directory;
         this.tools = tools;

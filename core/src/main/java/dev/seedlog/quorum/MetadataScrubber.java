@@ -35,7 +35,7 @@ final class MetadataScrubber {
      * @param guard runs each step, and handles the {@link CorruptFileException} that reports damage
      */
     MetadataScrubber(Timers timers, PartitionLog log, SnapshotStore snapshots, SnapshotReader files,
-                     BooleanSupplier isRepairable, Consumer<Runnable> guard) {
+            BooleanSupplier isRepairable, Consumer<Runnable> guard) {
         this.isRepairable = isRepairable;
         this.log = log;
         this.reader = new MetadataLogReader(log);

@@ -70,8 +70,8 @@ final class QuorumOpening {
      * @param guard runs the work of later turns, and handles disk errors and corrupt files
      */
     QuorumOpening(ShardEnv env, LogDirectory directory, LogConfig config, QuorumTools tools,
-                  PartitionLog.Listener listener, SnapshotStore snapshots, Consumer<PartitionLog> onOpen,
-                  Consumer<Runnable> guard) {
+            PartitionLog.Listener listener, SnapshotStore snapshots, Consumer<PartitionLog> onOpen,
+            Consumer<Runnable> guard) {
         this.records = tools.records();
         this.repair = new MetadataRepair(env, directory, PARTITION, tools, this::afterDisk);
         this.disk = env.disk();
@@ -153,7 +153,7 @@ final class QuorumOpening {
         RecoveryHints hints = directory.hintsFor(PARTITION);
         committedOffset = Math.max(CommitMark.read(disk, path(directory), ""), hints.highWatermark());
         MetadataCopy copy = MetadataCopy.read(disk, records, path(directory), "",
-                Math.max(hints.recoveryPoint(), hints.logStartOffset()), batch -> { });
+                Math.max(hints.recoveryPoint(), hints.logStartOffset()), batch -> {});
         controls = copy.controls();
         copy.requireWhole(committedOffset);
     }
@@ -184,7 +184,8 @@ final class QuorumOpening {
                     flushing = true;
                     return;
                 }
-                default -> { }
+                default -> {
+                }
             }
         }
         next.startIn(0);

@@ -60,7 +60,7 @@ final class QuorumPeers {
      * @param guard runs the work for a response, which may read the log
      */
     QuorumPeers(ShardEnv env, QuorumSettings settings, QuorumTools tools, Consumer<RaftInput> kernel,
-                Consumer<String> onForeign, OtherLeaders otherLeaders, Consumer<Runnable> guard) {
+            Consumer<String> onForeign, OtherLeaders otherLeaders, Consumer<Runnable> guard) {
         this.otherLeaders = otherLeaders;
         this.guard = guard;
         this.onForeign = onForeign;

@@ -27,7 +27,7 @@ import java.util.List;
  * @param snapshots when to write and delete snapshots
  */
 public record QuorumSettings(String clusterId, int nodeId, Endpoints endpoints, String listener, Contacts contacts,
-                             RaftTimeouts timeouts, LogConfig log, SnapshotPolicy snapshots) {
+        RaftTimeouts timeouts, LogConfig log, SnapshotPolicy snapshots) {
 
     private static final long NANOS_PER_MS = 1_000_000L;
     /** The wait of fetches. Kafka uses half of it, which doubles the requests of an idle quorum without benefit. */
@@ -84,7 +84,8 @@ public record QuorumSettings(String clusterId, int nodeId, Endpoints endpoints, 
                 .withCleanupPolicy(false, false);
         return new QuorumSettings(clusterId, node.nodeId(), endpoints, listener,
                 new Contacts(new VoterSet(voters), bootstrapServers(node, endpoints, listener),
-                        isStandalone(node)), timeouts, log, SnapshotPolicy.of(config));
+                        isStandalone(node)),
+                timeouts, log, SnapshotPolicy.of(config));
     }
 
     /**

@@ -95,7 +95,7 @@ public final class RaftDriver implements PartitionLog.Listener, RaftEffects.Driv
 
     /** Creates a replica whose log directory is open. */
     public RaftDriver(ShardEnv env, LogDirectory directory, QuorumSettings settings, QuorumTools tools,
-                      RaftListener listener) {
+            RaftListener listener) {
         this.env = env;
         this.directory = directory;
         this.settings = settings;

@@ -81,7 +81,7 @@ final class RaftEffects {
     private SnapshotId lastRejected = SnapshotId.NONE;
 
     RaftEffects(Driver driver, QuorumSettings settings, RaftListener listener, ShardEnv env, QuorumTools tools,
-                PartitionLog log, SnapshotStore snapshots, QuorumPeers peers) {
+            PartitionLog log, SnapshotStore snapshots, QuorumPeers peers) {
         this.driver = driver;
         this.settings = settings;
         this.listener = listener;
@@ -97,8 +97,10 @@ final class RaftEffects {
         this.retention = new SnapshotRetention(env, log, snapshots, settings.snapshots(), reader);
         this.logReader = new MetadataLogReader(log);
         this.commitMark = new CommitMark(env.disk(), log.directory());
-        this.scrubber = new MetadataScrubber(env.timers(), log, snapshots, reader, () -> driver.voters().size()
-                >= MIN_VOTERS_FOR_REPAIR || driver.voters().voter(settings.nodeId()) == null, driver::whileRunning);
+        this.scrubber = new MetadataScrubber(env.timers(), log, snapshots, reader,
+                () -> driver.voters().size() >= MIN_VOTERS_FOR_REPAIR
+                        || driver.voters().voter(settings.nodeId()) == null,
+                driver::whileRunning);
     }
 
     /** Releases files and timers. Writes that have begun continue, see {@link #isWriting()}. */

@@ -50,7 +50,7 @@ final class SnapshotEncoder {
      * @param voters the voters, written since kraft.version 1
      */
     static byte[] encode(BatchBuilder builder, int epoch, long nowMs, long lastContainedTimestampMs, int kraftVersion,
-                         VoterSet voters, List<MetadataRecord> records) {
+            VoterSet voters, List<MetadataRecord> records) {
         SnapshotEncoder encoder = new SnapshotEncoder(builder, epoch, nowMs);
         encoder.header(lastContainedTimestampMs, kraftVersion, voters);
         encoder.records(records);

@@ -66,7 +66,7 @@ final class SnapshotReader {
      * @throws CorruptFileException if the file is corrupt or incomplete
      */
     Content readControls(String path) {
-        return read(path, List.of(), batch -> { });
+        return read(path, List.of(), batch -> {});
     }
 
     private Content read(String path, List<MetadataRecord> records, BatchVisitor decoder) {

@@ -19,7 +19,7 @@ final class SnapshotRetention {
     private final SnapshotReader reader;
 
     SnapshotRetention(ShardEnv env, PartitionLog log, SnapshotStore snapshots, SnapshotPolicy policy,
-                      SnapshotReader reader) {
+            SnapshotReader reader) {
         this.env = env;
         this.log = log;
         this.snapshots = snapshots;

@@ -12,7 +12,7 @@ import java.util.List;
  * @param payload the batches
  */
 public record FetchedBatches(long baseOffset, long endOffset, int lastEpoch, List<ControlRecord> controls,
-                             RecordsPayload payload) {
+        RecordsPayload payload) {
 
     /** No batches. */
     public static final FetchedBatches NONE = new FetchedBatches(0, 0, -1, List.of(), () -> 0);

@@ -36,7 +36,7 @@ final class KernelState {
     long shutdownDeadline = RaftOutput.NO_DEADLINE;
 
     KernelState(RaftIdentity identity, RaftTimeouts timeouts, RaftLogView view, ControlHistory controls,
-                List<Endpoints> bootstrapServers, QuorumState persisted, RandomSource random) {
+            List<Endpoints> bootstrapServers, QuorumState persisted, RandomSource random) {
         this.identity = identity;
         this.timeouts = timeouts;
         this.view = view;

@@ -4,7 +4,7 @@ import java.util.List;
 
 /** The state of the quorum for DescribeQuorum, from the leader. */
 public record QuorumDescription(int leaderId, int leaderEpoch, long highWatermark, List<Replica> voters,
-                                List<Replica> observers) {
+        List<Replica> observers) {
 
     /**
      * A replica in the leader's view.
@@ -16,6 +16,6 @@ public record QuorumDescription(int leaderId, int leaderEpoch, long highWatermar
      * @param lastCaughtUpNanos the time when it last had the whole log, or -1
      */
     public record Replica(ReplicaKey key, Endpoints endpoints, long logEndOffset, long lastFetchNanos,
-                          long lastCaughtUpNanos) {
+            long lastCaughtUpNanos) {
     }
 }

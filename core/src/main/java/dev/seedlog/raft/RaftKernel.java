@@ -47,7 +47,7 @@ public final class RaftKernel {
      * @param bootstrapServers {@code controller.quorum.bootstrap.servers}, to find the leader while no voter is known
      */
     public record Setup(RaftIdentity identity, RaftTimeouts timeouts, RaftLogView log, ControlHistory controls,
-                        List<Endpoints> bootstrapServers) {
+            List<Endpoints> bootstrapServers) {
 
         /** Copies the list. */
         public Setup {

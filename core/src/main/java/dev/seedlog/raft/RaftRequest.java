@@ -20,12 +20,12 @@ public sealed interface RaftRequest {
      * @param lastOffset the candidate's log end offset
      */
     record Vote(String clusterId, ReplicaKey voter, int epoch, ReplicaKey candidate, int lastEpoch, long lastOffset,
-                boolean preVote) implements RaftRequest {
+            boolean preVote) implements RaftRequest {
     }
 
     /** BeginQuorumEpoch (53): a new leader announces its epoch to a voter. */
     record BeginQuorumEpoch(String clusterId, ReplicaKey voter, int leaderId, int leaderEpoch,
-                            Endpoints leaderEndpoints) implements RaftRequest {
+            Endpoints leaderEndpoints) implements RaftRequest {
     }
 
     /**
@@ -34,7 +34,7 @@ public sealed interface RaftRequest {
      * @param preferredCandidates the successors, most caught up first
      */
     record EndQuorumEpoch(String clusterId, int leaderId, int leaderEpoch, List<ReplicaKey> preferredCandidates,
-                          Endpoints leaderEndpoints) implements RaftRequest {
+            Endpoints leaderEndpoints) implements RaftRequest {
     }
 
     /**
@@ -47,7 +47,7 @@ public sealed interface RaftRequest {
      * @param maxWaitMs the maximum wait for the response
      */
     record Fetch(String clusterId, ReplicaKey replica, int currentLeaderEpoch, long fetchOffset, int lastFetchedEpoch,
-                 long highWatermark, int maxBytes, int maxWaitMs) implements RaftRequest {
+            long highWatermark, int maxBytes, int maxWaitMs) implements RaftRequest {
     }
 
     /**
@@ -68,6 +68,6 @@ public sealed interface RaftRequest {
 
     /** FetchSnapshot (59): requests a part of a snapshot (KIP-630). */
     record FetchSnapshot(String clusterId, ReplicaKey replica, int currentLeaderEpoch, SnapshotId snapshotId,
-                         long position, int maxBytes) implements RaftRequest {
+            long position, int maxBytes) implements RaftRequest {
     }
 }

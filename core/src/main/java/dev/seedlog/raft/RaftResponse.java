@@ -49,7 +49,7 @@ public sealed interface RaftResponse {
      * @param snapshotId the snapshot to fetch, or {@link SnapshotId#NONE}
      */
     record Fetch(ErrorCode error, LeaderInfo leader, long highWatermark, long logStartOffset,
-                 OffsetAndEpoch divergingEpoch, SnapshotId snapshotId, FetchedBatches records) implements RaftResponse {
+            OffsetAndEpoch divergingEpoch, SnapshotId snapshotId, FetchedBatches records) implements RaftResponse {
     }
 
     /**
@@ -59,6 +59,6 @@ public sealed interface RaftResponse {
      * @param position the position of {@code bytes}
      */
     record FetchSnapshot(ErrorCode error, LeaderInfo leader, SnapshotId snapshotId, long sizeBytes, long position,
-                         RecordsPayload bytes) implements RaftResponse {
+            RecordsPayload bytes) implements RaftResponse {
     }
 }

@@ -15,7 +15,7 @@ package dev.seedlog.raft;
  * @param fetchSnapshotMaxBytes the size limit of a fetched part of a snapshot
  */
 public record RaftTimeouts(long electionNanos, long fetchNanos, long electionBackoffMaxNanos, long requestNanos,
-                           long retryBackoffNanos, int fetchMaxWaitMs, int fetchMaxBytes, int fetchSnapshotMaxBytes) {
+        long retryBackoffNanos, int fetchMaxWaitMs, int fetchMaxBytes, int fetchSnapshotMaxBytes) {
 
     private static final long NANOS_PER_MS = 1_000_000L;
 

@@ -127,7 +127,8 @@ final class VoterChanges {
         if (leader.voterChange != null) {
             return new Rejection(ErrorCode.REQUEST_TIMED_OUT, "Another change of the voters is under way.");
         } else if (leader.highWatermark < 0) {
-            return new Rejection(ErrorCode.REQUEST_TIMED_OUT, "The leader has not committed anything in its epoch yet.");
+            return new Rejection(ErrorCode.REQUEST_TIMED_OUT,
+                    "The leader has not committed anything in its epoch yet.");
         } else if (state.controls.lastVersion() < ControlHistory.DYNAMIC_VOTERS_VERSION) {
             return new Rejection(ErrorCode.UNSUPPORTED_VERSION,
                     "The voters are fixed: kraft.version is " + state.controls.lastVersion() + ".");

@@ -45,14 +45,14 @@ public final class BatchValidator {
      * @return the result, valid until the next call
      */
     public BatchValidation validate(DirectBuffer buffer, int offset, int lengthBytes, ValidationRules batchRules,
-                                    short produceVersion, long batchNowMs) {
+            short produceVersion, long batchNowMs) {
         begin(buffer, offset, lengthBytes, batchRules, produceVersion, batchNowMs);
         return advance(Long.MAX_VALUE);
     }
 
     /** Begins to {@link #validate} a batch. It must not change, nor the codecs be used, until there is a result. */
     public void begin(DirectBuffer buffer, int offset, int lengthBytes, ValidationRules batchRules,
-                      short produceVersion, long batchNowMs) {
+            short produceVersion, long batchNowMs) {
         validation.begin();
         rules = batchRules;
         nowMs = batchNowMs;

@@ -19,7 +19,7 @@ abstract class Compressor {
      * @return the position in the target after the written bytes
      */
     abstract int add(byte[] source, int from, int lengthBytes, boolean last, MutableDirectBuffer target,
-                     int targetOffset);
+            int targetOffset);
 
     /** Releases native memory. The compressor cannot be used afterwards. */
     void close() {

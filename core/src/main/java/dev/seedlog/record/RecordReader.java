@@ -52,7 +52,9 @@ public final class RecordReader {
     private long headerFieldsLeft;
 
     /** The fields of a record whose size is not limited. */
-    private enum Field { NONE, KEY, VALUE, HEADERS }
+    private enum Field {
+        NONE, KEY, VALUE, HEADERS
+    }
 
     /** A reader that rejects batches with more than {@code maxDecompressedBytes} decompressed bytes. */
     public RecordReader(Codecs codecs, int maxDecompressedBytes) {

@@ -12,8 +12,8 @@ package dev.seedlog.record;
  * @param maxDecompressedBytes the limit for the decompressed size of a batch
  */
 public record ValidationRules(boolean keysRequired, int maxBatchBytes, TimestampType timestampType,
-                              long timestampBeforeMaxMs, long timestampAfterMaxMs, CompressionPolicy compression,
-                              int maxDecompressedBytes) {
+        long timestampBeforeMaxMs, long timestampAfterMaxMs, CompressionPolicy compression,
+        int maxDecompressedBytes) {
 
     private static final int DEFAULT_MAX_BATCH_BYTES = 1_048_588;
     private static final long DEFAULT_AFTER_MAX_MS = 3_600_000;

@@ -6,7 +6,8 @@ import dev.seedlog.log.PartitionLog;
 public interface DamageListener {
 
     /** Ignores all events. */
-    DamageListener NONE = new DamageListener() { };
+    DamageListener NONE = new DamageListener() {
+    };
 
     /** A reader has failed on bytes that are not known to be damaged. */
     default void onDamageSuspected(PartitionLog log) {

@@ -26,7 +26,8 @@ import java.util.function.LongSupplier;
  * responds.
  */
 public final class DirectoryAssignments extends ReplicaReports<Uuid, AssignReplicasToDirsResponse>
-        implements DirectoryReports {
+        implements
+            DirectoryReports {
 
     private static final long RETRY_NANOS = Nanos.ofMillis(100);
 
@@ -45,8 +46,8 @@ public final class DirectoryAssignments extends ReplicaReports<Uuid, AssignRepli
         this.brokerId = brokerId;
         this.brokerEpoch = brokerEpoch;
         this.controller = controller;
-        this.logEnds = new LogEndReports(env.timers(), (reports, reply) ->
-                send(reports, LogEndReports.Report::directory, report -> List.of(report.logEnd().toField()), reply));
+        this.logEnds = new LogEndReports(env.timers(), (reports, reply) -> send(reports,
+                LogEndReports.Report::directory, report -> List.of(report.logEnd().toField()), reply));
     }
 
     @Override
@@ -85,7 +86,7 @@ public final class DirectoryAssignments extends ReplicaReports<Uuid, AssignRepli
 
     /** Sends a request with the directory and the tagged fields of each report. */
     private <V> void send(Map<TopicPartitionId, V> reports, Function<V, Uuid> directoryOf,
-                          Function<V, List<UnknownTaggedField>> fieldsOf, Reply<AssignReplicasToDirsResponse> reply) {
+            Function<V, List<UnknownTaggedField>> fieldsOf, Reply<AssignReplicasToDirsResponse> reply) {
         Map<Uuid, Map<Uuid, List<PartitionData>>> byDirectory = new LinkedHashMap<>();
         reports.forEach((partition, report) -> byDirectory
                 .computeIfAbsent(directoryOf.apply(report), id -> new LinkedHashMap<>())
@@ -95,8 +96,8 @@ public final class DirectoryAssignments extends ReplicaReports<Uuid, AssignRepli
         List<DirectoryData> directories = new ArrayList<>();
         byDirectory.forEach((id, byTopic) -> {
             List<TopicData> topics = new ArrayList<>();
-            byTopic.forEach((topic, partitions) ->
-                    topics.add(TopicData.builder().topicId(topic).partitions(partitions).build()));
+            byTopic.forEach((topic, partitions) -> topics
+                    .add(TopicData.builder().topicId(topic).partitions(partitions).build()));
             directories.add(DirectoryData.builder().id(id).topics(topics).build());
         });
         controller.assignDirectories(AssignReplicasToDirsRequest.builder().brokerId(brokerId)

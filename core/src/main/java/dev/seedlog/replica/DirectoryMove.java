@@ -71,7 +71,7 @@ final class DirectoryMove {
      * @param tellController reports {@link #directory} to the controller, for the metadata
      */
     DirectoryMove(Replica replica, LogStore source, LogStore target, PartitionLog copied, ByteBudget budget,
-                  Runnable tellController) {
+            Runnable tellController) {
         this.replica = replica;
         this.source = source;
         this.target = target;
@@ -164,7 +164,7 @@ final class DirectoryMove {
         }
         // An earlier copy may still have records whose tombstones were compacted away since.
         copy.restart();
-        awaitDisk(done -> target.cleaned(replica.log().partition(), compactedBelow, done), () -> { });
+        awaitDisk(done -> target.cleaned(replica.log().partition(), compactedBelow, done), () -> {});
         return NEXT_EVENT;
     }
 

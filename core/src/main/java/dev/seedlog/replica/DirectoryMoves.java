@@ -28,7 +28,8 @@ public final class DirectoryMoves {
 
     private static final Logger LOG = LoggerFactory.getLogger(DirectoryMoves.class);
     private static final long RETRY_NANOS = 10_000_000_000L;
-    private static final PartitionLog.Listener NONE = new PartitionLog.Listener() { };
+    private static final PartitionLog.Listener NONE = new PartitionLog.Listener() {
+    };
 
     private final LogDirectories directories;
     private final DirectoryReports reports;
@@ -48,7 +49,7 @@ public final class DirectoryMoves {
      * @param config has the quota windows; the unused quota of all windows can be used later
      */
     public DirectoryMoves(LogDirectories directories, DirectoryReports reports, Config config, Clock clock,
-                          Timers timers) {
+            Timers timers) {
         this.directories = directories;
         this.reports = reports;
         int seconds = config.getInt(BrokerConfigKeys.ALTER_LOG_DIRS_REPLICATION_QUOTA_WINDOW_SIZE_SECONDS);
@@ -56,7 +57,7 @@ public final class DirectoryMoves {
         this.budget = new ByteBudget(clock, seconds, (double) windows * seconds);
         this.clock = clock;
         // The timer only starts a turn. The moves continue at its end.
-        this.timer = timers.create("log directory move", () -> { });
+        this.timer = timers.create("log directory move", () -> {});
     }
 
     /** Applies the limits of the node's configuration, divided by its shards. */

@@ -58,8 +58,8 @@ public final class IsrUpdates extends ReplicaReports<IsrProposal, AlterPartition
                         .leaderEpoch(proposal.leaderEpoch()).partitionEpoch(proposal.partitionEpoch())
                         .newIsrWithEpochs(proposal.isr()).leaderRecoveryState(RECOVERED).build()));
         List<AlterPartitionRequest.TopicData> topics = new ArrayList<>(byTopic.size());
-        byTopic.forEach((id, partitions) ->
-                topics.add(AlterPartitionRequest.TopicData.builder().topicId(id).partitions(partitions).build()));
+        byTopic.forEach((id, partitions) -> topics
+                .add(AlterPartitionRequest.TopicData.builder().topicId(id).partitions(partitions).build()));
         controller.alterPartition(AlterPartitionRequest.builder().brokerId(brokerId)
                 .brokerEpoch(brokerEpoch.getAsLong()).topics(topics).build(), reply);
     }

@@ -39,7 +39,7 @@ public final class LogsRecovery {
      * @param onComplete called once, when every log is loaded or has failed
      */
     public LogsRecovery(LogDirectories directories, TopicConfigs configs, PartitionLog.Listener listener, Timers timers,
-                        Runnable onComplete) {
+            Runnable onComplete) {
         this.directories = directories;
         this.configs = configs;
         this.listener = listener;

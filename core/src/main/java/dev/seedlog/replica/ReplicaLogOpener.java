@@ -31,8 +31,8 @@ final class ReplicaLogOpener {
     private RecoveredLogs recovered = new RecoveredLogs();
 
     ReplicaLogOpener(int brokerId, Replicas replicas, ReplicaRoles roles, LogDirectories directories,
-                     TopicConfigs configs, DirectoryMoves moves, IncompleteReplicas incomplete,
-                     DirectoryReports reports) {
+            TopicConfigs configs, DirectoryMoves moves, IncompleteReplicas incomplete,
+            DirectoryReports reports) {
         this.brokerId = brokerId;
         this.replicas = replicas;
         this.roles = roles;

@@ -18,7 +18,8 @@ public final class ReplicaMetrics {
     private static final List<String> PARTITION = List.of("topic", "partition");
     private static final MetricColumns PARTITIONS = new MetricColumns("kafka.cluster", "Partition",
             List.of("AtMinIsr", "InSyncReplicasCount", "LastStableOffsetLag", "ReplicasCount", "UnderMinIsr",
-                    "UnderReplicated"), PARTITION);
+                    "UnderReplicated"),
+            PARTITION);
     private static final MetricColumns LOGS = new MetricColumns("kafka.log", "Log",
             List.of("LogEndOffset", "LogStartOffset", "NumLogSegments", "RetentionSizeInPercent", "Size"), PARTITION);
     private static final int PERCENT = 100;

@@ -12,9 +12,9 @@ import dev.seedlog.metadata.PartitionImage;
 import dev.seedlog.metric.MetricName;
 import dev.seedlog.metric.MetricReport;
 import dev.seedlog.replica.follower.ReplicaFetcherManager;
-import dev.seedlog.replica.leader.IsrResponse;
 import dev.seedlog.replica.leader.IsrProposal;
 import dev.seedlog.replica.leader.IsrProposals;
+import dev.seedlog.replica.leader.IsrResponse;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.message.AlterPartitionResponse;
 import java.util.LinkedHashMap;
@@ -67,7 +67,7 @@ public final class ReplicaRepairs implements DamageListener {
      * @param onRepaired receives each log that has no damage any more
      */
     public ReplicaRepairs(ShardEnv env, int brokerId, Replicas replicas, ReplicaFetcherManager following,
-                          IsrProposals resignations, LogScrubber scrubber, Consumer<PartitionLog> onRepaired) {
+            IsrProposals resignations, LogScrubber scrubber, Consumer<PartitionLog> onRepaired) {
         this.env = env;
         this.brokerId = brokerId;
         this.replicas = replicas;

@@ -34,7 +34,7 @@ abstract class ReplicaReports<V, A> {
         this.name = name;
         this.retryNanos = retryNanos;
         // The end of the turn sends the request.
-        this.retry = timers.create(name + " retry", () -> { });
+        this.retry = timers.create(name + " retry", () -> {});
     }
 
     /** Sends a request with these reports. */

@@ -30,7 +30,7 @@ final class ReplicaRoles {
     private final FollowerReads followerReads = new FollowerReads();
 
     ReplicaRoles(int brokerId, LogDirectories directories, TopicConfigs configs, Replication replication,
-                 IncompleteReplicas incomplete, LeaderContext context) {
+            IncompleteReplicas incomplete, LeaderContext context) {
         this.brokerId = brokerId;
         this.directories = directories;
         this.configs = configs;

@@ -59,7 +59,7 @@ public final class Replicas implements PartitionLog.Listener, BrokerRegistration
 
     /** Creates an empty set. */
     public Replicas(int brokerId, LogDirectories directories, TopicConfigs configs, AppendTools tools,
-                    PartitionOwners owners, Replication replication, DirectoryMoves moves) {
+            PartitionOwners owners, Replication replication, DirectoryMoves moves) {
         this.moves = moves;
         this.owners = owners;
         this.brokerId = brokerId;

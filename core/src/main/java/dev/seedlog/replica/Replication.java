@@ -24,7 +24,7 @@ import java.util.function.LongSupplier;
  * @param sending throttles what leaders send to followers
  */
 public record Replication(long lagNanos, String listenerName, IsrProposals proposals, DirectoryReports directories,
-                          ReplicaFetcherManager following, ReplicationThrottle sending) {
+        ReplicaFetcherManager following, ReplicationThrottle sending) {
 
     /**
      * The connections of a broker's shard. Partitions are only led or followed after the broker's registration was
@@ -34,7 +34,7 @@ public record Replication(long lagNanos, String listenerName, IsrProposals propo
      * @param metrics counts what followers fetch
      */
     public static Replication of(ShardEnv env, NodeConfig config, MetadataView metadata, ReplicaRequests controller,
-                                 ReplicationThrottles throttles, BrokerTopicMetrics metrics) {
+            ReplicationThrottles throttles, BrokerTopicMetrics metrics) {
         LongSupplier brokerEpoch = () -> metadata.image().cluster().brokerEpoch(config.nodeId());
         return new Replication(Nanos.ofMillis(config.config().getLong(BrokerConfigKeys.REPLICA_LAG_TIME_MAX_MS)),
                 config.interBrokerListenerName().orElseThrow(),

@@ -32,7 +32,7 @@ public final class ReplicationThrottles {
 
     /** Creates throttles without limits. */
     public ReplicationThrottles(int brokerId, PartitionOwners owners, ReplicationThrottle sending,
-                                ReplicationThrottle fetching) {
+            ReplicationThrottle fetching) {
         this.brokerId = brokerId;
         this.owners = owners;
         this.sending = sending;

@@ -25,7 +25,7 @@ final class ProducerInit {
     private final Probes probes;
 
     ProducerInit(TransactionConfig config, Transactions transactions, ProducerIds ids, TransactionEnd end,
-                 Probes probes) {
+            Probes probes) {
         this.config = config;
         this.transactions = transactions;
         this.ids = ids;
@@ -39,7 +39,7 @@ final class ProducerInit {
      * @param present the producer that requests the next epoch; null for a new one
      */
     Decision<TransactionRecord, InitProducerIdResponse> init(String transactionalId, int timeoutMs, Producer present,
-                                               DecisionPoint at) {
+            DecisionPoint at) {
         if (timeoutMs <= 0 || timeoutMs > config.maxTimeoutMs()) {
             throw new RejectedException(ErrorCode.INVALID_TRANSACTION_TIMEOUT, null);
         }

@@ -11,5 +11,5 @@ package dev.seedlog.txn;
  *     transaction.remove.expired.transaction.cleanup.interval.ms})
  */
 public record TransactionConfig(int maxTimeoutMs, long timeoutCheckIntervalMs, long idExpirationMs,
-                                long idExpirationCheckIntervalMs) {
+        long idExpirationCheckIntervalMs) {
 }

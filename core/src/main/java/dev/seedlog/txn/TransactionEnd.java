@@ -38,7 +38,7 @@ final class TransactionEnd {
 
     /** EndTxn of the first protocol, which keeps the epoch. A retry with the same outcome gets the same response. */
     Decision<TransactionRecord, Producer> end(String transactionalId, Producer producer, boolean committed,
-                                              DecisionPoint at) {
+            DecisionPoint at) {
         Transaction transaction = transactions.require(transactionalId);
         transaction.nextProducer().require(producer);
         if (transaction.state() == TransactionState.ONGOING) {
@@ -55,7 +55,7 @@ final class TransactionEnd {
 
     /** EndTxn of the second protocol. The result is the id and epoch of the client's next requests. */
     Decision<TransactionRecord, Producer> endWithNextEpoch(String transactionalId, Producer producer,
-                                                           boolean committed, DecisionPoint at) {
+            boolean committed, DecisionPoint at) {
         Transaction transaction = transactions.require(transactionalId);
         if (producer.equals(transaction.endedBy())) {
             requireOutcome(transaction, committed);
@@ -90,7 +90,7 @@ final class TransactionEnd {
 
     /** The client of an id without further epochs continues with another id. */
     private Transaction withNextEpoch(Transaction transaction, boolean committed,
-                                             DecisionBuilder<TransactionRecord> decision) {
+            DecisionBuilder<TransactionRecord> decision) {
         long nextId = Producer.NO_ID;
         if (transaction.producer().isExhausted()) {
             nextId = ids.next();

@@ -17,7 +17,9 @@ final class TransactionExpiration {
 
     private static final Logger LOG = LoggerFactory.getLogger(TransactionExpiration.class);
 
-    private enum Check { TIMEOUTS, IDS }
+    private enum Check {
+        TIMEOUTS, IDS
+    }
 
     private final TransactionConfig config;
     private final Transactions transactions;
@@ -26,7 +28,7 @@ final class TransactionExpiration {
     private final Probes probes;
 
     TransactionExpiration(TransactionConfig config, Transactions transactions, TransactionEnd end,
-                          MachineTimers<TransactionRecord> timers, Probes probes) {
+            MachineTimers<TransactionRecord> timers, Probes probes) {
         this.config = config;
         this.transactions = transactions;
         this.end = end;
@@ -37,8 +39,8 @@ final class TransactionExpiration {
     /** Starts the timeouts of a new coordinator and both checks, which then repeat at their intervals. */
     void startChecks(DecisionBuilder<TransactionRecord> decision) {
         long nowNanos = decision.at().nowNanos();
-        decision.change(() -> transactions.all().forEach(transaction ->
-                transactions.startTimeout(transaction.transactionalId(), nowNanos)));
+        decision.change(() -> transactions.all()
+                .forEach(transaction -> transactions.startTimeout(transaction.transactionalId(), nowNanos)));
         startTimeoutCheck(decision);
         startIdCheck(decision);
     }

@@ -39,7 +39,7 @@ public final class TransactionMachine implements CoordinatorMachine<TransactionR
      * transactions. {@code budget} limits the size of each partition's state.
      */
     public TransactionMachine(TransactionConfig config, ProducerIds ids, MarkerSender markers, Probes probes,
-                              StateBudget budget) {
+            StateBudget budget) {
         this.budget = budget;
         this.markers = markers;
         this.probes = probes;
@@ -56,7 +56,7 @@ public final class TransactionMachine implements CoordinatorMachine<TransactionR
      * @param present the producer that requests the next epoch; null for a new one
      */
     public Command<TransactionRecord, InitProducerIdResponse> init(String transactionalId, int timeoutMs,
-                                                                   Producer present) {
+            Producer present) {
         return at -> init.init(transactionalId, timeoutMs, present, at);
     }
 
@@ -65,7 +65,7 @@ public final class TransactionMachine implements CoordinatorMachine<TransactionR
      * that the client retries. The client may have done so meanwhile, and then this request would fence it.
      */
     public Command<TransactionRecord, InitProducerIdResponse> initIfUnknown(String transactionalId, int timeoutMs,
-                                                                            Producer present) {
+            Producer present) {
         return at -> {
             if (transactions.find(transactionalId) != null) {
                 throw new RejectedException(ErrorCode.COORDINATOR_LOAD_IN_PROGRESS, null);
@@ -76,13 +76,13 @@ public final class TransactionMachine implements CoordinatorMachine<TransactionR
 
     /** AddPartitionsToTxn and AddOffsetsToTxn. The partitions must exist. */
     public Command<TransactionRecord, ErrorCode> add(String transactionalId, Producer producer,
-                                                     List<TopicPartition> added) {
+            List<TopicPartition> added) {
         return at -> partitions.add(transactionalId, producer, added, at);
     }
 
     /** AddPartitionsToTxn with {@code VerifyOnly}: returns the partitions that are part of the ongoing transaction. */
     public Command<TransactionRecord, SortedSet<TopicPartition>> verify(String transactionalId, Producer producer,
-                                                                        List<TopicPartition> asked) {
+            List<TopicPartition> asked) {
         return at -> partitions.verify(transactionalId, producer, asked, at);
     }
 
@@ -92,7 +92,7 @@ public final class TransactionMachine implements CoordinatorMachine<TransactionR
      * @param raisesEpoch whether the client uses the second protocol; then the result is its next id and epoch
      */
     public Command<TransactionRecord, Producer> end(String transactionalId, Producer producer, boolean committed,
-                                                    boolean raisesEpoch) {
+            boolean raisesEpoch) {
         return at -> raisesEpoch ? end.endWithNextEpoch(transactionalId, producer, committed, at)
                 : end.end(transactionalId, producer, committed, at);
     }
@@ -127,7 +127,7 @@ public final class TransactionMachine implements CoordinatorMachine<TransactionR
     /** Decides nothing, because the marker sender detects deleted partitions. */
     @Override
     public Decision<TransactionRecord, Void> topicsDeleted(SortedSet<String> deleted, MetadataImage image,
-                                                           DecisionPoint at) {
+            DecisionPoint at) {
         return Decision.immediate(null);
     }
 

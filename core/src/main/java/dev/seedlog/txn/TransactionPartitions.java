@@ -42,7 +42,7 @@ final class TransactionPartitions {
 
     /** Adds partitions. The first ones begin the transaction. */
     Decision<TransactionRecord, ErrorCode> add(String transactionalId, Producer producer,
-                                               List<TopicPartition> partitions, DecisionPoint at) {
+            List<TopicPartition> partitions, DecisionPoint at) {
         Transaction transaction = requireProducer(transactionalId, producer);
         if (transaction.state() == TransactionState.ONGOING && transaction.partitions().containsAll(partitions)) {
             return transactions.confirm(transaction, ErrorCode.NONE, at);
@@ -57,7 +57,7 @@ final class TransactionPartitions {
     }
 
     private Transaction append(Transaction transaction, List<TopicPartition> partitions,
-                               DecisionBuilder<TransactionRecord> decision) {
+            DecisionBuilder<TransactionRecord> decision) {
         DecisionPoint at = decision.at();
         if (transaction.state() != TransactionState.ONGOING) {
             decision.change(() -> transactions.startTimeout(transaction.transactionalId(), at.nowNanos()));
@@ -73,12 +73,12 @@ final class TransactionPartitions {
         // The partitions are admitted now, because the decision that adds them must not be rejected.
         decision.change(() -> transactions.growth(
                 prepared.completed(nowMs).withPartitions(waiting.partitions(), nowMs).toRecord()), () -> {
-            waitingById.computeIfAbsent(transactionalId, id -> new ArrayList<>()).add(waiting);
-            timers.start(waiting, decision.at().nowNanos() + MAX_WAIT_NANOS, expired -> {
-                expired.reject(waiting.request(), ErrorCode.CONCURRENT_TRANSACTIONS);
-                expired.change(() -> waitingById.get(transactionalId).remove(waiting));
-            });
-        });
+                    waitingById.computeIfAbsent(transactionalId, id -> new ArrayList<>()).add(waiting);
+                    timers.start(waiting, decision.at().nowNanos() + MAX_WAIT_NANOS, expired -> {
+                        expired.reject(waiting.request(), ErrorCode.CONCURRENT_TRANSACTIONS);
+                        expired.change(() -> waitingById.get(transactionalId).remove(waiting));
+                    });
+                });
     }
 
     /** Adds the partitions of waiting requests to the next transaction, after the last one is complete. */
@@ -99,7 +99,7 @@ final class TransactionPartitions {
 
     /** Returns the given partitions that are part of the ongoing transaction. */
     Decision<TransactionRecord, SortedSet<TopicPartition>> verify(String transactionalId, Producer producer,
-                                                                  List<TopicPartition> partitions, DecisionPoint at) {
+            List<TopicPartition> partitions, DecisionPoint at) {
         Transaction transaction = requireProducer(transactionalId, producer);
         if (transaction.state().isPrepared()) {
             throw new RejectedException(ErrorCode.CONCURRENT_TRANSACTIONS, null);

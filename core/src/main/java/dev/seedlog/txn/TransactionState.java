@@ -1,6 +1,5 @@
 package dev.seedlog.txn;
 
-
 /**
  * The states of a transactional id, with Kafka's numbers and names. Both protocols share the legal transitions:
  *

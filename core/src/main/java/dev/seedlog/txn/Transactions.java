@@ -75,8 +75,8 @@ final class Transactions {
     /** Whether a transaction has been ongoing for longer than its timeout, as far as this coordinator knows. */
     boolean isTimedOut(Transaction transaction, long nowNanos) {
         return transaction.state() == TransactionState.ONGOING
-                && nowNanos - startNanos.get(transaction.transactionalId())
-                        > Nanos.ofMillis(transaction.value().transactionTimeoutMs());
+                && nowNanos - startNanos.get(transaction.transactionalId()) > Nanos
+                        .ofMillis(transaction.value().transactionTimeoutMs());
     }
 
     /** An estimate of the heap that all ids take. */

@@ -26,7 +26,8 @@ class HostPortTest {
     void rejectsInvalidAddresses() {
         for (String text : new String[] {"localhost", "localhost:", "localhost:x", "localhost:65536", "localhost:-1",
             "::1:9092", ""}) {
-            IllegalArgumentException rejected = assertThrows(IllegalArgumentException.class, () -> HostPort.parse(text));
+            IllegalArgumentException rejected =
+                    assertThrows(IllegalArgumentException.class, () -> HostPort.parse(text));
             String named = text.substring(0, Math.max(0, text.lastIndexOf(':')));
             assertTrue(rejected.getMessage().contains(named), rejected.getMessage());
         }

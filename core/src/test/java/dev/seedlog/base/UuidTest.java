@@ -22,7 +22,7 @@ class UuidTest {
 
     @Property
     void theOrderIsThatOfUnsignedBytes(@ForAll long high, @ForAll long low, @ForAll long otherHigh,
-                                          @ForAll long otherLow) {
+            @ForAll long otherLow) {
         byte[] bytes = ByteBuffer.allocate(16).putLong(high).putLong(low).array();
         byte[] others = ByteBuffer.allocate(16).putLong(otherHigh).putLong(otherLow).array();
         int expected = Integer.signum(java.util.Arrays.compareUnsigned(bytes, others));

@@ -64,8 +64,8 @@ class AssignorsTest {
 
     @Property(tries = 300)
     void stickyAssignmentsConvergeToABalancedAssignment(@ForAll @IntRange(min = 1, max = 5) int memberCount,
-                                                              @ForAll @IntRange(min = 1, max = 9) int partitions,
-                                                              @ForAll @IntRange(min = 1, max = 3) int topics) {
+            @ForAll @IntRange(min = 1, max = 9) int partitions,
+            @ForAll @IntRange(min = 1, max = 3) int topics) {
         Map<String, Integer> counts = new TreeMap<>();
         for (int i = 0; i < topics; i++) {
             counts.put("topic-" + i, partitions + i);

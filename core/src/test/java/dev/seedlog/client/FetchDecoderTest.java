@@ -64,7 +64,7 @@ class FetchDecoderTest {
 
         @Override
         public void onFetched(TopicPartition partition, ClientChannel channel, long position, long nextPosition,
-                              long highWatermark) {
+                long highWatermark) {
         }
 
         @Override

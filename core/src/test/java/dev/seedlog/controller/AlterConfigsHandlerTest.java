@@ -182,8 +182,8 @@ class AlterConfigsHandlerTest {
 
     private List<ErrorCode> alter(AlterConfigsResource... resources) {
         return cluster.respond(AlterConfigsHandler.INCREMENTAL_CALL,
-                        IncrementalAlterConfigsRequest.builder().resources(List.of(resources)).build()).responses()
-                                .stream()
+                IncrementalAlterConfigsRequest.builder().resources(List.of(resources)).build()).responses()
+                .stream()
                 .map(response -> error(response.errorCode())).toList();
     }
 
@@ -191,7 +191,8 @@ class AlterConfigsHandlerTest {
         AlterConfigsRequest request = AlterConfigsRequest.builder().resources(List.of(
                 AlterConfigsRequest.AlterConfigsResource.builder().resourceType(ConfigResource.TOPIC).resourceName(name)
                         .configs(List.of(AlterConfigsRequest.AlterableConfig.builder().name(key).value(value).build()))
-                        .build())).build();
+                        .build()))
+                .build();
         return error(cluster.respond(AlterConfigsHandler.CALL, request).responses().get(0).errorCode());
     }
 

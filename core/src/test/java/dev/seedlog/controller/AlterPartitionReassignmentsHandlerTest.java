@@ -16,9 +16,9 @@ import dev.seedlog.wire.message.AlterPartitionReassignmentsRequest.ReassignableP
 import dev.seedlog.wire.message.AlterPartitionReassignmentsRequest.ReassignableTopic;
 import dev.seedlog.wire.message.AlterPartitionReassignmentsResponse.ReassignablePartitionResponse;
 import dev.seedlog.wire.message.AlterPartitionRequest;
-import dev.seedlog.wire.message.CreateTopicsRequest.CreatableTopicConfig;
 import dev.seedlog.wire.message.CreatePartitionsRequest;
 import dev.seedlog.wire.message.CreatePartitionsRequest.CreatePartitionsTopic;
+import dev.seedlog.wire.message.CreateTopicsRequest.CreatableTopicConfig;
 import dev.seedlog.wire.message.ListPartitionReassignmentsRequest;
 import dev.seedlog.wire.message.ListPartitionReassignmentsResponse.OngoingTopicReassignment;
 import java.util.List;
@@ -150,7 +150,8 @@ class AlterPartitionReassignmentsHandlerTest {
                 .allowReplicationFactorChange(anyFactor)
                 .topics(List.of(ReassignableTopic.builder().name(name).partitions(List.of(
                         ReassignablePartition.builder().partitionIndex(partition)
-                                .replicas(brokers == null ? null : IntList.of(brokers)).build())).build()))
+                                .replicas(brokers == null ? null : IntList.of(brokers)).build()))
+                        .build()))
                 .build();
         return cluster.respond(AlterPartitionReassignmentsHandler.CALL, request).responses().get(0).partitions().get(0);
     }
@@ -164,10 +165,12 @@ class AlterPartitionReassignmentsHandlerTest {
         PartitionImage now = partition();
         cluster.respond(AlterPartitionHandler.CALL,
                 AlterPartitionRequest.builder().brokerId(now.leader())
-                .brokerEpoch(cluster.image().cluster().broker(now.leader()).epoch())
-                .topics(List.of(AlterPartitionRequest.TopicData.builder().topicId(topic).partitions(List.of(
-                        AlterPartitionRequest.PartitionData.builder().partitionIndex(0)
-                                .leaderEpoch(now.leaderEpoch()).partitionEpoch(now.partitionEpoch())
-                                .newIsr(IntList.of(brokers)).build())).build())).build());
+                        .brokerEpoch(cluster.image().cluster().broker(now.leader()).epoch())
+                        .topics(List.of(AlterPartitionRequest.TopicData.builder().topicId(topic).partitions(List.of(
+                                AlterPartitionRequest.PartitionData.builder().partitionIndex(0)
+                                        .leaderEpoch(now.leaderEpoch()).partitionEpoch(now.partitionEpoch())
+                                        .newIsr(IntList.of(brokers)).build()))
+                                .build()))
+                        .build());
     }
 }

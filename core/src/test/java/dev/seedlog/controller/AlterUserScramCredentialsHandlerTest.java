@@ -67,7 +67,7 @@ class AlterUserScramCredentialsHandlerTest {
     @Test
     void invalidCredentialsAreRejected() {
         assertEquals(Map.of("", ErrorCode.UNACCEPTABLE_CREDENTIAL, "a", ErrorCode.UNACCEPTABLE_CREDENTIAL,
-                        "b", ErrorCode.UNSUPPORTED_SASL_MECHANISM),
+                "b", ErrorCode.UNSUPPORTED_SASL_MECHANISM),
                 alter(List.of(), set("", SHA_256, 4096), set("a", SHA_256, 16385), set("b", 3, 4096)));
         cluster = new ControllerFixture(MetadataVersion.parse("3.4"));
         assertEquals(Map.of("a", ErrorCode.UNSUPPORTED_VERSION), alter(List.of(), set("a", SHA_256, 4096)));

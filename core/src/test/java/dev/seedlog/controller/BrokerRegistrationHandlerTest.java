@@ -285,7 +285,8 @@ class BrokerRegistrationHandlerTest {
 
     @Test
     void rejectsZooKeeperBrokers() {
-        assertEquals(ErrorCode.BROKER_ID_NOT_REGISTERED, rejected(cluster.registration(5, 1).isMigratingZkBroker(true)));
+        assertEquals(ErrorCode.BROKER_ID_NOT_REGISTERED,
+                rejected(cluster.registration(5, 1).isMigratingZkBroker(true)));
     }
 
     @Test

@@ -19,7 +19,8 @@ class ControllerCallTest {
         AlterUserScramCredentialsRequest sent = AlterUserScramCredentialsRequest.builder().upsertions(List.of(
                 ScramCredentialUpsertion.builder().name("alice").mechanism((byte) 1).iterations(4_096)
                         .salt(BufferSlice.of(new byte[] {1, 2, 3})).saltedPassword(BufferSlice.of(new byte[] {4, 5}))
-                        .build())).build();
+                        .build()))
+                .build();
         byte[] received = sent.toBytes((short) 0);
 
         AlterUserScramCredentialsRequest waiting = AlterUserScramCredentialsHandler.CALL.requests()

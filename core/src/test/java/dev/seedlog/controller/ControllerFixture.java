@@ -66,7 +66,7 @@ final class ControllerFixture {
     }
 
     private ControllerFixture(MetadataVersion version, TreePMap<String, Short> features,
-                              boolean deleteTopicEnable, long rebalanceMs) {
+            boolean deleteTopicEnable, long rebalanceMs) {
         ControllerSettings settings = new ControllerSettings(CLUSTER, 3, (short) 1, 1, deleteTopicEnable,
                 SESSION_MS * 1_000_000, new ControllerSettings.Intervals(rebalanceMs * 1_000_000, 0, 0));
         controller = new Controller(settings, new TestSchema(), new SeededRandom(42),
@@ -109,7 +109,7 @@ final class ControllerFixture {
                 .features(List.of(BrokerRegistrationRequest.Feature.builder().name(MetadataVersion.FEATURE)
                         .minSupportedVersion((short) 7).maxSupportedVersion((short) 30).build(),
                         BrokerRegistrationRequest.Feature.builder().name(SupportedFeatures.ELIGIBLE_LEADER_REPLICAS)
-                        .minSupportedVersion((short) 0).maxSupportedVersion((short) 1).build()))
+                                .minSupportedVersion((short) 0).maxSupportedVersion((short) 1).build()))
                 .listeners(List.of(BrokerRegistrationRequest.Listener.builder().name("PLAINTEXT").host("h" + id)
                         .port(9092).build()));
     }
@@ -164,7 +164,9 @@ final class ControllerFixture {
                 .brokerEpoch(image().cluster().broker(broker).epoch())
                 .directories(List.of(DirectoryData.builder().id(directory).topics(List.of(TopicData.builder()
                         .topicId(topicId).partitions(List.of(PartitionData.builder().partitionIndex(partition)
-                                .build())).build())).build())).build();
+                                .build()))
+                        .build())).build()))
+                .build();
     }
 
     PartitionImage partition(String topic, int id) {
@@ -172,7 +174,7 @@ final class ControllerFixture {
     }
 
     <Q extends WireMessage, A extends WireMessage> Command<MetadataRecord, A> command(ControllerCall<Q, A> call,
-                                                                                      Q request, short version) {
+            Q request, short version) {
         return controller.command(call, request, version);
     }
 

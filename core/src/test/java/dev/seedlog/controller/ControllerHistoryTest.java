@@ -50,14 +50,17 @@ class ControllerHistoryTest {
                     DeleteTopicsRequest.builder().topicNames(List.of(name)).build(), (short) 4));
             case 3 -> cluster.respond(CreatePartitionsHandler.CALL, CreatePartitionsRequest.builder()
                     .topics(List.of(
-                    CreatePartitionsTopic.builder().name(name).count(1 + random.nextInt(6)).assignments(null).build()))
+                            CreatePartitionsTopic.builder().name(name).count(1 + random.nextInt(6)).assignments(null)
+                                    .build()))
                     .build());
             case 4 -> cluster.respond(AlterConfigsHandler.INCREMENTAL_CALL,
                     IncrementalAlterConfigsRequest.builder()
-                    .resources(List.of(AlterConfigsResource.builder().resourceType(ConfigResource.TOPIC)
-                            .resourceName(name).configs(List.of(AlterableConfig.builder().name("min.insync.replicas")
-                                    .configOperation((byte) 0).value("" + (1 + random.nextInt(3))).build())).build()))
-                    .build());
+                            .resources(List.of(AlterConfigsResource.builder().resourceType(ConfigResource.TOPIC)
+                                    .resourceName(name)
+                                    .configs(List.of(AlterableConfig.builder().name("min.insync.replicas")
+                                            .configOperation((byte) 0).value("" + (1 + random.nextInt(3))).build()))
+                                    .build()))
+                            .build());
             case 5 -> cluster.pass(1 + random.nextInt(6_000));
             case 6 -> {
                 BrokerImage broker = cluster.image().cluster().broker(random.nextInt(BROKERS));

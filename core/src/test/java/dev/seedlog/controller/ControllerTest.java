@@ -111,8 +111,10 @@ class ControllerTest {
     void aControllerRegisters() {
         cluster.respond(NodeRegistrationHandler.REGISTER_CALL,
                 ControllerRegistrationRequest.builder().controllerId(7)
-                .incarnationId(new Uuid(1, 2)).listeners(List.of(ControllerRegistrationRequest.Listener.builder()
-                        .name("CONTROLLER").host("h").port(9093).build())).build());
+                        .incarnationId(new Uuid(1, 2))
+                        .listeners(List.of(ControllerRegistrationRequest.Listener.builder()
+                                .name("CONTROLLER").host("h").port(9093).build()))
+                        .build());
 
         assertEquals(9093, cluster.image().cluster().controllers().get(7).endpoints().get(0).port());
     }

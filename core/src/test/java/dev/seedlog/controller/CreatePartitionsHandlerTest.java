@@ -93,7 +93,7 @@ class CreatePartitionsHandlerTest {
 
     private List<ErrorCode> grow(CreatePartitionsTopic... topics) {
         return cluster.respond(CreatePartitionsHandler.CALL,
-                        CreatePartitionsRequest.builder().topics(List.of(topics)).build()).results().stream()
+                CreatePartitionsRequest.builder().topics(List.of(topics)).build()).results().stream()
                 .map(CreatePartitionsTopicResult::errorCode).map(ControllerFixture::error).toList();
     }
 

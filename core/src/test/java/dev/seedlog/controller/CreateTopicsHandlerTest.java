@@ -84,7 +84,8 @@ class CreateTopicsHandlerTest {
         long before = cluster.log.endOffset();
         CreateTopicsResponse response = cluster.respond(CreateTopicsHandler.CALL,
                 CreateTopicsRequest.builder()
-                .topics(List.of(topic("orders", 2, 1).build(), topic("..", 1, 1).build())).validateOnly(true).build());
+                        .topics(List.of(topic("orders", 2, 1).build(), topic("..", 1, 1).build())).validateOnly(true)
+                        .build());
 
         assertEquals(ErrorCode.NONE, error(response.topics().get(0).errorCode()));
         assertEquals(2, response.topics().get(0).numPartitions());

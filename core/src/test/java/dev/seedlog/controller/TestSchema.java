@@ -19,7 +19,7 @@ final class TestSchema implements ConfigSchema {
 
     @Override
     public void validate(ConfigResource resource, TreePMap<String, String> after,
-                         TreePMap<String, String> before) {
+            TreePMap<String, String> before) {
         for (Map.Entry<String, String> config : after.entrySet()) {
             if (!DEFAULTS.containsKey(config.getKey())) {
                 throw new RejectedException(ErrorCode.INVALID_CONFIG, "Unknown key " + config.getKey());
@@ -49,7 +49,7 @@ final class TestSchema implements ConfigSchema {
 
     @Override
     public List<CreatableTopicConfigs> effectiveTopicConfigs(ConfigsImage configs,
-                                                             TreePMap<String, String> ofTopic) {
+            TreePMap<String, String> ofTopic) {
         List<CreatableTopicConfigs> effective = new ArrayList<>();
         DEFAULTS.forEach((key, value) -> effective.add(CreatableTopicConfigs.builder().name(key)
                 .value(ofTopic.containsKey(key) ? ofTopic.get(key) : value).build()));

@@ -47,10 +47,13 @@ class UncleanRecoveryTest {
 
     private int report(int broker, ReplicaLogEnd logEnd) {
         AssignReplicasToDirsRequest request = cluster.assignment(broker, DirectoryIds.UNASSIGNED, topic, 0);
-        cluster.respond(AssignReplicasToDirsHandler.CALL, request.toBuilder().directories(List.of(DirectoryData.builder()
-                .id(partition().directoryOf(broker)).topics(List.of(TopicData.builder().topicId(topic).partitions(
-                        List.of(PartitionData.builder().unknownTaggedFields(List.of(logEnd.toField())).build()))
-                        .build())).build())).build());
+        cluster.respond(AssignReplicasToDirsHandler.CALL,
+                request.toBuilder().directories(List.of(DirectoryData.builder()
+                        .id(partition().directoryOf(broker))
+                        .topics(List.of(TopicData.builder().topicId(topic).partitions(
+                                List.of(PartitionData.builder().unknownTaggedFields(List.of(logEnd.toField())).build()))
+                                .build()))
+                        .build())).build());
         return partition().leader();
     }
 

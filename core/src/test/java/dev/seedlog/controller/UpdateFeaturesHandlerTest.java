@@ -91,7 +91,8 @@ class UpdateFeaturesHandlerTest {
     void eligibleLeadersTakeOneMinimumForAllBrokers() {
         AlterConfigsResource ofBroker = AlterConfigsResource.builder().resourceType(ConfigResource.BROKER)
                 .resourceName("1").configs(List.of(AlterableConfig.builder().name("min.insync.replicas")
-                        .configOperation((byte) 0).value("2").build())).build();
+                        .configOperation((byte) 0).value("2").build()))
+                .build();
         cluster.respond(AlterConfigsHandler.INCREMENTAL_CALL,
                 IncrementalAlterConfigsRequest.builder().resources(List.of(ofBroker)).build());
         assertEquals("2", cluster.image().configs().value(ConfigResource.broker(1), "min.insync.replicas"));
@@ -123,7 +124,8 @@ class UpdateFeaturesHandlerTest {
         rejected(update(ELR, -1, SAFE));
         cluster.respond(BrokerRegistrationHandler.CALL, cluster.registration(5, 1).features(List.of(
                 BrokerRegistrationRequest.Feature.builder().name(MetadataVersion.FEATURE)
-                        .minSupportedVersion((short) 7).maxSupportedVersion((short) 30).build())).build());
+                        .minSupportedVersion((short) 7).maxSupportedVersion((short) 30).build()))
+                .build());
         assertTrue(rejected(update(ELR, 1, UPGRADE)).contains("broker 5"));
     }
 
@@ -131,7 +133,7 @@ class UpdateFeaturesHandlerTest {
     void checksTheFeaturesOfControllersToo() {
         cluster.respond(NodeRegistrationHandler.REGISTER_CALL,
                 ControllerRegistrationRequest.builder().controllerId(7)
-                .incarnationId(new Uuid(7, 7)).build());
+                        .incarnationId(new Uuid(7, 7)).build());
         assertTrue(rejected(update(ELR, 1, UPGRADE)).contains("controller 7"));
     }
 
@@ -161,7 +163,7 @@ class UpdateFeaturesHandlerTest {
                 MetadataVersion.V4_0_IV1.level(), SAFE)), VERSION));
         assertEquals(MetadataVersion.V4_0_IV1, old.image().metadataVersion());
 
-        for (byte type : new byte[]{UPGRADE, SAFE, UNSAFE}) {
+        for (byte type : new byte[] {UPGRADE, SAFE, UNSAFE}) {
             assertEquals(ErrorCode.INVALID_UPDATE_VERSION, old.rejection(old.command(UpdateFeaturesHandler.CALL,
                     request(update(MetadataVersion.FEATURE, MetadataVersion.V4_0_IV0.level(), type)),
                     VERSION)).error());

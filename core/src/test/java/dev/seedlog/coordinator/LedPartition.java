@@ -205,7 +205,9 @@ final class LedPartition {
         return OffsetCommitRequest.builder().groupId(GROUP).topics(List.of(
                 OffsetCommitRequest.OffsetCommitRequestTopic.builder().name(topic).topicId(id(topic))
                         .partitions(List.of(OffsetCommitRequest.OffsetCommitRequestPartition.builder()
-                                .partitionIndex(0).committedOffset(offset).build())).build())).build();
+                                .partitionIndex(0).committedOffset(offset).build()))
+                        .build()))
+                .build();
     }
 
     /** Writes a marker, as the transaction coordinator does. */
@@ -218,8 +220,8 @@ final class LedPartition {
 
     /** Whether no open transaction has an offset of the topic. */
     boolean isStable(String topic) {
-        return fetching(topic, true).response().topics().get(0).partitions().get(0).errorCode()
-                != ErrorCode.UNSTABLE_OFFSET_COMMIT.code();
+        return fetching(topic, true).response().topics().get(0).partitions().get(0)
+                .errorCode() != ErrorCode.UNSTABLE_OFFSET_COMMIT.code();
     }
 
     Recorder<OffsetFetchResponse.OffsetFetchResponseGroup> fetching(String topic) {
@@ -229,7 +231,8 @@ final class LedPartition {
     private Recorder<OffsetFetchResponse.OffsetFetchResponseGroup> fetching(String topic, boolean requireStable) {
         var request = OffsetFetchRequest.OffsetFetchRequestGroup.builder().groupId(GROUP).topics(List.of(
                 OffsetFetchRequest.OffsetFetchRequestTopics.builder().name(topic).topicId(id(topic))
-                        .partitionIndexes(List.of(0)).build())).build();
+                        .partitionIndexes(List.of(0)).build()))
+                .build();
         Recorder<OffsetFetchResponse.OffsetFetchResponseGroup> reply = new Recorder<>();
         coordinators.submit(GROUP, groups -> groups.fetch(request, requireStable), reply);
         endTurn();

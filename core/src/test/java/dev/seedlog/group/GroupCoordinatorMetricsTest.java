@@ -49,7 +49,8 @@ class GroupCoordinatorMetricsTest {
         OffsetDeleteRequest request = OffsetDeleteRequest.builder().groupId(GroupStory.GROUP).topics(List.of(
                 OffsetDeleteRequest.OffsetDeleteRequestTopic.builder().name("refunds").partitions(List.of(
                         OffsetDeleteRequest.OffsetDeleteRequestPartition.builder().partitionIndex(0).build()))
-                        .build())).build();
+                        .build()))
+                .build();
         story.submit(groups -> groups.deleteOffsets(request));
         assertCount(1, "offset-deletion");
         story.failOver();

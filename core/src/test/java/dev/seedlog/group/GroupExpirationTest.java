@@ -169,7 +169,8 @@ class GroupExpirationTest {
         OffsetDeleteRequest request = OffsetDeleteRequest.builder().groupId(GroupStory.GROUP).topics(List.of(
                 OffsetDeleteRequest.OffsetDeleteRequestTopic.builder().name(topic).partitions(List.of(
                         OffsetDeleteRequest.OffsetDeleteRequestPartition.builder().partitionIndex(0).build()))
-                        .build())).build();
+                        .build()))
+                .build();
         Recorder<OffsetDeleteResponse> reply = story.submit(groups -> groups.deleteOffsets(request));
         story.settle();
         return reply;

@@ -45,7 +45,8 @@ class GroupRecordCodecTest {
                     .protocol("range").leader("a").members(List.of(GroupMetadataValue.MemberMetadata.builder()
                             .memberId("a").clientId("c").clientHost("/h").sessionTimeout(7_000)
                             .rebalanceTimeout(version == 0 ? -1 : 9_000).subscription(GroupStory.bytes("s"))
-                            .assignment(GroupStory.bytes("x")).build())).build();
+                            .assignment(GroupStory.bytes("x")).build()))
+                    .build();
             GroupRecord record = CODEC.read(
                     numbered(2, GroupMetadataKey.builder().group("g").build(), 0), numbered(version, value, version));
             GroupMetadataValue.MemberMetadata member = ((GroupMetadataValue) record.value()).members().get(0);

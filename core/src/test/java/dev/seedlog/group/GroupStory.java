@@ -172,7 +172,8 @@ final class GroupStory {
     Recorder<OffsetFetchResponse.OffsetFetchResponseGroup> fetching(String topic) {
         var request = OffsetFetchRequest.OffsetFetchRequestGroup.builder().groupId(GROUP).topics(List.of(
                 OffsetFetchRequest.OffsetFetchRequestTopics.builder().name(topic).partitionIndexes(List.of(0))
-                        .build())).build();
+                        .build()))
+                .build();
         var reply = submit(groups -> groups.fetch(request, false));
         settle();
         return reply;
@@ -183,7 +184,8 @@ final class GroupStory {
         var request = OffsetCommitRequest.builder().groupId(GROUP).topics(List.of(
                 OffsetCommitRequest.OffsetCommitRequestTopic.builder().name(topic).partitions(List.of(
                         OffsetCommitRequest.OffsetCommitRequestPartition.builder().committedOffset(offset).build()))
-                        .build())).build();
+                        .build()))
+                .build();
         var reply = submit(groups -> groups.commitInTransaction(request,
                 new Producer(producerId, (short) 0)));
         settle();

@@ -36,7 +36,9 @@ final class GroupWorld {
     }
 
     /** The state of a client. */
-    private enum Doing { OUTSIDE, JOINING, JOINED, SYNCING, MEMBER }
+    private enum Doing {
+        OUTSIDE, JOINING, JOINED, SYNCING, MEMBER
+    }
 
     /** Performs one step. {@code what} selects the action and {@code who} the client; both may be any numbers. */
     void happen(int what, int who) {
@@ -124,7 +126,8 @@ final class GroupWorld {
                     sync = keep(participant.syncRaw(assignment(), "consumer", "range"));
                     doing = Doing.SYNCING;
                 }
-                default -> { }
+                default -> {
+                }
             }
             listen();
         }
@@ -230,7 +233,8 @@ final class GroupWorld {
 
         private void react(ErrorCode error) {
             switch (error) {
-                case NONE -> { }
+                case NONE -> {
+                }
                 case UNKNOWN_MEMBER_ID, ILLEGAL_GENERATION -> {
                     participant.memberId("").generation(-1);
                     doing = Doing.OUTSIDE;

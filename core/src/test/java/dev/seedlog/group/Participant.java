@@ -150,7 +150,7 @@ final class Participant {
     }
 
     Recorder<SyncGroupResponse> syncRaw(List<SyncGroupRequest.SyncGroupRequestAssignment> assignments, String type,
-                                        String protocol) {
+            String protocol) {
         SyncGroupRequest request = SyncGroupRequest.builder().groupId(GroupStory.GROUP).memberId(memberId)
                 .groupInstanceId(instanceId).generationId(generation).protocolType(type).protocolName(protocol)
                 .assignments(assignments).build();
@@ -197,12 +197,14 @@ final class Participant {
     }
 
     Recorder<OffsetCommitResponse> committing(String topic, long offset, String metadata, long retentionMs,
-                                              int version) {
+            int version) {
         OffsetCommitRequest request = OffsetCommitRequest.builder().groupId(GroupStory.GROUP).memberId(memberId)
                 .groupInstanceId(instanceId).generationIdOrMemberEpoch(generation).retentionTimeMs(retentionMs)
                 .topics(List.of(OffsetCommitRequest.OffsetCommitRequestTopic.builder().name(topic).partitions(List.of(
                         OffsetCommitRequest.OffsetCommitRequestPartition.builder().partitionIndex(0)
-                                .committedOffset(offset).committedMetadata(metadata).build())).build())).build();
+                                .committedOffset(offset).committedMetadata(metadata).build()))
+                        .build()))
+                .build();
         Recorder<OffsetCommitResponse> reply = story.submit(groups -> groups.commit(request, (short) version));
         story.settle();
         return reply;

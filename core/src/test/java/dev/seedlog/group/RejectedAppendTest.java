@@ -130,7 +130,8 @@ class RejectedAppendTest {
             OffsetDeleteRequest request = OffsetDeleteRequest.builder().groupId(GroupStory.GROUP).topics(List.of(
                     OffsetDeleteRequest.OffsetDeleteRequestTopic.builder().name("refunds").partitions(List.of(
                             OffsetDeleteRequest.OffsetDeleteRequestPartition.builder().partitionIndex(0).build()))
-                            .build())).build();
+                            .build()))
+                    .build();
             ask(() -> story.submit(groups -> groups.deleteOffsets(request)));
             happened("an offset is deleted");
             story.pass(GroupStory.RETENTION_MS + 2 * GroupStory.RETENTION_CHECK_MS);

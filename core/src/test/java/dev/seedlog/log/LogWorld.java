@@ -45,7 +45,7 @@ public class LogWorld implements LogDirectory.Listener, PartitionLog.Listener {
     public TimerQueue timers;
     public ShardEnv env;
     public LogDirectory directory;
-    public Runnable whenOffline = () -> { };
+    public Runnable whenOffline = () -> {};
     public boolean open;
     public LogDirectoryOffline offline;
     public LogConfig config = LogConfig.DEFAULT;
@@ -125,7 +125,7 @@ public class LogWorld implements LogDirectory.Listener, PartitionLog.Listener {
 
     /** Loads the existing log. Returns null if that fails. */
     public PartitionLog load() {
-        recovery = directory.recover(PARTITION, config, this, () -> { });
+        recovery = directory.recover(PARTITION, config, this, () -> {});
         for (int i = 0; i < 1_000; i++) {
             LogRecovery.State state = recovery.advance();
             if (state == LogRecovery.State.READY) {

@@ -80,7 +80,8 @@ class ImageSnapshotTest {
                     MetadataRecord.of(TopicRecord.builder().name("t").topicId(TOPIC).build()),
                     MetadataRecord.of(PartitionRecord.builder().topicId(TOPIC).partitionId(0).replicas(IntList.of(1))
                             .isr(IntList.of(1)).leader(1).directories(List.of(TOPIC))
-                            .lastKnownElr(IntList.of(1)).build(), 2)), SupportedFeatures.CURRENT);
+                            .lastKnownElr(IntList.of(1)).build(), 2)),
+                    SupportedFeatures.CURRENT);
             List<Integer> versions = new ArrayList<>();
             for (MetadataRecord record : ImageSnapshot.records(image)) {
                 assertTrue(MetadataRecordCodec.sizeBytes(record) > 0, "it has an encoding at " + version);

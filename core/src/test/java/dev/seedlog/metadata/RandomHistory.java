@@ -177,9 +177,9 @@ final class RandomHistory {
         possible.add(DelegationTokenRecord.builder().tokenId(name()).owner("User:a").requester("User:b")
                 .renewers(List.of("User:c")).issueTimestamp(1).maxTimestamp(2).expirationTimestamp(offset).build());
         possible.add(ClientQuotaRecord.builder().entity(List.of(
-                        ClientQuotaRecord.EntityData.builder().entityType("user")
-                                .entityName(random.nextInt(2) == 0 ? null : name()).build(),
-                        ClientQuotaRecord.EntityData.builder().entityType("client-id").entityName("c").build()))
+                ClientQuotaRecord.EntityData.builder().entityType("user")
+                        .entityName(random.nextInt(2) == 0 ? null : name()).build(),
+                ClientQuotaRecord.EntityData.builder().entityType("client-id").entityName("c").build()))
                 .key("producer_byte_rate").value(random.nextInt(1000)).remove(random.nextInt(3) == 0).build());
         return MetadataRecord.of(possible.get(random.nextInt(possible.size())));
     }

@@ -125,8 +125,10 @@ class RecordApplierTest {
         UnsupportedFeatureException rejected = assertThrows(UnsupportedFeatureException.class,
                 () -> image.features().checkSupported(SupportedFeatures.CURRENT));
 
-        assertTrue(rejected.getMessage().endsWith("from.the.moon=2 (supported here: 0 to 0); group.version=2 (supported "
-                + "here: 0 to 0); share.version=2 (supported here: 0 to 0)"), rejected.getMessage());
+        assertTrue(
+                rejected.getMessage().endsWith("from.the.moon=2 (supported here: 0 to 0); group.version=2 (supported "
+                        + "here: 0 to 0); share.version=2 (supported here: 0 to 0)"),
+                rejected.getMessage());
     }
 
     @Test

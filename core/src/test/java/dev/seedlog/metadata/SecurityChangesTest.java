@@ -70,10 +70,12 @@ class SecurityChangesTest {
         assertEquals(List.of("Credential changed: SCRAM-SHA-256 of user alice"),
                 changes(List.of(credential(8_192))));
         assertEquals(List.of("Credential deleted: SCRAM-SHA-256 of user alice",
-                        "Delegation token created: t1 of User:alice"),
+                "Delegation token created: t1 of User:alice"),
                 changes(List.of(MetadataRecord.of(RemoveUserScramCredentialRecord.builder().name("alice")
-                        .mechanism((byte) 1).build()), MetadataRecord.of(DelegationTokenRecord.builder().tokenId("t1")
-                        .owner("User:alice").requester("User:alice").renewers(List.of()).expirationTimestamp(1_000)
-                        .build()))));
+                        .mechanism((byte) 1).build()), MetadataRecord.of(
+                                DelegationTokenRecord.builder().tokenId("t1")
+                                        .owner("User:alice").requester("User:alice").renewers(List.of())
+                                        .expirationTimestamp(1_000)
+                                        .build()))));
     }
 }

@@ -20,8 +20,8 @@ class LeaderAddressTest {
     private long now;
 
     private static RaftKernel node(int id, QuorumState persisted, int... voterIds) {
-        List<Voter> voters = IntStream.of(voterIds).mapToObj(voter ->
-                Voter.of(ReplicaKey.of(voter), TestCluster.endpoints(voter))).toList();
+        List<Voter> voters = IntStream.of(voterIds)
+                .mapToObj(voter -> Voter.of(ReplicaKey.of(voter), TestCluster.endpoints(voter))).toList();
         return new RaftKernel(new RaftKernel.Setup(new RaftIdentity(TestCluster.CLUSTER_ID,
                 new ReplicaKey(id, new Uuid(7, id)), TestCluster.endpoints(id)), RaftTimeouts.DEFAULT, new TestLog(),
                 new ControlHistory(new VoterSet(voters))), persisted, new SeededRandom(1));

@@ -27,7 +27,8 @@ class QuorumStateFileTest {
     @Test
     void versionOneHasTheDirectoryOfTheVote() {
         assertEquals("{\"leaderId\":-1,\"leaderEpoch\":2,\"votedId\":1,\"votedDirectoryId\":\"J8aAPcfLQt2bqs1JT_rMgQ\","
-                + "\"data_version\":1}", new String(QuorumStateFile.write(
+                + "\"data_version\":1}",
+                new String(QuorumStateFile.write(
                         new QuorumState(2, -1, new ReplicaKey(1, DIRECTORY)), 1, VOTERS), UTF_8));
     }
 

@@ -176,9 +176,12 @@ class RaftKernelTest {
         TestLog log = new TestLog();
         log.entries.add(new TestEntry(4, "a"));
         RaftKernel kernel = new RaftKernel(new RaftKernel.Setup(new RaftIdentity(TestCluster.CLUSTER_ID,
-                ReplicaKey.of(1), TestCluster.endpoints(1)), RaftTimeouts.DEFAULT, log, new ControlHistory(new VoterSet(
-                List.of(Voter.of(ReplicaKey.of(1), TestCluster.endpoints(1)))))), new QuorumState(2, 1,
-                ReplicaKey.of(1)), new SeededRandom(1));
+                ReplicaKey.of(1), TestCluster.endpoints(1)), RaftTimeouts.DEFAULT, log,
+                new ControlHistory(new VoterSet(
+                        List.of(Voter.of(ReplicaKey.of(1), TestCluster.endpoints(1)))))),
+                new QuorumState(2, 1,
+                        ReplicaKey.of(1)),
+                new SeededRandom(1));
         kernel.step(new RaftInput.Start(), 0);
         assertEquals(RaftRole.CANDIDATE, kernel.role());
         assertEquals(5, kernel.quorumState().epoch());

@@ -28,8 +28,8 @@ class RaftScriptTest {
         Path directory = rewrite ? SOURCES : Path.of(RaftScriptTest.class.getResource(".").toURI());
         List<DynamicTest> tests = new ArrayList<>();
         try (Stream<Path> files = Files.list(rewrite ? SOURCES : directory)) {
-            files.filter(file -> file.toString().endsWith(".script")).sorted().forEach(file ->
-                    tests.add(DynamicTest.dynamicTest(file.getFileName().toString(), () -> run(file, rewrite))));
+            files.filter(file -> file.toString().endsWith(".script")).sorted().forEach(file -> tests
+                    .add(DynamicTest.dynamicTest(file.getFileName().toString(), () -> run(file, rewrite))));
         }
         assertFalse(tests.isEmpty());
         return tests;

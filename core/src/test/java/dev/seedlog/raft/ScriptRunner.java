@@ -92,9 +92,9 @@ final class ScriptRunner {
         cluster = new TestCluster(Integer.parseInt(named.get("voters")),
                 Integer.parseInt(named.getOrDefault("observers", "0")), TIMEOUTS,
                 Long.parseLong(named.getOrDefault("seed", "1")), TestNode.Mutation.NONE, (node, effect) -> {
-            checker.observe(node, effect);
-            trace.add(TraceFormat.effect(node.id(), effect));
-        });
+                    checker.observe(node, effect);
+                    trace.add(TraceFormat.effect(node.id(), effect));
+                });
     }
 
     private void onNode(String command, TestNode node) {

@@ -30,7 +30,7 @@ final class TestCluster implements TestNode.Wire {
     long now;
 
     TestCluster(int voterCount, int observerCount, RaftTimeouts timeouts, long seed, TestNode.Mutation mutation,
-                BiConsumer<TestNode, RaftEffect> observer) {
+            BiConsumer<TestNode, RaftEffect> observer) {
         this.observer = observer;
         this.seed = seed;
         List<Voter> voters = new ArrayList<>();

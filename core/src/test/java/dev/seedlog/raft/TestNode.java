@@ -237,7 +237,7 @@ final class TestNode {
         RaftResponse.Fetch header = reply.header();
         return new RaftResponse.Fetch(header.error(), header.leader(), header.highWatermark(), header.logStartOffset(),
                 header.divergingEpoch(), header.snapshotId(), new FetchedBatches(from, to,
-                log.entries.get(to - 1).epoch(), List.of(), TestPayload.of(log.entries.subList(from, to))));
+                        log.entries.get(to - 1).epoch(), List.of(), TestPayload.of(log.entries.subList(from, to))));
     }
 
     private RaftResponse readSnapshot(RaftEffect.ReplyWithSnapshot reply) {

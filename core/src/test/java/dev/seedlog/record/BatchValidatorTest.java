@@ -20,7 +20,7 @@ class BatchValidatorTest {
     private static final ValidationRules RULES = ValidationRules.DEFAULT;
 
     private static ValidationRules rules(boolean keysRequired, TimestampType type, long beforeMs, long afterMs,
-                                         CompressionPolicy policy) {
+            CompressionPolicy policy) {
         return new ValidationRules(keysRequired, RULES.maxBatchBytes(), type, beforeMs, afterMs, policy,
                 RULES.maxDecompressedBytes());
     }

@@ -48,7 +48,7 @@ class RecordRoundTripTest {
 
     @Property(tries = 100)
     void rewritingChangesTheCompressionAndNothingElse(@ForAll("records") List<Plain> records,
-                                                      @ForAll Compression from, @ForAll Compression to) {
+            @ForAll Compression from, @ForAll Compression to) {
         RecordBatch before = TestBatches.wrap(TestBatches.batch(from, records));
         BatchRewriter rewriter = new BatchRewriter(TestBatches.CODECS, CompressionLevels.DEFAULT, 1 << 26);
         RecordBatch after = TestBatches.wrap(rewriter.rewrite(before, to, 1 << 26).toByteArray());

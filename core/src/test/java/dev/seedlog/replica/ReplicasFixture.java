@@ -66,7 +66,7 @@ final class ReplicasFixture {
     final AppendTools tools = new AppendTools(clock, new Codecs(CodecInstances.pureJava()),
             new TurnBudget(Integer.MAX_VALUE, timers, Faults.NONE, Probes.NONE),
             new ProducerBudget(Integer.MAX_VALUE, clock));
-    final ReplicationThrottle sending = new ReplicationThrottle(clock, 10, 1, () -> { });
+    final ReplicationThrottle sending = new ReplicationThrottle(clock, 10, 1, () -> {});
     /** The pending AlterPartition proposals of leaders. */
     final List<IsrProposal> proposals = new ArrayList<>();
     /** The directory that was reported for each replica, by partition. */

@@ -50,7 +50,7 @@ class ReplicationThrottlesTest {
 
     private ReplicationThrottles shard(int self) {
         ReplicationThrottles throttles = new ReplicationThrottles(1, new PartitionOwners(self, 2),
-                new ReplicationThrottle(clock, 1, 1, () -> { }), new ReplicationThrottle(clock, 1, 1, () -> { }));
+                new ReplicationThrottle(clock, 1, 1, () -> {}), new ReplicationThrottle(clock, 1, 1, () -> {}));
         throttles.limit(RATE, RATE);
         return throttles;
     }

@@ -138,8 +138,8 @@ class ProducerFencingTest {
     @Test
     void aTimeoutHasToBeWithinTheMaximum() {
         for (int timeoutMs : new int[] {-1, 0, TransactionStory.MAX_TIMEOUT_MS + 1}) {
-            assertEquals(ErrorCode.INVALID_TRANSACTION_TIMEOUT, story.submit(coordinator ->
-                    coordinator.init(TransactionStory.ID, timeoutMs, null)).rejection().error());
+            assertEquals(ErrorCode.INVALID_TRANSACTION_TIMEOUT, story
+                    .submit(coordinator -> coordinator.init(TransactionStory.ID, timeoutMs, null)).rejection().error());
         }
     }
 

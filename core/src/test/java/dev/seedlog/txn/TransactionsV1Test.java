@@ -82,8 +82,8 @@ class TransactionsV1Test {
         assertEquals(ErrorCode.PRODUCER_FENCED, story.add(newer, TransactionStory.ORDERS).rejection().error());
         assertEquals(ErrorCode.INVALID_PRODUCER_ID_MAPPING,
                 story.endInPlace(other, true).rejection().error());
-        assertEquals(ErrorCode.INVALID_PRODUCER_ID_MAPPING, story.submit(coordinator ->
-                coordinator.end("unknown", producer, true, false)).rejection().error());
+        assertEquals(ErrorCode.INVALID_PRODUCER_ID_MAPPING,
+                story.submit(coordinator -> coordinator.end("unknown", producer, true, false)).rejection().error());
     }
 
     /** Late markers of one transaction must not complete the next one, which has the same producer epoch. */

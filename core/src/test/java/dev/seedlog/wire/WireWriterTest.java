@@ -87,7 +87,9 @@ class WireWriterTest {
         FetchResponse response = FetchResponse.builder()
                 .responses(List.of(FetchResponse.FetchableTopicResponse.builder()
                         .partitions(List.of(FetchResponse.PartitionData.builder()
-                                .records(Payload.of(promise)).build())).build())).build();
+                                .records(Payload.of(promise)).build()))
+                        .build()))
+                .build();
         int frame = out.beginFrame();
         response.write(out, FetchResponse.HIGHEST_VERSION);
         out.endFrame(frame);

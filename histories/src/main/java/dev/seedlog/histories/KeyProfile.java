@@ -13,7 +13,7 @@ package dev.seedlog.histories;
  * @param transactional whether only transactions write to it, so that some offsets have no record
  */
 public record KeyProfile(int key, String topicId, String topicPartition, int replicas, Cleanup cleanup,
-                         boolean uncleanElection, boolean readCommitted, boolean transactional) implements OpValue {
+        boolean uncleanElection, boolean readCommitted, boolean transactional) implements OpValue {
 
     /** The cleanup.policy. */
     public enum Cleanup {

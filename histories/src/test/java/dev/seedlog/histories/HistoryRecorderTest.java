@@ -23,7 +23,8 @@ class HistoryRecorderTest {
         assertEquals(List.of(
                 new Op(0, 100, 0, OpType.INVOKE, F.SEND, OpValue.mops(new Mop.Send(3, 7)), Extras.NONE),
                 new Op(1, 250, 0, OpType.OK, F.SEND, OpValue.mops(new Mop.Send(3, 7, 40)),
-                        Extras.of("attempts", 2L))), ops);
+                        Extras.of("attempts", 2L))),
+                ops);
     }
 
     @Test

@@ -35,7 +35,7 @@ record ConfigSources(List<ConfigEntry> entries, List<String> warnings) {
      * @throws ConfigException if the file cannot be read or an override is malformed
      */
     static ConfigSources read(Path file, Map<String, String> environment, List<String> overrides,
-                              Path dataDirectory) {
+            Path dataDirectory) {
         EnvironmentEntries fromEnvironment = EnvironmentEntries.of(environment);
         List<ConfigEntry> entries = new ArrayList<>(fromEnvironment.entries());
         for (String override : overrides) {
@@ -56,8 +56,8 @@ record ConfigSources(List<ConfigEntry> entries, List<String> warnings) {
         List<String> ignored = fromEnvironment.ignored();
         return new ConfigSources(ConfigProviders.resolve(List.copyOf(entries), environment),
                 ignored.isEmpty() ? List.of()
-                : List.of("environment variables that name no configuration are ignored: "
-                        + String.join(", ", ignored)));
+                        : List.of("environment variables that name no configuration are ignored: "
+                                + String.join(", ", ignored)));
     }
 
     private static List<ConfigEntry> readFile(Path file) {

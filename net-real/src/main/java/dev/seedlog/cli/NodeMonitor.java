@@ -46,6 +46,7 @@ final class NodeMonitor {
         MetricsMBeanServerBuilder.show(monitored);
         return config.isSet(BrokerConfigKeys.SEEDLOG_METRICS_PORT)
                 ? MonitorServer.start(config.getString(BrokerConfigKeys.SEEDLOG_METRICS_HOST),
-                        config.getInt(BrokerConfigKeys.SEEDLOG_METRICS_PORT), monitored) : null;
+                        config.getInt(BrokerConfigKeys.SEEDLOG_METRICS_PORT), monitored)
+                : null;
     }
 }

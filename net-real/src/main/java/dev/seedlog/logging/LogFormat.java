@@ -38,7 +38,7 @@ enum LogFormat {
     private static final int FIRST_PRINTABLE = ' ';
 
     abstract String line(String time, Level level, String nodeId, String loggerName, String message,
-                         Throwable thrown);
+            Throwable thrown);
 
     /** Parses a name in any case. */
     static LogFormat parse(String name) {

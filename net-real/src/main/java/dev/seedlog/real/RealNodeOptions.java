@@ -16,7 +16,7 @@ import dev.seedlog.real.network.SocketSettings;
  * @param fileAccess the permissions of new files and directories
  */
 public record RealNodeOptions(String name, int shards, int mailboxSlots, int receiveSlabBytes, int sendLimitBytes,
-                              int flushThreads, SocketSettings sockets, FileAccess fileAccess) {
+        int flushThreads, SocketSettings sockets, FileAccess fileAccess) {
 
     private static final int KIBI = 1024;
     /**

@@ -139,7 +139,7 @@ final class RealShards implements Shards {
         private int owed;
 
         private Route(OneToOneConcurrentArrayQueue<Object> out, OneToOneConcurrentArrayQueue<Object> in,
-                      Parking receiver) {
+                Parking receiver) {
             this.out = out;
             this.in = in;
             this.receiver = receiver;

@@ -34,16 +34,16 @@ class LocalClusterTest {
         return new LocalCluster(new LocalCluster.Ports(nodes, basePort, 0), folder,
                 NodeJvm.ofThisProcess(StartMain.class),
                 List.of(), new LocalCluster.Listener() {
-            @Override
-            public void ready(int node, String address, long pid) {
-                ready.add(node + " " + address);
-            }
+                    @Override
+                    public void ready(int node, String address, long pid) {
+                        ready.add(node + " " + address);
+                    }
 
-            @Override
-            public void ended(int node, int status) {
-                ended.add(status);
-            }
-        });
+                    @Override
+                    public void ended(int node, int status) {
+                        ended.add(status);
+                    }
+                });
     }
 
     @Test

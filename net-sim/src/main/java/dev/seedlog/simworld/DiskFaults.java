@@ -19,7 +19,7 @@ public final class DiskFaults {
     private int misdirectPermille;
     private int slowFactor = 1;
     private boolean stuck;
-    private Runnable unstuck = () -> { };
+    private Runnable unstuck = () -> {};
     private long failed;
     private boolean flushesFailed;
     private long mayFail = Long.MAX_VALUE;

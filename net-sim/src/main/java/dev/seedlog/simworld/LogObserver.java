@@ -13,7 +13,7 @@ public interface LogObserver {
 
         @Override
         public void committed(SimNode node, Uuid topicId, String directory, long highWatermark,
-                              long lastStableOffset) {
+                long lastStableOffset) {
         }
 
         @Override

@@ -5,7 +5,7 @@ package dev.seedlog.simworld;
 public interface MemoryObserver {
 
     /** Ignores all events. */
-    MemoryObserver NONE = (node, excessBytes, leakedBytes) -> { };
+    MemoryObserver NONE = (node, excessBytes, leakedBytes) -> {};
 
     /** See {@link dev.seedlog.env.Probes#memoryChecked}. */
     void memoryChecked(SimNode node, long excessBytes, long leakedBytes);

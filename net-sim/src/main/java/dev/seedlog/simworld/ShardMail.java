@@ -31,7 +31,7 @@ final class ShardMail implements Shards {
 
     /** The mailbox of the shard {@code self}. {@code mailboxes} are those of all shards, including later ones. */
     ShardMail(SimContext context, SimProcess process, ShardTrace trace, InputQueue input, int self,
-              List<ShardMail> mailboxes) {
+            List<ShardMail> mailboxes) {
         int shards = process.shardCount();
         this.context = context;
         this.process = process;

@@ -74,7 +74,7 @@ final class SimConnection implements Connection, Endpoint {
     private int targetLeft;
 
     private SimConnection(TcpNetwork network, NetworkIo io, SimMachine remoteMachine, HostPort local, HostPort remote,
-                          State state) {
+            State state) {
         this.network = network;
         this.context = network.context();
         this.io = io;
@@ -93,7 +93,7 @@ final class SimConnection implements Connection, Endpoint {
 
     /** Opens a connection at the end of the turn. The machine is null if the host does not exist. */
     static SimConnection open(TcpNetwork network, NetworkIo io, ConnectionHandler handler, HostPort local,
-                              HostPort remote, SimMachine remoteMachine, TlsConfig tls) {
+            HostPort remote, SimMachine remoteMachine, TlsConfig tls) {
         SimConnection connection = new SimConnection(network, io, remoteMachine, local, remote, State.CONNECTING);
         connection.handler = handler;
         connection.tls = tls;

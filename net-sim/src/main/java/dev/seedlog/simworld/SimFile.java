@@ -79,7 +79,7 @@ final class SimFile extends Inode {
 
     /** The state before a truncation, to undo it. */
     record Truncation(long size, byte[] tail, long durableSize, long sizeAtLastBaseline, CutTail cutTail,
-                      Map<Long, TreeMap<Long, byte[]>> images) {
+            Map<Long, TreeMap<Long, byte[]>> images) {
     }
 
     long size() {

@@ -85,7 +85,7 @@ public final class SimNetwork {
     }
 
     private static void eachPair(Collection<SimNode> side, Collection<SimNode> otherSide,
-                                 BiConsumer<SimNode, SimNode> action) {
+            BiConsumer<SimNode, SimNode> action) {
         for (SimNode node : side) {
             for (SimNode other : otherSide) {
                 if (node.machine() != other.machine()) {

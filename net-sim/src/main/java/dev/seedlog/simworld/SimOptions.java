@@ -12,7 +12,7 @@ import dev.seedlog.env.RandomSource;
  * @param serviceNanosPerByte how long a shard works on each byte that it receives, beside its turns
  */
 public record SimOptions(NetworkOptions network, DiskOptions disk, TurnOptions turns, int buggifyPermille,
-                         long serviceNanosPerByte) {
+        long serviceNanosPerByte) {
 
     private static final long MICRO = 1_000;
     private static final long MILLI = 1_000_000;
@@ -29,7 +29,7 @@ public record SimOptions(NetworkOptions network, DiskOptions disk, TurnOptions t
      * @param queueLimitBytes how much a connection queues before it refuses
      */
     public record NetworkOptions(long minLatencyNanos, long maxLatencyNanos, int slowLinkPermille, int chunkedPermille,
-                                 long bytesPerMilli, int windowBytes, int queueLimitBytes) {
+            long bytesPerMilli, int windowBytes, int queueLimitBytes) {
     }
 
     /**
@@ -53,7 +53,7 @@ public record SimOptions(NetworkOptions network, DiskOptions disk, TurnOptions t
      * @param mailboxCapacity how many requests may be unanswered between two shards
      */
     public record TurnOptions(long minTurnNanos, long maxTurnNanos, long maxMailNanos, int slowMailPermille,
-                              int mailboxCapacity) {
+            int mailboxCapacity) {
     }
 
     /** A world with constant, good conditions. */

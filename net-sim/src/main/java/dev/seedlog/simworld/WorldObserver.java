@@ -5,7 +5,7 @@ package dev.seedlog.simworld;
 public interface WorldObserver {
 
     /** Ignores all events. */
-    WorldObserver NONE = (node, what) -> { };
+    WorldObserver NONE = (node, what) -> {};
 
     /**
      * An event of a node or its machine.

@@ -147,7 +147,7 @@ class DiskFaultsTest {
         stage.run(node, env -> {
             DiskFile file = env.disk().open(PATH, OpenMode.CREATE);
             Files.append(file, sound);
-            file.flush((generation, end, failure) -> env.disk().flushDirectory("/data", problem -> { }));
+            file.flush((generation, end, failure) -> env.disk().flushDirectory("/data", problem -> {}));
         });
         stage.world.runFor(Stages.SECOND);
         for (int cut = 0; cut < 8; cut++) {

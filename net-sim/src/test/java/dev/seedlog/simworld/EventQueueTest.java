@@ -14,11 +14,11 @@ class EventQueueTest {
     @Test
     void immediateEventsFollowEarlierOnesOfTheSameTime() {
         at(5, "first", () -> {
-            at(5, "third", () -> { });
-            at(0, "fourth", () -> { });
-            at(7, "last", () -> { });
+            at(5, "third", () -> {});
+            at(0, "fourth", () -> {});
+            at(7, "last", () -> {});
         });
-        at(5, "second", () -> { });
+        at(5, "second", () -> {});
         fireAll();
         assertEquals(List.of("first@5", "second@5", "third@5", "fourth@5", "last@7"), happened);
     }
@@ -26,7 +26,7 @@ class EventQueueTest {
     @Test
     void eventsOfOneTimeKeepTheirOrder() {
         for (int i = 0; i < 600; i++) {
-            at(100 - i % 3, String.valueOf(i), () -> { });
+            at(100 - i % 3, String.valueOf(i), () -> {});
         }
         fireAll();
         List<String> expected = new ArrayList<>();
@@ -42,9 +42,9 @@ class EventQueueTest {
     void nextTimeIsNeverInThePast() {
         assertEquals(Long.MAX_VALUE, queue.nextTime());
         queue.advanceTo(3);
-        at(9, "later", () -> { });
+        at(9, "later", () -> {});
         assertEquals(9, queue.nextTime());
-        at(1, "at once", () -> { });
+        at(1, "at once", () -> {});
         assertEquals(3, queue.nextTime());
         fireAll();
         assertEquals(List.of("at once@3", "later@9"), happened);

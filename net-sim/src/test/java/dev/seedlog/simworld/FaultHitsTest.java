@@ -119,7 +119,7 @@ class FaultHitsTest {
         server.clock().jumpWall(-3_600 * Stages.SECOND);
         server.clock().setDrift(1_000);
         assertEquals(0, hits(Kind.WALL_BACK) + hits(Kind.DRIFTED));
-        stage.run(server, env -> { });
+        stage.run(server, env -> {});
         assertEquals(1, hits(Kind.WALL_BACK));
         assertEquals(1, hits(Kind.DRIFTED));
         assertEquals(0, hits(Kind.WALL_FORTH));
@@ -166,10 +166,10 @@ class FaultHitsTest {
             DiskFile[] file = new DiskFile[1];
             other.run(node, env -> {
                 file[0] = env.disk().open(PATH, OpenMode.CREATE);
-                env.disk().flushDirectory("/data", failure -> { });
+                env.disk().flushDirectory("/data", failure -> {});
                 file[0].write(0, new BufferSlice[] {BufferSlice.of(Stages.filled(600, 1))}, 1);
                 node.disk().faults().failFlushes(1_000).where(PATH::equals).atMost(1);
-                file[0].flush((generation, end, failure) -> { });
+                file[0].flush((generation, end, failure) -> {});
             });
             other.world.runFor(Stages.SECOND);
             assertTrue(node.disk().faults().flushesFailed());

@@ -27,7 +27,7 @@ class PowerCutTest {
 
     /** Runs a scenario, cuts the power, and counts the outcomes over many seeds. */
     private static Map<String, Integer> outcomes(Consumer<Stages.Stage> story,
-                                                 BiFunction<SimDisk, Integer, String> look) {
+            BiFunction<SimDisk, Integer, String> look) {
         Map<String, Integer> counts = new TreeMap<>();
         for (int seed = 0; seed < SEEDS; seed++) {
             Stages.Stage stage = new Stages.Stage(seed);
@@ -216,7 +216,7 @@ class PowerCutTest {
         }, PowerCutTest::sizeOfOnes).keySet()));
         assertEquals(List.of("1000"), List.copyOf(outcomes(stage -> {
             truncating.accept(stage);
-            flushed(stage, env -> { }, FILE);
+            flushed(stage, env -> {}, FILE);
         }, PowerCutTest::sizeOfOnes).keySet()));
     }
 
@@ -309,7 +309,7 @@ class PowerCutTest {
     void aReplacementRemovesLeftoversOfACrashedOne() {
         Map<String, Integer> counts = outcomes(stage -> {
             flushed(stage, env -> create(env, FILE + ".tmp", Stages.filled(900, 1)), FILE + ".tmp");
-            on(stage, env -> FileReplacement.start(env.disk(), "/data", "file", Stages.filled(300, 2), failure -> { }));
+            on(stage, env -> FileReplacement.start(env.disk(), "/data", "file", Stages.filled(300, 2), failure -> {}));
             SimDisk disk = stage.world.nodes().get(0).disk();
             assertTrue(stage.world.runUntil(() -> disk.names("/data", false).contains("file"), Stages.SECOND));
         }, (disk, seed) -> {

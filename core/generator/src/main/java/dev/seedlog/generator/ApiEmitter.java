@@ -108,8 +108,8 @@ final class ApiEmitter {
             text.blank();
             text.line("private static Api forId" + chunk + "(short id) {");
             text.line("return switch (id) {");
-            requests.stream().filter(request -> request.apiKey() / CHUNK == chunk).forEach(request ->
-                    text.line("case " + request.apiKey() + " -> " + Names.constant(api(request)) + ";"));
+            requests.stream().filter(request -> request.apiKey() / CHUNK == chunk).forEach(
+                    request -> text.line("case " + request.apiKey() + " -> " + Names.constant(api(request)) + ";"));
             text.line("default -> null;");
             text.line("};");
             text.line("}");

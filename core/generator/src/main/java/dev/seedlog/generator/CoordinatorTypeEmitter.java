@@ -92,16 +92,16 @@ final class CoordinatorTypeEmitter {
         members.emitReadDocumentation("a key");
         text.line("public WireMessage readKey(WireReader in) {");
         text.line("return switch (this) {");
-        types.forEach(type ->
-                text.line("case " + type.constant() + " -> " + type.key().name() + ".read(in, (short) 0);"));
+        types.forEach(
+                type -> text.line("case " + type.constant() + " -> " + type.key().name() + ".read(in, (short) 0);"));
         text.line("};");
         text.line("}");
         text.blank();
         members.emitReadDocumentation("a value");
         text.line("public WireMessage readValue(WireReader in, short version) {");
         text.line("return switch (this) {");
-        types.forEach(type ->
-                text.line("case " + type.constant() + " -> " + type.value().name() + ".read(in, version);"));
+        types.forEach(
+                type -> text.line("case " + type.constant() + " -> " + type.value().name() + ".read(in, version);"));
         text.line("};");
         text.line("}");
     }

@@ -32,8 +32,8 @@ final class Emission {
             requireFree(FORBIDDEN_STRUCTS, struct.name(), struct.path());
             struct.fields().forEach(field -> requireFree(FORBIDDEN_FIELDS, field.javaName(), struct.pathOf(field)));
         }
-        message.root().fields().forEach(field ->
-                requireFree(FORBIDDEN_FIELDS, field.javaName(), message.root().pathOf(field)));
+        message.root().fields()
+                .forEach(field -> requireFree(FORBIDDEN_FIELDS, field.javaName(), message.root().pathOf(field)));
     }
 
     private static void requireFree(Set<String> forbidden, String name, String path) {

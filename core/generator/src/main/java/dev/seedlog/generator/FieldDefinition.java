@@ -13,7 +13,7 @@ package dev.seedlog.generator;
  * @param defaultText its default as in the definition, "" if there is none
  */
 record FieldDefinition(String name, FieldType type, Versions versions, Versions nullable, Tag tag, Versions flexible,
-                       boolean ignorable, String defaultText) {
+        boolean ignorable, String defaultText) {
 
     /** The name of the accessor, the builder's method and the Java field. */
     String javaName() {

@@ -14,7 +14,7 @@ import java.util.List;
  * @param structs the structures inside it
  */
 record MessageDefinition(MessageKind kind, int apiKey, Versions versions, Versions flexible, List<String> listeners,
-                         StructDefinition root, List<StructDefinition> structs) {
+        StructDefinition root, List<StructDefinition> structs) {
 
     String name() {
         return root.name();

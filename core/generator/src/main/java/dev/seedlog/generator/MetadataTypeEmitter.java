@@ -32,8 +32,8 @@ final class MetadataTypeEmitter {
         members.emitReadDocumentation("a record");
         text.line("public WireMessage read(WireReader in, short version) {");
         text.line("return switch (this) {");
-        records.forEach(record ->
-                text.line("case " + constant(record) + " -> " + record.name() + ".read(in, version);"));
+        records.forEach(
+                record -> text.line("case " + constant(record) + " -> " + record.name() + ".read(in, version);"));
         text.line("};");
         text.line("}");
         text.line("}");

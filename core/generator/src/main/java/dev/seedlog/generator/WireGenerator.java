@@ -58,8 +58,8 @@ public final class WireGenerator {
     }
 
     private void generate() {
-        messages.forEach((set, loaded) -> loaded.forEach(message ->
-                output.put(set.packageName(), message.name(), MessageEmitter.emit(message, set.packageName()))));
+        messages.forEach((set, loaded) -> loaded.forEach(message -> output.put(set.packageName(), message.name(),
+                MessageEmitter.emit(message, set.packageName()))));
         if (messages.containsKey(DefinitionSet.CLIENTS)) {
             output.put("dev.seedlog.wire", "Api", new ApiEmitter(messages.get(DefinitionSet.CLIENTS)).emit());
         }

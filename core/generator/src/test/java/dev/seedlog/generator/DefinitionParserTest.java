@@ -65,10 +65,10 @@ class DefinitionParserTest {
                 { "name": "First", "type": "Shared", "versions": "1" },
                 { "name": "Second", "type": "[]Shared", "versions": "3+" }""")
                 .replace("\"fields\": [{ \"name\": \"First\"", """
-                "commonStructs": [ { "name": "Shared", "versions": "0+", "fields": [
-                  { "name": "Inner", "type": "Deep", "versions": "0+", "fields": [
-                    { "name": "Id", "type": "int32", "versions": "0+" } ] } ] } ],
-                "fields": [{ "name": "First\"""");
+                        "commonStructs": [ { "name": "Shared", "versions": "0+", "fields": [
+                          { "name": "Inner", "type": "Deep", "versions": "0+", "fields": [
+                            { "name": "Id", "type": "int32", "versions": "0+" } ] } ] } ],
+                        "fields": [{ "name": "First\"""");
         MessageDefinition message = DefinitionParser.parse(FILE, text);
         assertEquals(new Versions(1, 4), message.struct("Shared").possible());
         assertEquals(new Versions(1, 4), message.struct("Deep").possible());
@@ -102,7 +102,7 @@ class DefinitionParserTest {
                 "{ \"name\": \"Flags\", \"type\": \"Flag\", \"versions\": \"0+\" }");
         assertRejected("SampleRequest.id is there twice",
                 "{ \"name\": \"Id\", \"type\": \"int32\", \"versions\": \"0+\" },"
-                + "{ \"name\": \"id\", \"type\": \"int32\", \"versions\": \"0+\" }");
+                        + "{ \"name\": \"id\", \"type\": \"int32\", \"versions\": \"0+\" }");
         assertRejected("SampleRequest.Id: arrays of bool are not supported",
                 "{ \"name\": \"Id\", \"type\": \"[]bool\", \"versions\": \"0+\" }");
     }

@@ -22,7 +22,7 @@ public final class ConfigRange {
     private final List<Interval> intervals;
 
     private ConfigRange(boolean mayBeEmpty, boolean anyCase, Form form, List<String> choices,
-                        List<Interval> intervals) {
+            List<Interval> intervals) {
         this.mayBeEmpty = mayBeEmpty;
         this.anyCase = anyCase;
         this.form = form;

@@ -13,5 +13,5 @@ import dev.seedlog.base.HostPort;
  * @param controller whether it is a controller listener
  */
 public record ListenerConfig(String name, HostPort bind, HostPort advertised, SecurityProtocol protocol,
-                             boolean controller) {
+        boolean controller) {
 }

@@ -141,8 +141,9 @@ final class ListenerParser {
         SecurityProtocol protocol = protocols.get(name);
         if (protocol == null) {
             throw invalid(controllerNames.contains(name) ? BrokerConfigKeys.CONTROLLER_LISTENER_NAMES
-                    : BrokerConfigKeys.LISTENERS, "listener " + name + " has no protocol in "
-                    + BrokerConfigKeys.LISTENER_SECURITY_PROTOCOL_MAP);
+                    : BrokerConfigKeys.LISTENERS,
+                    "listener " + name + " has no protocol in "
+                            + BrokerConfigKeys.LISTENER_SECURITY_PROTOCOL_MAP);
         }
         return protocol;
     }

@@ -348,8 +348,8 @@ public final class NodeConfig {
             throw config.invalid(BrokerConfigKeys.QUEUED_MAX_REQUEST_BYTES, "it must be at least "
                     + BrokerConfigKeys.SOCKET_REQUEST_MAX_BYTES + "=" + largest);
         }
-        if (config.getLong(BrokerConfigKeys.GROUP_MIN_SESSION_TIMEOUT_MS)
-                > config.getLong(BrokerConfigKeys.GROUP_MAX_SESSION_TIMEOUT_MS)) {
+        if (config.getLong(BrokerConfigKeys.GROUP_MIN_SESSION_TIMEOUT_MS) > config
+                .getLong(BrokerConfigKeys.GROUP_MAX_SESSION_TIMEOUT_MS)) {
             throw config.invalid(BrokerConfigKeys.GROUP_MIN_SESSION_TIMEOUT_MS, "it must not exceed "
                     + BrokerConfigKeys.GROUP_MAX_SESSION_TIMEOUT_MS);
         }

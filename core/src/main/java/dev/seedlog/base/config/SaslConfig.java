@@ -38,7 +38,7 @@ public final class SaslConfig {
     private final int failureDelayMs;
 
     private SaslConfig(List<SaslMechanism> mechanisms, Map<SaslMechanism, JaasEntry> logins,
-                       Map<SaslMechanism, Long> reauthenticationMs, TokenConfig tokens, Config listener) {
+            Map<SaslMechanism, Long> reauthenticationMs, TokenConfig tokens, Config listener) {
         this.mechanisms = List.copyOf(mechanisms);
         this.logins = Collections.unmodifiableMap(logins);
         this.reauthenticationMs = Collections.unmodifiableMap(reauthenticationMs);

@@ -14,7 +14,7 @@ import java.util.List;
  * @param secureRandom {@code ssl.secure.random.implementation}, or null
  */
 public record TlsAlgorithms(String protocol, List<String> enabledProtocols, List<String> cipherSuites, String provider,
-                            String keyManager, String trustManager, String secureRandom) {
+        String keyManager, String trustManager, String secureRandom) {
 
     static TlsAlgorithms of(Config config) {
         return new TlsAlgorithms(config.getString(SslConfigKeys.PROTOCOL),

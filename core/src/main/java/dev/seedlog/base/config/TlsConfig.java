@@ -13,8 +13,8 @@ package dev.seedlog.base.config;
  * @param connectsNodes whether nodes connect to each other with it, so that they must trust each other's certificates
  */
 public record TlsConfig(TlsStore keyStore, TlsStore trustStore, ClientAuthentication clientAuthentication,
-                        TlsAlgorithms algorithms, boolean verifiesHosts, boolean mayChangeDn, boolean mayChangeSans,
-                        boolean connectsNodes) {
+        TlsAlgorithms algorithms, boolean verifiesHosts, boolean mayChangeDn, boolean mayChangeSans,
+        boolean connectsNodes) {
 
     private static final String VERIFY_HOSTS = "https";
 

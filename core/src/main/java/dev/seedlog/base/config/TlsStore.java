@@ -12,7 +12,7 @@ package dev.seedlog.base.config;
  * @param certificates the certificates in PEM; null if they are in a file
  */
 public record TlsStore(String type, String location, String password, String keyPassword, String privateKey,
-                       String certificates) {
+        String certificates) {
 
     private static final String PEM = "PEM";
 

@@ -15,7 +15,7 @@ import java.util.List;
  * @param userClaim {@code sasl.oauthbearer.sub.claim.name}: the claim with the user's name
  */
 public record TokenConfig(DocumentAddress keys, long refreshMs, long retryBackoffMs, long retryBackoffMaxMs,
-                          String issuer, List<String> audience, int clockSkewSeconds, String userClaim) {
+        String issuer, List<String> audience, int clockSkewSeconds, String userClaim) {
 
     /** Copies the audience. */
     public TokenConfig {

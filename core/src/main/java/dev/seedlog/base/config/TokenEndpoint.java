@@ -12,7 +12,7 @@ package dev.seedlog.base.config;
  * @param retryBackoffMaxMs {@code sasl.login.retry.backoff.max.ms}
  */
 public record TokenEndpoint(DocumentAddress address, String clientId, String clientSecret, String scope,
-                            long retryBackoffMs, long retryBackoffMaxMs) {
+        long retryBackoffMs, long retryBackoffMaxMs) {
 
     private static final String FILE = "file:";
 

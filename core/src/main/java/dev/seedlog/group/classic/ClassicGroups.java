@@ -47,7 +47,7 @@ public final class ClassicGroups implements Groups {
      * @param random generates member ids
      */
     public ClassicGroups(GroupConfig config, RandomSource random, MachineTimers<GroupRecord> timers,
-                         GroupCoordinatorMetrics metrics) {
+            GroupCoordinatorMetrics metrics) {
         this.config = config;
         this.random = random;
         this.timers = timers;
@@ -75,8 +75,8 @@ public final class ClassicGroups implements Groups {
 
     /** Decides on a LeaveGroup request. */
     public Decision<GroupRecord, LeaveGroupResponse> leave(String groupId,
-                                                           List<LeaveGroupRequest.MemberIdentity> leavers,
-                                                           DecisionPoint at) {
+            List<LeaveGroupRequest.MemberIdentity> leavers,
+            DecisionPoint at) {
         return leaveGroup.decide(groupId, leavers, at);
     }
 
@@ -86,7 +86,7 @@ public final class ClassicGroups implements Groups {
      * @throws dev.seedlog.machine.RejectedException if it may not commit
      */
     public void requireCommitPermission(OffsetCommitRequest request, short version,
-                                        DecisionBuilder<GroupRecord> decision) {
+            DecisionBuilder<GroupRecord> decision) {
         commitPermission.require(request, version, decision);
     }
 

@@ -58,7 +58,7 @@ final class JoinGroup {
 
     /** The response; null if the new member waits for the next generation. */
     private JoinGroupResponse joinNew(ClassicGroup group, JoinCommand command, String uuid,
-                                      DecisionBuilder<GroupRecord> decision) {
+            DecisionBuilder<GroupRecord> decision) {
         Member staticMember = group.staticMember(command.instanceId());
         String memberId = MemberIds.of(command.instanceId() != null ? command.instanceId() : command.client().id(),
                 uuid);
@@ -76,7 +76,7 @@ final class JoinGroup {
 
     /** The response; null if the member waits for the next generation. */
     private JoinGroupResponse joinKnown(ClassicGroup group, JoinCommand command,
-                                        DecisionBuilder<GroupRecord> decision) {
+            DecisionBuilder<GroupRecord> decision) {
         if (command.instanceId() == null && group.pendingMembers().contains(command.memberId())) {
             rebalance.removePendingMember(group, command.memberId(), decision);
             addAndRebalance(group, command, command.memberId(), decision);
@@ -111,7 +111,7 @@ final class JoinGroup {
     }
 
     private void addAndRebalance(ClassicGroup group, JoinCommand command, String memberId,
-                                 DecisionBuilder<GroupRecord> decision) {
+            DecisionBuilder<GroupRecord> decision) {
         Member member = new Member(memberId, command.instanceId(), command.client());
         updateMember(member, command);
         group.add(member, command.protocolType());
@@ -126,7 +126,7 @@ final class JoinGroup {
      * the selected protocol stays, there is no rebalance.
      */
     private JoinGroupResponse joinInPlaceOf(Member old, ClassicGroup group, JoinCommand command, String memberId,
-                                            DecisionBuilder<GroupRecord> decision) {
+            DecisionBuilder<GroupRecord> decision) {
         Member successor = new Member(memberId, old.instanceId(), command.client());
         updateMember(successor, command);
         String oldLeaderId = group.leaderId();
@@ -148,7 +148,7 @@ final class JoinGroup {
      * in old versions, the response does not name it as the leader (KIP-814).
      */
     private static JoinGroupResponse respondInPlace(ClassicGroup group, JoinCommand command, Member successor,
-                                                   String oldLeaderId) {
+            String oldLeaderId) {
         JoinGroupResponse response = Rebalance.joinResponse(group, successor);
         return command.canSkipAssignment() ? response.toBuilder().skipAssignment(group.isLeader(successor)).build()
                 : response.toBuilder().leader(oldLeaderId).members(List.of()).build();
@@ -176,7 +176,7 @@ final class JoinGroup {
 
     /** Rejects a member because the group is full. The rebalance does not wait for it. */
     private JoinGroupResponse rejectFullGroup(ClassicGroup group, JoinCommand command,
-                                              DecisionBuilder<GroupRecord> decision) {
+            DecisionBuilder<GroupRecord> decision) {
         rebalance.removePendingMember(group, command.memberId(), decision);
         Member late = group.member(command.memberId());
         if (late != null) {

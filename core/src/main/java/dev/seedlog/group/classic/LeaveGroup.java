@@ -24,7 +24,7 @@ final class LeaveGroup {
 
     /** Removes members from a group. The response has an error for each unknown one. */
     Decision<GroupRecord, LeaveGroupResponse> decide(String groupId, List<LeaveGroupRequest.MemberIdentity> leavers,
-                                                     DecisionPoint at) {
+            DecisionPoint at) {
         DecisionBuilder<GroupRecord> decision = new DecisionBuilder<>(at);
         ClassicGroup group = groups.draft(groupId, decision);
         if (group == null || group.is(GroupState.DEAD)) {
@@ -54,7 +54,7 @@ final class LeaveGroup {
     }
 
     private ErrorCode remove(ClassicGroup group, LeaveGroupRequest.MemberIdentity leaver,
-                             DecisionBuilder<GroupRecord> decision) {
+            DecisionBuilder<GroupRecord> decision) {
         Member staticMember = group.staticMember(leaver.groupInstanceId());
         if (leaver.groupInstanceId() != null) {
             if (staticMember == null) {

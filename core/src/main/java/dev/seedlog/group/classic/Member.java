@@ -10,7 +10,6 @@ final class Member {
     private static final int OVERHEAD_BYTES = 512;
     private static final int PROTOCOL_OVERHEAD_BYTES = 128;
 
-
     private final String id;
     private final String instanceId;
     private final ClientIdentity client;

@@ -54,7 +54,8 @@ final class Rebalance {
         switch (group.state()) {
             case EMPTY, COMPLETING_REBALANCE, STABLE -> prepare(group, decision);
             case PREPARING_REBALANCE -> completeIfAllJoined(group, decision);
-            case DEAD -> { }
+            case DEAD -> {
+            }
         }
     }
 
@@ -95,7 +96,7 @@ final class Rebalance {
 
     /** Adds a member id that was sent to a client. It expires after the session timeout unless the client joins. */
     void addPendingMember(ClassicGroup group, String memberId, int sessionTimeoutMs,
-                          DecisionBuilder<GroupRecord> decision) {
+            DecisionBuilder<GroupRecord> decision) {
         group.pendingMembers().add(memberId);
         int timeoutMs = Math.max(1, sessionTimeoutMs);
         startTimer(GroupTimer.pendingMember(group, memberId), timeoutMs, decision, (draft, expired) -> {
@@ -280,7 +281,7 @@ final class Rebalance {
      * @param onExpired receives a draft of the group
      */
     private void startTimer(GroupTimer timer, int timeoutMs, DecisionBuilder<GroupRecord> decision,
-                       BiConsumer<ClassicGroup, DecisionBuilder<GroupRecord>> onExpired) {
+            BiConsumer<ClassicGroup, DecisionBuilder<GroupRecord>> onExpired) {
         long deadlineNanos = decision.at().nowNanos() + Nanos.ofMillis(timeoutMs);
         decision.change(() -> timers.start(timer, deadlineNanos, expired -> {
             ClassicGroup draft = groups.draft(timer.groupId(), expired);

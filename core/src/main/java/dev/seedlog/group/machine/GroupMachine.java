@@ -87,7 +87,7 @@ public final class GroupMachine implements CoordinatorMachine<GroupRecord> {
 
     /** LeaveGroup. */
     public Command<GroupRecord, LeaveGroupResponse> leave(String groupId,
-                                                          List<LeaveGroupRequest.MemberIdentity> leavers) {
+            List<LeaveGroupRequest.MemberIdentity> leavers) {
         return at -> groups.leave(groupId, leavers, at);
     }
 
@@ -102,7 +102,7 @@ public final class GroupMachine implements CoordinatorMachine<GroupRecord> {
 
     /** TxnOffsetCommit: like {@link #commit}, but the offsets take effect when the transaction is committed. */
     public Command<GroupRecord, OffsetCommitResponse> commitInTransaction(OffsetCommitRequest request,
-                                                                          Producer producer) {
+            Producer producer) {
         return at -> {
             groups.requireTransactionalCommitPermission(request);
             return offsetCommit.decide(request, producer, new DecisionBuilder<>(at));
@@ -125,7 +125,7 @@ public final class GroupMachine implements CoordinatorMachine<GroupRecord> {
      * @param knowsNotFound whether the client's version has the error for a missing group
      */
     public Command<GroupRecord, DescribeGroupsResponse.DescribedGroup> describe(String groupId,
-                                                                                boolean knowsNotFound) {
+            boolean knowsNotFound) {
         return at -> Decision.read(groups.describe(groupId, knowsNotFound));
     }
 
@@ -156,7 +156,7 @@ public final class GroupMachine implements CoordinatorMachine<GroupRecord> {
 
     @Override
     public Decision<GroupRecord, Void> topicsDeleted(SortedSet<String> deleted, MetadataImage image,
-                                                     DecisionPoint at) {
+            DecisionPoint at) {
         return expiration.topicsDeleted(deleted, image, at);
     }
 
@@ -194,7 +194,8 @@ public final class GroupMachine implements CoordinatorMachine<GroupRecord> {
             }
             case GROUP_METADATA ->
                     groups.apply((GroupMetadataKey) record.key(), (GroupMetadataValue) record.value());
-            default -> { }
+            default -> {
+            }
         }
     }
 

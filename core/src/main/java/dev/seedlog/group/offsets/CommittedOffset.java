@@ -14,7 +14,7 @@ import dev.seedlog.wire.coordinator.OffsetCommitValue;
  * @param topicId the topic id at the time of the commit; zero if unknown
  */
 public record CommittedOffset(long offset, int leaderEpoch, String metadata, long commitTimestampMs,
-                              long expireTimestampMs, Uuid topicId) {
+        long expireTimestampMs, Uuid topicId) {
 
     /** The broker's retention applies. */
     public static final long NO_EXPIRY = -1;

@@ -42,7 +42,7 @@ public final class GroupExpiration {
 
     /** Creates it for the groups and offsets of a coordinator. */
     public GroupExpiration(GroupConfig config, Groups groups, OffsetStore offsets, PendingOffsets pending,
-                           MachineTimers<GroupRecord> timers, GroupCoordinatorMetrics metrics) {
+            MachineTimers<GroupRecord> timers, GroupCoordinatorMetrics metrics) {
         this.pending = pending;
         this.config = config;
         this.groups = groups;
@@ -53,7 +53,7 @@ public final class GroupExpiration {
 
     /** Deletes empty groups with their committed offsets. */
     public Decision<GroupRecord, List<DeleteGroupsResponse.DeletableGroupResult>> delete(List<String> groupIds,
-                                                                                         DecisionPoint at) {
+            DecisionPoint at) {
         DecisionBuilder<GroupRecord> decision = new DecisionBuilder<>(at);
         List<DeleteGroupsResponse.DeletableGroupResult> results = new ArrayList<>(groupIds.size());
         for (String groupId : groupIds) {
@@ -190,7 +190,7 @@ public final class GroupExpiration {
      * @return their number
      */
     private int forget(String groupId, BiPredicate<String, CommittedOffset> which,
-                       DecisionBuilder<GroupRecord> decision) {
+            DecisionBuilder<GroupRecord> decision) {
         int forgotten = 0;
         for (Map.Entry<String, SortedMap<Integer, CommittedOffset>> topic : offsets.ofGroup(groupId).entrySet()) {
             for (Map.Entry<Integer, CommittedOffset> partition : topic.getValue().entrySet()) {

@@ -37,8 +37,8 @@ public final class OffsetCommit {
      * @param producer the producer if the commit belongs to a transaction, otherwise null
      */
     public Decision<GroupRecord, OffsetCommitResponse> decide(OffsetCommitRequest request,
-                                                              Producer producer,
-                                                              DecisionBuilder<GroupRecord> decision) {
+            Producer producer,
+            DecisionBuilder<GroupRecord> decision) {
         List<OffsetCommitResponse.OffsetCommitResponseTopic> topics = new ArrayList<>(request.topics().size());
         // Each record repeats the group id, so a repeated partition would cost far more than it does in the request.
         Map<TopicPartition, GroupRecord> records = new LinkedHashMap<>();
@@ -64,8 +64,8 @@ public final class OffsetCommit {
     }
 
     private static CommittedOffset offset(OffsetCommitRequest request, Uuid topicId,
-                                          OffsetCommitRequest.OffsetCommitRequestPartition partition,
-                                          DecisionPoint at) {
+            OffsetCommitRequest.OffsetCommitRequestPartition partition,
+            DecisionPoint at) {
         long now = at.epochMillis();
         String metadata = partition.committedMetadata() == null ? "" : partition.committedMetadata();
         long expiry = request.retentionTimeMs() == NO_RETENTION

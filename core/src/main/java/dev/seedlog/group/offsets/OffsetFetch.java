@@ -29,7 +29,7 @@ public final class OffsetFetch {
      * @param requireStable whether offsets that an open transaction may change return an error (KIP-447)
      */
     public OffsetFetchResponse.OffsetFetchResponseGroup fetch(OffsetFetchRequest.OffsetFetchRequestGroup request,
-                                                              boolean requireStable) {
+            boolean requireStable) {
         List<OffsetFetchResponse.OffsetFetchResponseTopics> topics = request.topics() == null
                 ? all(request.groupId(), requireStable) : named(request, requireStable);
         return OffsetFetchResponse.OffsetFetchResponseGroup.builder().groupId(request.groupId()).topics(topics).build();

@@ -21,7 +21,7 @@ final class CleanerTools {
     private CleanerConfig settings;
 
     CleanerTools(Codecs codecs, long sliceWork, RandomSource secrets, CleanerConfig settings, CleanerMetrics metrics,
-                 Runnable wake) {
+            Runnable wake) {
         this.sliceWork = sliceWork;
         this.hash = new KeyHash(secrets.nextLong(), secrets.nextLong());
         this.keys = new OffsetMap(ByteBuffer::allocateDirect);

@@ -46,7 +46,7 @@ public final class LogCleaner {
      * @param logs returns all logs of the shard
      */
     public LogCleaner(ShardEnv env, Codecs codecs, long sliceWork, Supplier<List<PartitionLog>> logs,
-                      CleanerConfig settings) {
+            CleanerConfig settings) {
         this.clock = env.clock();
         this.logs = logs;
         this.timer = env.timers().create("log cleaner", this::advance);

@@ -51,7 +51,7 @@ final class LogCompaction implements OngoingCompaction {
     private final CleanableRange range;
     private final List<Segment> segments = new ArrayList<>();
     private final List<List<Segment>> groups = new ArrayList<>();
-    private CleanedTransactions transactions = new CleanedTransactions(aborted -> { });
+    private CleanedTransactions transactions = new CleanedTransactions(aborted -> {});
     private State state = State.MAPPING;
     private int segmentNumber;
     private int position;

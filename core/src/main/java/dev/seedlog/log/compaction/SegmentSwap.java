@@ -124,7 +124,8 @@ final class SegmentSwap {
                 flushDirectory(State.NAMING_INDEXES);
             }
             case NAMING_INDEXES -> state = State.DONE;
-            default -> { }
+            default -> {
+            }
         }
         return true;
     }

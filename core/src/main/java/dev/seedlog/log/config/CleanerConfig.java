@@ -13,7 +13,7 @@ import dev.seedlog.base.config.Config;
  * @param maxBytesPerSecond {@code log.cleaner.io.max.bytes.per.second}: the limit for reads and writes
  */
 public record CleanerConfig(boolean enabled, long backoffMs, long keyMapBytes, double keyMapLoadFactor,
-                              double maxBytesPerSecond) {
+        double maxBytesPerSecond) {
 
     /** Kafka's defaults. */
     public static final CleanerConfig DEFAULT = new CleanerConfig(true, 15_000, 128L << 20, 0.9, Double.MAX_VALUE);

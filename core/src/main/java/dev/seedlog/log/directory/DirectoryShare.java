@@ -68,7 +68,7 @@ public final class DirectoryShare implements DirectoryCheckpoints, LogStore {
      * @param maxOpenFiles the number of unused log files that stay open
      */
     public DirectoryShare(ShardEnv env, String path, Uuid directoryId, FoundLogs found, int maxOpenFiles,
-                          DirectoryOwner owner, Listener listener) {
+            DirectoryOwner owner, Listener listener) {
         this.directoryId = directoryId;
         this.owner = owner;
         this.unloaded = new TreeMap<>(found.hints());
@@ -95,7 +95,7 @@ public final class DirectoryShare implements DirectoryCheckpoints, LogStore {
 
     @Override
     public LogRecovery recover(TopicPartition partition, LogConfig config, PartitionLog.Listener logListener,
-                               Runnable onFlushed) {
+            Runnable onFlushed) {
         return new LogRecovery(LogLocation.in(context, partition, names.getOrDefault(partition, partition.toString())),
                 config, unloaded.getOrDefault(partition, RecoveryHints.UNKNOWN), turnWrites, logListener, onFlushed);
     }
@@ -109,7 +109,7 @@ public final class DirectoryShare implements DirectoryCheckpoints, LogStore {
 
     @Override
     public PartitionLog create(TopicPartition partition, Uuid topicId, LogConfig config,
-                               PartitionLog.Listener logListener) {
+            PartitionLog.Listener logListener) {
         return create(LogLocation.of(context, partition), topicId, config, logListener);
     }
 
@@ -120,7 +120,7 @@ public final class DirectoryShare implements DirectoryCheckpoints, LogStore {
     }
 
     private PartitionLog create(LogLocation location, Uuid topicId, LogConfig config,
-                                PartitionLog.Listener logListener) {
+            PartitionLog.Listener logListener) {
         PartitionLog log = location.create(topicId, config, turnWrites, logListener);
         add(log);
         return log;

@@ -17,7 +17,7 @@ import java.util.SortedMap;
  * @param history the last processes that used the directory, whether or not they lost data, oldest first
  */
 record DurabilityRecord(String bootId, boolean durable, long stoppedAtBrokerEpoch, List<Uuid> incarnations,
-                        List<Uuid> history) {
+        List<Uuid> history) {
 
     /** The directory may have lost data. */
     static final DurabilityRecord NONE = new DurabilityRecord("", false, CleanShutdownMarker.NO_EPOCH, List.of());

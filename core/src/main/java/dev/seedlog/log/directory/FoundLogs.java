@@ -14,7 +14,7 @@ import java.util.TreeMap;
  * @param names the names of their directories
  */
 public record FoundLogs(SortedMap<TopicPartition, RecoveryHints> hints, SortedMap<TopicPartition, Long> cleanedUpTo,
-                        SortedMap<TopicPartition, String> names) {
+        SortedMap<TopicPartition, String> names) {
 
     /** No logs. */
     public static FoundLogs none() {

@@ -109,7 +109,7 @@ public final class LogDirectory implements DirectoryCheckpoints, LogStore {
      * @param maxOpenFiles the number of unused log files that stay open
      */
     public LogDirectory(ShardEnv env, String path, int maxOpenFiles, CheckpointIntervals intervals,
-                        Listener listener) {
+            Listener listener) {
         this.env = env;
         this.path = path;
         this.listener = listener;
@@ -149,8 +149,8 @@ public final class LogDirectory implements DirectoryCheckpoints, LogStore {
             Set<TopicPartition> present = new TreeSet<>(partitions);
             boolean complete = hasAllLogs(present);
             // A process that was killed may have left the offsets of a deleted log, whose name a new one has.
-            present.removeIf(partition -> !stoppedCleanly && found.isRecreated(partition, directory ->
-                    PartitionMetadata.read(env.disk(), env.probes(), directory)));
+            present.removeIf(partition -> !stoppedCleanly && found.isRecreated(partition,
+                    directory -> PartitionMetadata.read(env.disk(), env.probes(), directory)));
             outdated = offsets.keepOnly(present);
             opening = 1;
             if (!identity.equals(before)) {
@@ -296,7 +296,7 @@ public final class LogDirectory implements DirectoryCheckpoints, LogStore {
     /** Prepares to load a log on this shard. When it is READY it must be given to {@link #add}. */
     @Override
     public LogRecovery recover(TopicPartition partition, LogConfig config, PartitionLog.Listener logListener,
-                               Runnable onFlushed) {
+            Runnable onFlushed) {
         return new LogRecovery(LogLocation.in(context, partition, nameOf(partition)), config, hintsFor(partition),
                 turnWrites, logListener, onFlushed);
     }
@@ -308,7 +308,7 @@ public final class LogDirectory implements DirectoryCheckpoints, LogStore {
      */
     @Override
     public PartitionLog create(TopicPartition partition, Uuid topicId, LogConfig config,
-                               PartitionLog.Listener logListener) {
+            PartitionLog.Listener logListener) {
         return create(LogLocation.of(context, partition), topicId, config, logListener);
     }
 
@@ -319,7 +319,7 @@ public final class LogDirectory implements DirectoryCheckpoints, LogStore {
     }
 
     private PartitionLog create(LogLocation location, Uuid topicId, LogConfig config,
-                                PartitionLog.Listener logListener) {
+            PartitionLog.Listener logListener) {
         PartitionLog log = location.create(topicId, config, turnWrites, logListener);
         add(log);
         return log;

@@ -33,7 +33,7 @@ public interface LogStore extends CleanerCheckpoints {
 
     /** Prepares to load a log on this shard. When it is READY it must be given to {@link #add}. */
     LogRecovery recover(TopicPartition partition, LogConfig config, PartitionLog.Listener logListener,
-                        Runnable onFlushed);
+            Runnable onFlushed);
 
     /** Includes a log in the checkpoints from now on. */
     void add(PartitionLog log);

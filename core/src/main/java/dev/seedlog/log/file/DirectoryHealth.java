@@ -21,7 +21,7 @@ public final class DirectoryHealth {
 
     /** Creates the state of an online directory. {@code onOffline} is called when it goes offline. */
     public DirectoryHealth(String directory, Consumer<LogDirectoryOffline> onOffline) {
-        this(directory, onOffline, reason -> { });
+        this(directory, onOffline, reason -> {});
     }
 
     /**
@@ -31,7 +31,7 @@ public final class DirectoryHealth {
      * @param onFlushFailed called once if a flush fails, before {@code onOffline} or later
      */
     public DirectoryHealth(String directory, Consumer<LogDirectoryOffline> onOffline,
-                           Consumer<LogDirectoryOffline> onFlushFailed) {
+            Consumer<LogDirectoryOffline> onFlushFailed) {
         this.directory = directory;
         this.onOffline = onOffline;
         this.onFlushFailed = onFlushFailed;

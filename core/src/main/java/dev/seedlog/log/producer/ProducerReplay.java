@@ -42,7 +42,7 @@ public final class ProducerReplay {
      * @param endOffset the end of the replay
      */
     public ProducerReplay(LogContext context, SegmentList segments, ProducerStates producers, SnapshotFiles snapshots,
-                   long snapshotLimit, long compactedBelow, long endOffset) {
+            long snapshotLimit, long compactedBelow, long endOffset) {
         this.context = context;
         this.segments = segments;
         this.producers = producers;

@@ -40,7 +40,7 @@ final class LeftoverFiles {
      * @param namesDurable whether the directory was flushed since this process began to load the log
      */
     static Step clear(Disk disk, String directory, List<DirectoryEntry> entries, BatchScan scan,
-                      boolean namesDurable) {
+            boolean namesDurable) {
         List<String> swaps = new ArrayList<>(0);
         List<String> cleaned = new ArrayList<>(0);
         long firstCleaned = Long.MAX_VALUE;
@@ -86,7 +86,7 @@ final class LeftoverFiles {
 
     /** Deletes the indexes of segments that do not exist. Returns whether there were any. */
     static boolean deleteOrphanIndexes(Disk disk, String directory, List<DirectoryEntry> entries,
-                                       List<Long> baseOffsets) {
+            List<Long> baseOffsets) {
         boolean deleted = false;
         for (DirectoryEntry entry : entries) {
             String name = entry.name();
@@ -105,7 +105,7 @@ final class LeftoverFiles {
     private static boolean isLeftover(String name) {
         return name.endsWith(LogFileNames.DELETED) && !name.endsWith(".checkpoint" + LogFileNames.DELETED)
                 || name.endsWith(LogFileNames.TEMPORARY) && !name.startsWith(LogFileNames.PARTITION_METADATA)
-                && !name.startsWith("quorum-state");
+                        && !name.startsWith("quorum-state");
     }
 
     /** Deletes the replaced segments, then renames the compacted batches, and then their indexes. */

@@ -29,7 +29,7 @@ final class LogListing {
     private boolean trustsAll;
 
     LogListing(LogDraft log, RecoveryHints hints, MissingRecords missing, MissingSegments missingSegments,
-               DamageRecovery damage, RecoveryChanges changes) {
+            DamageRecovery damage, RecoveryChanges changes) {
         this.log = log;
         this.hints = hints;
         this.missing = missing;

@@ -85,7 +85,7 @@ public final class LogRecovery {
      * @param onFlushed called in the turn when {@link #advance()} can continue after {@link State#FLUSHING}
      */
     public LogRecovery(LogLocation location, LogConfig config, RecoveryHints hints, TurnWrites turnWrites,
-                       PartitionLog.Listener listener, Runnable onFlushed) {
+            PartitionLog.Listener listener, Runnable onFlushed) {
         this.location = location;
         this.log = new LogDraft(location, config);
         this.hints = hints;
@@ -114,7 +114,8 @@ public final class LogRecovery {
                 case SALVAGING -> salvage();
                 case REPLAYING -> replay();
                 case FLUSHING -> finishFlushing();
-                default -> { }
+                default -> {
+                }
             }
         } catch (DiskException e) {
             fail(log.context.health().fail("loading " + log.directory, e));
@@ -161,7 +162,8 @@ public final class LogRecovery {
         switch (segments.check()) {
             case DAMAGED_TAIL -> state = State.SALVAGING;
             case DONE -> endChecking();
-            case MORE -> { }
+            case MORE -> {
+            }
         }
     }
 

@@ -19,7 +19,7 @@ import java.util.List;
  * @param pointsKnown whether the recovery points of the directory could be read
  */
 public record RecoveryHints(long recoveryPoint, long logStartOffset, long highWatermark, boolean clean,
-                            boolean startKnown, long compactedBelow, boolean machineWasBooted, boolean pointsKnown) {
+        boolean startKnown, long compactedBelow, boolean machineWasBooted, boolean pointsKnown) {
 
     /** It is unknown whether the log was ever compacted, and up to which offset. */
     public static final long NOT_KNOWN = Long.MAX_VALUE;

@@ -30,7 +30,7 @@ final class SegmentCheck {
      * @param followsLost whether the gap before the segment is a lost segment
      */
     SegmentCheck(LogDraft log, Segment segment, long expectedOffset, boolean epochsUncertain, long gapsBelow,
-                 boolean followsLost) {
+            boolean followsLost) {
         this.log = log;
         this.segment = segment;
         this.expectedOffset = expectedOffset;

@@ -44,7 +44,7 @@ final class SegmentRecovery {
     private DamagedTail tail;
 
     SegmentRecovery(LogDraft log, RecoveryHints hints, LogListing listing, MissingRecords missing,
-                    MissingSegments missingSegments, DamageRecovery damage, RecoveryChanges changes) {
+            MissingSegments missingSegments, DamageRecovery damage, RecoveryChanges changes) {
         this.log = log;
         this.hints = hints;
         this.listing = listing;

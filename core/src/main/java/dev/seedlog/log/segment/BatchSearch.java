@@ -55,8 +55,8 @@ public final class BatchSearch {
     }
 
     private boolean isBatch(long at) {
-        return scan.start(segment.file(), at, segment.sizeBytes(), BatchScan.SCAN_BYTES).next()
-                == BatchScan.Step.BATCH && scan.isCrcValid();
+        return scan.start(segment.file(), at, segment.sizeBytes(), BatchScan.SCAN_BYTES).next() == BatchScan.Step.BATCH
+                && scan.isCrcValid();
     }
 
     /** The position where the next slice begins. */

@@ -48,7 +48,7 @@ public final class Segment {
     private boolean closed;
 
     private Segment(LogContext context, String directory, long baseOffset, LogConfig config, OpenMode mode,
-                    String ending) {
+            String ending) {
         this.context = context;
         this.directory = directory;
         this.baseOffset = baseOffset;
@@ -87,7 +87,7 @@ public final class Segment {
     }
 
     private static Segment create(LogContext context, String directory, long baseOffset, LogConfig config,
-                                  String ending) {
+            String ending) {
         Segment segment = new Segment(context, directory, baseOffset, config, OpenMode.CREATE, ending);
         if (segment.file.size() > 0) {
             segment.file.truncate(0);

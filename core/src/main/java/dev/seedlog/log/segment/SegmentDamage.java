@@ -32,9 +32,10 @@ public final class SegmentDamage {
     /** The segment was truncated. A range that contains the new end keeps its bytes, and ends there. */
     void truncateTo(int position, long endOffset) {
         keep(ranges.stream().filter(range -> range.startPosition() < position || range.isHole()
-                        && range.startPosition() == position && range.startOffset() < endOffset)
+                && range.startPosition() == position && range.startOffset() < endOffset)
                 .map(range -> new DamagedRange(range.startOffset(), Math.min(range.endOffset(), endOffset),
-                        range.startPosition(), range.endPosition(), range.problem())).toList());
+                        range.startPosition(), range.endPosition(), range.problem()))
+                .toList());
     }
 
     private void keep(List<DamagedRange> kept) {

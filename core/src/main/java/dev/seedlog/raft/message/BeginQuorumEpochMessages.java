@@ -27,9 +27,10 @@ public final class BeginQuorumEpochMessages {
         return BeginQuorumEpochRequest.builder().clusterId(begin.clusterId()).voterId(begin.voter().id())
                 .topics(List.of(BeginQuorumEpochRequest.TopicData.builder().topicName(MetadataPartition.TOPIC)
                         .partitions(List.of(partition)).build()))
-                .leaderEndpoints(begin.leaderEndpoints().all().stream().map(endpoint ->
-                        BeginQuorumEpochRequest.LeaderEndpoint.builder().name(endpoint.listener())
-                                .host(endpoint.address().host()).port(endpoint.address().port()).build()).toList())
+                .leaderEndpoints(begin.leaderEndpoints().all().stream()
+                        .map(endpoint -> BeginQuorumEpochRequest.LeaderEndpoint.builder().name(endpoint.listener())
+                                .host(endpoint.address().host()).port(endpoint.address().port()).build())
+                        .toList())
                 .build();
     }
 
@@ -54,14 +55,15 @@ public final class BeginQuorumEpochMessages {
      * @param listener the listener at which the request arrived
      */
     public static BeginQuorumEpochResponse response(RaftResponse.BeginQuorumEpoch begin, String listener,
-                                                    short version) {
+            short version) {
         BeginQuorumEpochResponse.PartitionData partition = BeginQuorumEpochResponse.PartitionData.builder()
                 .partitionIndex(MetadataPartition.INDEX).errorCode(begin.error().code())
                 .leaderId(begin.leader().leaderId()).leaderEpoch(begin.leader().epoch()).build();
         List<BeginQuorumEpochResponse.NodeEndpoint> endpoints = version < ENDPOINTS_VERSION ? List.of()
-                : MetadataPartition.addresses(begin.leader(), listener).stream().map(address ->
-                        BeginQuorumEpochResponse.NodeEndpoint.builder().nodeId(address.nodeId())
-                                .host(address.at().host()).port(address.at().port()).build()).toList();
+                : MetadataPartition.addresses(begin.leader(), listener).stream()
+                        .map(address -> BeginQuorumEpochResponse.NodeEndpoint.builder().nodeId(address.nodeId())
+                                .host(address.at().host()).port(address.at().port()).build())
+                        .toList();
         return BeginQuorumEpochResponse.builder().topics(List.of(BeginQuorumEpochResponse.TopicData.builder()
                 .topicName(MetadataPartition.TOPIC).partitions(List.of(partition)).build()))
                 .nodeEndpoints(endpoints).build();
@@ -85,7 +87,8 @@ public final class BeginQuorumEpochMessages {
         }
         LeaderInfo leader = MetadataPartition.leader(partition.leaderEpoch(), partition.leaderId(),
                 response.nodeEndpoints().stream().map(endpoint -> new MetadataPartition.Address(endpoint.nodeId(),
-                        new HostPort(endpoint.host(), endpoint.port()))).toList(), listener);
+                        new HostPort(endpoint.host(), endpoint.port()))).toList(),
+                listener);
         return Optional.of(new RaftResponse.BeginQuorumEpoch(ErrorCode.forCode(partition.errorCode()), leader));
     }
 }

@@ -39,7 +39,7 @@ public final class ControlRecords {
      * @param timestampMs the start of the epoch
      */
     public static BufferSlice leaderChangeBatch(BatchBuilder builder, long offset, LeaderChange change,
-                                                long timestampMs) {
+            long timestampMs) {
         LeaderChangeMessage message = LeaderChangeMessage.builder().version(VERSION).leaderId(change.leaderId())
                 .voters(voters(change.voters())).grantingVoters(voters(change.grantingVoters())).build();
         builder.begin(offset, Compression.NONE).leaderEpoch(change.epoch())
@@ -62,15 +62,17 @@ public final class ControlRecords {
     }
 
     public static BufferSlice votersValue(VoterSet voters) {
-        return bytes(VotersRecord.builder().version(VERSION).voters(voters.voters().stream().map(voter ->
-                VotersRecord.Voter.builder().voterId(voter.key().id()).voterDirectoryId(voter.key().directoryId())
+        return bytes(VotersRecord.builder().version(VERSION)
+                .voters(voters.voters().stream().map(voter -> VotersRecord.Voter.builder().voterId(voter.key().id())
+                        .voterDirectoryId(voter.key().directoryId())
                         .endpoints(voter.endpoints().all().stream().map(endpoint -> VotersRecord.Endpoint.builder()
                                 .name(endpoint.listener()).host(endpoint.address().host())
                                 .port(endpoint.address().port()).build()).toList())
                         .kRaftVersionFeature(VotersRecord.KRaftVersionFeature.builder()
                                 .minSupportedVersion((short) voter.minSupportedVersion())
                                 .maxSupportedVersion((short) voter.maxSupportedVersion()).build())
-                        .build()).toList()).build());
+                        .build()).toList())
+                .build());
     }
 
     /** The value of a KRaftVersionRecord. */

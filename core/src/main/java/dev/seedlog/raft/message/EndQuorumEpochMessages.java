@@ -25,15 +25,18 @@ public final class EndQuorumEpochMessages {
         EndQuorumEpochRequest.PartitionData partition = EndQuorumEpochRequest.PartitionData.builder()
                 .partitionIndex(MetadataPartition.INDEX).leaderId(end.leaderId()).leaderEpoch(end.leaderEpoch())
                 .preferredSuccessors(end.preferredCandidates().stream().map(ReplicaKey::id).toList())
-                .preferredCandidates(end.preferredCandidates().stream().map(candidate ->
-                        EndQuorumEpochRequest.ReplicaInfo.builder().candidateId(candidate.id())
-                                .candidateDirectoryId(candidate.directoryId()).build()).toList()).build();
+                .preferredCandidates(end.preferredCandidates().stream()
+                        .map(candidate -> EndQuorumEpochRequest.ReplicaInfo.builder().candidateId(candidate.id())
+                                .candidateDirectoryId(candidate.directoryId()).build())
+                        .toList())
+                .build();
         return EndQuorumEpochRequest.builder().clusterId(end.clusterId())
                 .topics(List.of(EndQuorumEpochRequest.TopicData.builder().topicName(MetadataPartition.TOPIC)
                         .partitions(List.of(partition)).build()))
-                .leaderEndpoints(end.leaderEndpoints().all().stream().map(endpoint ->
-                        EndQuorumEpochRequest.LeaderEndpoint.builder().name(endpoint.listener())
-                                .host(endpoint.address().host()).port(endpoint.address().port()).build()).toList())
+                .leaderEndpoints(end.leaderEndpoints().all().stream()
+                        .map(endpoint -> EndQuorumEpochRequest.LeaderEndpoint.builder().name(endpoint.listener())
+                                .host(endpoint.address().host()).port(endpoint.address().port()).build())
+                        .toList())
                 .build();
     }
 
@@ -62,14 +65,15 @@ public final class EndQuorumEpochMessages {
      * @param listener the listener at which the request arrived
      */
     public static EndQuorumEpochResponse response(RaftResponse.EndQuorumEpoch end, String listener,
-                                                    short version) {
+            short version) {
         EndQuorumEpochResponse.PartitionData partition = EndQuorumEpochResponse.PartitionData.builder()
                 .partitionIndex(MetadataPartition.INDEX).errorCode(end.error().code())
                 .leaderId(end.leader().leaderId()).leaderEpoch(end.leader().epoch()).build();
         List<EndQuorumEpochResponse.NodeEndpoint> endpoints = version < ENDPOINTS_VERSION ? List.of()
-                : MetadataPartition.addresses(end.leader(), listener).stream().map(address ->
-                        EndQuorumEpochResponse.NodeEndpoint.builder().nodeId(address.nodeId())
-                                .host(address.at().host()).port(address.at().port()).build()).toList();
+                : MetadataPartition.addresses(end.leader(), listener).stream()
+                        .map(address -> EndQuorumEpochResponse.NodeEndpoint.builder().nodeId(address.nodeId())
+                                .host(address.at().host()).port(address.at().port()).build())
+                        .toList();
         return EndQuorumEpochResponse.builder().topics(List.of(EndQuorumEpochResponse.TopicData.builder()
                 .topicName(MetadataPartition.TOPIC).partitions(List.of(partition)).build()))
                 .nodeEndpoints(endpoints).build();
@@ -93,7 +97,8 @@ public final class EndQuorumEpochMessages {
         }
         LeaderInfo leader = MetadataPartition.leader(partition.leaderEpoch(), partition.leaderId(),
                 response.nodeEndpoints().stream().map(endpoint -> new MetadataPartition.Address(endpoint.nodeId(),
-                        new HostPort(endpoint.host(), endpoint.port()))).toList(), listener);
+                        new HostPort(endpoint.host(), endpoint.port()))).toList(),
+                listener);
         return Optional.of(new RaftResponse.EndQuorumEpoch(ErrorCode.forCode(partition.errorCode()), leader));
     }
 }

@@ -85,9 +85,11 @@ public final class FetchMessages {
                     .epoch(fetch.snapshotId().epoch()).build());
         }
         List<FetchResponse.NodeEndpoint> endpoints = version < ENDPOINTS_VERSION ? List.of()
-                : MetadataPartition.addresses(fetch.leader(), listener).stream().map(address ->
-                        FetchResponse.NodeEndpoint.builder().nodeId(address.nodeId()).host(address.at().host())
-                                .port(address.at().port()).build()).toList();
+                : MetadataPartition.addresses(fetch.leader(), listener).stream()
+                        .map(address -> FetchResponse.NodeEndpoint.builder().nodeId(address.nodeId())
+                                .host(address.at().host())
+                                .port(address.at().port()).build())
+                        .toList();
         return FetchResponse.builder().responses(List.of(FetchResponse.FetchableTopicResponse.builder()
                 .topic(MetadataPartition.TOPIC).topicId(Uuid.METADATA_TOPIC_ID)
                 .partitions(List.of(partition.build())).build())).nodeEndpoints(endpoints).build();
@@ -104,7 +106,7 @@ public final class FetchMessages {
      * @throws dev.seedlog.record.BadBatchException if its batches are invalid
      */
     public static Optional<RaftResponse> received(FetchResponse response, String listener, short version,
-                                                  FetchedBatchReader batches) {
+            FetchedBatchReader batches) {
         if (response.errorCode() != ErrorCode.NONE.code()) {
             return Optional.of(new RaftResponse.Rejected(ErrorCode.forCode(response.errorCode())));
         }
@@ -116,9 +118,11 @@ public final class FetchMessages {
         }
         LeaderInfo leader = MetadataPartition.leader(partition.currentLeader().leaderEpoch(),
                 partition.currentLeader().leaderId(), response.nodeEndpoints().stream()
-                        .filter(endpoint -> endpoint.port() >= 0 && endpoint.port() <= HIGHEST_PORT).map(endpoint ->
-                        new MetadataPartition.Address(endpoint.nodeId(),
-                                new HostPort(endpoint.host(), endpoint.port()))).toList(), listener);
+                        .filter(endpoint -> endpoint.port() >= 0 && endpoint.port() <= HIGHEST_PORT)
+                        .map(endpoint -> new MetadataPartition.Address(endpoint.nodeId(),
+                                new HostPort(endpoint.host(), endpoint.port())))
+                        .toList(),
+                listener);
         FetchedBatches records = partition.records() == null ? FetchedBatches.NONE : batches.read(partition.records());
         return Optional.of(new RaftResponse.Fetch(ErrorCode.forCode(partition.errorCode()), leader,
                 partition.highWatermark(), partition.logStartOffset(),

@@ -29,7 +29,8 @@ public final class FetchSnapshotMessages {
                 .position(fetch.position()).replicaDirectoryId(fetch.replica().directoryId()).build();
         return FetchSnapshotRequest.builder().clusterId(fetch.clusterId()).replicaId(fetch.replica().id())
                 .maxBytes(fetch.maxBytes()).topics(List.of(FetchSnapshotRequest.TopicSnapshot.builder()
-                        .name(MetadataPartition.TOPIC).partitions(List.of(partition)).build())).build();
+                        .name(MetadataPartition.TOPIC).partitions(List.of(partition)).build()))
+                .build();
     }
 
     /** The received request; empty if it is not about the metadata log. */
@@ -54,7 +55,7 @@ public final class FetchSnapshotMessages {
      * @param listener the listener at which the request arrived
      */
     public static FetchSnapshotResponse response(RaftResponse.FetchSnapshot fetch, Payload bytes, String listener,
-                                                 short version) {
+            short version) {
         FetchSnapshotResponse.PartitionSnapshot partition = FetchSnapshotResponse.PartitionSnapshot.builder()
                 .index(MetadataPartition.INDEX).errorCode(fetch.error().code())
                 .snapshotId(FetchSnapshotResponse.SnapshotId.builder().endOffset(fetch.snapshotId().endOffset())
@@ -63,9 +64,10 @@ public final class FetchSnapshotMessages {
                         .leaderEpoch(fetch.leader().epoch()).build())
                 .size(fetch.sizeBytes()).position(fetch.position()).unalignedRecords(bytes).build();
         List<FetchSnapshotResponse.NodeEndpoint> endpoints = version < ENDPOINTS_VERSION ? List.of()
-                : MetadataPartition.addresses(fetch.leader(), listener).stream().map(address ->
-                        FetchSnapshotResponse.NodeEndpoint.builder().nodeId(address.nodeId())
-                                .host(address.at().host()).port(address.at().port()).build()).toList();
+                : MetadataPartition.addresses(fetch.leader(), listener).stream()
+                        .map(address -> FetchSnapshotResponse.NodeEndpoint.builder().nodeId(address.nodeId())
+                                .host(address.at().host()).port(address.at().port()).build())
+                        .toList();
         return FetchSnapshotResponse.builder().topics(List.of(FetchSnapshotResponse.TopicSnapshot.builder()
                 .name(MetadataPartition.TOPIC).partitions(List.of(partition)).build()))
                 .nodeEndpoints(endpoints).build();
@@ -89,9 +91,10 @@ public final class FetchSnapshotMessages {
             return Optional.empty();
         }
         LeaderInfo leader = MetadataPartition.leader(partition.currentLeader().leaderEpoch(),
-                partition.currentLeader().leaderId(), response.nodeEndpoints().stream().map(endpoint ->
-                        new MetadataPartition.Address(endpoint.nodeId(),
-                                new HostPort(endpoint.host(), endpoint.port()))).toList(), listener);
+                partition.currentLeader().leaderId(),
+                response.nodeEndpoints().stream().map(endpoint -> new MetadataPartition.Address(endpoint.nodeId(),
+                        new HostPort(endpoint.host(), endpoint.port()))).toList(),
+                listener);
         return Optional.of(new RaftResponse.FetchSnapshot(ErrorCode.forCode(partition.errorCode()), leader,
                 new SnapshotId(partition.snapshotId().endOffset(), partition.snapshotId().epoch()), partition.size(),
                 partition.position(), new SlicePayload(bytes.slice())));

@@ -33,7 +33,7 @@ public final class MetadataPartition {
 
     /** The partition data of a message; null if the message is not only about the metadata log. */
     static <T, P> P in(List<T> topics, Function<T, String> name, Function<T, List<P>> partitions,
-                       ToIntFunction<P> index) {
+            ToIntFunction<P> index) {
         T topic = only(topics);
         P partition = topic == null || !name.apply(topic).equals(TOPIC) ? null : only(partitions.apply(topic));
         return partition == null || index.applyAsInt(partition) != INDEX ? null : partition;

@@ -27,7 +27,8 @@ public final class VoteMessages {
                 .lastOffset(vote.lastOffset()).preVote(vote.preVote()).build();
         return VoteRequest.builder().clusterId(vote.clusterId()).voterId(vote.voter().id())
                 .topics(List.of(VoteRequest.TopicData.builder().topicName(MetadataPartition.TOPIC)
-                        .partitions(List.of(partition)).build())).build();
+                        .partitions(List.of(partition)).build()))
+                .build();
     }
 
     /** The received request; empty if it is not about the metadata log. */
@@ -55,9 +56,11 @@ public final class VoteMessages {
                 .leaderId(vote.leader().leaderId()).leaderEpoch(vote.leader().epoch()).voteGranted(vote.granted())
                 .build();
         List<VoteResponse.NodeEndpoint> endpoints = version < ENDPOINTS_VERSION ? List.of()
-                : MetadataPartition.addresses(vote.leader(), listener).stream().map(address ->
-                        VoteResponse.NodeEndpoint.builder().nodeId(address.nodeId()).host(address.at().host())
-                                .port(address.at().port()).build()).toList();
+                : MetadataPartition.addresses(vote.leader(), listener).stream()
+                        .map(address -> VoteResponse.NodeEndpoint.builder().nodeId(address.nodeId())
+                                .host(address.at().host())
+                                .port(address.at().port()).build())
+                        .toList();
         return VoteResponse.builder().topics(List.of(VoteResponse.TopicData.builder()
                 .topicName(MetadataPartition.TOPIC).partitions(List.of(partition)).build()))
                 .nodeEndpoints(endpoints).build();
@@ -81,7 +84,8 @@ public final class VoteMessages {
         }
         LeaderInfo leader = MetadataPartition.leader(partition.leaderEpoch(), partition.leaderId(),
                 response.nodeEndpoints().stream().map(endpoint -> new MetadataPartition.Address(endpoint.nodeId(),
-                        new HostPort(endpoint.host(), endpoint.port()))).toList(), listener);
+                        new HostPort(endpoint.host(), endpoint.port()))).toList(),
+                listener);
         return Optional.of(new RaftResponse.Vote(ErrorCode.forCode(partition.errorCode()), leader,
                 partition.voteGranted()));
     }

@@ -68,12 +68,15 @@ public final class VoterChangeMessages {
         Voter voter = update.voter();
         return UpdateRaftVoterRequest.builder().clusterId(update.clusterId())
                 .currentLeaderEpoch(update.currentLeaderEpoch()).voterId(voter.key().id())
-                .voterDirectoryId(voter.key().directoryId()).listeners(voter.endpoints().all().stream().map(endpoint ->
-                        UpdateRaftVoterRequest.Listener.builder().name(endpoint.listener())
-                                .host(endpoint.address().host()).port(endpoint.address().port()).build()).toList())
+                .voterDirectoryId(voter.key().directoryId())
+                .listeners(voter.endpoints().all().stream()
+                        .map(endpoint -> UpdateRaftVoterRequest.Listener.builder().name(endpoint.listener())
+                                .host(endpoint.address().host()).port(endpoint.address().port()).build())
+                        .toList())
                 .kRaftVersionFeature(UpdateRaftVoterRequest.KRaftVersionFeature.builder()
                         .minSupportedVersion((short) voter.minSupportedVersion())
-                        .maxSupportedVersion((short) voter.maxSupportedVersion()).build()).build();
+                        .maxSupportedVersion((short) voter.maxSupportedVersion()).build())
+                .build();
     }
 
     /**

@@ -176,7 +176,7 @@ public final class PartitionReader {
      * longer known.
      */
     private static void checkDeletedRecords(FetchedPartition found, PartitionLog log,
-                                            FetchRequest.FetchPartition wanted) {
+            FetchRequest.FetchPartition wanted) {
         if (wanted.fetchOffset() == log.logStartOffset() && wanted.logStartOffset() < log.logStartOffset()
                 && wanted.lastFetchedEpoch() < log.leaderEpochs().earliest().epoch()) {
             found.diverge(log.endOffsetFor(wanted.lastFetchedEpoch()));
@@ -247,7 +247,7 @@ public final class PartitionReader {
     }
 
     private static LogRead readForFollower(FetchReader reader, FetchedPartition partition, int maxBytes,
-                                           boolean minOneBatch) {
+            boolean minOneBatch) {
         PartitionLeader leader = (PartitionLeader) partition.served();
         long offset = partition.requested().wanted().fetchOffset();
         if (leader.isThrottled(reader.brokerId())) {

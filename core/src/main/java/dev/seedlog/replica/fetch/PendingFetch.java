@@ -74,7 +74,7 @@ public final class PendingFetch implements Waiter {
      * @param maxBytes the size limit of the records in the response; one larger batch is allowed
      */
     public PendingFetch(PartitionReader partitions, OtherShards shards, Timers timers, FetchSession session,
-                        FetchRequest request, FetchReader reader, int maxBytes, Receiver receiver) {
+            FetchRequest request, FetchReader reader, int maxBytes, Receiver receiver) {
         this.partitions = partitions;
         this.shards = shards;
         this.timers = timers;

@@ -26,7 +26,7 @@ public final class ShardFetch implements Waiter {
 
     /** Creates a fetch that has just arrived. */
     public ShardFetch(PartitionReader reader, ShardFetchRequest request, Clock clock, Timers timers,
-                      RequestFailures failures, Consumer<ShardFetchResult> onResult) {
+            RequestFailures failures, Consumer<ShardFetchResult> onResult) {
         this.reader = reader;
         this.request = request;
         this.clock = clock;

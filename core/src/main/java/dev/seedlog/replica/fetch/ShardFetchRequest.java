@@ -12,7 +12,7 @@ import java.util.List;
  * @param waits whether the client accepts a delay
  */
 public record ShardFetchRequest(List<SessionPartition> partitions, FetchReader reader, int maxBytes, int minBytes,
-                                boolean waits) {
+        boolean waits) {
 
     /** The request with copies of the partitions, for another shard. */
     ShardFetchRequest copy() {

@@ -15,9 +15,9 @@ import dev.seedlog.record.RecordBatch;
  * diverges.
  *
  * <p>Invariants: the fetch offset is the log end offset, and everything before it is held by this replica. So there is
- * no fetch during a truncation, nor, with flushed acknowledgements, before the log is flushed. The log is only truncated
- * to offsets from the current leader, never to this broker's own high watermark. A log with damage is fetched at its
- * first damaged range instead ({@link FollowerRepair}).
+ * no fetch during a truncation, nor, with flushed acknowledgements, before the log is flushed. The log is only
+ * truncated to offsets from the current leader, never to this broker's own high watermark. A log with damage is fetched
+ * at its first damaged range instead ({@link FollowerRepair}).
  */
 public final class FollowedPartition {
 
@@ -119,7 +119,8 @@ public final class FollowedPartition {
 
     /** Whether the partition can be fetched. */
     boolean isReady() {
-        return state == PartitionFetchState.FETCHING && !throttled && !isFlushing() && (repair == null || repair.isFetching());
+        return state == PartitionFetchState.FETCHING && !throttled && !isFlushing()
+                && (repair == null || repair.isFetching());
     }
 
     /** Whether the partition waits for a flush or a truncation. */
@@ -319,7 +320,8 @@ public final class FollowedPartition {
      * Truncates the log. There is no fetch until the truncation is durable. If it fails, the directory goes offline.
      */
     void truncateTo(long endOffset) {
-        PartitionFetchState next = log.truncateTo(endOffset) ? PartitionFetchState.TRUNCATING : PartitionFetchState.FETCHING;
+        PartitionFetchState next =
+                log.truncateTo(endOffset) ? PartitionFetchState.TRUNCATING : PartitionFetchState.FETCHING;
         if (state != PartitionFetchState.FAILED && state != next) {
             become(next);
         }

@@ -24,7 +24,7 @@ final class FollowerRequests {
 
     /** Builds a fetch. The partitions in it are marked as known to the session. */
     FetchRequest fetch(long brokerEpoch, int sessionId, int sessionEpoch, List<FollowedPartition> wanted,
-                       List<PartitionKey> forgotten, int maxWaitMs) {
+            List<PartitionKey> forgotten, int maxWaitMs) {
         Map<Uuid, List<FetchPartition>> byTopic = new LinkedHashMap<>();
         for (FollowedPartition partition : wanted) {
             byTopic.computeIfAbsent(partition.topicId(), id -> new ArrayList<>()).add(position(partition));
@@ -35,11 +35,11 @@ final class FollowerRequests {
             forgottenByTopic.computeIfAbsent(partition.topicId(), id -> new ArrayList<>()).add(partition.partition());
         }
         List<FetchTopic> topics = new ArrayList<>(byTopic.size());
-        byTopic.forEach((id, partitions) ->
-                topics.add(FetchTopic.builder().topicId(id).partitions(partitions).build()));
+        byTopic.forEach(
+                (id, partitions) -> topics.add(FetchTopic.builder().topicId(id).partitions(partitions).build()));
         List<ForgottenTopic> forgottenTopics = new ArrayList<>(forgottenByTopic.size());
-        forgottenByTopic.forEach((id, partitions) ->
-                forgottenTopics.add(ForgottenTopic.builder().topicId(id).partitions(partitions).build()));
+        forgottenByTopic.forEach((id, partitions) -> forgottenTopics
+                .add(ForgottenTopic.builder().topicId(id).partitions(partitions).build()));
         return FetchRequest.builder()
                 .replicaState(FetchRequest.ReplicaState.builder().replicaId(settings.brokerId())
                         .replicaEpoch(brokerEpoch).build())
@@ -63,6 +63,7 @@ final class FollowerRequests {
                 .topics(List.of(ListOffsetsTopic.builder().name(partition.log().partition().topic())
                         .partitions(List.of(ListOffsetsPartition.builder().partitionIndex(partition.partition())
                                 .currentLeaderEpoch(partition.leaderEpoch()).timestamp(timestamp).build()))
-                        .build())).build();
+                        .build()))
+                .build();
     }
 }

@@ -17,7 +17,7 @@ import dev.seedlog.base.config.NodeConfig;
  * @param timeoutNanos {@code replica.socket.timeout.ms}, counted after the wait
  */
 public record FollowerSettings(int brokerId, int waitMs, int minBytes, int partitionMaxBytes, int responseMaxBytes,
-                               long backoffNanos, long timeoutNanos) {
+        long backoffNanos, long timeoutNanos) {
 
     /** The settings of a node. */
     public static FollowerSettings of(NodeConfig node) {

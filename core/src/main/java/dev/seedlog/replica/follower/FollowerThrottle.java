@@ -19,7 +19,7 @@ final class FollowerThrottle {
     FollowerThrottle(ReplicationThrottle throttle, Timers timers) {
         this.throttle = throttle;
         // The end of the turn checks the throttle again and sends a fetch.
-        this.over = timers.create("follower throttle", () -> { });
+        this.over = timers.create("follower throttle", () -> {});
     }
 
     /** Updates which partitions are excluded, before a fetch. Those that change are added to {@code changed}. */

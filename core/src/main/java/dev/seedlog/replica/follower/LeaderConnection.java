@@ -38,7 +38,7 @@ final class LeaderConnection implements ChannelListener {
         this.buffers = buffers;
         this.settings = settings;
         // The end of the turn connects again.
-        this.retry = env.timers().create("leader reconnect", () -> { });
+        this.retry = env.timers().create("leader reconnect", () -> {});
     }
 
     /** Sets the leader's address after a registration. A pending backoff ends. */

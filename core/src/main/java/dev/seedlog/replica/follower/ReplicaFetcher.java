@@ -73,7 +73,7 @@ final class ReplicaFetcher {
      * @param metrics counts it
      */
     ReplicaFetcher(ShardEnv env, FrameBuffers buffers, FollowerSettings settings, LongSupplier brokerEpoch,
-                  ReplicationThrottle throttle, BrokerTopicMetrics metrics) {
+            ReplicationThrottle throttle, BrokerTopicMetrics metrics) {
         this.metrics = metrics;
         this.requests = new Meter("requests", env.clock()::nanoTime);
         this.fetchedBytes = new Meter("bytes", env.clock()::nanoTime);

@@ -40,7 +40,7 @@ public final class ReplicaFetchers implements ReplicaFetcherManager {
      * @param metrics counts what is fetched
      */
     public ReplicaFetchers(ShardEnv env, FollowerSettings settings, LongSupplier brokerEpoch,
-                          ReplicationThrottle throttle, BrokerTopicMetrics metrics) {
+            ReplicationThrottle throttle, BrokerTopicMetrics metrics) {
         this.metrics = metrics;
         this.throttle = throttle;
         this.env = env;

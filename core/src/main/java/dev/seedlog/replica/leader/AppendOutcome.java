@@ -15,7 +15,7 @@ import java.util.List;
  * @param appendTimeMs the LogAppendTime of the records; -1 with CreateTime
  */
 public record AppendOutcome(ErrorCode error, String message, List<RecordDefect> defects, long baseOffset,
-                            long endOffset, long appendTimeMs) {
+        long endOffset, long appendTimeMs) {
 
     /** The batch needs more than a slice of the {@link TurnBudget}. It was neither appended nor rejected. */
     public static final AppendOutcome UNFINISHED = rejected(ErrorCode.OPERATION_NOT_ATTEMPTED, null);

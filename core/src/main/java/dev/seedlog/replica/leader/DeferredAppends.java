@@ -38,7 +38,7 @@ public final class DeferredAppends {
      * @param verification lets a transaction begin with the batch; null if it waited for none
      */
     public record Batch(RequestContext request, Grant grant, BufferSlice records, Acks acks,
-                        TransactionVerification verification) {
+            TransactionVerification verification) {
     }
 
     /** Starts without batches. */
@@ -141,8 +141,8 @@ public final class DeferredAppends {
             if (!batches.isEmpty()) {
                 Waiting first = batches.iterator().next();
                 AppendOutcome[] outcome = {FAILED};
-                first.request.resume(() ->
-                        outcome[0] = grants.renew(first.grant) == null ? DENIED : append.apply(first));
+                first.request
+                        .resume(() -> outcome[0] = grants.renew(first.grant) == null ? DENIED : append.apply(first));
                 if (outcome[0] == AppendOutcome.UNFINISHED) {
                     return Progress.NEXT_SLICE;
                 }

@@ -14,5 +14,5 @@ import java.util.List;
  * @param response receives the result, once
  */
 public record IsrProposal(Uuid topicId, int partition, int leaderEpoch, int partitionEpoch, List<BrokerState> isr,
-                          IsrResponse response) {
+        IsrResponse response) {
 }

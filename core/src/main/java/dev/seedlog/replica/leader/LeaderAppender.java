@@ -32,7 +32,7 @@ final class LeaderAppender {
     }
 
     AppendOutcome append(BufferSlice batch, Acks acks, short produceVersion,
-                         TransactionVerification verification) {
+            TransactionVerification verification) {
         tools.preparation().begin(log.partition().topic(), leader.settings(), batch, produceVersion);
         return continueAppend(tools.preparation(), acks, verification);
     }

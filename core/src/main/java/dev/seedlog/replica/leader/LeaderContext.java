@@ -17,7 +17,7 @@ import java.util.function.Consumer;
  *     turn
  */
 public record LeaderContext(int brokerId, AppendTools tools, BrokerRegistrations brokers, long lagNanos,
-                            IsrProposals proposals, ReplicationThrottle sending, Consumer<PartitionLog> moved) {
+        IsrProposals proposals, ReplicationThrottle sending, Consumer<PartitionLog> moved) {
 
     long nowNanos() {
         return tools.clock().nanoTime();

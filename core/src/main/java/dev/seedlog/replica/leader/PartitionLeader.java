@@ -112,7 +112,7 @@ public final class PartitionLeader extends ServedPartition {
      * @param verification lets a transaction begin with this batch; null if the batch waited for none
      */
     public AppendOutcome append(BufferSlice batch, Acks acks, short produceVersion,
-                                TransactionVerification verification) {
+            TransactionVerification verification) {
         return appender.append(batch, acks, produceVersion, verification);
     }
 

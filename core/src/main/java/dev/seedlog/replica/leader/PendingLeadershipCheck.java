@@ -30,7 +30,7 @@ public final class PendingLeadershipCheck extends PendingParts<PendingLeadership
      * @param onComplete receives NONE, or an error if this broker no longer leads or there was no response in time
      */
     public static void begin(PartitionLeader leader, Timers timers, long timeoutNanos,
-                             Consumer<ErrorCode> onComplete) {
+            Consumer<ErrorCode> onComplete) {
         Check check = new Check(leader);
         PendingLeadershipCheck pending = new PendingLeadershipCheck(() -> onComplete.accept(check.error()));
         pending.add(check);

@@ -12,5 +12,5 @@ import dev.seedlog.record.ValidationRules;
  * @param flushedAcks {@code seedlog.fsync.acks}: acknowledge flushed records only
  */
 public record TopicSettings(ValidationRules rules, CompressionLevels compressionLevels, int minInsyncReplicas,
-                            boolean flushedAcks) {
+        boolean flushedAcks) {
 }

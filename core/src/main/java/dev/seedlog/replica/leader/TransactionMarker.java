@@ -16,7 +16,7 @@ import dev.seedlog.record.RecordBatch;
  * @param transactionVersion the level of {@code transaction.version} that the transaction was written with
  */
 public record TransactionMarker(long producerId, short producerEpoch, boolean isCommit, int coordinatorEpoch,
-                                int transactionVersion) {
+        int transactionVersion) {
 
     private static final int FIRST_VERSION_THAT_RAISES_EPOCHS = 2;
 

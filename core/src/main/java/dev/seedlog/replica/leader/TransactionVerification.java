@@ -29,7 +29,7 @@ public final class TransactionVerification {
 
     /** A verification that was not sent yet; {@code onFinished} runs when the producer will not request it again. */
     TransactionVerification(long producerId, short producerEpoch, int baseSequence, boolean hasOwnEpoch,
-                            Consumer<TransactionVerification> onFinished) {
+            Consumer<TransactionVerification> onFinished) {
         this.onFinished = onFinished;
         this.producerId = producerId;
         this.producerEpoch = producerEpoch;

@@ -25,7 +25,7 @@ final class TransactionVerifications {
         TransactionVerification known = byProducer.get(producerId);
         if (known != null && known.producerEpoch() > producerEpoch) {
             // A late batch of a fenced epoch. The coordinator rejects it.
-            return new TransactionVerification(producerId, producerEpoch, baseSequence, hasOwnEpoch, any -> { });
+            return new TransactionVerification(producerId, producerEpoch, baseSequence, hasOwnEpoch, any -> {});
         }
         if (known == null || known.producerEpoch() < producerEpoch) {
             if (known != null) {

@@ -19,7 +19,7 @@ import dev.seedlog.server.config.BrokerLoggers;
  * @param budget limits the work of a turn
  */
 public record AdminTools(ProcessRole role, NodeConfig node, ClusterIdentity cluster, MetadataQuorum quorum,
-                         ControllerGateway controller, BrokerLoggers loggers, TurnBudget budget) {
+        ControllerGateway controller, BrokerLoggers loggers, TurnBudget budget) {
 
     /** Whether the APIs are on controller listeners. */
     boolean isOfController() {

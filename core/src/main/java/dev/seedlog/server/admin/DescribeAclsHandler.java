@@ -33,9 +33,11 @@ final class DescribeAclsHandler {
         }
         List<DescribeAclsResource> resources = new ArrayList<>();
         metadata.image().security().acls().byResource().forEach((resource, acls) -> {
-            List<AclDescription> selected = acls.values().stream().filter(filter::matches).map(acl ->
-                    AclDescription.builder().principal(acl.principal()).host(acl.host()).operation(acl.operation())
-                            .permissionType(acl.permissionType()).build()).toList();
+            List<AclDescription> selected = acls.values().stream().filter(filter::matches)
+                    .map(acl -> AclDescription.builder().principal(acl.principal()).host(acl.host())
+                            .operation(acl.operation())
+                            .permissionType(acl.permissionType()).build())
+                    .toList();
             if (!selected.isEmpty()) {
                 resources.add(described(resource, selected));
             }

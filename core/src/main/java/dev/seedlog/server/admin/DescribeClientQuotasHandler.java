@@ -1,7 +1,7 @@
 package dev.seedlog.server.admin;
 
-import dev.seedlog.machine.Rejection;
 import dev.seedlog.machine.RejectedException;
+import dev.seedlog.machine.Rejection;
 import dev.seedlog.metadata.MetadataView;
 import dev.seedlog.metadata.QuotaEntity;
 import dev.seedlog.request.RequestContext;
@@ -99,7 +99,7 @@ final class DescribeClientQuotasHandler {
     }
 
     private static DescribeClientQuotasResponse.EntryData describe(QuotaEntity entity,
-                                                                   TreePMap<String, Double> values) {
+            TreePMap<String, Double> values) {
         List<DescribeClientQuotasResponse.ValueData> described = new ArrayList<>();
         values.forEach((key, value) -> described.add(
                 DescribeClientQuotasResponse.ValueData.builder().key(key).value(value).build()));

@@ -36,7 +36,8 @@ final class DescribeClusterHandler {
             context.respond(DescribeClusterResponse.builder()
                     .errorCode(mismatch(request.endpointType(), context.version()).code())
                     .errorMessage("This endpoint is a " + (ofController ? "controller" : "broker")
-                            + "'s, not one of type " + request.endpointType() + ".").build());
+                            + "'s, not one of type " + request.endpointType() + ".")
+                    .build());
             return;
         }
         MetadataImage image = tools.quorum().image();
@@ -60,7 +61,7 @@ final class DescribeClusterHandler {
     }
 
     private static List<DescribeClusterResponse.DescribeClusterBroker> brokers(MetadataImage image, String listener,
-                                                                               boolean fencedToo) {
+            boolean fencedToo) {
         List<DescribeClusterResponse.DescribeClusterBroker> brokers = new ArrayList<>();
         for (ClusterNodes.Node node : ClusterNodes.all(image, listener, fencedToo)) {
             brokers.add(DescribeClusterResponse.DescribeClusterBroker.builder().brokerId(node.id()).host(node.host())
@@ -70,7 +71,7 @@ final class DescribeClusterHandler {
     }
 
     private static List<DescribeClusterResponse.DescribeClusterBroker> controllers(MetadataImage image,
-                                                                                   String listener) {
+            String listener) {
         List<DescribeClusterResponse.DescribeClusterBroker> controllers = new ArrayList<>();
         for (ControllerImage controller : image.cluster().controllers().values()) {
             for (RegisterControllerRecord.ControllerEndpoint endpoint : controller.endpoints()) {

@@ -165,7 +165,7 @@ final class DescribeConfigsHandler {
     }
 
     private static DescribeConfigsResponse.DescribeConfigsResourceResult describe(ConfigDescriber.Described each,
-                                                                                  DescribeConfigsRequest request) {
+            DescribeConfigsRequest request) {
         List<DescribeConfigsResponse.DescribeConfigsSynonym> synonyms = new ArrayList<>();
         if (request.includeSynonyms()) {
             for (ConfigDescriber.Value value : each.values()) {
@@ -187,9 +187,11 @@ final class DescribeConfigsHandler {
 
     /** The response if the whole request fails. */
     static WireMessage failed(DescribeConfigsRequest request, short version, ErrorCode error) {
-        return DescribeConfigsResponse.builder().results(request.resources().stream().map(resource ->
-                DescribeConfigsResponse.DescribeConfigsResult.builder().resourceType(resource.resourceType())
+        return DescribeConfigsResponse.builder()
+                .results(request.resources().stream().map(resource -> DescribeConfigsResponse.DescribeConfigsResult
+                        .builder().resourceType(resource.resourceType())
                         .resourceName(resource.resourceName()).errorCode(error.code()).errorMessage(error.message())
-                        .build()).toList()).build();
+                        .build()).toList())
+                .build();
     }
 }

@@ -44,7 +44,8 @@ final class DescribeDelegationTokenHandler {
             context.respond(DescribeDelegationTokenResponse.builder().tokens(
                     metadata.image().security().tokens().values().stream()
                             .filter(token -> users == null || isOfAny(token, users))
-                            .map(token -> described(token, context.version())).toList()).build());
+                            .map(token -> described(token, context.version())).toList())
+                    .build());
         }
     }
 
@@ -64,8 +65,10 @@ final class DescribeDelegationTokenHandler {
                 .issueTimestamp(token.issueTimestamp()).expiryTimestamp(token.expirationTimestamp())
                 .maxTimestamp(token.maxTimestamp()).tokenId(token.tokenId())
                 .hmac(BufferSlice.of(key.hmacOf(token.tokenId())))
-                .renewers(token.renewers().stream().map(Principal::parse).map(renewer ->
-                        DescribedDelegationTokenRenewer.builder().principalType(renewer.type())
-                                .principalName(renewer.name()).build()).toList()).build();
+                .renewers(token.renewers().stream().map(Principal::parse)
+                        .map(renewer -> DescribedDelegationTokenRenewer.builder().principalType(renewer.type())
+                                .principalName(renewer.name()).build())
+                        .toList())
+                .build();
     }
 }

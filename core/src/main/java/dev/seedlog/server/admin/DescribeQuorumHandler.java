@@ -43,7 +43,8 @@ final class DescribeQuorumHandler {
         }
         context.respond(DescribeQuorumResponse.builder().topics(topics)
                 .nodes(known == null || context.version() < FIRST_WITH_DIRECTORIES_AND_NODES ? List.of()
-                        : nodes(known.voters())).build());
+                        : nodes(known.voters()))
+                .build());
     }
 
     /** The response if the request fails. */
@@ -53,7 +54,7 @@ final class DescribeQuorumHandler {
     }
 
     private DescribeQuorumResponse.PartitionData describe(String topic, int partition, QuorumDescription known,
-                                                          short version) {
+            short version) {
         var data = DescribeQuorumResponse.PartitionData.builder().partitionIndex(partition);
         if (!topic.equals(TopicNames.CLUSTER_METADATA) || partition != 0) {
             return data.errorCode(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION.code()).build();
@@ -67,12 +68,13 @@ final class DescribeQuorumHandler {
     }
 
     private List<DescribeQuorumResponse.ReplicaState> replicas(List<QuorumDescription.Replica> replicas,
-                                                               short version) {
+            short version) {
         List<DescribeQuorumResponse.ReplicaState> states = new ArrayList<>(replicas.size());
         for (QuorumDescription.Replica replica : replicas) {
             states.add(DescribeQuorumResponse.ReplicaState.builder().replicaId(replica.key().id())
                     .replicaDirectoryId(version < FIRST_WITH_DIRECTORIES_AND_NODES ? Uuid.ZERO
-                            : replica.key().directoryId()).logEndOffset(replica.logEndOffset())
+                            : replica.key().directoryId())
+                    .logEndOffset(replica.logEndOffset())
                     .lastFetchTimestamp(wallClock(replica.lastFetchNanos()))
                     .lastCaughtUpTimestamp(wallClock(replica.lastCaughtUpNanos())).build());
         }

@@ -117,8 +117,12 @@ final class DescribeTopicPartitionsHandler {
 
     /** The response if the whole request fails. */
     static WireMessage failed(DescribeTopicPartitionsRequest request, short version, ErrorCode error) {
-        return DescribeTopicPartitionsResponse.builder().topics(request.topics().stream().map(topic ->
-                DescribeTopicPartitionsResponse.DescribeTopicPartitionsResponseTopic.builder().name(topic.name())
-                        .errorCode(error.code()).build()).toList()).build();
+        return DescribeTopicPartitionsResponse.builder()
+                .topics(request.topics().stream()
+                        .map(topic -> DescribeTopicPartitionsResponse.DescribeTopicPartitionsResponseTopic.builder()
+                                .name(topic.name())
+                                .errorCode(error.code()).build())
+                        .toList())
+                .build();
     }
 }

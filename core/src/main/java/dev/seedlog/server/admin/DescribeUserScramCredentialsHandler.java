@@ -50,7 +50,8 @@ final class DescribeUserScramCredentialsHandler {
         if (timesAsked > 1) {
             return result.errorCode(ErrorCode.DUPLICATE_RESOURCE.code())
                     .errorMessage("Cannot describe SCRAM credentials for the same user twice in a single request: "
-                            + name).build();
+                            + name)
+                    .build();
         }
         if (found == null) {
             return result.errorCode(ErrorCode.RESOURCE_NOT_FOUND.code())

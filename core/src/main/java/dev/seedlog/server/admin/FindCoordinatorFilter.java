@@ -31,7 +31,7 @@ public final class FindCoordinatorFilter implements AccessFilter<FindCoordinator
 
     @Override
     public void handle(RequestContext context, FindCoordinatorRequest request, ClientAccess access,
-                       RequestHandler<FindCoordinatorRequest> next, FailureResponse<FindCoordinatorRequest> failure) {
+            RequestHandler<FindCoordinatorRequest> next, FailureResponse<FindCoordinatorRequest> failure) {
         if (context.version() >= FIRST_VERSION_WITH_MANY_KEYS) {
             MANY.handle(context, request, access, next, failure);
             return;

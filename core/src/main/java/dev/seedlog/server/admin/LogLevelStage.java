@@ -1,7 +1,7 @@
 package dev.seedlog.server.admin;
 
-import dev.seedlog.machine.Rejection;
 import dev.seedlog.machine.RejectedException;
+import dev.seedlog.machine.Rejection;
 import dev.seedlog.metadata.ConfigResource;
 import dev.seedlog.request.RequestContext;
 import dev.seedlog.request.RequestHandler;
@@ -56,7 +56,7 @@ public final class LogLevelStage implements RequestStage {
 
     @SuppressWarnings("unchecked")
     private <Q extends WireMessage> void handle(RequestContext context, IncrementalAlterConfigsRequest request,
-                                                RequestHandler<Q> next) {
+            RequestHandler<Q> next) {
         List<AlterConfigsResourceResponse> results = new ArrayList<>();
         List<AlterConfigsResource> others = new ArrayList<>();
         for (AlterConfigsResource resource : request.resources()) {

@@ -26,7 +26,7 @@ final class MetadataApis {
     }
 
     static void register(ApiTable apis, MetadataView metadata, Config config, ClusterIdentity cluster,
-                         TopicAutoCreation autoCreation, List<CoordinatorTopic> coordinatorTopics) {
+            TopicAutoCreation autoCreation, List<CoordinatorTopic> coordinatorTopics) {
         MetadataHandler topics = new MetadataHandler(metadata, autoCreation, cluster, config);
         apis.serve(Api.METADATA, MetadataRequest::read)
                 .filteredBy(topics.filter())

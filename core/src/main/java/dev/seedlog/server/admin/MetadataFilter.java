@@ -40,7 +40,7 @@ public final class MetadataFilter implements AccessFilter<MetadataRequest> {
 
     @Override
     public void handle(RequestContext context, MetadataRequest request, ClientAccess access,
-                       RequestHandler<MetadataRequest> next, FailureResponse<MetadataRequest> failure) {
+            RequestHandler<MetadataRequest> next, FailureResponse<MetadataRequest> failure) {
         boolean all = request.topics() == null || context.version() == 0 && request.topics().isEmpty();
         List<MetadataRequestTopic> allowed = new ArrayList<>();
         List<MetadataResponseTopic> denied = new ArrayList<>();
@@ -79,8 +79,8 @@ public final class MetadataFilter implements AccessFilter<MetadataRequest> {
         }
         return access.allows(AclOperation.DESCRIBE, ResourceType.TOPIC, name)
                 && (!creates || access.image().topics().topic(name) != null
-                || access.hasOnCluster(AclOperation.CREATE)
-                || access.allows(AclOperation.CREATE, ResourceType.TOPIC, name));
+                        || access.hasOnCluster(AclOperation.CREATE)
+                        || access.allows(AclOperation.CREATE, ResourceType.TOPIC, name));
     }
 
     private static MetadataResponseTopic denied(MetadataRequestTopic topic) {
@@ -98,7 +98,7 @@ public final class MetadataFilter implements AccessFilter<MetadataRequest> {
      * @param requested the topics that the request names
      */
     private static void addVisible(ClientAccess access, MetadataResponseTopic topic,
-                                   List<MetadataRequestTopic> requested, List<MetadataResponseTopic> visible) {
+            List<MetadataRequestTopic> requested, List<MetadataResponseTopic> visible) {
         if (topic.name() == null) {
             visible.add(topic);
         } else if (topic.errorCode() != ErrorCode.NONE.code()

@@ -131,7 +131,7 @@ final class MetadataHandler {
     }
 
     private static MetadataResponse.MetadataResponseTopic describe(MetadataImage image, String listener,
-                                                                   TopicImage topic, boolean operations) {
+            TopicImage topic, boolean operations) {
         List<MetadataResponse.MetadataResponsePartition> partitions = new ArrayList<>(topic.partitionCount());
         topic.partitions().forEach((number, partition) -> partitions.add(
                 describe(image, listener, number, partition)));
@@ -141,7 +141,7 @@ final class MetadataHandler {
     }
 
     private static MetadataResponse.MetadataResponsePartition describe(MetadataImage image, String listener,
-                                                                       int number, PartitionImage partition) {
+            int number, PartitionImage partition) {
         boolean led = partition.hasLeader() && image.cluster().isActive(partition.leader());
         return MetadataResponse.MetadataResponsePartition.builder()
                 .errorCode((led ? ErrorCode.NONE : ErrorCode.LEADER_NOT_AVAILABLE).code()).partitionIndex(number)
@@ -155,9 +155,13 @@ final class MetadataHandler {
         if (request.topics() == null || request.topics().isEmpty()) {
             return version < FIRST_VERSION_WITH_ERROR ? null : MetadataResponse.ofError(error);
         }
-        return MetadataResponse.builder().topics(request.topics().stream().map(topic ->
-                MetadataResponse.MetadataResponseTopic.builder().name(nameFor(topic, version)).topicId(topic.topicId())
-                        .errorCode(error.code()).build()).toList()).build();
+        return MetadataResponse.builder()
+                .topics(request.topics().stream()
+                        .map(topic -> MetadataResponse.MetadataResponseTopic.builder().name(nameFor(topic, version))
+                                .topicId(topic.topicId())
+                                .errorCode(error.code()).build())
+                        .toList())
+                .build();
     }
 
     /** The name in the response to an invalid or failed request. It can be null if the version supports ids. */

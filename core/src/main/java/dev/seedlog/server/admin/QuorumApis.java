@@ -57,7 +57,7 @@ public final class QuorumApis {
      * @param contacts receives the connection of each heartbeat
      */
     public void registerNodes(ControllerGateway controller,
-                              BiConsumer<BrokerHeartbeatRequest, RequestOrigin> contacts) {
+            BiConsumer<BrokerHeartbeatRequest, RequestOrigin> contacts) {
         decided(BrokerRegistrationHandler.CALL, controller);
         var heartbeat = BrokerHeartbeatHandler.CALL;
         RequestHandler<BrokerHeartbeatRequest> heartbeats = new ControllerCallHandler<>(heartbeat, controller);

@@ -48,7 +48,7 @@ final class TopicAutoCreation {
      * @param internal the settings of internal topics by name
      */
     TopicAutoCreation(ControllerGateway controller, MetadataView metadata, Timers timers,
-                      NewTopicSettings defaults, Map<String, NewTopicSettings> internal) {
+            NewTopicSettings defaults, Map<String, NewTopicSettings> internal) {
         this.controller = controller;
         this.metadata = metadata;
         this.timers = timers;

@@ -24,7 +24,7 @@ public final class TopicFilters {
             (request, topics) -> request.toBuilder().topics(topics).build(),
             (access, request, topic) -> access.hasOnCluster(AclOperation.CREATE)
                     || topic.name().startsWith("__") && access.isNode() ? ErrorCode.NONE
-                    : Checks.topic(access, AclOperation.CREATE, topic.name()),
+                            : Checks.topic(access, AclOperation.CREATE, topic.name()),
             CreateTopicsResponse::topics, (response, topics) -> response.toBuilder().topics(topics).build());
 
     /** DESCRIBE_CONFIGS on the topic, to see the configurations of a created topic. */
@@ -55,10 +55,10 @@ public final class TopicFilters {
     }
 
     private static CreateTopicsResponse.CreatableTopicResult created(ClientAccess access,
-                                                                     CreateTopicsResponse.CreatableTopicResult topic) {
+            CreateTopicsResponse.CreatableTopicResult topic) {
         return topic.errorCode() != ErrorCode.NONE.code()
                 || access.has(AclOperation.DESCRIBE_CONFIGS, ResourceType.TOPIC, topic.name()) ? topic
-                : topic.toBuilder().topicConfigErrorCode(ErrorCode.TOPIC_AUTHORIZATION_FAILED.code())
-                        .numPartitions(-1).replicationFactor((short) -1).configs(List.of()).build();
+                        : topic.toBuilder().topicConfigErrorCode(ErrorCode.TOPIC_AUTHORIZATION_FAILED.code())
+                                .numPartitions(-1).replicationFactor((short) -1).configs(List.of()).build();
     }
 }

@@ -27,8 +27,8 @@ public final class TopicPartitionsFilter implements AccessFilter<DescribeTopicPa
 
     @Override
     public void handle(RequestContext context, DescribeTopicPartitionsRequest request, ClientAccess access,
-                       RequestHandler<DescribeTopicPartitionsRequest> next,
-                       FailureResponse<DescribeTopicPartitionsRequest> failure) {
+            RequestHandler<DescribeTopicPartitionsRequest> next,
+            FailureResponse<DescribeTopicPartitionsRequest> failure) {
         if (hasInvalidCursor(request)) {
             context.respond(failure.of(request, context.version(), ErrorCode.INVALID_REQUEST));
             return;
@@ -58,7 +58,8 @@ public final class TopicPartitionsFilter implements AccessFilter<DescribeTopicPa
         }
         PartialRequest.<DescribeTopicPartitionsRequest, DescribeTopicPartitionsResponse>handle(context,
                 request.toBuilder().cursor(cursor).topics(allowed.stream()
-                        .map(name -> TopicRequest.builder().name(name).build()).toList()).build(), next, response -> {
+                        .map(name -> TopicRequest.builder().name(name).build()).toList()).build(),
+                next, response -> {
                     List<DescribeTopicPartitionsResponseTopic> topics = new ArrayList<>(denied);
                     response.topics().forEach(topic -> topics.add(withOperations(access, topic)));
                     return response.toBuilder().topics(topics).build();
@@ -82,7 +83,7 @@ public final class TopicPartitionsFilter implements AccessFilter<DescribeTopicPa
     }
 
     private static DescribeTopicPartitionsResponseTopic withOperations(ClientAccess access,
-                                                                       DescribeTopicPartitionsResponseTopic topic) {
+            DescribeTopicPartitionsResponseTopic topic) {
         return topic.toBuilder().topicAuthorizedOperations(Checks.operations(access, topic.topicAuthorizedOperations(),
                 ResourceType.TOPIC, topic.name())).build();
     }

@@ -70,8 +70,8 @@ public final class ConnectionCounts implements ConnectionAdmission {
         boolean full = all >= limits.maxConnections();
         if (full && !limits.listeners().isProtected(listener)
                 || perListener.getOrDefault(listener, 0) >= limits.listeners().of(listener)
-                || perAddress.getOrDefault(address, 0)
-                        >= exceptions.getOrDefault(address, limits.maxConnectionsPerAddress())) {
+                || perAddress.getOrDefault(address, 0) >= exceptions.getOrDefault(address,
+                        limits.maxConnectionsPerAddress())) {
             return Decision.REJECTED;
         }
         all++;

@@ -16,8 +16,8 @@ import java.util.Map;
  * @param maxRequestsInFlight {@code queued.max.requests}, here for each connection
  */
 public record ConnectionLimits(int largestRequestBytes, int maxConnections, ListenerLimits listeners,
-                               int maxConnectionsPerAddress, Map<String, Integer> connectionsPerAddress,
-                               ConnectionTimeouts timeouts, int maxRequestsInFlight) {
+        int maxConnectionsPerAddress, Map<String, Integer> connectionsPerAddress,
+        ConnectionTimeouts timeouts, int maxRequestsInFlight) {
 
     private static final int DEFAULT_REQUESTS_IN_FLIGHT = 500;
 
@@ -28,7 +28,7 @@ public record ConnectionLimits(int largestRequestBytes, int maxConnections, List
 
     /** Limits without overrides, with the default for queued requests and no timeouts but the idle one. */
     public ConnectionLimits(int largestRequestBytes, int maxConnections, int maxConnectionsPerAddress,
-                            long idleTimeoutMs) {
+            long idleTimeoutMs) {
         this(largestRequestBytes, maxConnections, ListenerLimits.NONE, maxConnectionsPerAddress,
                 Collections.emptyMap(),
                 new ConnectionTimeouts(idleTimeoutMs, Long.MAX_VALUE, Long.MAX_VALUE, Long.MAX_VALUE),

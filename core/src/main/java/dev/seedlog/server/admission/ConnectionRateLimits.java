@@ -23,7 +23,7 @@ import org.pcollections.TreePMap;
  * @param defaultOfAddresses the rate of all other addresses
  */
 public record ConnectionRateLimits(double ofNode, Map<String, Double> byListener, String protectedListener,
-                                   Map<String, Double> byHost, double defaultOfAddresses) {
+        Map<String, Double> byHost, double defaultOfAddresses) {
 
     /** The value for no limit. */
     public static final double UNLIMITED = Double.POSITIVE_INFINITY;
@@ -40,7 +40,7 @@ public record ConnectionRateLimits(double ofNode, Map<String, Double> byListener
 
     /** The limits in a configuration and in quotas. */
     public static ConnectionRateLimits of(NodeConfig node, Config config,
-                                          TreePMap<QuotaEntity, TreePMap<String, Double>> quotas) {
+            TreePMap<QuotaEntity, TreePMap<String, Double>> quotas) {
         double ofNode = rate(config);
         Map<String, Double> byListener = new LinkedHashMap<>();
         for (ListenerConfig listener : node.listeners()) {

@@ -37,7 +37,7 @@ public final class BrokerConfigSchema implements ConfigSchema {
 
     @Override
     public void validate(ConfigResource resource, TreePMap<String, String> after,
-                         TreePMap<String, String> before) {
+            TreePMap<String, String> before) {
         try {
             if (resource.type() == ConfigResource.TOPIC) {
                 effective.validate(after, before);
@@ -60,7 +60,7 @@ public final class BrokerConfigSchema implements ConfigSchema {
 
     /** Kafka's tools always set such keys, so they are accepted with a warning in the log. */
     private static void warnOfNoEffect(ConfigResource resource, TreePMap<String, String> after,
-                                       TreePMap<String, String> before) {
+            TreePMap<String, String> before) {
         List<String> withoutEffect = withoutEffect(resource, after, before);
         if (!withoutEffect.isEmpty()) {
             LOG.warn("Configuration of {} has no effect, because it is not implemented: {}", nameOf(resource),
@@ -70,7 +70,7 @@ public final class BrokerConfigSchema implements ConfigSchema {
 
     /** The new settings that are not implemented and differ from the default. */
     static List<String> withoutEffect(ConfigResource resource, TreePMap<String, String> after,
-                                      TreePMap<String, String> before) {
+            TreePMap<String, String> before) {
         List<String> found = new ArrayList<>();
         after.forEach((name, value) -> {
             boolean changed = !value.equals(before.get(name));
@@ -108,7 +108,7 @@ public final class BrokerConfigSchema implements ConfigSchema {
 
     @Override
     public List<CreatableTopicConfigs> effectiveTopicConfigs(ConfigsImage configs,
-                                                             TreePMap<String, String> ofTopic) {
+            TreePMap<String, String> ofTopic) {
         TopicConfig config = effective.ofNew(configs, ofTopic);
         List<CreatableTopicConfigs> all = new ArrayList<>();
         for (ConfigKey key : ConfigDefinition.TOPIC.keys()) {

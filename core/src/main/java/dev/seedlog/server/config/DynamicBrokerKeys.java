@@ -33,7 +33,7 @@ final class DynamicBrokerKeys {
      * @throws ConfigException with all invalid values
      */
     static void validate(TreePMap<String, String> settings, TreePMap<String, String> before,
-                         boolean ofOneBroker) {
+            boolean ofOneBroker) {
         List<String> fixed = new ArrayList<>();
         List<String> needListener = new ArrayList<>();
         List<String> needBroker = new ArrayList<>();

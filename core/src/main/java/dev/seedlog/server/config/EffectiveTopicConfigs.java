@@ -80,7 +80,7 @@ public final class EffectiveTopicConfigs {
             Map<String, String> unchanged = new TreeMap<>(after);
             unchanged.keySet().removeAll(changed.keySet());
             // Invalid values that are already in use do not prevent other changes.
-            node.topicDefaults().withValid(unchanged, why -> { }).with(changed);
+            node.topicDefaults().withValid(unchanged, why -> {}).with(changed);
         }
     }
 

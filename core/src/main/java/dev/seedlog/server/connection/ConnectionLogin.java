@@ -101,12 +101,12 @@ final class ConnectionLogin implements SaslLogin {
         SaslMechanism chosen = SaslMechanism.find(request.mechanism())
                 .filter(listener.config().mechanisms()::contains).orElse(null);
         if (chosen == null) {
-            fail("the client asks for a SASL mechanism that is not enabled", () ->
-                    context.respond(response.errorCode(ErrorCode.UNSUPPORTED_SASL_MECHANISM.code()).build()));
+            fail("the client asks for a SASL mechanism that is not enabled",
+                    () -> context.respond(response.errorCode(ErrorCode.UNSUPPORTED_SASL_MECHANISM.code()).build()));
         } else if (again && (chosen != mechanism
                 || hasLoggedInAgain && host.nanoTime() - startNanos < SHORTEST_SESSION_NANOS)) {
-            fail("the client logs in again twice within a second, or with another mechanism", () ->
-                    context.respond(response.errorCode(ErrorCode.ILLEGAL_SASL_STATE.code()).build()));
+            fail("the client logs in again twice within a second, or with another mechanism",
+                    () -> context.respond(response.errorCode(ErrorCode.ILLEGAL_SASL_STATE.code()).build()));
         } else if (!listener.isReady(chosen)) {
             // An error would be final for the client; it tries again after a lost connection.
             context.disconnect(CloseReason.DONE);
@@ -133,12 +133,14 @@ final class ConnectionLogin implements SaslLogin {
             byte[] response = respondTo(request.authBytes());
             context.respond(SaslAuthenticateResponse.builder().authBytes(BufferSlice.of(response))
                     .sessionLifetimeMs(sessionNanos == NEVER || state != LoginState.LOGGED_IN ? 0
-                            : Nanos.toMillis(sessionNanos)).build());
+                            : Nanos.toMillis(sessionNanos))
+                    .build());
         } catch (SaslException e) {
             fail(e.getMessage(), () -> context.respond(SaslAuthenticateResponse.builder()
                     .errorCode(ErrorCode.SASL_AUTHENTICATION_FAILED.code())
                     .errorMessage("Authentication failed with SASL mechanism " + mechanism.mechanismName()
-                            + ": invalid credentials").build()));
+                            + ": invalid credentials")
+                    .build()));
         }
     }
 
@@ -147,7 +149,7 @@ final class ConnectionLogin implements SaslLogin {
         try {
             connection.sendBare(respondTo(message));
         } catch (SaslException e) {
-            fail(e.getMessage(), () -> { });
+            fail(e.getMessage(), () -> {});
         }
     }
 

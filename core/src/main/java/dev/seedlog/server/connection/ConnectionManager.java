@@ -83,7 +83,7 @@ public final class ConnectionManager {
      * @param certificates the principals of other clients
      */
     public ConnectionManager(ShardEnv env, ConnectionLimits limits, MemoryBudget budget, RequestPipeline pipeline,
-                             ConnectionAdmission admission, SaslListeners sasl, CertificatePrincipals certificates) {
+            ConnectionAdmission admission, SaslListeners sasl, CertificatePrincipals certificates) {
         this.admission = admission;
         this.sasl = sasl;
         this.certificates = certificates;

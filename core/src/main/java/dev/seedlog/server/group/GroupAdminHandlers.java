@@ -56,7 +56,7 @@ public final class GroupAdminHandlers {
     }
 
     private static DescribeGroupsResponse described(List<DescribeGroupsResponse.DescribedGroup> groups,
-                                                    boolean operationsAsked) {
+            boolean operationsAsked) {
         List<DescribeGroupsResponse.DescribedGroup> complete = new ArrayList<>(groups.size());
         for (DescribeGroupsResponse.DescribedGroup group : groups) {
             boolean isIncluded = operationsAsked && group.errorCode() == ErrorCode.NONE.code();
@@ -124,15 +124,18 @@ public final class GroupAdminHandlers {
 
     /** The response if a whole DescribeGroups request fails. */
     static WireMessage describeFailed(DescribeGroupsRequest request, short version, ErrorCode error) {
-        return DescribeGroupsResponse.builder().groups(request.groups().stream().map(group ->
-                DescribeGroupsResponse.DescribedGroup.builder().groupId(group).errorCode(error.code()).build())
+        return DescribeGroupsResponse.builder().groups(request.groups().stream().map(
+                group -> DescribeGroupsResponse.DescribedGroup.builder().groupId(group).errorCode(error.code()).build())
                 .toList()).build();
     }
 
     /** The response if a whole DeleteGroups request fails. */
     static WireMessage deleteFailed(DeleteGroupsRequest request, short version, ErrorCode error) {
-        return DeleteGroupsResponse.builder().results(request.groupsNames().stream().map(group ->
-                DeleteGroupsResponse.DeletableGroupResult.builder().groupId(group).errorCode(error.code()).build())
-                .toList()).build();
+        return DeleteGroupsResponse.builder()
+                .results(request.groupsNames().stream()
+                        .map(group -> DeleteGroupsResponse.DeletableGroupResult.builder().groupId(group)
+                                .errorCode(error.code()).build())
+                        .toList())
+                .build();
     }
 }

@@ -69,7 +69,7 @@ final class GroupApis {
     }
 
     private static void registerOffsets(ApiTable apis, BrokerShard shard,
-                                        CoordinatorRuntime<GroupRecord, GroupMachine> groups) {
+            CoordinatorRuntime<GroupRecord, GroupMachine> groups) {
         apis.serve(Api.OFFSET_COMMIT, OffsetCommitRequest::read)
                 .ownedByCoordinatorOf(OffsetCommitRequest::groupId)
                 .needs(AclOperation.READ, ResourceType.GROUP, OffsetCommitRequest::groupId)

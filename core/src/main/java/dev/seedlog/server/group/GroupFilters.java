@@ -13,16 +13,24 @@ import dev.seedlog.wire.message.ListGroupsResponse;
 public final class GroupFilters {
 
     /** DESCRIBE on the cluster, to list all groups, or on each group. */
-    public static final ResponseFilter<ListGroupsRequest, ListGroupsResponse> LIST = (access, response) ->
-            access.hasOnCluster(AclOperation.DESCRIBE) ? response
-                    : response.toBuilder().groups(response.groups().stream().filter(group ->
-                            access.has(AclOperation.DESCRIBE, ResourceType.GROUP, group.groupId())).toList()).build();
+    public static final ResponseFilter<ListGroupsRequest,
+            ListGroupsResponse> LIST = (access, response) -> access.hasOnCluster(AclOperation.DESCRIBE) ? response
+                    : response.toBuilder()
+                            .groups(response.groups().stream().filter(
+                                    group -> access.has(AclOperation.DESCRIBE, ResourceType.GROUP, group.groupId()))
+                                    .toList())
+                            .build();
 
     /** The authorized operations on each group. */
     public static final ResponseFilter<DescribeGroupsRequest, DescribeGroupsResponse> OPERATIONS =
-            (access, response) -> response.toBuilder().groups(response.groups().stream().map(group ->
-                    group.toBuilder().authorizedOperations(Checks.operations(access, group.authorizedOperations(),
-                            ResourceType.GROUP, group.groupId())).build()).toList()).build();
+            (access, response) -> response.toBuilder()
+                    .groups(response.groups().stream()
+                            .map(group -> group.toBuilder()
+                                    .authorizedOperations(Checks.operations(access, group.authorizedOperations(),
+                                            ResourceType.GROUP, group.groupId()))
+                                    .build())
+                            .toList())
+                    .build();
 
     private GroupFilters() {
     }

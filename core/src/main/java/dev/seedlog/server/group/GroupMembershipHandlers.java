@@ -78,7 +78,8 @@ public final class GroupMembershipHandlers {
         // Java consumers fail if a coordinator is loading, but they can join again.
         Reply<SyncGroupResponse> reply = MachineReplies.of(context, rejection -> SyncGroupResponse.builder().errorCode(
                 (rejection.error() == ErrorCode.COORDINATOR_LOAD_IN_PROGRESS ? ErrorCode.REBALANCE_IN_PROGRESS
-                        : rejection.error()).code()).build());
+                        : rejection.error()).code())
+                .build());
         boolean incomplete = context.version() >= FIRST_SYNC_VERSION_WITH_PROTOCOL
                 && (request.protocolType() == null || request.protocolName() == null);
         if (incomplete) {

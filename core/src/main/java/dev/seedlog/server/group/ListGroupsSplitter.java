@@ -23,7 +23,7 @@ final class ListGroupsSplitter implements Splitter<ListGroupsRequest, ListGroups
 
     @Override
     public ListGroupsResponse join(ListGroupsRequest request, Parts<ListGroupsRequest> parts,
-                                   List<ListGroupsResponse> responses) {
+            List<ListGroupsResponse> responses) {
         List<ListGroupsResponse.ListedGroup> groups = new ArrayList<>();
         for (ListGroupsResponse response : responses) {
             if (response.errorCode() != ErrorCode.NONE.code()) {

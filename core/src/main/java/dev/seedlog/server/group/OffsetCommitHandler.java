@@ -48,8 +48,8 @@ public final class OffsetCommitHandler {
      * @param coordinator commits the offsets of existing partitions
      */
     static void commit(RequestContext context, MetadataView metadata, OffsetCommitRequest request, boolean byId,
-                       Consumer<OffsetCommitResponse> respond,
-                       BiConsumer<OffsetCommitRequest, Reply<OffsetCommitResponse>> coordinator) {
+            Consumer<OffsetCommitResponse> respond,
+            BiConsumer<OffsetCommitRequest, Reply<OffsetCommitResponse>> coordinator) {
         Sorted sorted = new Sorted(metadata.image().topics(), request, byId);
         if (sorted.known.isEmpty()) {
             respond.accept(sorted.respond(List.of()));
@@ -146,10 +146,12 @@ public final class OffsetCommitHandler {
         List<OffsetCommitResponse.OffsetCommitResponseTopic> topics = new ArrayList<>();
         for (OffsetCommitRequest.OffsetCommitRequestTopic topic : request.topics()) {
             topics.add(OffsetCommitResponse.OffsetCommitResponseTopic.builder().name(topic.name())
-                    .topicId(topic.topicId()).partitions(topic.partitions().stream().map(partition ->
-                            OffsetCommitResponse.OffsetCommitResponsePartition.builder()
+                    .topicId(topic.topicId())
+                    .partitions(topic.partitions().stream()
+                            .map(partition -> OffsetCommitResponse.OffsetCommitResponsePartition.builder()
                                     .partitionIndex(partition.partitionIndex()).errorCode(error.code()).build())
-                            .toList()).build());
+                            .toList())
+                    .build());
         }
         return OffsetCommitResponse.builder().topics(topics).build();
     }

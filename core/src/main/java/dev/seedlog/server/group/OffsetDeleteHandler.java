@@ -57,7 +57,7 @@ public final class OffsetDeleteHandler {
 
     /** The request without partitions that do not exist. Their errors are added to {@code results}. */
     private OffsetDeleteRequest sort(OffsetDeleteRequest request,
-                                     Map<String, List<OffsetDeleteResponse.OffsetDeleteResponsePartition>> results) {
+            Map<String, List<OffsetDeleteResponse.OffsetDeleteResponsePartition>> results) {
         List<OffsetDeleteRequest.OffsetDeleteRequestTopic> existing = new ArrayList<>();
         for (OffsetDeleteRequest.OffsetDeleteRequestTopic asked : request.topics()) {
             TopicImage topic = metadata.image().topics().topic(asked.name());

@@ -34,7 +34,7 @@ public final class OffsetFetchFilter implements AccessFilter<OffsetFetchRequest>
 
     @Override
     public void handle(RequestContext context, OffsetFetchRequest request, ClientAccess access,
-                       RequestHandler<OffsetFetchRequest> next, FailureResponse<OffsetFetchRequest> failure) {
+            RequestHandler<OffsetFetchRequest> next, FailureResponse<OffsetFetchRequest> failure) {
         if (context.version() < FIRST_VERSION_OF_MANY) {
             ofOne(context, request, access, next);
         } else {
@@ -51,11 +51,15 @@ public final class OffsetFetchFilter implements AccessFilter<OffsetFetchRequest>
     }
 
     private static void ofOne(RequestContext context, OffsetFetchRequest request, ClientAccess access,
-                              RequestHandler<OffsetFetchRequest> next) {
+            RequestHandler<OffsetFetchRequest> next) {
         if (request.topics() == null) {
-            PartialRequest.<OffsetFetchRequest, OffsetFetchResponse>handle(context, request, next, response ->
-                    response.toBuilder().topics(response.topics().stream()
-                            .filter(topic -> isVisible(access, topic.name())).toList()).build());
+            PartialRequest
+                    .<OffsetFetchRequest,
+                            OffsetFetchResponse>handle(
+                                    context, request, next, response -> response.toBuilder()
+                                            .topics(response.topics().stream()
+                                                    .filter(topic -> isVisible(access, topic.name())).toList())
+                                            .build());
             return;
         }
         List<OffsetFetchRequestTopic> allowed = new ArrayList<>();
@@ -72,8 +76,8 @@ public final class OffsetFetchFilter implements AccessFilter<OffsetFetchRequest>
             next.handle(context, request);
         } else {
             PartialRequest.<OffsetFetchRequest, OffsetFetchResponse>handle(context,
-                    request.toBuilder().topics(allowed).build(), next, response ->
-                            response.toBuilder().topics(joined(response.topics(), denied)).build());
+                    request.toBuilder().topics(allowed).build(), next,
+                    response -> response.toBuilder().topics(joined(response.topics(), denied)).build());
         }
     }
 
@@ -94,7 +98,7 @@ public final class OffsetFetchFilter implements AccessFilter<OffsetFetchRequest>
     }
 
     private static void ofMany(RequestContext context, OffsetFetchRequest request, ClientAccess access,
-                               RequestHandler<OffsetFetchRequest> next) {
+            RequestHandler<OffsetFetchRequest> next) {
         List<OffsetFetchRequestGroup> groups = new ArrayList<>(request.groups().size());
         List<List<OffsetFetchResponseTopics>> denied = new ArrayList<>(request.groups().size());
         for (OffsetFetchRequestGroup group : request.groups()) {
@@ -114,7 +118,7 @@ public final class OffsetFetchFilter implements AccessFilter<OffsetFetchRequest>
     }
 
     private static List<OffsetFetchRequestTopics> allowed(ClientAccess access, List<OffsetFetchRequestTopics> topics,
-                                                          List<OffsetFetchResponseTopics> errors) {
+            List<OffsetFetchResponseTopics> errors) {
         List<OffsetFetchRequestTopics> allowed = new ArrayList<>(topics.size());
         for (OffsetFetchRequestTopics topic : topics) {
             if (isAllowed(access, access.nameOf(topic.topicId(), topic.name()))) {
@@ -135,7 +139,7 @@ public final class OffsetFetchFilter implements AccessFilter<OffsetFetchRequest>
 
     /** Without an error of the group, all topics that were allowed are in its response, or all that are visible. */
     private static OffsetFetchResponseGroup result(ClientAccess access, OffsetFetchResponseGroup group,
-                                                   List<OffsetFetchResponseTopics> denied) {
+            List<OffsetFetchResponseTopics> denied) {
         if (group.errorCode() != ErrorCode.NONE.code()) {
             return group;
         }

@@ -72,7 +72,7 @@ public final class OffsetFetchHandler {
     }
 
     private void fetch(RequestContext context, OffsetFetchRequest.OffsetFetchRequestGroup group, boolean requireStable,
-                       Reply<OffsetFetchResponse.OffsetFetchResponseGroup> reply) {
+            Reply<OffsetFetchResponse.OffsetFetchResponseGroup> reply) {
         if (requireStable) {
             coordinators.submitLatestRead(group.groupId(),
                     groups -> ResultCollector.charged(context, groups.fetch(group, true)),
@@ -99,7 +99,7 @@ public final class OffsetFetchHandler {
 
     /** Fetches by the current names of the topics. The response has their ids. */
     private void fetchById(RequestContext context, OffsetFetchRequest.OffsetFetchRequestGroup group,
-                           boolean requireStable, Reply<OffsetFetchResponse.OffsetFetchResponseGroup> reply) {
+            boolean requireStable, Reply<OffsetFetchResponse.OffsetFetchResponseGroup> reply) {
         TopicsImage topics = metadata.image().topics();
         List<OffsetFetchResponse.OffsetFetchResponseTopics> unknown = new ArrayList<>();
         OffsetFetchRequest.OffsetFetchRequestGroup named = group;
@@ -204,8 +204,12 @@ public final class OffsetFetchHandler {
             return request.topics().isEmpty() ? null : ofOnlyGroup(rejectedEach(onlyGroup(request), error));
         }
         return version < FIRST_VERSION_OF_MANY ? OffsetFetchResponse.ofError(error)
-                : OffsetFetchResponse.builder().groups(request.groups().stream().map(group ->
-                        OffsetFetchResponse.OffsetFetchResponseGroup.builder().groupId(group.groupId())
-                                .errorCode(error.code()).build()).toList()).build();
+                : OffsetFetchResponse.builder()
+                        .groups(request.groups().stream()
+                                .map(group -> OffsetFetchResponse.OffsetFetchResponseGroup.builder()
+                                        .groupId(group.groupId())
+                                        .errorCode(error.code()).build())
+                                .toList())
+                        .build();
     }
 }

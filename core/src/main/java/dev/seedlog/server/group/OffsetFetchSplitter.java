@@ -10,8 +10,10 @@ import dev.seedlog.wire.message.OffsetFetchResponse.OffsetFetchResponseGroup;
 import java.util.List;
 
 /** Splits OffsetFetch over shards. Requests before version 8 have a single group. */
-final class OffsetFetchSplitter extends CoordinatorSplitter<OffsetFetchRequest, OffsetFetchRequestGroup,
-        OffsetFetchResponse, OffsetFetchResponseGroup> {
+final class OffsetFetchSplitter
+        extends
+            CoordinatorSplitter<OffsetFetchRequest, OffsetFetchRequestGroup,
+                    OffsetFetchResponse, OffsetFetchResponseGroup> {
 
     @Override
     public Parts<OffsetFetchRequest> split(OffsetFetchRequest request, ShardOwnership shards) {

@@ -34,18 +34,20 @@ public final class OffsetFilters {
             TxnOffsetCommitResponse::topics, (response, topics) -> response.toBuilder().topics(topics).build());
 
     /** OffsetDelete. Denied topics have an error for each partition. */
-    public static final AccessFilter<OffsetDeleteRequest> DELETE = (context, request, access, next, failure) ->
-            TOPICS_OF_DELETE.handle(context, request, access, next, OffsetFilters::notDeleted);
+    public static final AccessFilter<OffsetDeleteRequest> DELETE = (context, request, access, next,
+            failure) -> TOPICS_OF_DELETE.handle(context, request, access, next, OffsetFilters::notDeleted);
 
     private OffsetFilters() {
     }
 
     private static OffsetDeleteResponse notDeleted(OffsetDeleteRequest request, short version, ErrorCode error) {
-        return OffsetDeleteResponse.builder().topics(request.topics().stream().map(topic ->
-                OffsetDeleteResponse.OffsetDeleteResponseTopic.builder().name(topic.name())
-                        .partitions(topic.partitions().stream().map(partition ->
-                                OffsetDeleteResponse.OffsetDeleteResponsePartition.builder()
+        return OffsetDeleteResponse.builder().topics(request.topics().stream()
+                .map(topic -> OffsetDeleteResponse.OffsetDeleteResponseTopic.builder().name(topic.name())
+                        .partitions(topic.partitions().stream()
+                                .map(partition -> OffsetDeleteResponse.OffsetDeleteResponsePartition.builder()
                                         .partitionIndex(partition.partitionIndex()).errorCode(error.code()).build())
-                                .toList()).build()).toList()).build();
+                                .toList())
+                        .build())
+                .toList()).build();
     }
 }

@@ -42,7 +42,7 @@ final class TxnOffsetCommitHandler {
     private final TransactionVerifier verifier;
 
     TxnOffsetCommitHandler(CoordinatorRuntime<GroupRecord, GroupMachine> coordinators, MetadataView metadata,
-                           Replicas replicas, Grants grants, TransactionVerifier verifier) {
+            Replicas replicas, Grants grants, TransactionVerifier verifier) {
         this.coordinators = coordinators;
         this.metadata = metadata;
         this.replicas = replicas;
@@ -58,7 +58,7 @@ final class TxnOffsetCommitHandler {
 
     /** The first offsets of a transaction wait until its coordinator has added the group's partition. */
     private void verify(RequestContext context, TxnOffsetCommitRequest request, OffsetCommitRequest existing,
-                        Reply<OffsetCommitResponse> reply) {
+            Reply<OffsetCommitResponse> reply) {
         Replica replica = replicas.find(InternalTopics.CONSUMER_OFFSETS, coordinators.partitionFor(request.groupId()));
         if (replica == null || replica.unavailable() != ErrorCode.NONE) {
             reply.reject(Rejection.of(ErrorCode.NOT_COORDINATOR));
@@ -75,8 +75,8 @@ final class TxnOffsetCommitHandler {
         verification.await(context.guardCallback(error -> {
             if (grants.on(context.client(), AclOperation.READ, ResourceType.GROUP, request.groupId()) == null) {
                 reply.reject(Rejection.of(ErrorCode.GROUP_AUTHORIZATION_FAILED));
-            } else if (existing.topics().stream().anyMatch(topic ->
-                    grants.on(context.client(), AclOperation.READ, ResourceType.TOPIC, topic.name()) == null)) {
+            } else if (existing.topics().stream().anyMatch(topic -> grants.on(context.client(), AclOperation.READ,
+                    ResourceType.TOPIC, topic.name()) == null)) {
                 reply.reject(Rejection.of(ErrorCode.TOPIC_AUTHORIZATION_FAILED));
             } else if (leader.isEpochEnded()) {
                 // Another coordinator may have ended the transaction since.
@@ -97,7 +97,7 @@ final class TxnOffsetCommitHandler {
     }
 
     private void commit(TxnOffsetCommitRequest request, OffsetCommitRequest existing,
-                        Reply<OffsetCommitResponse> reply) {
+            Reply<OffsetCommitResponse> reply) {
         Producer producer = new Producer(request.producerId(), request.producerEpoch());
         coordinators.submitInTransaction(request.groupId(), producer,
                 groups -> groups.commitInTransaction(existing, producer), reply);
@@ -107,12 +107,14 @@ final class TxnOffsetCommitHandler {
         List<OffsetCommitRequest.OffsetCommitRequestTopic> topics = new ArrayList<>(request.topics().size());
         for (TxnOffsetCommitRequest.TxnOffsetCommitRequestTopic topic : request.topics()) {
             topics.add(OffsetCommitRequest.OffsetCommitRequestTopic.builder().name(topic.name())
-                    .partitions(topic.partitions().stream().map(partition ->
-                            OffsetCommitRequest.OffsetCommitRequestPartition.builder()
+                    .partitions(topic.partitions().stream()
+                            .map(partition -> OffsetCommitRequest.OffsetCommitRequestPartition.builder()
                                     .partitionIndex(partition.partitionIndex())
                                     .committedOffset(partition.committedOffset())
                                     .committedLeaderEpoch(partition.committedLeaderEpoch())
-                                    .committedMetadata(partition.committedMetadata()).build()).toList()).build());
+                                    .committedMetadata(partition.committedMetadata()).build())
+                            .toList())
+                    .build());
         }
         return OffsetCommitRequest.builder().groupId(request.groupId())
                 .generationIdOrMemberEpoch(request.generationId()).memberId(request.memberId())
@@ -123,8 +125,9 @@ final class TxnOffsetCommitHandler {
         List<TxnOffsetCommitResponse.TxnOffsetCommitResponseTopic> topics = new ArrayList<>(committed.topics().size());
         for (OffsetCommitResponse.OffsetCommitResponseTopic topic : committed.topics()) {
             topics.add(TxnOffsetCommitResponse.TxnOffsetCommitResponseTopic.builder().name(topic.name())
-                    .partitions(topic.partitions().stream().map(partition ->
-                            result(partition.partitionIndex(), known(partition.errorCode(), version))).toList())
+                    .partitions(topic.partitions().stream()
+                            .map(partition -> result(partition.partitionIndex(), known(partition.errorCode(), version)))
+                            .toList())
                     .build());
         }
         return TxnOffsetCommitResponse.builder().topics(topics).build();
@@ -146,7 +149,8 @@ final class TxnOffsetCommitHandler {
         for (TxnOffsetCommitRequest.TxnOffsetCommitRequestTopic topic : request.topics()) {
             topics.add(TxnOffsetCommitResponse.TxnOffsetCommitResponseTopic.builder().name(topic.name())
                     .partitions(topic.partitions().stream()
-                            .map(partition -> result(partition.partitionIndex(), error.code())).toList()).build());
+                            .map(partition -> result(partition.partitionIndex(), error.code())).toList())
+                    .build());
         }
         return TxnOffsetCommitResponse.builder().topics(topics).build();
     }

@@ -1,10 +1,10 @@
 package dev.seedlog.server.metrics;
 
+import dev.seedlog.metric.Meter;
 import dev.seedlog.metric.MetricHistogram;
 import dev.seedlog.metric.MetricName;
 import dev.seedlog.metric.MetricReport;
 import dev.seedlog.metric.RequestTimes;
-import dev.seedlog.metric.Meter;
 import dev.seedlog.wire.ErrorCode;
 import java.util.function.LongSupplier;
 

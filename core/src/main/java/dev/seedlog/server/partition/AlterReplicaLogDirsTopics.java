@@ -9,7 +9,8 @@ import java.util.List;
 
 /** Accesses the topics of an AlterReplicaLogDirs request, which has a list of them for each directory. */
 final class AlterReplicaLogDirsTopics
-        implements RequestTopics<AlterReplicaLogDirsRequest, AlterReplicaLogDirsTopics.Wanted, Integer> {
+        implements
+            RequestTopics<AlterReplicaLogDirsRequest, AlterReplicaLogDirsTopics.Wanted, Integer> {
 
     /** The partitions of a topic that are wanted in one directory. */
     record Wanted(String path, AlterReplicaLogDirTopic topic) {
@@ -18,8 +19,8 @@ final class AlterReplicaLogDirsTopics
     @Override
     public List<Wanted> topics(AlterReplicaLogDirsRequest request) {
         List<Wanted> wanted = new ArrayList<>();
-        request.dirs().forEach(directory ->
-                directory.topics().forEach(topic -> wanted.add(new Wanted(directory.path(), topic))));
+        request.dirs().forEach(
+                directory -> directory.topics().forEach(topic -> wanted.add(new Wanted(directory.path(), topic))));
         return wanted;
     }
 

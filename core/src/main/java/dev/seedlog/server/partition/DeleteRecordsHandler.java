@@ -52,7 +52,7 @@ public final class DeleteRecordsHandler {
     }
 
     private PendingDelete.Part delete(PendingDelete pending, Grant grant, String topic,
-                                      DeleteRecordsRequest.DeleteRecordsPartition asked) {
+            DeleteRecordsRequest.DeleteRecordsPartition asked) {
         if (InternalTopics.contains(topic)) {
             return pending.addRejected(ErrorCode.INVALID_TOPIC_EXCEPTION);
         }
@@ -103,10 +103,12 @@ public final class DeleteRecordsHandler {
         List<DeleteRecordsResponse.DeleteRecordsTopicResult> topics = new ArrayList<>();
         for (DeleteRecordsRequest.DeleteRecordsTopic topic : request.topics()) {
             topics.add(DeleteRecordsResponse.DeleteRecordsTopicResult.builder().name(topic.name())
-                    .partitions(topic.partitions().stream().map(partition ->
-                            DeleteRecordsResponse.DeleteRecordsPartitionResult.builder()
+                    .partitions(topic.partitions().stream()
+                            .map(partition -> DeleteRecordsResponse.DeleteRecordsPartitionResult.builder()
                                     .partitionIndex(partition.partitionIndex()).lowWatermark(-1)
-                                    .errorCode(error.code()).build()).toList()).build());
+                                    .errorCode(error.code()).build())
+                            .toList())
+                    .build());
         }
         return DeleteRecordsResponse.builder().topics(topics).build();
     }

@@ -44,7 +44,7 @@ public final class DescribeLogDirsHandler {
     }
 
     private DescribeLogDirsResponse.DescribeLogDirsResult describe(LogStore directory,
-                                                                   DescribeLogDirsRequest request) {
+            DescribeLogDirsRequest request) {
         var result = DescribeLogDirsResponse.DescribeLogDirsResult.builder().logDir(directory.path())
                 .totalBytes(UNKNOWN).usableBytes(UNKNOWN);
         if (!directory.health().isOnline()) {

@@ -25,7 +25,7 @@ final class DescribeLogDirsSplitter implements Splitter<DescribeLogDirsRequest, 
 
     @Override
     public DescribeLogDirsResponse join(DescribeLogDirsRequest request, Parts<DescribeLogDirsRequest> parts,
-                                        List<DescribeLogDirsResponse> responses) {
+            List<DescribeLogDirsResponse> responses) {
         Map<String, DescribeLogDirsResult> byPath = new LinkedHashMap<>();
         for (DescribeLogDirsResponse response : responses) {
             for (DescribeLogDirsResult result : response.results()) {
@@ -42,11 +42,11 @@ final class DescribeLogDirsSplitter implements Splitter<DescribeLogDirsRequest, 
             return other;
         }
         Map<String, List<DescribeLogDirsPartition>> byTopic = new LinkedHashMap<>();
-        List.of(one, other).forEach(result -> result.topics().forEach(topic ->
-                byTopic.computeIfAbsent(topic.name(), name -> new ArrayList<>()).addAll(topic.partitions())));
+        List.of(one, other).forEach(result -> result.topics().forEach(
+                topic -> byTopic.computeIfAbsent(topic.name(), name -> new ArrayList<>()).addAll(topic.partitions())));
         List<DescribeLogDirsTopic> topics = new ArrayList<>(byTopic.size());
-        byTopic.forEach((name, partitions) ->
-                topics.add(DescribeLogDirsTopic.builder().name(name).partitions(partitions).build()));
+        byTopic.forEach((name, partitions) -> topics
+                .add(DescribeLogDirsTopic.builder().name(name).partitions(partitions).build()));
         return one.toBuilder().topics(topics).build();
     }
 }

@@ -78,8 +78,9 @@ public final class DescribeProducersHandler {
         List<DescribeProducersResponse.TopicResponse> topics = new ArrayList<>();
         for (DescribeProducersRequest.TopicRequest topic : request.topics()) {
             topics.add(DescribeProducersResponse.TopicResponse.builder().name(topic.name())
-                    .partitions(topic.partitionIndexes().stream().map(partition ->
-                            respond(partition, error, error.message(), List.of())).toList()).build());
+                    .partitions(topic.partitionIndexes().stream()
+                            .map(partition -> respond(partition, error, error.message(), List.of())).toList())
+                    .build());
         }
         return DescribeProducersResponse.builder().topics(topics).build();
     }

@@ -54,7 +54,7 @@ public final class FetchHandler {
      * @param maxBytes {@code fetch.max.bytes}
      */
     public FetchHandler(PartitionLookup lookup, PartitionReader partitions, FetchSessions sessions, OtherShards shards,
-                        Timers timers, ClientQuotas quotas, int maxBytes, Authorizer authorizer) {
+            Timers timers, ClientQuotas quotas, int maxBytes, Authorizer authorizer) {
         this.authorizer = authorizer;
         this.lookup = lookup;
         this.partitions = partitions;
@@ -135,7 +135,8 @@ public final class FetchHandler {
                 : hints.of(target.topicId(), target.topic(), target.partition());
         return known == null ? found.toData() : found.toData().toBuilder()
                 .currentLeader(FetchResponse.LeaderIdAndEpoch.builder().leaderId(known.leader())
-                        .leaderEpoch(known.leaderEpoch()).build()).build();
+                        .leaderEpoch(known.leaderEpoch()).build())
+                .build();
     }
 
     private static List<FetchResponse.NodeEndpoint> endpoints(LeaderHints hints) {

@@ -225,10 +225,11 @@ final class ListOffsetsHandler {
         List<ListOffsetsResponse.ListOffsetsTopicResponse> topics = new ArrayList<>();
         for (ListOffsetsRequest.ListOffsetsTopic topic : request.topics()) {
             topics.add(ListOffsetsResponse.ListOffsetsTopicResponse.builder().name(topic.name())
-                    .partitions(topic.partitions().stream().map(partition ->
-                            ListOffsetsResponse.ListOffsetsPartitionResponse.builder()
+                    .partitions(topic.partitions().stream()
+                            .map(partition -> ListOffsetsResponse.ListOffsetsPartitionResponse.builder()
                                     .partitionIndex(partition.partitionIndex()).errorCode(error.code()).build())
-                            .toList()).build());
+                            .toList())
+                    .build());
         }
         return ListOffsetsResponse.builder().topics(topics).build();
     }

@@ -62,9 +62,12 @@ public final class OffsetForLeaderEpochHandler {
         List<OffsetForLeaderEpochResponse.OffsetForLeaderTopicResult> topics = new ArrayList<>();
         for (OffsetForLeaderEpochRequest.OffsetForLeaderTopic topic : request.topics()) {
             topics.add(OffsetForLeaderEpochResponse.OffsetForLeaderTopicResult.builder().topic(topic.topic())
-                    .partitions(topic.partitions().stream().map(partition ->
-                            OffsetForLeaderEpochResponse.EpochEndOffset.builder().partition(partition.partition())
-                                    .errorCode(error.code()).build()).toList()).build());
+                    .partitions(topic.partitions().stream()
+                            .map(partition -> OffsetForLeaderEpochResponse.EpochEndOffset.builder()
+                                    .partition(partition.partition())
+                                    .errorCode(error.code()).build())
+                            .toList())
+                    .build());
         }
         return OffsetForLeaderEpochResponse.builder().topics(topics).build();
     }

@@ -53,7 +53,7 @@ final class ProduceHandler {
     private final DeferredAppends deferred;
 
     ProduceHandler(PartitionLookup lookup, MetadataView metadata, Timers timers, TransactionVerifier verifier,
-                   DeferredAppends deferred) {
+            DeferredAppends deferred) {
         this.lookup = lookup;
         this.metadata = metadata;
         this.timers = timers;
@@ -77,8 +77,9 @@ final class ProduceHandler {
         response.oneDecided();
     }
 
-    private PendingProduce.Part append(Response response, Grant grant, String name, ProduceRequest.TopicProduceData topic,
-                                       ProduceRequest.PartitionProduceData partition) {
+    private PendingProduce.Part append(Response response, Grant grant, String name,
+            ProduceRequest.TopicProduceData topic,
+            ProduceRequest.PartitionProduceData partition) {
         if (response.acks == null) {
             return response.pending.addRejected(ErrorCode.INVALID_REQUIRED_ACKS, null);
         }
@@ -164,7 +165,7 @@ final class ProduceHandler {
 
         /** Appends records and returns their part, or returns null and sets the part at {@code place} later. */
         private PendingProduce.Part appendOrDefer(int place, Grant grant, PartitionLeader leader, BufferSlice records,
-                                                  TransactionVerification verification) {
+                TransactionVerification verification) {
             boolean mayAttempt = deferred.mayAttempt(leader);
             if (mayAttempt) {
                 AppendOutcome outcome = verification == null ? leader.append(records, acks, context.version())
@@ -187,7 +188,7 @@ final class ProduceHandler {
 
         /** Appends records after their transaction was verified, unless the grant was revoked meanwhile. */
         private void appendLater(Grant grant, Replica replica, BufferSlice records,
-                                 TransactionVerification verification) {
+                TransactionVerification verification) {
             int place = parts.size();
             PartitionLeader leader = replica.leader();
             context.hold(records.lengthBytes());
@@ -271,9 +272,12 @@ final class ProduceHandler {
         List<ProduceResponse.TopicProduceResponse> topics = new ArrayList<>();
         for (ProduceRequest.TopicProduceData topic : request.topicData()) {
             topics.add(ProduceResponse.TopicProduceResponse.builder().name(topic.name()).topicId(topic.topicId())
-                    .partitionResponses(topic.partitionData().stream().map(partition ->
-                            ProduceResponse.PartitionProduceResponse.builder().index(partition.index())
-                                    .errorCode(error.code()).baseOffset(-1).build()).toList()).build());
+                    .partitionResponses(topic.partitionData().stream()
+                            .map(partition -> ProduceResponse.PartitionProduceResponse.builder()
+                                    .index(partition.index())
+                                    .errorCode(error.code()).baseOffset(-1).build())
+                            .toList())
+                    .build());
         }
         return request.acks() == 0 ? null : ProduceResponse.builder().responses(topics).build();
     }

@@ -19,5 +19,5 @@ public interface AccessFilter<Q extends WireMessage> {
      * @param failure creates the response for a denied part
      */
     void handle(RequestContext context, Q request, ClientAccess access, RequestHandler<Q> next,
-                FailureResponse<Q> failure);
+            FailureResponse<Q> failure);
 }

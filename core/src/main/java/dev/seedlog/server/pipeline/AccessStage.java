@@ -39,7 +39,7 @@ public final class AccessStage implements RequestStage {
     }
 
     private <Q extends WireMessage> RequestHandler<Q> filtered(ApiDefinition<Q> api, AccessFilter<Q> filter,
-                                                               RequestHandler<Q> next) {
+            RequestHandler<Q> next) {
         return (context, request) -> filter.handle(context, request, new ClientAccess(authorizer, metadata, context),
                 next, api.failure());
     }

@@ -18,9 +18,9 @@ import dev.seedlog.wire.WireMessage;
  * @param <Q> the request's type
  */
 public record ApiDefinition<Q extends WireMessage>(Api api, short lowestVersion, short highestVersion,
-                                                   RequestReader<Q> reader, RequestOwner<Q> owner,
-                                                   AccessRules<Q> access, ApiQuota<Q> quota,
-                                                   FailureResponse<Q> failure) {
+        RequestReader<Q> reader, RequestOwner<Q> owner,
+        AccessRules<Q> access, ApiQuota<Q> quota,
+        FailureResponse<Q> failure) {
 
     /** Whether a version is supported. */
     public boolean serves(short version) {

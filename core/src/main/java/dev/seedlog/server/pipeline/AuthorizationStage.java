@@ -42,7 +42,7 @@ public final class AuthorizationStage implements RequestStage {
     }
 
     private <Q extends WireMessage> Permission<Q> firstDenied(List<Permission<Q>> needed, RequestContext context,
-                                                              Q request) {
+            Q request) {
         for (Permission<Q> permission : needed) {
             String name = permission.resourceName().apply(request);
             if (name != null && !permission.isGranted(new ClientAccess(authorizer, metadata, context), name)) {
@@ -53,7 +53,7 @@ public final class AuthorizationStage implements RequestStage {
     }
 
     private static <Q extends WireMessage> void reject(ApiDefinition<Q> api, RequestContext context, Q request,
-                                                       Permission<Q> denied) {
+            Permission<Q> denied) {
         WireMessage response = api.failure().of(request, context.version(), denied.resourceType().denied());
         if (response == null) {
             context.disconnect(CloseReason.PROTOCOL_ERROR);

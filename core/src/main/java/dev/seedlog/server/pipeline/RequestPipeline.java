@@ -85,7 +85,8 @@ public final class RequestPipeline {
     private static ApiVersionsResponse unsupportedVersion(ApiDefinition<?> served) {
         return ApiVersionsResponse.builder().errorCode(ErrorCode.UNSUPPORTED_VERSION.code())
                 .apiKeys(List.of(ApiVersionsResponse.ApiVersion.builder().apiKey(served.api().id())
-                        .minVersion(served.lowestVersion()).maxVersion(served.highestVersion()).build())).build();
+                        .minVersion(served.lowestVersion()).maxVersion(served.highestVersion()).build()))
+                .build();
     }
 
     private <Q extends WireMessage> void decode(RequestOrigin connection, ApiTable.Row<Q> row, RequestFrame request) {
@@ -133,7 +134,7 @@ public final class RequestPipeline {
     /** The API determines the type of the request. */
     @SuppressWarnings("unchecked")
     private <Q extends WireMessage> void handleUnchecked(RequestContext context, ApiTable.Row<Q> row,
-                                                         WireMessage request) {
+            WireMessage request) {
         handle(context, row, (Q) request);
     }
 

@@ -19,7 +19,7 @@ public final class RequestStages {
      * @param metadataGate delays responses until all shards have the metadata that they show
      */
     public static RequestStage[] inOrder(ClientQuotas quotas, Clock clock, Authorizer authorizer, MetadataView metadata,
-                                         RequestStage routing, RequestStage metadataGate) {
+            RequestStage routing, RequestStage metadataGate) {
         return new RequestStage[] {
             new QuotaStage(quotas, clock),
             new AuthorizationStage(authorizer, metadata),

@@ -31,7 +31,7 @@ final class SplitFilter<Q extends WireMessage, A extends WireMessage> implements
 
     @Override
     public void handle(RequestContext context, Q request, ClientAccess access, RequestHandler<Q> next,
-                       FailureResponse<Q> failure) {
+            FailureResponse<Q> failure) {
         Parts<Q> parts = splitter.split(request, new Access(access));
         if (parts.isWhole() && parts.only() == ALLOWED) {
             next.handle(context, request);
@@ -40,8 +40,8 @@ final class SplitFilter<Q extends WireMessage, A extends WireMessage> implements
         @SuppressWarnings("unchecked")
         A denied = (A) failure.of(parts.of(DENIED), context.version(), permission.resourceType().denied());
         if (!parts.isWhole()) {
-            PartialRequest.<Q, A>handle(context, parts.of(ALLOWED), next, allowed ->
-                    allowed == null || denied == null ? null
+            PartialRequest.<Q, A>handle(context, parts.of(ALLOWED), next,
+                    allowed -> allowed == null || denied == null ? null
                             : splitter.join(request, parts, Arrays.asList(allowed, denied)));
         } else if (denied == null) {
             context.disconnect(CloseReason.DONE);

@@ -54,7 +54,7 @@ public final class ShardQuotas implements ClientQuotas {
      * @param otherShards sends reports to the other shards
      */
     public ShardQuotas(ShardEnv env, MetadataView metadata, QuotaWindows windows, long maxBytes,
-                       Consumer<UsageReport> otherShards) {
+            Consumer<UsageReport> otherShards) {
         this.maxUsages = maxBytes / USAGE_BYTES;
         this.clock = env.clock();
         this.metadata = metadata;

@@ -56,7 +56,7 @@ final class ScramCredentials {
      * @param expiresAtMillis the wall-clock time at which it expires, or {@link SaslExchange#NEVER}
      */
     record Credential(String user, long expiresAtMillis, byte[] salt, int iterations, byte[] storedKey,
-                      byte[] serverKey) {
+            byte[] serverKey) {
     }
 
     /**

@@ -34,7 +34,7 @@ final class ClientPermissions {
     private final Map<ResourceType, Map<String, Integer>> known = new EnumMap<>(ResourceType.class);
 
     ClientPermissions(AclsImage acls, String principal, String host, boolean superUser, boolean allowsWithoutAcl,
-                      DecisionMemory memory) {
+            DecisionMemory memory) {
         this.memory = memory;
         this.acls = acls;
         this.principal = principal;
@@ -122,7 +122,7 @@ final class ClientPermissions {
             boolean literal = resource.pattern() == AclResource.LITERAL;
             if (has(resource, operation, false) && (literal && resource.name().equals(AclResource.WILDCARD)
                     || !(literal && deniedNames.contains(resource.name()))
-                    && deniedPrefixes.stream().noneMatch(resource.name()::startsWith))) {
+                            && deniedPrefixes.stream().noneMatch(resource.name()::startsWith))) {
                 return true;
             }
         }
@@ -135,8 +135,8 @@ final class ClientPermissions {
     }
 
     private boolean has(AclResource resource, AclOperation operation, boolean deny) {
-        return acls.byResource().get(resource).values().stream().anyMatch(acl ->
-                acl.permissionType() == DENY == deny && isAboutClient(acl)
+        return acls.byResource().get(resource).values().stream()
+                .anyMatch(acl -> acl.permissionType() == DENY == deny && isAboutClient(acl)
                         && (acl.operation() == ALL || acl.operation() == operation.code()));
     }
 }

@@ -14,7 +14,7 @@ import java.util.function.Function;
  * @param <Q> the request's type
  */
 public record Permission<Q>(AclOperation operation, ResourceType resourceType, Function<Q, String> resourceName,
-                            boolean nodesExempt) {
+        boolean nodesExempt) {
 
     /** The name of the resource with type {@link ResourceType#CLUSTER}. */
     public static final String CLUSTER_NAME = AclResource.CLUSTER_NAME;

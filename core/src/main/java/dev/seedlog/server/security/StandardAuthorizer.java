@@ -46,7 +46,7 @@ public final class StandardAuthorizer implements Authorizer {
      * @param allowsWithoutAcl {@code allow.everyone.if.no.acl.found}
      */
     public StandardAuthorizer(MetadataView metadata, Set<String> superUsers, boolean allowsWithoutAcl, Clock clock,
-                              MemoryBudget budget) {
+            MemoryBudget budget) {
         this.memory = new DecisionMemory(budget, clients::clear);
         this.metadata = metadata;
         this.superUsers = new TreeSet<>(superUsers);

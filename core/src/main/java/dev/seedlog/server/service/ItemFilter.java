@@ -47,7 +47,7 @@ public record ItemFilter<Q extends WireMessage, I, A extends WireMessage, R>(
 
     @Override
     public void handle(RequestContext context, Q request, ClientAccess access, RequestHandler<Q> next,
-                       FailureResponse<Q> failure) {
+            FailureResponse<Q> failure) {
         List<I> allowed = new ArrayList<>();
         Map<ErrorCode, List<I>> denied = new EnumMap<>(ErrorCode.class);
         for (I item : items.apply(request)) {
@@ -77,7 +77,7 @@ public record ItemFilter<Q extends WireMessage, I, A extends WireMessage, R>(
 
     @SuppressWarnings("unchecked")
     private static <Q extends WireMessage, A extends WireMessage> A failed(FailureResponse<Q> failure, Q request,
-                                                                         short version, ErrorCode error) {
+            short version, ErrorCode error) {
         return (A) failure.of(request, version, error);
     }
 }

@@ -16,7 +16,7 @@ public record NewTopicSettings(int partitions, short replicas, ConfigKey replica
 
     /** Reads the number of partitions and the replication factor from a node's configuration. */
     public static NewTopicSettings of(Config node, ConfigKey partitions, ConfigKey replicas,
-                                      Map<String, String> configs) {
+            Map<String, String> configs) {
         return new NewTopicSettings(node.getInt(partitions), (short) node.getInt(replicas), replicas, configs);
     }
 }

@@ -22,7 +22,7 @@ public interface ResponseFilter<Q extends WireMessage, A extends WireMessage> ex
 
     @Override
     default void handle(RequestContext context, Q request, ClientAccess access, RequestHandler<Q> next,
-                        FailureResponse<Q> failure) {
+            FailureResponse<Q> failure) {
         PartialRequest.<Q, A>handle(context, request, next, response -> visible(access, response));
     }
 }

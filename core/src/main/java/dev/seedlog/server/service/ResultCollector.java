@@ -2,8 +2,8 @@ package dev.seedlog.server.service;
 
 import dev.seedlog.machine.Command;
 import dev.seedlog.machine.Decision;
-import dev.seedlog.machine.Rejection;
 import dev.seedlog.machine.RejectedException;
+import dev.seedlog.machine.Rejection;
 import dev.seedlog.machine.Reply;
 import dev.seedlog.request.RequestContext;
 import dev.seedlog.wire.ErrorCode;

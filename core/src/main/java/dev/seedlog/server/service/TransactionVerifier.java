@@ -130,13 +130,14 @@ public final class TransactionVerifier {
                 partitions.computeIfAbsent(question.topic, topic -> new ArrayList<>()).add(question.partition);
             }
             List<AddPartitionsToTxnTopic> topics = new ArrayList<>(partitions.size());
-            partitions.forEach((topic, ofTopic) ->
-                    topics.add(AddPartitionsToTxnTopic.builder().name(topic).partitions(ofTopic).build()));
+            partitions.forEach((topic, ofTopic) -> topics
+                    .add(AddPartitionsToTxnTopic.builder().name(topic).partitions(ofTopic).build()));
             TransactionVerification first = questions.get(0).verification;
             return AddPartitionsToTxnRequest.builder().transactions(List.of(
                     AddPartitionsToTxnRequest.AddPartitionsToTxnTransaction.builder().transactionalId(transactionalId)
                             .producerId(first.producerId()).producerEpoch(first.producerEpoch())
-                            .verifyOnly(protocol != TransactionProtocol.IMPLICIT).topics(topics).build())).build();
+                            .verifyOnly(protocol != TransactionProtocol.IMPLICIT).topics(topics).build()))
+                    .build();
         }
 
         @Override

@@ -49,7 +49,7 @@ public final class ApiRouting implements RequestStage {
     }
 
     private <Q extends WireMessage, A extends WireMessage> RequestHandler<Q> split(Splitter<Q, A> splitter,
-                                                                                  RequestHandler<Q> here) {
+            RequestHandler<Q> here) {
         return new SplitHandler<>(requests, splitter, shards, here);
     }
 }

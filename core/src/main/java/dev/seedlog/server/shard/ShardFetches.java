@@ -36,7 +36,7 @@ public final class ShardFetches implements OtherShards {
 
     /** Creates it for the partitions and sessions of a shard. */
     public ShardFetches(ShardMailbox mailbox, PartitionOwnership ownership, PartitionReader partitions,
-                        FetchSessions sessions, Clock clock, Timers timers, RequestFailures failures) {
+            FetchSessions sessions, Clock clock, Timers timers, RequestFailures failures) {
         this.mailbox = mailbox;
         this.ownership = ownership;
         this.partitions = partitions;

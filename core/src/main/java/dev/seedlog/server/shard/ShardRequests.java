@@ -129,8 +129,8 @@ public final class ShardRequests {
             serve(from, part.number(), part.client(), source -> own.serve(source, part.header(), part.request()));
         } else if (mail instanceof RequestMessage.Frame whole) {
             borrowed.get(from).add(whole.loan());
-            serve(from, whole.number(), whole.client(), source ->
-                    own.serve(source, whole.frame().buffer(), whole.frame().offset(), whole.frame().lengthBytes()));
+            serve(from, whole.number(), whole.client(), source -> own.serve(source, whole.frame().buffer(),
+                    whole.frame().offset(), whole.frame().lengthBytes()));
         } else if (mail instanceof RequestMessage.Response response) {
             deliver(asked.remove(response.number()), response);
         } else if (mail instanceof RequestMessage.Disconnect end) {

@@ -35,7 +35,7 @@ final class SplitHandler<Q extends WireMessage, A extends WireMessage> implement
      * @param here the handler on this shard
      */
     SplitHandler(ShardRequests requests, Splitter<Q, A> splitter, ShardOwnership shards,
-                 RequestHandler<Q> here) {
+            RequestHandler<Q> here) {
         this.requests = requests;
         this.splitter = splitter;
         this.shards = shards;

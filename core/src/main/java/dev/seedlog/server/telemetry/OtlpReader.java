@@ -88,12 +88,11 @@ final class OtlpReader {
 
     private void readResource(ProtobufReader in) {
         List<String> labels = new ArrayList<>(clientLabels);
-        in.forEach(Field.RESOURCE, resource ->
-                resource.forEach(Field.RESOURCE_ATTRIBUTES, attribute -> addLabel(attribute, labels)));
+        in.forEach(Field.RESOURCE,
+                resource -> resource.forEach(Field.RESOURCE_ATTRIBUTES, attribute -> addLabel(attribute, labels)));
         resourceBytes = PrometheusText.maxBytes(labels);
         objectBytes = BYTES_OF_OBJECT * (labels.size() - clientLabels.size());
-        in.forEach(Field.SCOPE_METRICS, scope ->
-                scope.forEach(Field.METRICS, metric -> readMetric(metric, labels)));
+        in.forEach(Field.SCOPE_METRICS, scope -> scope.forEach(Field.METRICS, metric -> readMetric(metric, labels)));
     }
 
     private void readMetric(ProtobufReader in, List<String> labels) {
@@ -102,8 +101,7 @@ final class OtlpReader {
             return;
         }
         Kind gauge = new Kind(name, false, false);
-        in.forEach(Field.GAUGE, data ->
-                data.forEach(Field.DATA_POINTS, point -> readPoint(point, gauge, labels)));
+        in.forEach(Field.GAUGE, data -> data.forEach(Field.DATA_POINTS, point -> readPoint(point, gauge, labels)));
         in.forEach(Field.SUM, data -> {
             Kind sum = new Kind(name, data.number(Field.IS_MONOTONIC) != 0, data.number(Field.TEMPORALITY) == DELTA);
             data.forEach(Field.DATA_POINTS, point -> readPoint(point, sum, labels));

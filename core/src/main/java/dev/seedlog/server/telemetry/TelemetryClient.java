@@ -34,7 +34,7 @@ final class TelemetryClient {
      * @param subscriptionVersion the version of the subscriptions that this one was computed from
      */
     TelemetryClient(RequestOrigin.Presence connection, ClientSubscription subscription, int subscriptionVersion,
-                    long nowMs) {
+            long nowMs) {
         this.connection = connection;
         this.subscription = subscription;
         this.subscriptionVersion = subscriptionVersion;
@@ -99,8 +99,8 @@ final class TelemetryClient {
      */
     boolean isExpired(long nowMs) {
         boolean isGone = terminated || connection.isGone();
-        boolean isExpired = isGone && wasGone || nowMs - lastRequestMs
-                > Math.max(SHORTEST_EXPIRY_MS, INTERVALS_TO_EXPIRY * (long) subscription.intervalMs());
+        boolean isExpired = isGone && wasGone || nowMs - lastRequestMs > Math.max(SHORTEST_EXPIRY_MS,
+                INTERVALS_TO_EXPIRY * (long) subscription.intervalMs());
         wasGone = isGone;
         return isExpired;
     }

@@ -31,7 +31,7 @@ public final class AddOffsetsToTxnHandler {
      * @param groups finds the partition of a group
      */
     public AddOffsetsToTxnHandler(CoordinatorRuntime<TransactionRecord, TransactionMachine> coordinators,
-                                  CoordinatorRuntime<?, ?> groups) {
+            CoordinatorRuntime<?, ?> groups) {
         this.coordinators = coordinators;
         this.groups = groups;
     }

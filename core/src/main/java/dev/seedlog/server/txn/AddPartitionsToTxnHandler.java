@@ -41,7 +41,7 @@ public final class AddPartitionsToTxnHandler {
 
     /** Creates the handler. */
     public AddPartitionsToTxnHandler(CoordinatorRuntime<TransactionRecord, TransactionMachine> coordinators,
-                                     MetadataView metadata) {
+            MetadataView metadata) {
         this.coordinators = coordinators;
         this.metadata = metadata;
     }
@@ -66,9 +66,10 @@ public final class AddPartitionsToTxnHandler {
     }
 
     private void handle(RequestContext context, AddPartitionsToTxnTransaction transaction,
-                        ResultCollector<AddPartitionsToTxnResult> results) {
-        Reply<AddPartitionsToTxnResult> reply = results.next(rejection -> result(transaction, partition ->
-                TransactionErrors.known(rejection.error(), context.version() >= FIRST_VERSION_WITH_FENCED)));
+            ResultCollector<AddPartitionsToTxnResult> results) {
+        Reply<AddPartitionsToTxnResult> reply =
+                results.next(rejection -> result(transaction, partition -> TransactionErrors.known(rejection.error(),
+                        context.version() >= FIRST_VERSION_WITH_FENCED)));
         List<TopicPartition> partitions = partitions(transaction);
         if (transaction.transactionalId().isEmpty()) {
             reply.reject(Rejection.of(ErrorCode.INVALID_REQUEST));
@@ -87,18 +88,18 @@ public final class AddPartitionsToTxnHandler {
     }
 
     private void verify(RequestContext context, AddPartitionsToTxnTransaction transaction,
-                        List<TopicPartition> partitions, Reply<AddPartitionsToTxnResult> reply) {
+            List<TopicPartition> partitions, Reply<AddPartitionsToTxnResult> reply) {
         ErrorCode notAdded = context.version() >= FIRST_VERSION_WITH_ABORTABLE
                 ? ErrorCode.TRANSACTION_ABORTABLE : ErrorCode.INVALID_TXN_STATE;
         Producer producer = new Producer(transaction.producerId(), transaction.producerEpoch());
         coordinators.submit(transaction.transactionalId(),
                 machine -> machine.verify(transaction.transactionalId(), producer, partitions),
-                context.guard(responding(reply, (SortedSet<TopicPartition> added) -> result(transaction, partition ->
-                        added.contains(partition) ? ErrorCode.NONE : notAdded))));
+                context.guard(responding(reply, (SortedSet<TopicPartition> added) -> result(transaction,
+                        partition -> added.contains(partition) ? ErrorCode.NONE : notAdded))));
     }
 
     private static <A> Reply<A> responding(Reply<AddPartitionsToTxnResult> reply,
-                                          Function<A, AddPartitionsToTxnResult> result) {
+            Function<A, AddPartitionsToTxnResult> result) {
         return new Reply<>() {
             @Override
             public void respond(A response) {
@@ -128,13 +129,13 @@ public final class AddPartitionsToTxnHandler {
     }
 
     private static AddPartitionsToTxnResult result(AddPartitionsToTxnTransaction transaction,
-                                                   Function<TopicPartition, ErrorCode> errors) {
+            Function<TopicPartition, ErrorCode> errors) {
         return AddPartitionsToTxnResult.builder().transactionalId(transaction.transactionalId())
                 .topicResults(results(transaction.topics(), errors)).build();
     }
 
     private static List<AddPartitionsToTxnTopicResult> results(List<AddPartitionsToTxnTopic> topics,
-                                                               Function<TopicPartition, ErrorCode> errors) {
+            Function<TopicPartition, ErrorCode> errors) {
         List<AddPartitionsToTxnTopicResult> results = new ArrayList<>(topics.size());
         for (AddPartitionsToTxnTopic topic : topics) {
             List<AddPartitionsToTxnPartitionResult> partitions = new ArrayList<>(topic.partitions().size());

@@ -11,8 +11,9 @@ import java.util.List;
 
 /** Splits AddPartitionsToTxn over shards. Requests before version 4 have a single transaction. */
 final class AddPartitionsToTxnSplitter
-        extends CoordinatorSplitter<AddPartitionsToTxnRequest, AddPartitionsToTxnTransaction,
-                AddPartitionsToTxnResponse, AddPartitionsToTxnResult> {
+        extends
+            CoordinatorSplitter<AddPartitionsToTxnRequest, AddPartitionsToTxnTransaction,
+                    AddPartitionsToTxnResponse, AddPartitionsToTxnResult> {
 
     @Override
     public Parts<AddPartitionsToTxnRequest> split(AddPartitionsToTxnRequest request, ShardOwnership shards) {
@@ -33,7 +34,7 @@ final class AddPartitionsToTxnSplitter
 
     @Override
     protected AddPartitionsToTxnRequest withItems(AddPartitionsToTxnRequest request,
-                                                  List<AddPartitionsToTxnTransaction> transactions) {
+            List<AddPartitionsToTxnTransaction> transactions) {
         return request.toBuilder().transactions(transactions).build();
     }
 

@@ -9,8 +9,9 @@ import java.util.List;
 
 /** Splits DescribeTransactions over shards. */
 final class DescribeTransactionsSplitter
-        extends CoordinatorSplitter<DescribeTransactionsRequest, String, DescribeTransactionsResponse,
-                TransactionState> {
+        extends
+            CoordinatorSplitter<DescribeTransactionsRequest, String, DescribeTransactionsResponse,
+                    TransactionState> {
 
     @Override
     protected List<String> items(DescribeTransactionsRequest request) {
@@ -24,7 +25,7 @@ final class DescribeTransactionsSplitter
 
     @Override
     protected DescribeTransactionsRequest withItems(DescribeTransactionsRequest request,
-                                                    List<String> transactionalIds) {
+            List<String> transactionalIds) {
         return request.toBuilder().transactionalIds(transactionalIds).build();
     }
 

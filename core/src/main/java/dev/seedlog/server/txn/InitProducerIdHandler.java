@@ -30,7 +30,7 @@ public final class InitProducerIdHandler {
 
     /** Creates the handler. */
     public InitProducerIdHandler(CoordinatorRuntime<TransactionRecord, TransactionMachine> coordinators,
-                                 ProducerIdBlocks ids) {
+            ProducerIdBlocks ids) {
         this.coordinators = coordinators;
         this.ids = ids;
     }
@@ -44,7 +44,7 @@ public final class InitProducerIdHandler {
         if (request.transactionalId() == null) {
             Reply<InitProducerIdResponse> reply = MachineReplies.of(context, rejection -> rejected(rejection.error()));
             ids.await(() -> reply.respond(InitProducerIdResponse.builder().producerId(ids.next())
-                            .producerEpoch(FIRST_EPOCH).build()),
+                    .producerEpoch(FIRST_EPOCH).build()),
                     () -> reply.reject(Rejection.of(ErrorCode.COORDINATOR_LOAD_IN_PROGRESS)));
         } else {
             takeOver(context, request);

@@ -18,7 +18,7 @@ final class ListTransactionsSplitter implements Splitter<ListTransactionsRequest
 
     @Override
     public ListTransactionsResponse join(ListTransactionsRequest request, Parts<ListTransactionsRequest> parts,
-                                         List<ListTransactionsResponse> responses) {
+            List<ListTransactionsResponse> responses) {
         return TransactionAdminHandlers.listed(responses).toBuilder()
                 .unknownStateFilters(responses.get(0).unknownStateFilters()).build();
     }

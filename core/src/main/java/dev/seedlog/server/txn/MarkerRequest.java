@@ -38,8 +38,8 @@ final class MarkerRequest {
 
     private static WriteTxnMarkersRequest.WritableTxnMarker marker(PendingMarkers markers, List<TopicPartition> of) {
         Map<String, List<Integer>> byTopic = new TreeMap<>();
-        of.forEach(partition ->
-                byTopic.computeIfAbsent(partition.topic(), topic -> new ArrayList<>()).add(partition.partition()));
+        of.forEach(partition -> byTopic.computeIfAbsent(partition.topic(), topic -> new ArrayList<>())
+                .add(partition.partition()));
         List<WriteTxnMarkersRequest.WritableTxnMarkerTopic> topics = new ArrayList<>(byTopic.size());
         byTopic.forEach((topic, ids) -> topics.add(WriteTxnMarkersRequest.WritableTxnMarkerTopic.builder().name(topic)
                 .partitionIndexes(IntList.copyOf(ids)).build()));

@@ -29,7 +29,7 @@ final class PendingIdFilter implements TurnBudget.Task {
     private final List<ListTransactionsResponse.TransactionState> matching = new ArrayList<>();
 
     PendingIdFilter(RequestContext context, ClientPattern pattern, ListTransactionsResponse unfiltered,
-                    TurnBudget budget) {
+            TurnBudget budget) {
         this.context = context;
         this.pattern = pattern;
         this.unfiltered = unfiltered;

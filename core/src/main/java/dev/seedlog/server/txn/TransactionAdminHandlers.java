@@ -35,7 +35,7 @@ public final class TransactionAdminHandlers {
 
     /** Creates the handlers. */
     public TransactionAdminHandlers(CoordinatorRuntime<TransactionRecord, TransactionMachine> coordinators,
-                                    TurnBudget budget) {
+            TurnBudget budget) {
         this.coordinators = coordinators;
         this.budget = budget;
     }
@@ -57,7 +57,7 @@ public final class TransactionAdminHandlers {
     }
 
     private static DescribeTransactionsResponse.TransactionState notDescribed(String transactionalId,
-                                                                              ErrorCode error) {
+            ErrorCode error) {
         return DescribeTransactionsResponse.TransactionState.builder().transactionalId(transactionalId)
                 .errorCode(error.code()).build();
     }
@@ -82,8 +82,8 @@ public final class TransactionAdminHandlers {
             }
         });
         TransactionFilter filter = new TransactionFilter(request);
-        coordinators.submitToAll(machine -> machine.list(filter), () -> context.guard(part(responses.next(rejection ->
-                ListTransactionsResponse.ofError(rejection.error())))));
+        coordinators.submitToAll(machine -> machine.list(filter), () -> context
+                .guard(part(responses.next(rejection -> ListTransactionsResponse.ofError(rejection.error())))));
         responses.allAsked();
     }
 

@@ -31,8 +31,8 @@ final class TransactionApis {
     }
 
     static void register(ApiTable apis, BrokerShard shard,
-                         CoordinatorRuntime<TransactionRecord, TransactionMachine> transactions,
-                         CoordinatorRuntime<GroupRecord, GroupMachine> groups, ProducerIdBlocks producerIds) {
+            CoordinatorRuntime<TransactionRecord, TransactionMachine> transactions,
+            CoordinatorRuntime<GroupRecord, GroupMachine> groups, ProducerIdBlocks producerIds) {
         apis.serve(Api.INIT_PRODUCER_ID, InitProducerIdRequest::read)
                 .ownedByShard(TransactionApis::shardOfProducer)
                 .needs(AclOperation.WRITE, ResourceType.TRANSACTIONAL_ID, InitProducerIdRequest::transactionalId)

@@ -49,21 +49,23 @@ public final class TransactionFilters {
     public static final ResponseFilter<ListTransactionsRequest, ListTransactionsResponse> LIST =
             (access, response) -> response.toBuilder().transactionStates(response.transactionStates().stream()
                     .filter(transaction -> access.has(AclOperation.DESCRIBE, ResourceType.TRANSACTIONAL_ID,
-                            transaction.transactionalId())).toList()).build();
+                            transaction.transactionalId()))
+                    .toList()).build();
 
     /** DESCRIBE on each topic of a transaction. */
     public static final ResponseFilter<DescribeTransactionsRequest, DescribeTransactionsResponse> TOPICS =
             (access, response) -> response.toBuilder().transactionStates(response.transactionStates().stream()
                     .map(transaction -> transaction.toBuilder().topics(transaction.topics().stream()
                             .filter(topic -> access.has(AclOperation.DESCRIBE, ResourceType.TOPIC, topic.topic()))
-                            .toList()).build()).toList()).build();
+                            .toList()).build())
+                    .toList()).build();
 
     private TransactionFilters() {
     }
 
     /** The errors of all topics; empty if all are allowed. */
     private static List<AddPartitionsToTxnTopicResult> addedTopics(ClientAccess access,
-                                                                   AddPartitionsToTxnRequest request) {
+            AddPartitionsToTxnRequest request) {
         List<AddPartitionsToTxnTopicResult> results = new ArrayList<>();
         boolean denied = false;
         for (AddPartitionsToTxnTopic topic : request.v3AndBelowTopics()) {
@@ -71,9 +73,11 @@ public final class TransactionFilters {
             denied |= !allowed;
             short error = (allowed ? ErrorCode.OPERATION_NOT_ATTEMPTED : ErrorCode.TOPIC_AUTHORIZATION_FAILED).code();
             results.add(AddPartitionsToTxnTopicResult.builder().name(topic.name())
-                    .resultsByPartition(topic.partitions().stream().map(partition ->
-                            AddPartitionsToTxnResponse.AddPartitionsToTxnPartitionResult.builder()
-                                    .partitionIndex(partition).partitionErrorCode(error).build()).toList()).build());
+                    .resultsByPartition(topic.partitions().stream()
+                            .map(partition -> AddPartitionsToTxnResponse.AddPartitionsToTxnPartitionResult.builder()
+                                    .partitionIndex(partition).partitionErrorCode(error).build())
+                            .toList())
+                    .build());
         }
         return denied ? results : List.of();
     }

@@ -60,7 +60,7 @@ public final class TransactionService implements BrokerService {
      * @param controller requests a block of producer ids from the active controller
      */
     public TransactionService(BrokerShard shard, CoordinatorRuntime<GroupRecord, GroupMachine> groups,
-                              BiConsumer<AllocateProducerIdsRequest, Reply<AllocateProducerIdsResponse>> controller) {
+            BiConsumer<AllocateProducerIdsRequest, Reply<AllocateProducerIdsResponse>> controller) {
         this.shard = shard;
         this.groups = groups;
         config = shard.node().config();

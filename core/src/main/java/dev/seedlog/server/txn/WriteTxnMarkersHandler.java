@@ -51,7 +51,7 @@ final class WriteTxnMarkersHandler {
     private final Probes probes;
 
     WriteTxnMarkersHandler(PartitionLookup lookup, CoordinatorRuntime<GroupRecord, GroupMachine> groups,
-                           Timers timers, Probes probes) {
+            Timers timers, Probes probes) {
         this.lookup = lookup;
         this.groups = groups;
         this.timers = timers;
@@ -114,7 +114,7 @@ final class WriteTxnMarkersHandler {
     }
 
     private PendingProduce.Part write(Grant grant, String topic, int partition, TransactionMarker marker,
-                                      PendingProduce pending) {
+            PendingProduce pending) {
         PartitionLookup.Result result = lookup.find(grant, Uuid.ZERO, topic, partition);
         Replica replica = result.replica();
         ErrorCode error = result.error();

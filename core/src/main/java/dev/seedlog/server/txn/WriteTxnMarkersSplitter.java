@@ -18,8 +18,10 @@ import java.util.List;
 import java.util.Map;
 
 /** Splits WriteTxnMarkers over shards. The merged response has one entry for each producer. */
-final class WriteTxnMarkersSplitter extends TopicSplitter<WriteTxnMarkersRequest, MarkedTopic, Integer,
-        WriteTxnMarkersResponse, MarkedTopicResult, WritableTxnMarkerPartitionResult> {
+final class WriteTxnMarkersSplitter
+        extends
+            TopicSplitter<WriteTxnMarkersRequest, MarkedTopic, Integer,
+                    WriteTxnMarkersResponse, MarkedTopicResult, WritableTxnMarkerPartitionResult> {
 
     /** A topic of a marker. */
     record MarkedTopic(WritableTxnMarker marker, WritableTxnMarkerTopic topic) {
@@ -77,7 +79,8 @@ final class WriteTxnMarkersSplitter extends TopicSplitter<WriteTxnMarkersRequest
 
     /** The topics of all producers of a response. */
     private static final class InResponse
-            implements ResponseTopics<WriteTxnMarkersResponse, MarkedTopicResult, WritableTxnMarkerPartitionResult> {
+            implements
+                ResponseTopics<WriteTxnMarkersResponse, MarkedTopicResult, WritableTxnMarkerPartitionResult> {
 
         @Override
         public List<MarkedTopicResult> topics(WriteTxnMarkersResponse response) {
@@ -95,7 +98,7 @@ final class WriteTxnMarkersSplitter extends TopicSplitter<WriteTxnMarkersRequest
 
         @Override
         public MarkedTopicResult withPartitions(MarkedTopicResult topic,
-                                                List<WritableTxnMarkerPartitionResult> partitions) {
+                List<WritableTxnMarkerPartitionResult> partitions) {
             return new MarkedTopicResult(topic.producerId, topic.topic.toBuilder().partitions(partitions).build());
         }
 

@@ -174,7 +174,7 @@ public final class FrameAssembler {
         close();
         handler.onBadSize(new FrameSizeException("a frame of " + size
                 + " bytes is not allowed; it must be 1 to " + largestBytes + (looksLikeTls() ? "; the peer seems to use"
-                + " TLS where plain text is spoken, or the reverse" : "")));
+                        + " TLS where plain text is spoken, or the reverse" : "")));
     }
 
     /** Whether the size is the beginning of a TLS record: a handshake or an alert of any version. */

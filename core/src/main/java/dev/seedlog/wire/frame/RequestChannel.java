@@ -54,7 +54,7 @@ public final class RequestChannel {
      * @param largestResponseBytes the size limit of a response
      */
     public RequestChannel(ShardEnv env, FrameBuffers buffers, HostPort to, String clientId, int largestResponseBytes,
-                          ChannelListener listener) {
+            ChannelListener listener) {
         this.clientId = clientId;
         this.listener = listener;
         this.traffic = listener.traffic();

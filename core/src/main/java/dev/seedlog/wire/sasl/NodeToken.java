@@ -58,7 +58,8 @@ final class NodeToken implements DocumentHandler {
         env.network().post(endpoint.address(),
                 "Basic " + Base64.getEncoder().encodeToString(credentials.getBytes(StandardCharsets.UTF_8)),
                 "grant_type=client_credentials" + (endpoint.scope() == null ? ""
-                        : "&scope=" + URLEncoder.encode(endpoint.scope(), StandardCharsets.UTF_8)), this);
+                        : "&scope=" + URLEncoder.encode(endpoint.scope(), StandardCharsets.UTF_8)),
+                this);
     }
 
     @Override

@@ -42,7 +42,7 @@ final class SaslConnection implements Connection {
      * @param failures logs the failure of the login, which retries repeat
      */
     SaslConnection(ShardEnv env, SaslCredentials credentials, HostPort to, ConnectionHandler owner,
-                   Consumer<String> failures) {
+            Consumer<String> failures) {
         this.owner = owner;
         this.failures = failures;
         this.requests = new LoginRequests(credentials);

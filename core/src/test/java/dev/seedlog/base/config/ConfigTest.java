@@ -109,8 +109,10 @@ class ConfigTest {
                 entry("listener.name.inside.ssl.client.auth", "perhaps"),
                 entry("listener.name.INSIDE.ssl.client.auth", "required"))));
         assertEquals(List.of("here:1: Invalid value 'perhaps' for configuration ssl.client.auth: it must be one of "
-                + "required, requested, none", "here:1: Invalid configuration name listener.name.INSIDE.ssl.client.auth"
-                + ": the name of the listener must be in lower case"), rejected.problems());
+                + "required, requested, none",
+                "here:1: Invalid configuration name listener.name.INSIDE.ssl.client.auth"
+                        + ": the name of the listener must be in lower case"),
+                rejected.problems());
     }
 
     @Test

@@ -24,7 +24,8 @@ class NodeConfigTest {
                 new ListenerConfig("PLAINTEXT", new HostPort("localhost", 9092), new HostPort("localhost", 9092),
                         SecurityProtocol.PLAINTEXT, false),
                 new ListenerConfig("CONTROLLER", new HostPort("localhost", 9093), new HostPort("localhost", 9093),
-                        SecurityProtocol.PLAINTEXT, true)), node.listeners());
+                        SecurityProtocol.PLAINTEXT, true)),
+                node.listeners());
         assertEquals("PLAINTEXT", node.interBrokerListenerName().orElseThrow());
         assertEquals(List.of("data"), node.logDirs());
         assertEquals("data", node.metadataLogDir());
@@ -64,7 +65,7 @@ class NodeConfigTest {
     void aListenerNeedNotBeAdvertised() {
         NodeConfig node = standalone("listeners", "PLAINTEXT://:1,SECOND://:2,CONTROLLER://:3", "advertised.listeners",
                 "PLAINTEXT://a:1", "listener.security.protocol.map", "PLAINTEXT:PLAINTEXT,SECOND:PLAINTEXT,"
-                + "CONTROLLER:PLAINTEXT");
+                        + "CONTROLLER:PLAINTEXT");
         assertNull(node.listeners().get(1).advertised());
     }
 

@@ -228,7 +228,7 @@ public abstract class DiskContract extends WorldTest {
     @Test
     void writesOfEarlierTurnsSurviveAKill() {
         run(shard, env -> put(env.disk(), path("f"), "written"));
-        run(shard, env -> { });
+        run(shard, env -> {});
         assumeTrue(node.kill());
         world().runUntil("the process ended", () -> !node.running());
         Script next = startScript(node);

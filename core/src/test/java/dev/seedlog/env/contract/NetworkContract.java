@@ -150,8 +150,8 @@ public abstract class NetworkContract extends WorldTest {
         serverEnd.afterBytesDo(peer -> peer.connection().pauseReads());
         send(client, connection, pattern(10, 1));
         world().runUntil("the first bytes came", () -> serverEnd.receivedBytes() >= 1);
-        run(server, env -> { });
-        serverEnd.afterBytesDo(peer -> { });
+        run(server, env -> {});
+        serverEnd.afterBytesDo(peer -> {});
         int before = serverEnd.receivedBytes();
         send(client, connection, pattern(10, 2));
         world().runFor(50_000_000);

@@ -63,8 +63,8 @@ public final class ObservedProgram implements NodeProgram {
                 all.put(text(name), (double) timing.times().count());
             }
         });
-        report.pushed().forEach(client -> client.forEach(metric ->
-                all.put(metric.name() + metric.labels(), metric.value())));
+        report.pushed()
+                .forEach(client -> client.forEach(metric -> all.put(metric.name() + metric.labels(), metric.value())));
         for (MetricTable table : report.tables()) {
             for (MetricTable.Row row : table.rows()) {
                 for (int i = 0; i < row.values().length; i++) {

@@ -14,7 +14,7 @@ public class Peer implements ConnectionHandler {
 
     private final ByteArrayOutputStream received = new ByteArrayOutputStream();
     private final List<CloseReason> closings = new ArrayList<>();
-    private Consumer<Peer> afterBytes = peer -> { };
+    private Consumer<Peer> afterBytes = peer -> {};
     private Connection connection;
     private boolean connected;
     private int arrivals;

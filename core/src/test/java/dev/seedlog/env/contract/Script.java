@@ -19,7 +19,7 @@ public final class Script implements ShardProgram {
     private final NodeControl control;
     private final Timer timer;
     private final List<Consumer<ShardEnv>> orders = new ArrayList<>();
-    private ObjIntConsumer<ShardMessage> mailHandler = (message, from) -> { };
+    private ObjIntConsumer<ShardMessage> mailHandler = (message, from) -> {};
     private long turn;
 
     /** A program for one shard. */

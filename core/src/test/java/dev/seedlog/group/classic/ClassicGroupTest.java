@@ -19,7 +19,8 @@ class ClassicGroupTest {
             group.install(GroupMetadataValue.builder().protocolType("consumer").generation(4).protocol("range")
                     .leader("a").members(List.of(GroupMetadataValue.MemberMetadata.builder().memberId("a").clientId("c")
                             .clientHost("/h").sessionTimeout(7_000).rebalanceTimeout(rebalanceTimeoutMs)
-                            .subscription(SUBSCRIPTION).assignment(ASSIGNMENT).build())).build());
+                            .subscription(SUBSCRIPTION).assignment(ASSIGNMENT).build()))
+                    .build());
             Member member = group.member("a");
 
             assertEquals(GroupState.STABLE, group.state());

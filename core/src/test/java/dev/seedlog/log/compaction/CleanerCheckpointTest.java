@@ -126,7 +126,7 @@ class CleanerCheckpointTest {
         MemoryDisk target = new MemoryDisk();
         LogWorld copies = LogWorld.on(target).start();
         PartitionLog copy = copies.directory.createCopy(compacted.log, copies);
-        copies.directory.cleaned(LogWorld.PARTITION, offset, failure -> { });
+        copies.directory.cleaned(LogWorld.PARTITION, offset, failure -> {});
         for (int i = 0; i < 3; i++) {
             LogWorld.append(copy, Batches.at(1_000).records(1, 10), 0);
         }

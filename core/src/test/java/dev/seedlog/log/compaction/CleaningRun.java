@@ -232,7 +232,7 @@ final class CleaningRun {
             if (expected.value() != null || found.containsKey(expected.key())) {
                 assertEquals(expected, found.get(expected.key()),
                         () -> "newest of " + LogInternals.segments(compacted.log)
-                        .all());
+                                .all());
             } else {
                 totals.tombstonesGone++;
                 long ageMs = compacted.world.nowMs - tombstoneTimesMs.get(expected.offset());

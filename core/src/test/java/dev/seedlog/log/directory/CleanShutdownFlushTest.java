@@ -93,7 +93,7 @@ class CleanShutdownFlushTest {
     }
 
     private PartitionLog loaded(TopicPartition partition) {
-        LogRecovery recovery = world.directory.recover(partition, world.config, world, () -> { });
+        LogRecovery recovery = world.directory.recover(partition, world.config, world, () -> {});
         while (recovery.advance() != LogRecovery.State.READY) {
             disk.complete();
         }

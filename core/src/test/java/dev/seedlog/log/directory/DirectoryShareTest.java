@@ -86,7 +86,7 @@ class DirectoryShareTest {
     }
 
     private PartitionLog load() {
-        LogRecovery recovery = share.recover(THEIRS, LogConfig.DEFAULT, world, () -> { });
+        LogRecovery recovery = share.recover(THEIRS, LogConfig.DEFAULT, world, () -> {});
         while (recovery.advance() != LogRecovery.State.READY) {
             world.turn();
         }

@@ -97,7 +97,7 @@ class DurabilityMarkerTest {
     @Test
     void aMissingCheckpointedLogIsADataLoss() {
         String log = writtenAndFlushed().directory();
-        world.directory.checkpoint(failure -> { });
+        world.directory.checkpoint(failure -> {});
         world.turns(5);
         disk.kill();
         disk.list(log).forEach(entry -> disk.delete(log + "/" + entry.name()));
@@ -111,7 +111,7 @@ class DurabilityMarkerTest {
     private PartitionLog beginningAtOffsetTwo() {
         PartitionLog log = writtenAndFlushed();
         log.deleteRecordsBefore(2);
-        world.directory.checkpoint(failure -> { });
+        world.directory.checkpoint(failure -> {});
         world.turns(5);
         return log;
     }
@@ -152,7 +152,7 @@ class DurabilityMarkerTest {
         disk.kill();
         disk.delete(LogWorld.PATH + "/" + checkpoint);
         world.start();
-        world.directory.checkpoint(failure -> { });
+        world.directory.checkpoint(failure -> {});
         world.turns(5);
         kill();
         assertEquals(2, world.load().logStartOffset());
@@ -172,8 +172,8 @@ class DurabilityMarkerTest {
     /** A log of four segments without the second one, and without a checkpoint of its start offset. */
     private PartitionLog loadedWithHoleAndWithoutStart(long compactedBelow) {
         String log = writtenAndFlushed().directory();
-        world.directory.cleaned(LogWorld.PARTITION, compactedBelow, failure -> { });
-        world.directory.checkpoint(failure -> { });
+        world.directory.cleaned(LogWorld.PARTITION, compactedBelow, failure -> {});
+        world.directory.checkpoint(failure -> {});
         world.turns(5);
         disk.kill();
         disk.delete(LogFileNames.file(log, 1, LogFileNames.LOG));
@@ -234,7 +234,7 @@ class DurabilityMarkerTest {
     @Test
     void anOutdatedLogStartCheckpointIsNoDataLoss() {
         PartitionLog log = writtenAndFlushed();
-        world.directory.checkpoint(failure -> { });
+        world.directory.checkpoint(failure -> {});
         world.turns(5);
         byte[] old = disk.content(LogWorld.PATH + "/" + LogFileNames.LOG_STARTS);
         log.deleteRecordsBefore(2);
@@ -254,7 +254,7 @@ class DurabilityMarkerTest {
     @Test
     void aRestoredTruncationMarkerDoesNotHideADataLoss() {
         PartitionLog log = writtenAndFlushed();
-        world.directory.checkpoint(failure -> { });
+        world.directory.checkpoint(failure -> {});
         world.turns(5);
         disk.cutPower(new SeededRandom(1));
         disk.put(log.directory() + "/" + LogFileNames.CUT, new byte[0]);

@@ -308,7 +308,7 @@ class LogDirectoryTest {
         PartitionLog log = written(10);
         log.requestFlush();
         world.turns(5);
-        world.directory.checkpoint(failure -> { });
+        world.directory.checkpoint(failure -> {});
         world.turns(5);
         disk.kill();
         byte[] damaged = disk.content(LOG);
@@ -327,7 +327,7 @@ class LogDirectoryTest {
     void aBatchInsideADamagedOneDoesNotEndTheDamage() {
         written(2, 500).requestFlush();
         world.turns(5);
-        world.directory.checkpoint(failure -> { });
+        world.directory.checkpoint(failure -> {});
         world.turns(5);
         disk.kill();
         byte[] damaged = disk.content(LOG);

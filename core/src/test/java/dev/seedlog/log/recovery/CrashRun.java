@@ -189,7 +189,7 @@ final class CrashRun {
             }
             case 3 -> {
                 turn();
-                world.directory.checkpoint(failure -> { });
+                world.directory.checkpoint(failure -> {});
             }
             default -> append();
         }

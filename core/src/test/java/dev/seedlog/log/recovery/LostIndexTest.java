@@ -60,7 +60,7 @@ class LostIndexTest {
         threeSegments();
         disk.put(index(), new byte[1]);
         world.start();
-        LogRecovery recovery = world.directory.recover(LogWorld.PARTITION, world.config, world, () -> { });
+        LogRecovery recovery = world.directory.recover(LogWorld.PARTITION, world.config, world, () -> {});
         while (recovery.state() != LogRecovery.State.FLUSHING) {
             recovery.advance();
         }

@@ -29,7 +29,7 @@ class LostSegmentTest {
     }
 
     private void beginRun() {
-        compacted.world.directory.beginRun(new Uuid(1, 1), null, false, () -> { });
+        compacted.world.directory.beginRun(new Uuid(1, 1), null, false, () -> {});
         compacted.turns(3);
     }
 

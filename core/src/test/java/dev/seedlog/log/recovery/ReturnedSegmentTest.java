@@ -63,7 +63,7 @@ class ReturnedSegmentTest {
     void aRestoredSegmentDoesNotEndALogWhoseStartIsUnknown() {
         world.config = LogConfig.DEFAULT.withSegmentBytes(100);
         world.start();
-        world.directory.beginRun(new Uuid(1, 1), null, false, () -> { });
+        world.directory.beginRun(new Uuid(1, 1), null, false, () -> {});
         world.turns(3);
         PartitionLog log = world.create();
         for (int i = 0; i < 4; i++) {
@@ -81,7 +81,7 @@ class ReturnedSegmentTest {
         SmallFiles.deleteIfExists(disk, file(log, 1, LogFileNames.LOG));
         disk.delete(LogWorld.PATH + "/" + LogFileNames.LOG_STARTS);
         world.start();
-        world.directory.checkpoint(failure -> { });
+        world.directory.checkpoint(failure -> {});
         world.turns(5);
         disk.kill();
         world.start();

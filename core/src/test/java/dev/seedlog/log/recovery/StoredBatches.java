@@ -50,8 +50,8 @@ final class StoredBatches {
         DiskFile file = disk.open(path, OpenMode.READ);
         long position = 0;
         while (position < file.size()) {
-            boolean valid = scan.start(file, position, file.size(), BatchScan.SCAN_BYTES).next()
-                    == BatchScan.Step.BATCH && scan.isCrcValid() && scan.batch().baseOffset() >= firstOffset;
+            boolean valid = scan.start(file, position, file.size(), BatchScan.SCAN_BYTES).next() == BatchScan.Step.BATCH
+                    && scan.isCrcValid() && scan.batch().baseOffset() >= firstOffset;
             if (valid) {
                 found.add(new Stored(scan.batch().baseOffset(), scan.batch().lastOffset(), scan.batch().crc()));
             }

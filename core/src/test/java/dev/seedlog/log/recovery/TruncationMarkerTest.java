@@ -65,7 +65,7 @@ class TruncationMarkerTest {
             disk.kill();
             putLogThatGoesBackAtFive();
             world.start();
-            var recovery = world.directory.recover(LogWorld.PARTITION, world.config, world, () -> { });
+            var recovery = world.directory.recover(LogWorld.PARTITION, world.config, world, () -> {});
             while (recovery.advance() != LogRecovery.State.FLUSHING) {
                 assertTrue(recovery.state() != LogRecovery.State.READY, "the truncation is flushed");
             }
@@ -89,7 +89,7 @@ class TruncationMarkerTest {
         assertFalse(disk.exists(MARKER));
         disk.kill();
         world.start();
-        var recovery = world.directory.recover(LogWorld.PARTITION, world.config, world, () -> { });
+        var recovery = world.directory.recover(LogWorld.PARTITION, world.config, world, () -> {});
         while (recovery.advance() != LogRecovery.State.READY) {
             assertFalse(recovery.state() == LogRecovery.State.FLUSHING, "nothing was cut");
         }

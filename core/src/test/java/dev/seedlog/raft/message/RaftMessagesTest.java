@@ -153,7 +153,8 @@ class RaftMessagesTest {
                 topic.toBuilder().topicName("orders").build())).build()));
         assertEquals(Optional.empty(), VoteMessages.received(vote.toBuilder().topics(List.of(
                 topic.toBuilder().partitions(List.of(topic.partitions().get(0).toBuilder().partitionIndex(1).build()))
-                        .build())).build()));
+                        .build()))
+                .build()));
         assertEquals(Optional.empty(), VoteMessages.received(vote.toBuilder().topics(List.of(
                 topic.toBuilder().partitions(List.of()).build())).build()));
     }

@@ -58,7 +58,7 @@ class PendingFetchTest {
     private long otherShardsNanos;
     /** The partitions of the newest response, or null while the fetch waits. */
     private List<FetchedPartition> response;
-    private Runnable onResponse = () -> { };
+    private Runnable onResponse = () -> {};
     private Consumer<Throwable> onFailure = Assertions::fail;
 
     private void lead(int partitionCount, Integer... brokers) {
@@ -376,7 +376,8 @@ class PendingFetchTest {
         return FetchRequest.builder().sessionId(id).sessionEpoch(sessionEpoch).minBytes(minBytes)
                 .maxWaitMs(MAX_WAIT_MS).topics(named.length == 0 ? List.of()
                         : List.of(FetchRequest.FetchTopic.builder().topicId(LedTopic.ID).partitions(List.of(named))
-                                .build())).build();
+                                .build()))
+                .build();
     }
 
     private FetchRequest.FetchPartition[] all(long offset) {

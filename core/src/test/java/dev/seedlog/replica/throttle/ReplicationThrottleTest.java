@@ -41,9 +41,9 @@ class ReplicationThrottleTest {
     /** replication.quota.window.num and replication.quota.window.size.seconds */
     @Test
     void savedQuotaDependsOnTheWindows() {
-        assertEquals(1_000, savedBy(new ReplicationThrottle(clock, 1, 1, () -> { })));
-        assertEquals(4_000, savedBy(new ReplicationThrottle(clock, 4, 1, () -> { })));
-        assertEquals(8_000, savedBy(new ReplicationThrottle(clock, 4, 2, () -> { })));
+        assertEquals(1_000, savedBy(new ReplicationThrottle(clock, 1, 1, () -> {})));
+        assertEquals(4_000, savedBy(new ReplicationThrottle(clock, 4, 1, () -> {})));
+        assertEquals(8_000, savedBy(new ReplicationThrottle(clock, 4, 2, () -> {})));
     }
 
     private long savedBy(ReplicationThrottle each) {

@@ -22,12 +22,12 @@ class AdminFailureResponsesTest {
                 FindCoordinatorRequest.builder().coordinatorKeys(List.of("g")).build());
         all.add(Api.DESCRIBE_CONFIGS, DescribeConfigsHandler::failed,
                 DescribeConfigsRequest.builder().resources(List.of(
-                DescribeConfigsRequest.DescribeConfigsResource.builder().resourceName("t").build())).build());
+                        DescribeConfigsRequest.DescribeConfigsResource.builder().resourceName("t").build())).build());
         all.add(Api.METADATA, MetadataHandler::failed, MetadataRequest.builder().topics(List.of(
                 MetadataRequest.MetadataRequestTopic.builder().name("t").build())).build());
         all.add(Api.DESCRIBE_TOPIC_PARTITIONS, DescribeTopicPartitionsHandler::failed,
                 DescribeTopicPartitionsRequest.builder().topics(List.of(
-                DescribeTopicPartitionsRequest.TopicRequest.builder().name("t").build())).build());
+                        DescribeTopicPartitionsRequest.TopicRequest.builder().name("t").build())).build());
 
         assertEquals(List.of(), all.check());
     }

@@ -72,15 +72,16 @@ public final class ConnectionFixture {
     ConnectionFixture(ConnectionLimits limits, Function<ShardEnv, SaslListeners> sasl) {
         ApiTable apis = new ApiTable();
         SaslHandlers.register(apis);
-        apis.serve(Api.API_VERSIONS, ApiVersionsRequest::read).failsWith((request, version, error) ->
-                ApiVersionsResponse.builder().errorCode(error.code()).build())
+        apis.serve(Api.API_VERSIONS, ApiVersionsRequest::read)
+                .failsWith((request, version, error) -> ApiVersionsResponse.builder().errorCode(error.code()).build())
                 .needsNoPermission()
                 .handledBy((context, request) -> onApiVersions.handle(context, request));
         apis.serve(Api.LIST_GROUPS, ListGroupsRequest::read).versions(1, 3)
                 .needsNoPermission()
                 .handledBy((context, request) -> asked.add(context));
-        apis.serve(Api.FETCH, FetchRequest::read).failsWith((request, version, error) ->
-                version < FIRST_FETCH_WITH_ERROR ? null : FetchResponse.builder().errorCode(error.code()).build())
+        apis.serve(Api.FETCH, FetchRequest::read)
+                .failsWith((request, version, error) -> version < FIRST_FETCH_WITH_ERROR ? null
+                        : FetchResponse.builder().errorCode(error.code()).build())
                 .needsNoPermission()
                 .handledBy((context, request) -> onFetch.handle(context, request));
         apis.serve(Api.END_TXN, (in, version) -> {

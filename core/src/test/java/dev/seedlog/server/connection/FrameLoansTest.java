@@ -23,7 +23,7 @@ class FrameLoansTest {
 
     /** A frame in a receive buffer of its own. */
     private MutableDirectBuffer ownFrame() {
-        MutableDirectBuffer frame = buffers.acquire(SIZE, () -> { });
+        MutableDirectBuffer frame = buffers.acquire(SIZE, () -> {});
         buffers.release(frame);
         return frame;
     }

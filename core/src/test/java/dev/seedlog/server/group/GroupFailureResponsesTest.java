@@ -37,10 +37,12 @@ class GroupFailureResponsesTest {
                 DeleteGroupsRequest.builder().groupsNames(List.of("g")).build());
         all.add(Api.OFFSET_COMMIT, OffsetCommitHandler::failed, OffsetCommitRequest.builder().topics(List.of(
                 OffsetCommitRequest.OffsetCommitRequestTopic.builder().name("t").partitions(List.of(
-                        OffsetCommitRequest.OffsetCommitRequestPartition.builder().build())).build())).build());
+                        OffsetCommitRequest.OffsetCommitRequestPartition.builder().build())).build()))
+                .build());
         all.add(Api.TXN_OFFSET_COMMIT, TxnOffsetCommitHandler::failed, TxnOffsetCommitRequest.builder().topics(List.of(
                 TxnOffsetCommitRequest.TxnOffsetCommitRequestTopic.builder().name("t").partitions(List.of(
-                        TxnOffsetCommitRequest.TxnOffsetCommitRequestPartition.builder().build())).build())).build());
+                        TxnOffsetCommitRequest.TxnOffsetCommitRequestPartition.builder().build())).build()))
+                .build());
 
         assertEquals(List.of("OFFSET_FETCH 1"), all.check());
     }

@@ -26,18 +26,22 @@ class PartitionFailureResponsesTest {
         all.add(Api.PRODUCE, ProduceHandler::failed, produce((short) -1));
         all.add(Api.LIST_OFFSETS, ListOffsetsHandler::failed, ListOffsetsRequest.builder().topics(List.of(
                 ListOffsetsRequest.ListOffsetsTopic.builder().name("t").partitions(List.of(
-                        ListOffsetsRequest.ListOffsetsPartition.builder().build())).build())).build());
+                        ListOffsetsRequest.ListOffsetsPartition.builder().build())).build()))
+                .build());
         all.add(Api.OFFSET_FOR_LEADER_EPOCH, OffsetForLeaderEpochHandler::failed,
                 OffsetForLeaderEpochRequest.builder().topics(List.of(
-                OffsetForLeaderEpochRequest.OffsetForLeaderTopic.builder().topic("t").partitions(List.of(
-                        OffsetForLeaderEpochRequest.OffsetForLeaderPartition.builder().build())).build())).build());
+                        OffsetForLeaderEpochRequest.OffsetForLeaderTopic.builder().topic("t").partitions(List.of(
+                                OffsetForLeaderEpochRequest.OffsetForLeaderPartition.builder().build())).build()))
+                        .build());
         all.add(Api.DELETE_RECORDS, DeleteRecordsHandler::failed, DeleteRecordsRequest.builder().topics(List.of(
                 DeleteRecordsRequest.DeleteRecordsTopic.builder().name("t").partitions(List.of(
-                        DeleteRecordsRequest.DeleteRecordsPartition.builder().build())).build())).build());
+                        DeleteRecordsRequest.DeleteRecordsPartition.builder().build())).build()))
+                .build());
         all.add(Api.DESCRIBE_PRODUCERS, DescribeProducersHandler::failed,
                 DescribeProducersRequest.builder().topics(List.of(
-                DescribeProducersRequest.TopicRequest.builder().name("t").partitionIndexes(IntList.of(0)).build()))
-                .build());
+                        DescribeProducersRequest.TopicRequest.builder().name("t").partitionIndexes(IntList.of(0))
+                                .build()))
+                        .build());
 
         assertEquals(List.of("FETCH 4", "FETCH 5", "FETCH 6", "DESCRIBE_LOG_DIRS 1", "DESCRIBE_LOG_DIRS 2"),
                 all.check());

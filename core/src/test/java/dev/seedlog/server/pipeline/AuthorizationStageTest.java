@@ -35,8 +35,8 @@ class AuthorizationStageTest {
     }
 
     private ApiRow<HeartbeatRequest> row() {
-        return apis.serve(Api.HEARTBEAT, HeartbeatRequest::read).failsWith((request, version, error) ->
-                HeartbeatResponse.builder().errorCode(error.code()).build());
+        return apis.serve(Api.HEARTBEAT, HeartbeatRequest::read)
+                .failsWith((request, version, error) -> HeartbeatResponse.builder().errorCode(error.code()).build());
     }
 
     private void ask(boolean allowed) {

@@ -38,7 +38,7 @@ class QuotaStageTest {
     private final ClientQuotas quotas = context -> limited;
 
     private RequestHandler<HeartbeatRequest> before(ClientQuotas used, QuotaClass quota,
-                                                    RequestHandler<HeartbeatRequest> handler) {
+            RequestHandler<HeartbeatRequest> handler) {
         ApiTable apis = new ApiTable();
         apis.serve(Api.HEARTBEAT, HeartbeatRequest::read).countsAs(quota)
                 .exemptsFromQuotas(request -> request.groupId().equals("exempt")).needsNoPermission()

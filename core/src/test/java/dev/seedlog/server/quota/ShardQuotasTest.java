@@ -44,7 +44,7 @@ class ShardQuotasTest {
     private final ShardEnv env = new ShardEnv(clock, timers, null, null, null, null, null, null);
     private MetadataImage image = MetadataImage.EMPTY;
     private final ShardQuotas quotas = new ShardQuotas(env, () -> image, WINDOWS, MAX_BYTES, reports::add);
-    private final ShardQuotas otherShard = new ShardQuotas(env, () -> image, WINDOWS, MAX_BYTES, report -> { });
+    private final ShardQuotas otherShard = new ShardQuotas(env, () -> image, WINDOWS, MAX_BYTES, report -> {});
 
     private void set(QuotaEntity entity, QuotaKey key, double value) {
         image = new RecordApplier(SupportedFeatures.CURRENT).apply(image, MetadataRecord.of(ClientQuotaRecord.builder()

@@ -162,7 +162,7 @@ class TransactionVerifierTest {
 
         @Override
         public <A extends WireMessage> void send(int brokerId, Api api, short version, WireMessage request,
-                                                 RequestReader<A> responses, long timeoutMs, Reply<A> newReply) {
+                RequestReader<A> responses, long timeoutMs, Reply<A> newReply) {
             assertEquals(COORDINATOR, brokerId);
             asked.add((AddPartitionsToTxnRequest) request);
             reply = response -> newReply.respond(responses.read(
@@ -174,14 +174,16 @@ class TransactionVerifierTest {
             List<AddPartitionsToTxnResponse.AddPartitionsToTxnTopicResult> topics = new ArrayList<>();
             for (var topic : asked.get(asked.size() - 1).transactions().get(0).topics()) {
                 topics.add(AddPartitionsToTxnResponse.AddPartitionsToTxnTopicResult.builder().name(topic.name())
-                        .resultsByPartition(topic.partitions().stream().map(partition ->
-                                AddPartitionsToTxnResponse.AddPartitionsToTxnPartitionResult.builder()
-                                        .partitionIndex(partition).partitionErrorCode(error.code()).build()).toList())
+                        .resultsByPartition(topic.partitions().stream()
+                                .map(partition -> AddPartitionsToTxnResponse.AddPartitionsToTxnPartitionResult.builder()
+                                        .partitionIndex(partition).partitionErrorCode(error.code()).build())
+                                .toList())
                         .build());
             }
             reply.accept(AddPartitionsToTxnResponse.builder().resultsByTransaction(List.of(
                     AddPartitionsToTxnResponse.AddPartitionsToTxnResult.builder().transactionalId("t")
-                            .topicResults(topics).build())).build());
+                            .topicResults(topics).build()))
+                    .build());
         }
     }
 }

@@ -47,8 +47,8 @@ class ShardRequestsTest {
     };
 
     private ShardMailbox mailbox(int shard) {
-        return new ShardMailbox(mailboxes[shard], (from, message) ->
-                shards[shard].onMail(from, (RequestMessage) message));
+        return new ShardMailbox(mailboxes[shard],
+                (from, message) -> shards[shard].onMail(from, (RequestMessage) message));
     }
 
     /** Each request takes 3 ms here, and 4 ms on a further shard. */
@@ -59,7 +59,8 @@ class ShardRequestsTest {
             context.addOtherShard(4 * NANOS_PER_MS);
             context.respond(HeartbeatResponse.builder().build());
         });
-        return new ShardRequests(shardMailboxes[shard], new RequestPipeline(apis, UnexpectedFailures.forbidden()), clock,
+        return new ShardRequests(shardMailboxes[shard], new RequestPipeline(apis, UnexpectedFailures.forbidden()),
+                clock,
                 new MemoryBudget(1_000_000, new TimerQueue(clock), Probes.NONE));
     }
 

@@ -22,7 +22,7 @@ class OtlpReaderTest {
             Otlp.sum("org.apache.kafka.b", false, Otlp.point(3)));
 
     private static Map<OtlpReader.Series, PushedMetric> read(byte[] payload,
-                                                             Map<OtlpReader.Series, PushedMetric> before) {
+            Map<OtlpReader.Series, PushedMetric> before) {
         return new OtlpReader(CLIENT, before, 100, Long.MAX_VALUE).read(Otlp.slice(payload));
     }
 

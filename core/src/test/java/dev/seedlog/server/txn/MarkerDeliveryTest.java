@@ -58,18 +58,23 @@ class MarkerDeliveryTest {
 
         /** Responds with one error for all partitions of a topic. */
         void respond(ErrorCode error) {
-            reply.respond(WriteTxnMarkersResponse.builder().markers(request.markers().stream().map(marker ->
-                    WriteTxnMarkersResponse.WritableTxnMarkerResult.builder().producerId(marker.producerId())
+            reply.respond(WriteTxnMarkersResponse.builder()
+                    .markers(request.markers().stream().map(marker -> WriteTxnMarkersResponse.WritableTxnMarkerResult
+                            .builder().producerId(marker.producerId())
                             .topics(marker.topics().stream().map(topic -> result(topic, error)).toList()).build())
-                    .toList()).build());
+                            .toList())
+                    .build());
         }
 
         private static WriteTxnMarkersResponse.WritableTxnMarkerTopicResult result(
                 WriteTxnMarkersRequest.WritableTxnMarkerTopic topic, ErrorCode error) {
             return WriteTxnMarkersResponse.WritableTxnMarkerTopicResult.builder().name(topic.name())
-                    .partitions(topic.partitionIndexes().stream().map(partition ->
-                            WriteTxnMarkersResponse.WritableTxnMarkerPartitionResult.builder()
-                                    .partitionIndex(partition).errorCode(error.code()).build()).toList()).build();
+                    .partitions(
+                            topic.partitionIndexes().stream()
+                                    .map(partition -> WriteTxnMarkersResponse.WritableTxnMarkerPartitionResult.builder()
+                                            .partitionIndex(partition).errorCode(error.code()).build())
+                                    .toList())
+                    .build();
         }
     }
 
@@ -77,7 +82,7 @@ class MarkerDeliveryTest {
         @Override
         @SuppressWarnings("unchecked")
         public <A extends WireMessage> void send(int brokerId, Api api, short version, WireMessage request,
-                                                 RequestReader<A> responses, long timeoutMs, Reply<A> reply) {
+                RequestReader<A> responses, long timeoutMs, Reply<A> reply) {
             sent.add(new Sent(brokerId, (WriteTxnMarkersRequest) request, (Reply<WriteTxnMarkersResponse>) reply));
         }
     }
@@ -113,7 +118,8 @@ class MarkerDeliveryTest {
         return new Transaction(transactionalId, TransactionLogValue.builder().producerId(producerId)
                 .producerEpoch((short) 3).transactionStatus(TransactionState.PREPARE_COMMIT.id())
                 .transactionPartitions(List.of(TransactionLogValue.PartitionsSchema.builder().topic("orders")
-                        .partitionIds(IntList.of(partitions)).build())).build());
+                        .partitionIds(IntList.of(partitions)).build()))
+                .build());
     }
 
     private void pass(long millis) {

@@ -46,8 +46,9 @@ class PendingIdFilterTest {
         ConnectionFixture fixture = new ConnectionFixture();
         fixture.connect("10.0.0.1").send(ConnectionFixture.ask(1));
         RequestContext context = fixture.asked.get(0);
-        ListTransactionsResponse all = ListTransactionsResponse.builder().transactionStates(ids.map(id ->
-                ListTransactionsResponse.TransactionState.builder().transactionalId(id).build()).toList()).build();
+        ListTransactionsResponse all = ListTransactionsResponse.builder().transactionStates(
+                ids.map(id -> ListTransactionsResponse.TransactionState.builder().transactionalId(id).build()).toList())
+                .build();
         new PendingIdFilter(context, ClientPattern.compile(".{0,200}99"), all, budget).begin();
         return context;
     }

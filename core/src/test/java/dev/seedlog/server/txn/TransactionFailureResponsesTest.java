@@ -19,7 +19,9 @@ class TransactionFailureResponsesTest {
         all.add(Api.WRITE_TXN_MARKERS, WriteTxnMarkersHandler::failed, WriteTxnMarkersRequest.builder().markers(List.of(
                 WriteTxnMarkersRequest.WritableTxnMarker.builder().topics(List.of(
                         WriteTxnMarkersRequest.WritableTxnMarkerTopic.builder().name("t")
-                                .partitionIndexes(IntList.of(0)).build())).build())).build());
+                                .partitionIndexes(IntList.of(0)).build()))
+                        .build()))
+                .build());
 
         assertEquals(List.of(), all.check());
     }

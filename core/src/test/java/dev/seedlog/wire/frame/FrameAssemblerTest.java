@@ -134,15 +134,15 @@ class FrameAssemblerTest {
             wanted.add(sizeBytes);
             return memoryOfTenThousand(sizeBytes);
         });
-        MutableDirectBuffer used = buffers.acquire(4_096, () -> { });
+        MutableDirectBuffer used = buffers.acquire(4_096, () -> {});
         for (int i = 0; i < 3; i++) {
-            assertNull(buffers.acquire(16_384, () -> { }));
+            assertNull(buffers.acquire(16_384, () -> {}));
         }
         assertEquals(List.of(4_096, 16_384), wanted);
-        buffers.acquire(4_096, () -> { });
+        buffers.acquire(4_096, () -> {});
         buffers.release(used);
         buffers.endTurn();
-        assertNotNull(buffers.acquire(8_192, () -> { }));
+        assertNotNull(buffers.acquire(8_192, () -> {}));
     }
 
     private static ByteBuffer memoryOfTenThousand(int sizeBytes) {

@@ -150,8 +150,9 @@ final class HistoryRules {
                     + invoked.f() + " in line " + process.openLine);
         }
         if (!responses(op.type(), invoked.value(), op.value())) {
-            throw new BadShapeException("process " + op.process() + " completes with a value that is no response to what "
-                    + "it invoked in line " + process.openLine);
+            throw new BadShapeException(
+                    "process " + op.process() + " completes with a value that is no response to what "
+                            + "it invoked in line " + process.openLine);
         }
         if (op.type() == OpType.INFO) {
             process.endedLine = line;

@@ -119,7 +119,7 @@ final class DependencyGraph {
 
     private static List<Integer> backwards(int end, int begin, Map<Integer, Integer> cameFrom) {
         List<Integer> way = new ArrayList<>();
-        for (int state = end; ; state = cameFrom.get(state)) {
+        for (int state = end;; state = cameFrom.get(state)) {
             way.add(state / 2);
             if (state == begin) {
                 Collections.reverse(way);

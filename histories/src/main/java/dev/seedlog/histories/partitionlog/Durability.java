@@ -97,9 +97,11 @@ final class Durability {
         Fact lastRead = log.facts.descendingMap().values().stream().filter(fact -> fact.polled).findFirst()
                 .orElse(null);
         long end = lastRead == null ? -1 : lastRead.offset;
-        log.facts.headMap(end).values().stream().filter(fact -> !fact.polled).forEach(fact ->
-                log.report(Anomaly.LOST_WRITE, fact, fact + " was acknowledged and never read, though offset " + end
-                        + " was", fact.sent.invokedAt, fact.learntAt, lastRead.learntAt));
+        log.facts.headMap(end).values().stream().filter(fact -> !fact.polled)
+                .forEach(fact -> log.report(Anomaly.LOST_WRITE, fact,
+                        fact + " was acknowledged and never read, though offset " + end
+                                + " was",
+                        fact.sent.invokedAt, fact.learntAt, lastRead.learntAt));
         List<Fact> unseen = List.copyOf(log.facts.tailMap(end, false).values());
         if (!unseen.isEmpty()) {
             log.report(Anomaly.UNSEEN, unseen.size() + " acknowledged values were never read; the first one is "

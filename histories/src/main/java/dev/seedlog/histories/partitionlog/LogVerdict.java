@@ -57,8 +57,8 @@ record LogVerdict(KeyLog log) {
                 log.report(Anomaly.DUPLICATE, "value " + sent.value + " is at offset " + first.offset
                         + " and at offset " + fact.offset, sent.invokedAt, sent.endedAt, first.learntAt, fact.learntAt);
             } else if (first == null && firstPlace && !straggler && sent.producer.ordered()) {
-                checkSession(fact, lastOfSession.merge(sent.session, fact, (one, other) ->
-                        one.sent.number > other.sent.number ? one : other));
+                checkSession(fact, lastOfSession.merge(sent.session, fact,
+                        (one, other) -> one.sent.number > other.sent.number ? one : other));
             }
         }
     }
@@ -68,7 +68,8 @@ record LogVerdict(KeyLog log) {
             boolean sameOperation = fact.sent.invokedAt == sentLast.sent.invokedAt;
             log.report(sameOperation ? Anomaly.INT_NONMONOTONIC_SEND : Anomaly.NONMONOTONIC_SEND,
                     fact + " lies behind " + sentLast + ", which the " + (sameOperation ? "operation" : "session")
-                            + " sent later", fact.sent.invokedAt, fact.sent.endedAt, sentLast.sent.invokedAt,
+                            + " sent later",
+                    fact.sent.invokedAt, fact.sent.endedAt, sentLast.sent.invokedAt,
                     sentLast.sent.endedAt, sentLast.learntAt, fact.learntAt);
         }
     }

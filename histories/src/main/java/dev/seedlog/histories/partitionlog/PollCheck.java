@@ -3,8 +3,8 @@ package dev.seedlog.histories.partitionlog;
 import dev.seedlog.histories.Extras;
 import dev.seedlog.histories.F;
 import dev.seedlog.histories.Keyword;
-import dev.seedlog.histories.Op;
 import dev.seedlog.histories.OffsetRange;
+import dev.seedlog.histories.Op;
 import dev.seedlog.histories.OpType;
 import dev.seedlog.histories.OpValue;
 import dev.seedlog.histories.Polled;
@@ -38,8 +38,8 @@ final class PollCheck {
     void assigned(Op op) {
         if (op.type() == OpType.OK && op.value() instanceof OpValue.Numbers keys) {
             subscribed = op.f().equals(F.SUBSCRIBE);
-            positions.keySet().removeIf(key ->
-                    op.extras().flag(Extras.SEEK_TO_BEGINNING) || !keys.values().contains((long) key));
+            positions.keySet()
+                    .removeIf(key -> op.extras().flag(Extras.SEEK_TO_BEGINNING) || !keys.values().contains((long) key));
         }
     }
 

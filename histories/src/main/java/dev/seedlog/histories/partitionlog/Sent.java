@@ -6,7 +6,9 @@ import dev.seedlog.histories.ProducerProfile;
 final class Sent {
 
     /** The outcome for the producer. Only consumers with read_uncommitted may read an aborted value. */
-    enum Outcome { PENDING, ACKNOWLEDGED, UNKNOWN, REJECTED, ABORTED }
+    enum Outcome {
+        PENDING, ACKNOWLEDGED, UNKNOWN, REJECTED, ABORTED
+    }
 
     private static final ProducerProfile NO_GUARANTEES = new ProducerProfile(0, 0, false, false);
 

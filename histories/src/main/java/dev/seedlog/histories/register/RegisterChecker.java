@@ -114,8 +114,8 @@ public final class RegisterChecker implements OpSink {
             UniqueValues unique = UniqueValues.of(key, accesses, violations);
             if (unique != null) {
                 unique.judge();
-            } else if (new LinearizationSearch(key, accesses, violations, budget).judge()
-                    == LinearizationSearch.Result.GIVEN_UP) {
+            } else if (new LinearizationSearch(key, accesses, violations, budget)
+                    .judge() == LinearizationSearch.Result.GIVEN_UP) {
                 undecided.add(key);
             }
         });

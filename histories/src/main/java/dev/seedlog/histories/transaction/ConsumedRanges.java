@@ -59,7 +59,8 @@ final class ConsumedRanges {
             Range other = last.getValue();
             violations.add(TransactionAnomaly.CONSUMED_TWICE, range.key, Math.max(range.from, other.from),
                     "two committed transactions of group " + range.group + " consumed offset "
-                            + Math.max(range.from, other.from), other.txn.invokedAt(), other.by,
+                            + Math.max(range.from, other.from),
+                    other.txn.invokedAt(), other.by,
                     range.txn.invokedAt(), range.by);
         }
         others.merge(range.from, range, (one, two) -> one.to > two.to ? one : two);

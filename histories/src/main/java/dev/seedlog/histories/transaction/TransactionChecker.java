@@ -175,8 +175,8 @@ public final class TransactionChecker implements OpSink {
             readers.add(txn);
         }
         if (op.extras().get(Extras.GROUP) instanceof String group) {
-            op.extras().ranges(Extras.CONSUMED).forEach((key, range) ->
-                    consumed.consumed(txn, group, key, range.from(), range.to(), op.index()));
+            op.extras().ranges(Extras.CONSUMED)
+                    .forEach((key, range) -> consumed.consumed(txn, group, key, range.from(), range.to(), op.index()));
         }
     }
 

@@ -43,8 +43,8 @@ final class EdnJava {
         Parser parser = Parsers.newParser(Parsers.defaultConfiguration());
         Parseable parseable = Parsers.newParseable(text);
         List<Object> all = new ArrayList<>();
-        for (Object value = parser.nextValue(parseable); value != Parser.END_OF_INPUT;
-                value = parser.nextValue(parseable)) {
+        for (Object value = parser.nextValue(parseable); value != Parser.END_OF_INPUT; value =
+                parser.nextValue(parseable)) {
             all.add(own(value));
         }
         return all;

@@ -230,7 +230,7 @@ enum Mutation {
     }
 
     private static List<Op> change(List<Op> ops, int at, UnaryOperator<Polled> how,
-                                   LongPredicate telling) {
+            LongPredicate telling) {
         Polled polled = polledOf(ops.get(at));
         if (!telling.test(polled.values()[0])) {
             return null;

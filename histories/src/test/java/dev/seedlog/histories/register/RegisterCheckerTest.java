@@ -252,7 +252,8 @@ class RegisterCheckerTest {
                         crashes ? asked.value() : value, Extras.NONE);
             } else {
                 Op response = responses[client];
-                ops.add(new Op(index, index, response.process(), response.type(), response.f(), response.value(), Extras.NONE));
+                ops.add(new Op(index, index, response.process(), response.type(), response.f(), response.value(),
+                        Extras.NONE));
                 open[client] = null;
                 responses[client] = null;
                 process += response.type() == OpType.INFO ? 1 : 0;

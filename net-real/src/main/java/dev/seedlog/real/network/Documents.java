@@ -28,7 +28,7 @@ final class Documents {
 
     /** Reads a document. The result arrives in the shard's network phase. */
     void read(DocumentAddress address, Inbox inbox, DocumentHandler handler) {
-        read(address, connection -> { }, inbox, handler);
+        read(address, connection -> {}, inbox, handler);
     }
 
     /** Sends a form and reads the response. */

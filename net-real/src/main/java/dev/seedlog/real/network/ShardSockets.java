@@ -62,7 +62,7 @@ public final class ShardSockets {
      * @param receiveSlabBytes the size of the receive buffer, and the limit for each turn
      */
     public ShardSockets(Selector selector, Inbox inbox, Timers timers, SocketSettings settings,
-                        int sendLimitBytes, int receiveSlabBytes, NetworkServices services) {
+            int sendLimitBytes, int receiveSlabBytes, NetworkServices services) {
         this.selector = selector;
         this.inbox = inbox;
         this.timers = timers;

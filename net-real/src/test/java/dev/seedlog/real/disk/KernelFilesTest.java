@@ -120,7 +120,8 @@ class KernelFilesTest extends WorldTest {
         run(shard, env -> {
             DiskException rejected = assertThrows(DiskException.class,
                     () -> env.disk().open("/proc/seedlog", OpenMode.CREATE));
-            assertTrue(rejected.kind() == Kind.ACCESS_DENIED || rejected.kind() == Kind.NOT_FOUND, rejected.getMessage());
+            assertTrue(rejected.kind() == Kind.ACCESS_DENIED || rejected.kind() == Kind.NOT_FOUND,
+                    rejected.getMessage());
         });
     }
 

@@ -41,8 +41,9 @@ class DocumentsTest {
                 "sasl.enabled.mechanisms=OAUTHBEARER", "sasl.mechanism.inter.broker.protocol=OAUTHBEARER",
                 "sasl.oauthbearer.token.endpoint.url=file:/token",
                 "sasl.oauthbearer.jwks.endpoint.url=http://127.0.0.1:" + provider.getLocalPort() + "/keys",
-                timeoutKey + "=" + TIMEOUT_MS).forEach(line -> entries.add(new ConfigEntry(
-                        line.substring(0, line.indexOf('=')), line.substring(line.indexOf('=') + 1), "test")));
+                timeoutKey + "=" + TIMEOUT_MS).forEach(
+                        line -> entries.add(new ConfigEntry(
+                                line.substring(0, line.indexOf('=')), line.substring(line.indexOf('=') + 1), "test")));
         return NodeConfig.of(Config.of(entries)).sasl("PLAINTEXT").tokens().keys();
     }
 

@@ -45,7 +45,7 @@ public final class ServerNode {
     private int controllerPort = Topology.controllerPort();
 
     ServerNode(SimWorld world, NodeFactory factory, SwarmConfig config, Topology.Member member,
-               CommittedMetadata metadata, Totals totals) {
+            CommittedMetadata metadata, Totals totals) {
         this.factory = factory;
         this.metadata = metadata;
         this.member = member;

@@ -23,7 +23,7 @@ final class BudgetDraw {
         }
         boolean mayLoseOne = drawn.topology().replicas() > 1 && isEligibleKept(ClusterFeatures.byDefault(
                 drawn.features().version())) && (!drawn.flushedAcks() || drawn.faults().mean(FaultKind.LOST_DISK) > 0
-                || drawn.faults().mean(FaultKind.CARELESS_OPERATOR) > 0);
+                        || drawn.faults().mean(FaultKind.CARELESS_OPERATOR) > 0);
         if (mayLoseOne) {
             drawn.topology().replication().put(MIN_ISR, "2");
             return isEligibleKept(drawn.features()) ? drawn : drawn.beginningWith(

@@ -24,7 +24,7 @@ import java.util.stream.Collectors;
  * @param beyondBudget whether acknowledged records with acks=all may be lost
  */
 public record SwarmConfig(SimOptions world, Topology topology, Map<String, String> node, WorkloadPlan work,
-                          FaultMix faults, long faultNanos, ClusterFeatures features, boolean beyondBudget) {
+        FaultMix faults, long faultNanos, ClusterFeatures features, boolean beyondBudget) {
 
     /** The configuration for flushed acknowledgements. */
     public static final String FLUSHED_ACKS = "seedlog.fsync.acks";

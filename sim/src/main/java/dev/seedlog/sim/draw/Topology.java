@@ -25,7 +25,7 @@ import java.util.stream.Collectors;
  * @param roles configurations in which brokers differ from controllers, or null
  */
 public record Topology(List<Member> members, int replicas, Map<String, String> replication,
-                       boolean changingVoters, int movingController, int racks, RoleSettings roles) {
+        boolean changingVoters, int movingController, int racks, RoleSettings roles) {
 
     /** One node with both roles. */
     public static final Topology SOLE =

@@ -33,7 +33,7 @@ final class CarelessOperator {
 
     /** Creates the operator. {@code nodes} has the faults of the cluster's nodes, in their order. */
     CarelessOperator(FaultSite site, FaultMix mix, ServerCluster cluster, List<NodeFaults> nodes,
-                     MachineFaults machines) {
+            MachineFaults machines) {
         this.site = site;
         this.mix = mix;
         this.machines = machines;

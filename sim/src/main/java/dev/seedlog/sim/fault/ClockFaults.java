@@ -46,7 +46,7 @@ final class ClockFaults {
     }
 
     private void seenSoon(FaultKind kind) {
-        site.episodes().begin(kind, SEEN_WITHIN_MS * FaultSite.MILLI, () -> { });
+        site.episodes().begin(kind, SEEN_WITHIN_MS * FaultSite.MILLI, () -> {});
     }
 
     private long jump(RandomSource random) {

@@ -28,7 +28,7 @@ public interface FaultListener {
     }
 
     /** Ignores all faults. */
-    FaultListener NONE = (kind, moment) -> { };
+    FaultListener NONE = (kind, moment) -> {};
 
     /** A fault of this kind. */
     void onFault(FaultKind kind, Moment moment);

@@ -37,7 +37,7 @@ public final class FaultPlan {
      * @param clients the machines of all clients; more may be started
      */
     public FaultPlan(SimWorld world, ServerCluster cluster, ClientMachines clients, SwarmConfig config,
-                     Recorder recorder, Totals totals) {
+            Recorder recorder, Totals totals) {
         this.mix = config.faults();
         this.totals = totals;
         this.site = new FaultSite(world, cluster.machines(), clients.all(), new Episodes(world, totals));

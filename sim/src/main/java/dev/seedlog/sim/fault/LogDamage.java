@@ -79,7 +79,7 @@ public final class LogDamage {
     }
 
     public LogDamage(FaultSite site, ServerNode server, Operator operator, Recorder recorder,
-                     FaultBudget budget) {
+            FaultBudget budget) {
         this.site = site;
         this.server = server;
         this.operator = operator;
@@ -123,8 +123,8 @@ public final class LogDamage {
                 return;
             }
             Place place = watched.batches.places.get(0);
-            boolean isDeleted = place.baseOffset
-                    < CheckpointLoss.checkpoint(disk(), place.directory, LogFileNames.LOG_STARTS, place.partition);
+            boolean isDeleted = place.baseOffset < CheckpointLoss.checkpoint(disk(), place.directory,
+                    LogFileNames.LOG_STARTS, place.partition);
             if (!DamagedFiles.isDamaged(server, place.partition)) {
                 end(false);
             } else if (isDeleted || !budget.isReplicated(server, place.partition, place.baseOffset)) {

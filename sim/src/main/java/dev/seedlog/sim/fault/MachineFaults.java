@@ -14,7 +14,7 @@ public final class MachineFaults {
     private final Episodes episodes;
     private final FaultBudget budget;
     private final Totals totals;
-    private Runnable beforeLoss = () -> { };
+    private Runnable beforeLoss = () -> {};
 
     public MachineFaults(ServerCluster cluster, Episodes episodes, FaultBudget budget, Totals totals) {
         this.cluster = cluster;

@@ -31,14 +31,14 @@ final class NetworkFaults {
         } else {
             network().clog(node, peer, nanos);
         }
-        site.episodes().begin(FaultKind.CLOG, nanos, () -> { });
+        site.episodes().begin(FaultKind.CLOG, nanos, () -> {});
     }
 
     void partition(RandomSource random) {
         SimNode node = site.node(random);
         long nanos = FaultSite.duration(random, LONGEST_PARTITION_MS);
         network().partitionFor(List.of(node), site.somePeers(node, random), nanos);
-        site.episodes().begin(FaultKind.PARTITION, nanos, () -> { });
+        site.episodes().begin(FaultKind.PARTITION, nanos, () -> {});
     }
 
     void partitionOneWay(RandomSource random) {
@@ -47,12 +47,12 @@ final class NetworkFaults {
         List<SimNode> peers = site.somePeers(node.get(0), random);
         boolean fromNode = random.nextInt(2) == 0;
         network().partitionOneWay(fromNode ? node : peers, fromNode ? peers : node, nanos);
-        site.episodes().begin(FaultKind.ONE_WAY_PARTITION, nanos, () -> { });
+        site.episodes().begin(FaultKind.ONE_WAY_PARTITION, nanos, () -> {});
     }
 
     void reset(RandomSource random) {
         SimNode node = site.node(random);
-        Episodes.Episode episode = site.episodes().begin(FaultKind.RESET, () -> { });
+        Episodes.Episode episode = site.episodes().begin(FaultKind.RESET, () -> {});
         site.somePeers(node, random).forEach(peer -> network().reset(peer, node));
         episode.end();
     }
@@ -61,7 +61,7 @@ final class NetworkFaults {
         SimNode node = site.node(random);
         site.somePeers(node, random).forEach(peer -> network().silence(peer, node));
         // Bytes that are sent from now on show the effect.
-        site.episodes().begin(FaultKind.HALF_OPEN, FaultSite.duration(random, LONGEST_SLOW_MS), () -> { });
+        site.episodes().begin(FaultKind.HALF_OPEN, FaultSite.duration(random, LONGEST_SLOW_MS), () -> {});
     }
 
     void refuse(RandomSource random) {
@@ -89,7 +89,7 @@ final class NetworkFaults {
                 network().degrade(node, peer, latencyFactor, bandwidthDivisor, nanos);
             }
         }
-        site.episodes().begin(FaultKind.SLOW_LINK, nanos, () -> { });
+        site.episodes().begin(FaultKind.SLOW_LINK, nanos, () -> {});
     }
 
     private SimNetwork network() {

@@ -15,11 +15,11 @@ import dev.seedlog.sim.workload.Recorder;
  * @param checkpoints deleted checkpoints
  */
 public record NodeFaults(Operator operator, ProcessFaults processes, ServerDiskFaults disk, LogDamage damage,
-                         DiskLoss loss, CheckpointLoss checkpoints) {
+        DiskLoss loss, CheckpointLoss checkpoints) {
 
     /** Creates the faults of a node. */
     public static NodeFaults of(ServerNode server, FaultSite site, FaultMix mix, MachineFaults machines,
-                                Recorder recorder) {
+            Recorder recorder) {
         Operator operator = new Operator(server, site, machines.budget());
         LogDamage damage = new LogDamage(site, server, operator, recorder, machines.budget());
         operator.beforeStart(damage::beforeStart);

@@ -25,7 +25,7 @@ public final class Operator {
     private long startedAtNanos;
     private int judgedIncarnation;
     private Violation gaveUp;
-    private Runnable beforeStart = () -> { };
+    private Runnable beforeStart = () -> {};
 
     Operator(ServerNode server, FaultSite site, FaultBudget budget) {
         this.server = server;

@@ -122,7 +122,8 @@ final class OperatorMistakes {
         for (String directory : server.directories()) {
             disk().names(directory, true).stream().map(name -> directory + "/" + name)
                     .filter(path -> disk().isDirectory(path) && partitionOf(path) != null
-                            && !partitionOf(path).isMetadata()).forEach(logs::add);
+                            && !partitionOf(path).isMetadata())
+                    .forEach(logs::add);
         }
         return logs;
     }

@@ -112,7 +112,7 @@ final class ProcessFaults {
         } else {
             node.inWritingTurn(() -> once.accept(machines::diedInTurn));
         }
-        site.world().in(afterRarePath ? RARE_PATH_PATIENCE_NANOS : PATIENCE_NANOS, () -> once.accept(() -> { }));
+        site.world().in(afterRarePath ? RARE_PATH_PATIENCE_NANOS : PATIENCE_NANOS, () -> once.accept(() -> {}));
     }
 
     private long downNanos(RandomSource random) {

@@ -77,7 +77,7 @@ final class TargetedFaults {
     /** Partitions a node from other nodes, but not from clients, for a time. */
     void cutOff(int id, ProcessRole others, long nanos) {
         network().partitionFor(List.of(server(id).node()), others(id, others), nanos);
-        site.episodes().begin(FaultKind.PARTITION, nanos, () -> { });
+        site.episodes().begin(FaultKind.PARTITION, nanos, () -> {});
     }
 
     /** Partitions a node until the fault is ended. Only one node at a time can be partitioned like this. */
@@ -94,7 +94,7 @@ final class TargetedFaults {
     /** Delays everything that a node sends to others for a time. */
     void delay(int id, ProcessRole others, long nanos) {
         others(id, others).forEach(other -> network().clog(server(id).node(), other, nanos));
-        site.episodes().begin(FaultKind.CLOG, nanos, () -> { });
+        site.episodes().begin(FaultKind.CLOG, nanos, () -> {});
     }
 
     /** Slows down the links between nodes with a role for a time. */
@@ -106,7 +106,7 @@ final class TargetedFaults {
                         .forEach(other -> network().degrade(server.node(), other, latencyFactor, 1, nanos));
             }
         }
-        site.episodes().begin(FaultKind.SLOW_LINK, nanos, () -> { });
+        site.episodes().begin(FaultKind.SLOW_LINK, nanos, () -> {});
     }
 
     /** The nodes with the controller role. */

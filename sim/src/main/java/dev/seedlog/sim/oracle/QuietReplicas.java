@@ -66,7 +66,7 @@ public record QuietReplicas(ServerCluster cluster, Map<TopicPartition, Long> end
     }
 
     private static void checkContains(ReplicaLog replica, ReplicaLog other, long endOffset, boolean compacted,
-                                      Consumer<String> wrong) {
+            Consumer<String> wrong) {
         CommittedLog expected = new CommittedLog();
         expected.commit(other, endOffset, false, wrong);
         // Retention may have deleted different segments.

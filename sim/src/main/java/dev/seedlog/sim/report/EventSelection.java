@@ -25,7 +25,9 @@ final class EventSelection {
             ": asking ");
 
     /** The priority of an event if there are too many, in ascending order. */
-    private enum Weight { MINOR, EARLIER_OF_NODE, EARLIER, OF_NODE, EARLIER_RESTART, KEPT, LOSS }
+    private enum Weight {
+        MINOR, EARLIER_OF_NODE, EARLIER, OF_NODE, EARLIER_RESTART, KEPT, LOSS
+    }
 
     /**
      * An event.

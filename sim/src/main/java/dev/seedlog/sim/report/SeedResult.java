@@ -15,11 +15,11 @@ import java.util.List;
  * @param timelines the events that explain them
  */
 public record SeedResult(long seed, Verdict verdict, long virtualNanos, long events, TraceMark trace, Totals totals,
-                         List<Violation> violations, List<Excerpt> timelines) {
+        List<Violation> violations, List<Excerpt> timelines) {
 
     /** A result without a timeline. */
     public SeedResult(long seed, Verdict verdict, long virtualNanos, long events, TraceMark trace, Totals totals,
-                      List<Violation> violations) {
+            List<Violation> violations) {
         this(seed, verdict, virtualNanos, events, trace, totals, violations, List.of());
     }
 

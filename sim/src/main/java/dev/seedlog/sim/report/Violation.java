@@ -17,7 +17,7 @@ import java.util.List;
  * @param operations the client operations that show it, in order
  */
 public record Violation(String kind, String subject, String what, long fromNanos, long nanos,
-                        List<String> operations) {
+        List<String> operations) {
 
     private static final int MAX_OPERATIONS = 10;
 

@@ -49,9 +49,10 @@ public final class ConvergenceCheck {
         this.clients = clients;
         this.placement = new Placement(metadata, clients.clusterWork());
         this.early = clients.auditor(false);
-        metadata.whenNewer((before, after) -> ChangedPartition.forEach(before, after, partition ->
-                waitsSinceNanos = partition.was().leaderEpoch() == partition.is().leaderEpoch() ? waitsSinceNanos
-                        : world.nowNanos()));
+        metadata.whenNewer((before, after) -> ChangedPartition.forEach(before, after,
+                partition -> waitsSinceNanos =
+                        partition.was().leaderEpoch() == partition.is().leaderEpoch() ? waitsSinceNanos
+                                : world.nowNanos()));
     }
 
     /**

@@ -57,7 +57,7 @@ public final class RarePaths {
     }
 
     private static void collect(Map<String, Boolean> known, Map<String, Long> counted, boolean expectedOnly,
-                                List<String> missing) {
+            List<String> missing) {
         known.forEach((id, expected) -> {
             if (counted.getOrDefault(id, 0L) == 0 && (expected || !expectedOnly)) {
                 missing.add(id);

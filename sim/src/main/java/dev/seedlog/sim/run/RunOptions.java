@@ -20,7 +20,7 @@ public record RunOptions(Set<FaultKind> without, Consumer<String> trace, Consume
 
     /** Options without a receiver of the history. */
     public RunOptions(Set<FaultKind> without, Consumer<String> trace) {
-        this(without, trace, ops -> { });
+        this(without, trace, ops -> {});
     }
 
     /** These options with a receiver of the trace. */

@@ -83,8 +83,8 @@ public final class SeedRun {
         world.observe(timeline::add);
         metadata.whenNewer(timeline::add);
         metadata.whenNewer(new PartitionCounts(totals)::look);
-        new QuorumWatch(metadata, (broker, partition) ->
-                cluster.broker(broker).filter(server -> DamagedFiles.isDamaged(server, partition)).isPresent());
+        new QuorumWatch(metadata, (broker, partition) -> cluster.broker(broker)
+                .filter(server -> DamagedFiles.isDamaged(server, partition)).isPresent());
         this.replicas = new ReplicaWatch(world, cluster, recorder);
         this.workload = new Workload(cluster.bootstrap(), config.work(), recorder,
                 CodecInstances.pureJava());

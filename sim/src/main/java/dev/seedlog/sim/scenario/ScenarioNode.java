@@ -198,7 +198,7 @@ public final class ScenarioNode {
             start();
         }
         // Cancels a planned kill.
-        machine().inWritingTurn(() -> { });
+        machine().inWritingTurn(() -> {});
         machine().disk().faults().unstick();
         mustRun();
     }

@@ -52,7 +52,7 @@ public final class StagedCluster {
      * @param features the initial features
      */
     public record Cast(List<Set<ProcessRole>> roles, boolean changingVoters, Map<String, String> settings,
-                       ClusterFeatures features) {
+            ClusterFeatures features) {
     }
 
     /** Creates the nodes without starting them. */

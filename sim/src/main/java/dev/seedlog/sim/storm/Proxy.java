@@ -89,8 +89,8 @@ final class Proxy implements Closeable {
         }
 
         private void accept() throws IOException {
-            for (SocketChannel near = channel == null ? null : channel.accept(); near != null;
-                    near = channel.accept()) {
+            for (SocketChannel near = channel == null ? null : channel.accept(); near != null; near =
+                    channel.accept()) {
                 near.configureBlocking(false);
                 connections.add(new ProxiedConnection(parties, node, target, near, selector));
             }

@@ -57,15 +57,15 @@ public final class AclCalls {
         DescribeAclsRequest request = DescribeAclsRequest.builder().resourceTypeFilter(ANY)
                 .resourceNameFilter(GuestUser.NAME).patternTypeFilter(LITERAL).principalFilter(null).hostFilter(null)
                 .operation(ANY).permissionType(ANY).build();
-        return new SimpleCall<>(Api.DESCRIBE_ACLS, SimpleCall.ANY, version -> request, (body, version) ->
-                AdminCall.Response.of(DescribeAclsResponse.read(body, version).resources()));
+        return new SimpleCall<>(Api.DESCRIBE_ACLS, SimpleCall.ANY, version -> request,
+                (body, version) -> AdminCall.Response.of(DescribeAclsResponse.read(body, version).resources()));
     }
 
     /** Creates ACLs at once. */
     public static AdminCall<Void> create(List<AclCreation> acls) {
-        return new SimpleCall<>(Api.CREATE_ACLS, SimpleCall.ANY, version ->
-                CreateAclsRequest.builder().creations(acls).build(), (body, version) ->
-                AdminCall.Response.failed(CreateAclsResponse.read(body, version).results().get(0).errorCode(), null));
+        return new SimpleCall<>(Api.CREATE_ACLS, SimpleCall.ANY,
+                version -> CreateAclsRequest.builder().creations(acls).build(), (body, version) -> AdminCall.Response
+                        .failed(CreateAclsResponse.read(body, version).results().get(0).errorCode(), null));
     }
 
     public static AdminCall<Void> delete(AclCreation acl) {
@@ -73,8 +73,10 @@ public final class AclCalls {
                 DeleteAclsRequest.DeleteAclsFilter.builder().resourceTypeFilter(acl.resourceType())
                         .resourceNameFilter(acl.resourceName()).patternTypeFilter(acl.resourcePatternType())
                         .principalFilter(acl.principal()).hostFilter(acl.host()).operation(acl.operation())
-                        .permissionType(acl.permissionType()).build())).build(), (body, version) ->
-                AdminCall.Response.failed(DeleteAclsResponse.read(body, version).filterResults().get(0).errorCode(),
+                        .permissionType(acl.permissionType()).build()))
+                .build(),
+                (body, version) -> AdminCall.Response.failed(
+                        DeleteAclsResponse.read(body, version).filterResults().get(0).errorCode(),
                         null));
     }
 }

@@ -26,7 +26,7 @@ abstract class ActingShard<A> extends ClientShard {
     private AdminClient admin;
 
     ActingShard(Workload workload, ClientSettings client, ShardEnv env, NodeControl control, String name,
-                List<A> actions, long meanPauseNanos) {
+            List<A> actions, long meanPauseNanos) {
         super(workload, client, env, control);
         this.actions = actions;
         this.meanPauseNanos = meanPauseNanos;

@@ -216,7 +216,7 @@ public final class AuditorProgram implements NodeProgram {
 
         @Override
         public void onFetched(TopicPartition partition, ClientChannel channel, long position, long nextPosition,
-                              long highWatermark) {
+                long highWatermark) {
             int key = recorder().key(partition, fetcher.topicId(partition));
             polls.polled(response.take(key), position, nextPosition, last);
             if (nextPosition >= ends.get(partition)) {

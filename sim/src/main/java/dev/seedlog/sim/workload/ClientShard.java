@@ -62,7 +62,7 @@ abstract class ClientShard implements ShardProgram {
         if (cluster != null) {
             cluster.stop();
         }
-        cluster = new ClusterClient(env, workload.bootstrap(), settings, channel -> { });
+        cluster = new ClusterClient(env, workload.bootstrap(), settings, channel -> {});
     }
 
     /** Called in the first turn. */

@@ -18,7 +18,7 @@ import java.util.TreeMap;
  * @param initialVersion the initial metadata version
  */
 public record ClusterPlan(ClientSettings client, long meanPauseNanos, List<ClusterAction> actions, Shape shape,
-                          MetadataVersion initialVersion) {
+        MetadataVersion initialVersion) {
 
     /**
      * The nodes of the cluster.
@@ -30,7 +30,7 @@ public record ClusterPlan(ClientSettings client, long meanPauseNanos, List<Clust
      * @param minVoters the smallest number of voters; two removals may be pending at a time
      */
     public record Shape(List<Integer> brokers, int minReplicas, int replicas, Map<Integer, HostPort> controllers,
-                        int minVoters) {
+            int minVoters) {
 
         /** Copies the collections. */
         public Shape {

@@ -199,7 +199,7 @@ public final class ConsumerProgram implements KillableProgram {
 
         @Override
         public void onFetched(TopicPartition partition, ClientChannel channel, long position, long nextPosition,
-                              long highWatermark) {
+                long highWatermark) {
             Polled shown = records.take(recorder().key(partition, fetcher.topicId(partition)));
             consumed.add(partition, position, shown);
             polls.polled(shown, position, nextPosition, false);

@@ -22,8 +22,8 @@ final class Derivations {
         for (TransactionPlan.Pipeline pipeline : workload.plan().transactions().pipelines().subList(0, 1)) {
             Map<Long, Integer> outputs = new TreeMap<>();
             content(auditor, pipeline.input()).forEach((value, count) -> outputs.put(value, 0));
-            content(auditor, pipeline.output()).forEach((value, count) ->
-                    outputs.merge(sources.getOrDefault(value, RecordBytes.CORRUPT), count, Integer::sum));
+            content(auditor, pipeline.output()).forEach((value, count) -> outputs
+                    .merge(sources.getOrDefault(value, RecordBytes.CORRUPT), count, Integer::sum));
             outputs.forEach((source, count) -> {
                 if (count != 1) {
                     workload.recorder().broken(count == 0 ? "unprocessed" : "processed-twice", "record "

@@ -40,7 +40,7 @@ public final class DirectoryMover implements NodeProgram {
     private static final class Shard extends ActingShard<String> {
 
         private Shard(Workload workload, ClientSettings client, ShardEnv env, NodeControl control,
-                      List<String> directories) {
+                List<String> directories) {
             super(workload, client, env, control, "directory mover", directories, MEAN_PAUSE_NANOS);
         }
 
@@ -58,7 +58,7 @@ public final class DirectoryMover implements NodeProgram {
                     ? GROUPS : new TopicPartition(topic, random().nextInt(partitions));
             admin().call(PlacementCalls.moveToDirectory(partition, directory), new Expected<>(workload().recorder(),
                     "moving " + partition + " to " + directory, EnumSet.of(ErrorCode.UNSUPPORTED_VERSION),
-                    done -> { }, (error, certain) -> { }));
+                    done -> {}, (error, certain) -> {}));
         }
 
         @Override

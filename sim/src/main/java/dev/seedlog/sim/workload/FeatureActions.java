@@ -79,9 +79,10 @@ final class FeatureActions {
         Set<ErrorCode> allowed = reached.hasEligibleLeaderReplicas() ? Set.of()
                 : EnumSet.of(ErrorCode.INVALID_UPDATE_VERSION);
         admin.call(FeatureCalls.update(SupportedFeatures.ELIGIBLE_LEADER_REPLICAS, (short) 1,
-                FeatureCalls.Change.UPGRADE), new Expected<>(workload.recorder(),
-                "turning eligible leader replicas on", allowed,
-                done -> workload.clusterWork().did(ClusterAction.CHANGE_FEATURES), (error, certain) -> { }));
+                FeatureCalls.Change.UPGRADE),
+                new Expected<>(workload.recorder(),
+                        "turning eligible leader replicas on", allowed,
+                        done -> workload.clusterWork().did(ClusterAction.CHANGE_FEATURES), (error, certain) -> {}));
     }
 
     private void goBack() {
@@ -93,7 +94,9 @@ final class FeatureActions {
         admin.call(FeatureCalls.update(MetadataVersion.FEATURE, level, FeatureCalls.Change.SAFE_DOWNGRADE),
                 new Expected<>(workload.recorder(), "going back to metadata version " + level,
                         EnumSet.of(ErrorCode.INVALID_UPDATE_VERSION), done -> workload.recorder().broken(
-                        "unsafe-downgrade", "metadata version " + level + " has not all records that there may be, and"
-                                + " was taken"), (error, certain) -> { }));
+                                "unsafe-downgrade",
+                                "metadata version " + level + " has not all records that there may be, and"
+                                        + " was taken"),
+                        (error, certain) -> {}));
     }
 }

@@ -84,14 +84,17 @@ final class GreedyClient implements ChannelListener {
         return ProduceRequest.builder().acks((short) -1).timeoutMs(5_000).topicData(List.of(
                 ProduceRequest.TopicProduceData.builder().name(TOPIC).partitionData(List.of(
                         ProduceRequest.PartitionProduceData.builder().index(0)
-                                .records(Payload.of(BufferSlice.of(new byte[bytes]))).build())).build())).build();
+                                .records(Payload.of(BufferSlice.of(new byte[bytes]))).build()))
+                        .build()))
+                .build();
     }
 
     private static WireMessage fetch(int responseBytes) {
         return FetchRequest.builder().replicaId(-1).maxBytes(LARGEST_RESPONSE_BYTES).sessionEpoch(-1).topics(List.of(
                 FetchRequest.FetchTopic.builder().topic(TOPIC).partitions(IntStream.range(0,
-                        responseBytes / BYTES_PER_FETCHED_PARTITION).mapToObj(partition ->
-                                FetchRequest.FetchPartition.builder().partition(partition).build()).toList()).build()))
+                        responseBytes / BYTES_PER_FETCHED_PARTITION)
+                        .mapToObj(partition -> FetchRequest.FetchPartition.builder().partition(partition).build())
+                        .toList()).build()))
                 .build();
     }
 

@@ -34,12 +34,12 @@ final class GroupActions {
 
     /** Lists the groups and describes one. */
     void describe() {
-        admin.call(GroupCalls.list(), new Expected<>(workload.recorder(), "listing groups", Set.of(), found -> { },
-                (error, certain) -> { }));
+        admin.call(GroupCalls.list(), new Expected<>(workload.recorder(), "listing groups", Set.of(), found -> {},
+                (error, certain) -> {}));
         if (!groups.isEmpty()) {
             String group = groups.get(random.nextInt(groups.size()));
             admin.call(GroupCalls.describe(group), new Expected<>(workload.recorder(), "describing " + group,
-                    EnumSet.of(ErrorCode.GROUP_ID_NOT_FOUND), this::look, (error, certain) -> { }));
+                    EnumSet.of(ErrorCode.GROUP_ID_NOT_FOUND), this::look, (error, certain) -> {}));
         }
     }
 

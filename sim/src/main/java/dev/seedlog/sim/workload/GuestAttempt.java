@@ -35,7 +35,7 @@ final class GuestAttempt {
      * @param number what the operation leaves: one more than the last attempt that was not denied
      */
     GuestAttempt(ShardEnv env, FrameBuffers buffers, HostPort broker, GuestOperation operation, long number,
-                 GuestCalls requests) {
+            GuestCalls requests) {
         this.operation = operation;
         this.number = number;
         this.calls = new BrokerCalls(env, buffers, broker, why -> over = true);

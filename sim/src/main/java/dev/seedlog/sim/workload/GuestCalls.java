@@ -78,7 +78,9 @@ final class GuestCalls {
             return ProduceRequest.builder().acks((short) -1).timeoutMs(5_000).topicData(List.of(
                     ProduceRequest.TopicProduceData.builder().name(GuestUser.NAME).partitionData(List.of(
                             ProduceRequest.PartitionProduceData.builder().index(0)
-                                    .records(Payload.of(batches.build())).build())).build())).build();
+                                    .records(Payload.of(batches.build())).build()))
+                            .build()))
+                    .build();
         }, (body, version) -> AdminCall.Response.failed(ProduceResponse.read(body, version).responses().get(0)
                 .partitionResponses().get(0).errorCode(), null));
     }
@@ -87,7 +89,8 @@ final class GuestCalls {
         FetchRequest request = FetchRequest.builder().replicaId(-1).maxBytes(LARGEST_FETCH_BYTES).sessionEpoch(-1)
                 .topics(List.of(FetchRequest.FetchTopic.builder().topic(GuestUser.NAME).partitions(List.of(
                         FetchRequest.FetchPartition.builder().partitionMaxBytes(LARGEST_FETCH_BYTES).build()))
-                        .build())).build();
+                        .build()))
+                .build();
         return new SimpleCall<>(Api.FETCH, SimpleCall.ANY, version -> request, (body, version) -> {
             FetchResponse response = FetchResponse.read(body, version);
             if (response.errorCode() != 0) {
@@ -103,7 +106,8 @@ final class GuestCalls {
     private static AdminCall<Long> committedOffset() {
         OffsetFetchRequest request = OffsetFetchRequest.builder().groupId(GuestUser.NAME).topics(List.of(
                 OffsetFetchRequest.OffsetFetchRequestTopic.builder().name(GuestUser.NAME).partitionIndexes(List.of(0))
-                        .build())).build();
+                        .build()))
+                .build();
         return new SimpleCall<>(Api.OFFSET_FETCH, SimpleCall.ANY, version -> request, (body, version) -> {
             OffsetFetchResponse response = OffsetFetchResponse.read(body, version);
             return response.errorCode() != 0 ? AdminCall.Response.failed(response.errorCode(), null)

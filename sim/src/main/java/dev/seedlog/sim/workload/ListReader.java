@@ -54,7 +54,7 @@ final class ListReader implements FetchListener {
 
     @Override
     public void onFetched(TopicPartition partition, ClientChannel channel, long position, long nextPosition,
-                          long highWatermark) {
+            long highWatermark) {
         positions.put(partition, nextPosition);
     }
 

@@ -162,7 +162,7 @@ public final class MemberProgram implements KillableProgram {
 
         @Override
         public void onAssigned(GroupGeneration generation, SortedSet<TopicPartition> owned,
-                               SortedSet<TopicPartition> added) {
+                SortedSet<TopicPartition> added) {
             recording.assigned(generation, keys(owned), keys(added));
         }
 
@@ -192,7 +192,8 @@ public final class MemberProgram implements KillableProgram {
         @Override
         public void onStopped(ErrorCode why) {
             if (why != ErrorCode.NONE) {
-                recorder().broken("group-rejected", "a member of " + plan.group().groupId() + " is rejected with " + why);
+                recorder().broken("group-rejected",
+                        "a member of " + plan.group().groupId() + " is rejected with " + why);
             }
             // Closed after this turn, because the connections are in use.
             death.startIn(0);
@@ -229,7 +230,7 @@ public final class MemberProgram implements KillableProgram {
 
         @Override
         public void onFetched(TopicPartition partition, ClientChannel channel, long position, long nextPosition,
-                              long highWatermark) {
+                long highWatermark) {
             Polled shown = records.take(readKey(partition));
             recording.polls().polled(shown, position, nextPosition, false);
         }

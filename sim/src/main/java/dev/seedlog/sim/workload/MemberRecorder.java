@@ -33,7 +33,7 @@ final class MemberRecorder {
     }
 
     void assigned(GroupGeneration generation, SortedMap<TopicPartition, Integer> owned,
-                  SortedMap<TopicPartition, Integer> added) {
+            SortedMap<TopicPartition, Integer> added) {
         OpValue all = membership(generation, owned.values());
         polls.lane().invoke(F.GROUP_ASSIGN, membership(generation, null)).ok(all);
     }
@@ -52,7 +52,7 @@ final class MemberRecorder {
     }
 
     CommitListener committing(GroupGeneration generation, SortedMap<TopicPartition, Long> offsets,
-                              SortedMap<TopicPartition, Integer> keys) {
+            SortedMap<TopicPartition, Integer> keys) {
         return new Committing(generation, offsets, keys);
     }
 
@@ -81,7 +81,7 @@ final class MemberRecorder {
         private final Invocation open;
 
         private Committing(GroupGeneration generation, SortedMap<TopicPartition, Long> offsets,
-                           SortedMap<TopicPartition, Integer> keys) {
+                SortedMap<TopicPartition, Integer> keys) {
             this.generation = generation;
             this.offsets = offsets;
             this.keys = keys;

@@ -47,7 +47,8 @@ final class PasswordCalls {
         AlterUserScramCredentialsRequest request = AlterUserScramCredentialsRequest.builder().upsertions(List.of(
                 AlterUserScramCredentialsRequest.ScramCredentialUpsertion.builder().name(USER).mechanism(HASH.id())
                         .iterations(iterations).salt(BufferSlice.of(salt)).saltedPassword(BufferSlice.of(salted))
-                        .build())).build();
+                        .build()))
+                .build();
         return new SimpleCall<>(Api.ALTER_USER_SCRAM_CREDENTIALS, SimpleCall.ANY, version -> request,
                 (body, version) -> AdminCall.Response.failed(AlterUserScramCredentialsResponse.read(body, version)
                         .results().get(0).errorCode(), null));
@@ -74,8 +75,9 @@ final class PasswordCalls {
     /** Selects the mechanism of a login. */
     static AdminCall<Void> handshake() {
         return new SimpleCall<>(Api.SASL_HANDSHAKE, SimpleCall.ANY, version -> SaslHandshakeRequest.builder()
-                .mechanism(HASH.toString()).build(), (body, version) ->
-                AdminCall.Response.failed(SaslHandshakeResponse.read(body, version).errorCode(), null));
+                .mechanism(HASH.toString()).build(),
+                (body, version) -> AdminCall.Response.failed(SaslHandshakeResponse.read(body, version).errorCode(),
+                        null));
     }
 
     /** Sends a message of a login. The result is the broker's message. */

@@ -84,7 +84,7 @@ public final class PipelineProgram implements KillableProgram {
         private boolean fenced;
 
         private Shard(Workload workload, TransactionPlan.Pipeline plan, Derivations derivations, ShardEnv env,
-                      NodeControl control) {
+                NodeControl control) {
             super(workload, plan.client(), env, control);
             this.plan = plan;
             this.derivations = derivations;
@@ -166,8 +166,8 @@ public final class PipelineProgram implements KillableProgram {
         public void onBegin(SortedMap<TopicPartition, Consumed> consumed, List<ProducerBatch> batches) {
             transactions.begin(batches);
             Map<Long, List<Long>> ranges = new TreeMap<>();
-            consumed.forEach((partition, range) ->
-                    ranges.put((long) key(partition), List.of(range.first(), range.next())));
+            consumed.forEach(
+                    (partition, range) -> ranges.put((long) key(partition), List.of(range.first(), range.next())));
             transactions.consuming(plan.settings().group().groupId(), ranges);
             transactions.committing();
         }
@@ -217,7 +217,7 @@ public final class PipelineProgram implements KillableProgram {
 
         @Override
         public void onAssigned(GroupGeneration generation, SortedSet<TopicPartition> owned,
-                               SortedSet<TopicPartition> added) {
+                SortedSet<TopicPartition> added) {
             added.forEach(fetchesAtEnd::remove);
         }
 
@@ -249,7 +249,7 @@ public final class PipelineProgram implements KillableProgram {
 
         @Override
         public void onFetched(TopicPartition partition, ClientChannel channel, long position, long nextPosition,
-                              long highWatermark) {
+                long highWatermark) {
             polls.polled(records.take(key(partition)), position, nextPosition, false);
             if (nextPosition >= highWatermark) {
                 fetchesAtEnd.merge(partition, 1, Integer::sum);

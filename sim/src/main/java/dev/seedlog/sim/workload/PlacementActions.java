@@ -105,7 +105,7 @@ final class PlacementActions {
     /** Requests an unclean leader election. */
     void electUnclean(TopicPartition partition) {
         admin.call(PlacementCalls.electUnclean(partition), expected("electing any leader of " + partition,
-                gone(partition, ErrorCode.ELECTION_NOT_NEEDED, ErrorCode.ELIGIBLE_LEADERS_NOT_AVAILABLE), done -> { }));
+                gone(partition, ErrorCode.ELECTION_NOT_NEEDED, ErrorCode.ELIGIBLE_LEADERS_NOT_AVAILABLE), done -> {}));
     }
 
     /** Enables or disables unclean leader elections for a topic. */
@@ -114,7 +114,7 @@ final class PlacementActions {
         Map<String, String> changes = new TreeMap<>();
         changes.put(UNCLEAN_ELECTION, value);
         admin.call(ConfigCalls.alterTopic(topic, changes), expected("setting " + changes + " of " + topic,
-                gone(new TopicPartition(topic, 0)), done -> { }));
+                gone(new TopicPartition(topic, 0)), done -> {}));
     }
 
     /** Reassigns all partitions of a topic for the last time. */
@@ -140,6 +140,6 @@ final class PlacementActions {
     }
 
     private <T> Expected<T> expected(String what, Set<ErrorCode> allowed, Consumer<T> then) {
-        return new Expected<>(workload.recorder(), what, allowed, then, (error, certain) -> { });
+        return new Expected<>(workload.recorder(), what, allowed, then, (error, certain) -> {});
     }
 }

@@ -17,7 +17,7 @@ import java.util.List;
  * @param maxPending the limit of pending batches
  */
 public record ProducerPlan(ClientSettings client, ProducerSettings settings, List<String> topics,
-                           List<Compression> compressions, Sizes sizes, long meanPauseNanos, int maxPending) {
+        List<Compression> compressions, Sizes sizes, long meanPauseNanos, int maxPending) {
 
     /**
      * The sizes of batches.

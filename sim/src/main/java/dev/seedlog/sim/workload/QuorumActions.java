@@ -45,7 +45,8 @@ final class QuorumActions {
             List<Replica> candidates = quorum.observers().stream()
                     .filter(each -> shape.controllers().containsKey(each.id()) && !each.directoryId().isZero()
                             && !voters.isGone(each.directoryId())
-                            && quorum.voters().stream().noneMatch(voter -> voter.id() == each.id())).toList();
+                            && quorum.voters().stream().noneMatch(voter -> voter.id() == each.id()))
+                    .toList();
             if (!candidates.isEmpty()) {
                 Replica drawn = candidates.get(random.nextInt(candidates.size()));
                 change("making " + drawn.id() + " a voter", QuorumCalls.addVoter(drawn.id(), drawn.directoryId(),
@@ -96,7 +97,7 @@ final class QuorumActions {
     }
 
     private void change(String what, AdminCall<Void> call, ErrorCode alreadyDone,
-                        ClusterAction action, Runnable then) {
+            ClusterAction action, Runnable then) {
         Set<ErrorCode> allowed = EnumSet.copyOf(NOT_NOW);
         allowed.add(alreadyDone);
         if (action == ClusterAction.REMOVE_VOTER) {
@@ -129,6 +130,6 @@ final class QuorumActions {
                     if (voters.losses() == lossesBefore) {
                         then.accept(found);
                     }
-                }, (error, certain) -> { }));
+                }, (error, certain) -> {}));
     }
 }

@@ -107,9 +107,9 @@ public final class QuotaProgram implements NodeProgram {
             } else if (random.nextInt(4) == 0) {
                 int lower = (int) (quotaOfGreedy.limit() / 2);
                 greedy.lowered(lower);
-                change(new QuotaChange(quotaOfGreedy.clientId(), quotaOfGreedy.key(), (double) lower), () -> { });
+                change(new QuotaChange(quotaOfGreedy.clientId(), quotaOfGreedy.key(), (double) lower), () -> {});
             } else {
-                change(drawn(), () -> { });
+                change(drawn(), () -> {});
             }
         }
 

@@ -37,7 +37,7 @@ final class RecordActions {
         admin.call(RecordCalls.offset(partition, RecordCalls.LATEST), new Expected<>(workload.recorder(),
                 "asking for the end of " + partition, Set.of(),
                 end -> delete(partition, workload.recorder().key(partition, id), end * part / PERMILLE),
-                (error, certain) -> { }));
+                (error, certain) -> {}));
     }
 
     private void delete(TopicPartition partition, int key, long before) {

@@ -56,7 +56,7 @@ public final class Recorder {
     private final Map<Integer, Long> deletedBefore = new HashMap<>();
     private final Map<TopicPartition, Long> damagedUntilNanos = new TreeMap<>();
     private Function<String, Uuid> topicIds = name -> Uuid.ZERO;
-    private ReadObserver reads = (partition, topicId, record) -> { };
+    private ReadObserver reads = (partition, topicId, record) -> {};
     private final TransactionalIds transactionalIds = new TransactionalIds();
     private LongSupplier timeouts;
     private int producers;

@@ -50,7 +50,7 @@ final class ThrottleActions {
         String rate = List.of("100", "3000", "100000").get(random.nextInt(3));
         String replicas = random.nextInt(2) == 0 ? "*" : allReplicas();
         for (int broker : brokers) {
-            alterBroker(broker, rate, () -> { });
+            alterBroker(broker, rate, () -> {});
         }
         throttledTopics.add(topic);
         alterTopic(topic, replicas, move);
@@ -82,7 +82,8 @@ final class ThrottleActions {
     private void alterTopic(String topic, String replicas, Runnable then) {
         alter(ConfigCalls.alterTopic(topic, settings(REPLICAS, replicas)), "the throttled replicas of " + topic,
                 workload.topic(topic).churned() ? EnumSet.of(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION)
-                        : EnumSet.noneOf(ErrorCode.class), then);
+                        : EnumSet.noneOf(ErrorCode.class),
+                then);
     }
 
     /** Alters a configuration. A missing topic or broker counts as a success. */

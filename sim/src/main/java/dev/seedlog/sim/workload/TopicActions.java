@@ -35,14 +35,14 @@ final class TopicActions {
             return;
         }
         admin.call(TopicCalls.delete(id), new Expected<>(workload.recorder(), "deleting " + topic.name(),
-                EnumSet.of(ErrorCode.UNKNOWN_TOPIC_ID), done -> { }, (error, certain) -> { }));
+                EnumSet.of(ErrorCode.UNKNOWN_TOPIC_ID), done -> {}, (error, certain) -> {}));
     }
 
     void create(TopicPlan topic) {
         admin.call(TopicCalls.create(topic.name(), topic.partitions(), BY_DEFAULT, topic.configs()),
                 new Expected<>(workload.recorder(), "creating " + topic.name(),
                         EnumSet.of(ErrorCode.TOPIC_ALREADY_EXISTS, ErrorCode.INVALID_REPLICATION_FACTOR),
-                        id -> { }, (error, certain) -> { }));
+                        id -> {}, (error, certain) -> {}));
     }
 
     void addPartition(TopicPlan topic, int partitions) {
@@ -50,7 +50,7 @@ final class TopicActions {
             admin.call(TopicCalls.addPartitions(topic.name(), partitions + 1),
                     new Expected<>(workload.recorder(), "adding a partition to " + topic.name(),
                             gone(topic, ErrorCode.INVALID_PARTITIONS, ErrorCode.INVALID_REPLICATION_FACTOR),
-                            done -> { }, (error, certain) -> { }));
+                            done -> {}, (error, certain) -> {}));
         }
     }
 
@@ -84,7 +84,7 @@ final class TopicActions {
                 default -> changes.put("max.message.bytes", pick("500", "3000", null));
             }
             admin.call(ConfigCalls.alterTopic(topic.name(), changes), new Expected<>(workload.recorder(),
-                    "changing " + changes + " of " + topic.name(), gone(topic), done -> { }, (error, certain) -> { }));
+                    "changing " + changes + " of " + topic.name(), gone(topic), done -> {}, (error, certain) -> {}));
         }
     }
 

@@ -14,7 +14,7 @@ import java.util.TreeMap;
  * @param replicas the replication factor, or {@link #BY_DEFAULT}
  */
 public record TopicPlan(String name, int partitions, Map<String, String> configs, Kind kind,
-                        short replicas) {
+        short replicas) {
 
     /** Selects the default replication factor of the cluster. */
     public static final short BY_DEFAULT = -1;

@@ -59,7 +59,8 @@ public final class TransactionDraw {
                         0);
                 pipelines.add(new TransactionPlan.Pipeline(client("pipeline-" + i),
                         new ConsumeTransformProduce.Settings(group, fetching().withoutSessions(), sending(),
-                                transaction("pipeline-" + i)), input, output));
+                                transaction("pipeline-" + i)),
+                        input, output));
             }
         }
         List<TransactionPlan.ListClient> lists = random.nextInt(100) < LISTS_PERCENT ? lists() : List.of();

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  * @param consumers consumers of the topics, with {@code isolation.level=read_committed}
  */
 public record TransactionPlan(List<TopicPlan> topics, List<Writer> writers, List<Pipeline> pipelines,
-                              List<ListClient> lists, List<ConsumerPlan> consumers) {
+        List<ListClient> lists, List<ConsumerPlan> consumers) {
 
     /** No transactions. */
     public static final TransactionPlan NONE =
@@ -36,7 +36,7 @@ public record TransactionPlan(List<TopicPlan> topics, List<Writer> writers, List
      * @param meanPauseNanos the mean pause between transactions
      */
     public record Writer(ClientSettings client, ProducerSettings sending, TransactionSettings transaction,
-                         String topic, int abortPercent, long meanPauseNanos) {
+            String topic, int abortPercent, long meanPauseNanos) {
     }
 
     /**
@@ -48,7 +48,7 @@ public record TransactionPlan(List<TopicPlan> topics, List<Writer> writers, List
      * @param output the topic that it writes to
      */
     public record Pipeline(ClientSettings client, ConsumeTransformProduce.Settings settings, String input,
-                           String output) {
+            String output) {
     }
 
     /**
@@ -62,7 +62,7 @@ public record TransactionPlan(List<TopicPlan> topics, List<Writer> writers, List
      * @param meanPauseNanos the mean pause between transactions
      */
     public record ListClient(ClientSettings client, ProducerSettings sending, TransactionSettings transaction,
-                             FetcherSettings fetching, String topic, long meanPauseNanos) {
+            FetcherSettings fetching, String topic, long meanPauseNanos) {
     }
 
     /** The longest timeout of all transactions; 0 without any. */

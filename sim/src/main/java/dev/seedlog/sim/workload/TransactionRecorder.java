@@ -38,7 +38,7 @@ final class TransactionRecorder implements ProducerListener {
     private long timeoutsBefore = -1;
 
     TransactionRecorder(Recorder recorder, Lane lane, ProducerSettings settings, String transactionalId,
-                        ClusterClient cluster) {
+            ClusterClient cluster) {
         this.recorder = recorder;
         this.lane = lane;
         this.cluster = cluster;

@@ -18,12 +18,12 @@ import java.util.List;
  * @param transactions the transactional clients
  */
 public record WorkloadPlan(List<TopicPlan> topics, List<ProducerPlan> producers, List<ConsumerPlan> consumers,
-                           List<MemberPlan> members, List<AdminPlan> admins, List<ClusterPlan> operators,
-                           TransactionPlan transactions) {
+        List<MemberPlan> members, List<AdminPlan> admins, List<ClusterPlan> operators,
+        TransactionPlan transactions) {
 
     /** Creates a plan without operators and transactions. */
     public WorkloadPlan(List<TopicPlan> topics, List<ProducerPlan> producers, List<ConsumerPlan> consumers,
-                        List<MemberPlan> members, List<AdminPlan> admins) {
+            List<MemberPlan> members, List<AdminPlan> admins) {
         this(topics, producers, consumers, members, admins, List.of(), TransactionPlan.NONE);
     }
 

@@ -17,8 +17,8 @@ public final class PlantedProducerBugs {
 
         @Advice.OnMethodExit
         static void exit(@Advice.Argument(0) RecordBatch marker,
-                         @Advice.FieldValue("producers") Map<Long, ProducerEntry> producers,
-                         @Advice.FieldValue("prepared") Map<Long, ProducerEntry> prepared) {
+                @Advice.FieldValue("producers") Map<Long, ProducerEntry> producers,
+                @Advice.FieldValue("prepared") Map<Long, ProducerEntry> prepared) {
             ProducerEntry known = producers.get(marker.producerId());
             ProducerEntry changed = prepared.get(marker.producerId());
             if (known != null && changed != null) {

@@ -32,7 +32,7 @@ public final class PlantedGrantBugs {
 
         @Advice.OnMethodEnter
         static void enter(@Advice.FieldValue("lookup") PartitionLookup lookup,
-                          @Advice.Argument(0) ShardFetchRequest request) {
+                @Advice.Argument(0) ShardFetchRequest request) {
             grantAll(lookup, request);
         }
     }

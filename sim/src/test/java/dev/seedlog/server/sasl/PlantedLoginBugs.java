@@ -18,8 +18,8 @@ public final class PlantedLoginBugs {
 
         @Advice.OnMethodExit
         static void exit(@Advice.FieldValue("ofTokens") Map<ScramUser, ScramCredentials.Credential> kept,
-                         @Advice.Argument(0) ScramHash hash, @Advice.Argument(1) String name,
-                         @Advice.Return(readOnly = false) ScramCredentials.Credential response) {
+                @Advice.Argument(0) ScramHash hash, @Advice.Argument(1) String name,
+                @Advice.Return(readOnly = false) ScramCredentials.Credential response) {
             if (response.user() != null) {
                 kept.putIfAbsent(new ScramUser(hash.id(), name), response);
                 response = kept.get(new ScramUser(hash.id(), name));

@@ -122,7 +122,7 @@ final class ClientStage {
         }
 
         private Shard(String name, Map<Api, Short> highest, BiConsumer<ShardEnv, ClusterClient> begin, ShardEnv env,
-                      NodeControl control) {
+                NodeControl control) {
             this.name = name;
             this.highest = highest;
             this.begin = begin;
@@ -133,7 +133,7 @@ final class ClientStage {
         @Override
         public void start() {
             ClientSettings settings = new ClientSettings(name, 10 * SECOND, SECOND / 100, SECOND / 2, highest);
-            cluster = new ClusterClient(env, List.of(new HostPort("broker", 9092)), settings, channel -> { });
+            cluster = new ClusterClient(env, List.of(new HostPort("broker", 9092)), settings, channel -> {});
             begin.accept(env, cluster);
         }
 

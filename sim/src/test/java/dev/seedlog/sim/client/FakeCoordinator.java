@@ -88,7 +88,8 @@ final class FakeCoordinator implements ShardProgram {
         apis.serve(Api.FIND_COORDINATOR, FindCoordinatorRequest::read).needsNoPermission()
                 .handledBy((context, request) -> context.respond(FindCoordinatorResponse.builder().coordinators(
                         request.coordinatorKeys().stream().map(key -> FindCoordinatorResponse.Coordinator.builder()
-                                .key(key).nodeId(1).host("broker").port(9092).build()).toList()).build()));
+                                .key(key).nodeId(1).host("broker").port(9092).build()).toList())
+                        .build()));
         apis.serve(Api.INIT_PRODUCER_ID, InitProducerIdRequest::read).needsNoPermission().handledBy(this::init);
         apis.serve(Api.ADD_PARTITIONS_TO_TXN, AddPartitionsToTxnRequest::read).needsNoPermission()
                 .handledBy(this::addPartitions);
@@ -124,48 +125,62 @@ final class FakeCoordinator implements ShardProgram {
         respond(context, request.v3AndBelowTopics().get(0).name(), error -> AddPartitionsToTxnResponse.builder()
                 .resultsByTopicV3AndBelow(List.of(AddPartitionsToTxnTopicResult.builder().name(PARTITION.topic())
                         .resultsByPartition(List.of(AddPartitionsToTxnPartitionResult.builder()
-                                .partitionErrorCode(error).build())).build())).build());
+                                .partitionErrorCode(error).build()))
+                        .build()))
+                .build());
     }
 
     private void commitOffsets(RequestContext context, TxnOffsetCommitRequest request) {
         respond(context, request.topics().get(0).name() + " at "
-                + request.topics().get(0).partitions().get(0).committedOffset(), error ->
-                TxnOffsetCommitResponse.builder().topics(List.of(TxnOffsetCommitResponseTopic.builder()
+                + request.topics().get(0).partitions().get(0).committedOffset(),
+                error -> TxnOffsetCommitResponse.builder().topics(List.of(TxnOffsetCommitResponseTopic.builder()
                         .name(PARTITION.topic()).partitions(List.of(TxnOffsetCommitResponsePartition.builder()
-                                .errorCode(error).build())).build())).build());
+                                .errorCode(error).build()))
+                        .build())).build());
     }
 
     private void end(RequestContext context, EndTxnRequest request) {
         if (context.version() >= FIRST_V2_END_TXN) {
             epoch = (short) (request.producerEpoch() + 1);
         }
-        respond(context, (request.committed() ? "commit" : "abort") + " in epoch " + request.producerEpoch(), error ->
-                EndTxnResponse.builder().errorCode(error).producerId(PRODUCER_ID).producerEpoch(epoch).build());
+        respond(context, (request.committed() ? "commit" : "abort") + " in epoch " + request.producerEpoch(),
+                error -> EndTxnResponse.builder().errorCode(error).producerId(PRODUCER_ID).producerEpoch(epoch)
+                        .build());
     }
 
     private void produce(RequestContext context, ProduceRequest request) {
         BufferSlice bytes = ((Payload.Bytes) request.topicData().get(0).partitionData().get(0).records()).slice();
         RecordBatch batch = new RecordBatch().wrap(bytes.buffer(), bytes.offset());
         respond(context, (batch.isTransactional() ? request.transactionalId() : "no transaction") + " in epoch "
-                + batch.producerEpoch() + " from " + batch.baseSequence(), error -> ProduceResponse.builder()
-                .responses(List.of(ProduceResponse.TopicProduceResponse.builder().name(PARTITION.topic())
-                        .topicId(TOPIC).partitionResponses(List.of(ProduceResponse.PartitionProduceResponse.builder()
-                                .errorCode(error).build())).build())).build());
+                + batch.producerEpoch() + " from " + batch.baseSequence(),
+                error -> ProduceResponse.builder()
+                        .responses(List.of(ProduceResponse.TopicProduceResponse.builder().name(PARTITION.topic())
+                                .topicId(TOPIC)
+                                .partitionResponses(List.of(ProduceResponse.PartitionProduceResponse.builder()
+                                        .errorCode(error).build()))
+                                .build()))
+                        .build());
     }
 
     private ApiVersionsResponse versions(ApiTable apis) {
         return ApiVersionsResponse.builder().finalizedFeaturesEpoch(1).finalizedFeatures(List.of(
                 ApiVersionsResponse.FinalizedFeatureKey.builder().name("transaction.version")
-                        .maxVersionLevel(transactionVersion).build())).apiKeys(apis.definitions().stream().map(each ->
-                ApiVersionsResponse.ApiVersion.builder().apiKey(each.api().id()).minVersion(each.lowestVersion())
-                        .maxVersion(each.highestVersion()).build()).toList()).build();
+                        .maxVersionLevel(transactionVersion).build()))
+                .apiKeys(apis.definitions().stream()
+                        .map(each -> ApiVersionsResponse.ApiVersion.builder().apiKey(each.api().id())
+                                .minVersion(each.lowestVersion())
+                                .maxVersion(each.highestVersion()).build())
+                        .toList())
+                .build();
     }
 
     private static MetadataResponse metadata() {
         return MetadataResponse.builder().brokers(List.of(MetadataResponse.MetadataResponseBroker.builder().nodeId(1)
                 .host("broker").port(9092).build())).topics(List.of(MetadataResponse.MetadataResponseTopic.builder()
-                .name(PARTITION.topic()).topicId(TOPIC).partitions(List.of(
-                        MetadataResponse.MetadataResponsePartition.builder().leaderId(1).build())).build())).build();
+                        .name(PARTITION.topic()).topicId(TOPIC).partitions(List.of(
+                                MetadataResponse.MetadataResponsePartition.builder().leaderId(1).build()))
+                        .build()))
+                .build();
     }
 
     @Override

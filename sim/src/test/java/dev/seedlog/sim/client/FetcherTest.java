@@ -120,12 +120,13 @@ class FetcherTest {
                     .handledBy((context, request) -> context.respond(ApiVersionsResponse.builder().apiKeys(
                             apis.definitions().stream().map(each -> ApiVersionsResponse.ApiVersion.builder()
                                     .apiKey(each.api().id()).minVersion(each.lowestVersion())
-                                    .maxVersion(each.highestVersion()).build()).toList()).build()));
+                                    .maxVersion(each.highestVersion()).build()).toList())
+                            .build()));
             apis.serve(Api.METADATA, MetadataRequest::read)
                     .needsNoPermission()
                     .handledBy((context, request) -> context.respond(metadata()));
-            apis.serve(Api.FETCH, FetchRequest::read).needsNoPermission().handledBy((context, request) ->
-                    env.timers().create("wait", () -> respond(context)).startIn(WAIT_MS * 1_000_000L));
+            apis.serve(Api.FETCH, FetchRequest::read).needsNoPermission().handledBy((context, request) -> env.timers()
+                    .create("wait", () -> respond(context)).startIn(WAIT_MS * 1_000_000L));
             host = new ConnectionManager(env, new ConnectionLimits(10_000, 10, 10, 600_000),
                     new RequestPipeline(apis, new RequestFailures(env.clock(), env.probes())));
             host.listen("PLAINTEXT", new HostPort("0.0.0.0", 9092), false);
@@ -140,7 +141,9 @@ class FetcherTest {
             return MetadataResponse.builder().brokers(List.of(broker(LEADER, "broker"), broker(FOLLOWER, "follower")))
                     .topics(List.of(MetadataResponse.MetadataResponseTopic.builder().name(PARTITION.topic())
                             .topicId(TOPIC).partitions(List.of(MetadataResponse.MetadataResponsePartition.builder()
-                                    .leaderId(LEADER).build())).build())).build();
+                                    .leaderId(LEADER).build()))
+                            .build()))
+                    .build();
         }
 
         private static MetadataResponse.MetadataResponseBroker broker(int id, String host) {
@@ -172,7 +175,7 @@ class FetcherTest {
 
         @Override
         public void onFetched(TopicPartition partition, ClientChannel channel, long position, long nextPosition,
-                              long highWatermark) {
+                long highWatermark) {
             // Nothing is there.
         }
 

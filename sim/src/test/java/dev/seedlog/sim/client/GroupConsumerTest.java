@@ -251,7 +251,7 @@ class GroupConsumerTest {
 
         @Override
         public void onAssigned(GroupGeneration generation, SortedSet<TopicPartition> owned,
-                               SortedSet<TopicPartition> added) {
+                SortedSet<TopicPartition> added) {
             told.add("assigned " + owned.size() + " +" + added.size());
         }
 
@@ -287,7 +287,7 @@ class GroupConsumerTest {
 
         @Override
         public void onFetched(TopicPartition partition, ClientChannel channel, long position, long nextPosition,
-                              long highWatermark) {
+                long highWatermark) {
             // Records are counted.
         }
 

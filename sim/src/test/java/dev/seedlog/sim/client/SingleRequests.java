@@ -113,7 +113,8 @@ final class SingleRequests {
         return await(send(Api.ADD_PARTITIONS_TO_TXN, AddPartitionsToTxnRequest.builder()
                 .v3AndBelowTransactionalId(transactionalId).v3AndBelowProducerId(session.producerId())
                 .v3AndBelowProducerEpoch(session.epoch()).v3AndBelowTopics(List.of(AddPartitionsToTxnTopic.builder()
-                        .name(PARTITION.topic()).partitions(List.of(PARTITION.partition())).build())).build(),
+                        .name(PARTITION.topic()).partitions(List.of(PARTITION.partition())).build()))
+                .build(),
                 (body, version) -> ErrorCode.forCode(AddPartitionsToTxnResponse.read(body, version)
                         .resultsByTopicV3AndBelow().get(0).resultsByPartition().get(0).partitionErrorCode())));
     }
@@ -162,7 +163,9 @@ final class SingleRequests {
         ProduceRequest request = ProduceRequest.builder().transactionalId(transactionalId).acks((short) -1)
                 .timeoutMs(1_000).topicData(List.of(TopicProduceData.builder().name(PARTITION.topic())
                         .topicId(cluster.view().topicId(PARTITION.topic())).partitionData(List.of(PartitionProduceData
-                                .builder().records(Payload.of(builder.build())).build())).build())).build();
+                                .builder().records(Payload.of(builder.build())).build()))
+                        .build()))
+                .build();
         return send(Api.PRODUCE, request, (body, version) -> ErrorCode.forCode(ProduceResponse.read(body, version)
                 .responses().get(0).partitionResponses().get(0).errorCode()));
     }
@@ -172,7 +175,8 @@ final class SingleRequests {
         return await(send(Api.TXN_OFFSET_COMMIT, TxnOffsetCommitRequest.builder().transactionalId(transactionalId)
                 .groupId(group).producerId(session.producerId()).producerEpoch(session.epoch())
                 .topics(List.of(TxnOffsetCommitRequestTopic.builder().name(PARTITION.topic()).partitions(List.of(
-                        TxnOffsetCommitRequestPartition.builder().committedOffset(offset).build())).build())).build(),
+                        TxnOffsetCommitRequestPartition.builder().committedOffset(offset).build())).build()))
+                .build(),
                 (body, version) -> ErrorCode.forCode(TxnOffsetCommitResponse.read(body, version).topics().get(0)
                         .partitions().get(0).errorCode())));
     }
@@ -191,7 +195,8 @@ final class SingleRequests {
         return await(send(Api.WRITE_TXN_MARKERS, WriteTxnMarkersRequest.builder().markers(List.of(WritableTxnMarker
                 .builder().producerId(session.producerId()).producerEpoch(session.epoch()).transactionResult(commit)
                 .transactionVersion(version).topics(List.of(WritableTxnMarkerTopic.builder().name(partition.topic())
-                        .partitionIndexes(List.of(partition.partition())).build())).build())).build(),
+                        .partitionIndexes(List.of(partition.partition())).build()))
+                .build())).build(),
                 (body, responded) -> ErrorCode.forCode(WriteTxnMarkersResponse.read(body, responded).markers().get(0)
                         .topics().get(0).partitions().get(0).errorCode())));
     }
@@ -201,7 +206,8 @@ final class SingleRequests {
         return await(send(Api.LIST_OFFSETS, ListOffsetsRequest.builder().replicaId(-1).isolationLevel((byte) 1)
                 .topics(List.of(ListOffsetsRequest.ListOffsetsTopic.builder().name(PARTITION.topic())
                         .partitions(List.of(ListOffsetsRequest.ListOffsetsPartition.builder().timestamp(-1).build()))
-                        .build())).build(),
+                        .build()))
+                .build(),
                 (body, version) -> ListOffsetsResponse.read(body, version).topics().get(0).partitions().get(0)
                         .offset()));
     }

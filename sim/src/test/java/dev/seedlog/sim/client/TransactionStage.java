@@ -200,7 +200,7 @@ final class TransactionStage implements AutoCloseable {
 
         @Override
         public void onFetched(TopicPartition partition, ClientChannel channel, long position, long nextPosition,
-                              long highWatermark) {
+                long highWatermark) {
             // The tests only check the records.
         }
 

@@ -34,7 +34,7 @@ class EpisodesTest {
     @Test
     void aFaultThatHitsOftenCountsOnce() {
         SimNode node = world.node("a");
-        episodes.begin(FaultKind.CLOCK_BACK, SECOND, () -> { });
+        episodes.begin(FaultKind.CLOCK_BACK, SECOND, () -> {});
         for (int i = 0; i < 3; i++) {
             node.clock().jumpWall(-SECOND);
             node.start(1, (env, control) -> new IdleProgram());
@@ -57,7 +57,7 @@ class EpisodesTest {
     @Test
     void listenersAreNotifiedWhenAFaultBeginsAndEnds() {
         episodes.listen((kind, moment) -> heard.add(kind.id() + " " + moment));
-        episodes.begin(FaultKind.CLOG, SECOND, () -> { });
+        episodes.begin(FaultKind.CLOG, SECOND, () -> {});
         episodes.happened(FaultKind.KILL);
         world.runFor(2 * SECOND);
         assertEquals(List.of("clog BEGINS", "kill HAPPENS", "clog ENDS"), heard);

@@ -49,8 +49,8 @@ class LogDamageTest {
                 new WorkloadPlan(List.of(), List.of(), List.of(), List.of(), List.of()), mix, 0,
                 ClusterFeatures.LATEST, false);
         Totals totals = new Totals();
-        ServerCluster cluster = new ServerCluster(world, (settings, observer) -> (env, control) ->
-                new Loading(env, control), config, totals);
+        ServerCluster cluster = new ServerCluster(world,
+                (settings, observer) -> (env, control) -> new Loading(env, control), config, totals);
         Episodes episodes = new Episodes(world, totals);
         episodes.listen((kind, moment) -> heard.add(moment));
         server = cluster.nodes().get(0);

@@ -6,8 +6,8 @@ import dev.seedlog.env.RandomSource;
 import dev.seedlog.log.PartitionLog;
 import dev.seedlog.log.append.AppendStatus;
 import dev.seedlog.log.recovery.RecoveryHints;
-import dev.seedlog.machine.Rejection;
 import dev.seedlog.machine.RejectedException;
+import dev.seedlog.machine.Rejection;
 import dev.seedlog.replica.OffsetFound;
 import dev.seedlog.replica.leader.AppendOutcome;
 import dev.seedlog.replica.leader.PartitionLeader;
@@ -86,8 +86,8 @@ final class PlantedBugs {
 
         @Advice.OnMethodEnter
         static void enter(@Advice.This PartitionLog log, @Advice.Argument(0) DirectBuffer buffer,
-                          @Advice.Argument(value = 1, readOnly = false) int offset,
-                          @Advice.Argument(value = 2, readOnly = false) int lengthBytes) {
+                @Advice.Argument(value = 1, readOnly = false) int offset,
+                @Advice.Argument(value = 2, readOnly = false) int lengthBytes) {
             int firstBytes = LENGTH_AT + Integer.BYTES + buffer.getInt(offset + LENGTH_AT, ByteOrder.BIG_ENDIAN);
             if (log.isCopy() && firstBytes < lengthBytes) {
                 offset += firstBytes;
@@ -123,7 +123,7 @@ final class PlantedBugs {
 
         @Advice.OnMethodEnter
         static void enter(@Advice.FieldValue("hints") RecoveryHints hints,
-                          @Advice.FieldValue("baseOffsets") List<Long> baseOffsets) {
+                @Advice.FieldValue("baseOffsets") List<Long> baseOffsets) {
             if (!hints.clean() && hints.recoveryPoint() <= hints.logStartOffset() && !baseOffsets.isEmpty()
                     && baseOffsets.get(0) > hints.logStartOffset()) {
                 baseOffsets.clear();
@@ -179,7 +179,7 @@ final class PlantedBugs {
 
         @Advice.OnMethodExit(onThrowable = DiskException.class)
         static void exit(@Advice.Thrown(readOnly = false) Throwable failure,
-                         @Advice.Return(readOnly = false) boolean found) {
+                @Advice.Return(readOnly = false) boolean found) {
             if (failure != null) {
                 failure = null;
                 found = false;
@@ -227,9 +227,9 @@ final class PlantedBugs {
 
         @Advice.OnMethodEnter
         static void enter(@Advice.FieldValue("partial") MutableDirectBuffer partial,
-                          @Advice.FieldValue(value = "partialFilled", readOnly = false) int filled,
-                          @Advice.FieldValue("size") int size, @Advice.Argument(0) DirectBuffer piece,
-                          @Advice.Argument(2) int length) {
+                @Advice.FieldValue(value = "partialFilled", readOnly = false) int filled,
+                @Advice.FieldValue("size") int size, @Advice.Argument(0) DirectBuffer piece,
+                @Advice.Argument(2) int length) {
             if (piece == partial && length <= 2) {
                 filled = size - length;
             }
@@ -242,7 +242,7 @@ final class PlantedBugs {
 
         @Advice.OnMethodEnter
         static void enter(@Advice.FieldValue(value = "nextId", readOnly = false) long next,
-                          @Advice.FieldValue("blockEnd") long end) {
+                @Advice.FieldValue("blockEnd") long end) {
             if (end - next == 992) {
                 next -= 8;
             }
@@ -330,7 +330,7 @@ final class PlantedBugs {
 
         @Advice.OnMethodEnter
         static void enter(@Advice.This ServedPartition leader,
-                          @Advice.Argument(value = 0, readOnly = false) long offset) {
+                @Advice.Argument(value = 0, readOnly = false) long offset) {
             if (offset == leader.highWatermark() && offset % 10 == 0) {
                 offset = -1;
             }
@@ -343,7 +343,7 @@ final class PlantedBugs {
 
         @Advice.OnMethodExit
         static void exit(@Advice.Argument(0) PartitionLeader leader,
-                         @Advice.Return(readOnly = false) OffsetFound start) {
+                @Advice.Return(readOnly = false) OffsetFound start) {
             if (start.offset() + 5 < leader.log().highWatermark()) {
                 start = new OffsetFound(start.offset() + 5, -1, start.leaderEpoch());
             }
@@ -398,7 +398,7 @@ final class PlantedBugs {
 
         @Advice.OnMethodExit
         static void exit(@Advice.FieldValue("generation") int generation,
-                         @Advice.Return(readOnly = false) boolean response) {
+                @Advice.Return(readOnly = false) boolean response) {
             response &= generation != 2;
         }
     }
@@ -409,7 +409,7 @@ final class PlantedBugs {
 
         @Advice.OnMethodExit
         static void exit(@Advice.FieldValue("random") RandomSource random,
-                         @Advice.Return(readOnly = false) CreatableTopicResult response) {
+                @Advice.Return(readOnly = false) CreatableTopicResult response) {
             if (random.nextInt(3) == 0) {
                 response = CreatableTopicResult.builder().name(response.name())
                         .errorCode(ErrorCode.UNKNOWN_SERVER_ERROR.code()).build();
@@ -455,7 +455,7 @@ final class PlantedBugs {
 
         @Advice.OnMethodEnter
         static void enter(@Advice.FieldValue("stateSinceMs") long sinceMs,
-                          @Advice.Argument(0) Map<String, ?> assignments, @Advice.Argument(1) long nowMs) {
+                @Advice.Argument(0) Map<String, ?> assignments, @Advice.Argument(1) long nowMs) {
             if (nowMs - sinceMs > 15 && !assignments.isEmpty()) {
                 throw new RejectedException(ErrorCode.INVALID_REQUEST, null);
             }

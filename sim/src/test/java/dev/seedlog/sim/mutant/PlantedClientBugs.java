@@ -42,7 +42,7 @@ final class PlantedClientBugs {
 
         @Advice.OnMethodExit
         static void exit(@Advice.FieldValue("batches") List<ProducerBatch> batches,
-                         @Advice.Return(readOnly = false) ProducerBatch chosen) {
+                @Advice.Return(readOnly = false) ProducerBatch chosen) {
             if (chosen != null && chosen.attempts() > 0 && batches.size() > 1 && batches.get(1).attempts() == 0) {
                 chosen = batches.get(1);
             }
@@ -55,8 +55,8 @@ final class PlantedClientBugs {
 
         @Advice.OnMethodExit
         static void exit(@Advice.Argument(0) TopicPartition partition,
-                         @Advice.FieldValue("listener") FetchListener listener,
-                         @Advice.FieldValue("reader") RecordReader reader, @Advice.Return long next) {
+                @Advice.FieldValue("listener") FetchListener listener,
+                @Advice.FieldValue("reader") RecordReader reader, @Advice.Return long next) {
             if (next % 10 == 0) {
                 listener.onRecord(partition, reader);
             }
@@ -92,7 +92,7 @@ final class PlantedClientBugs {
 
         @Advice.OnMethodEnter
         static void enter(@Advice.Argument(0) boolean pause,
-                          @Advice.FieldValue(value = "position", readOnly = false) long position) {
+                @Advice.FieldValue(value = "position", readOnly = false) long position) {
             if (pause && position > 0) {
                 position = position + 1;
             }

@@ -51,7 +51,7 @@ final class PlantedClusterBugs {
 
         @Advice.OnMethodExit
         static void exit(@Advice.This PartitionLog log, @Advice.Argument(0) int asked,
-                         @Advice.Return(readOnly = false) EpochEnd end) {
+                @Advice.Return(readOnly = false) EpochEnd end) {
             if (end.epoch() < asked) {
                 end = new EpochEnd(asked, log.logEndOffset());
             }
@@ -74,8 +74,8 @@ final class PlantedClusterBugs {
 
         @Advice.OnMethodExit
         static void exit(@Advice.FieldValue("isr") List<Integer> isr,
-                         @Advice.FieldValue("mayLead") IntPredicate mayLead, @Advice.Argument(0) int replica,
-                         @Advice.Return(readOnly = false) boolean response) {
+                @Advice.FieldValue("mayLead") IntPredicate mayLead, @Advice.Argument(0) int replica,
+                @Advice.Return(readOnly = false) boolean response) {
             if (isr.isEmpty()) {
                 response = mayLead.test(replica);
             }
@@ -98,7 +98,7 @@ final class PlantedClusterBugs {
 
         @Advice.OnMethodEnter
         static void enter(@Advice.This PartitionLeader leader,
-                          @Advice.Argument(value = 0, readOnly = false) long offset) {
+                @Advice.Argument(value = 0, readOnly = false) long offset) {
             if (offset + 1 < leader.log().highWatermark()) {
                 offset = offset + 1;
             }
@@ -144,7 +144,7 @@ final class PlantedClusterBugs {
 
         @Advice.OnMethodExit
         static void exit(@Advice.This LeaderEpochs epochs, @Advice.Argument(0) int asked,
-                         @Advice.Return(readOnly = false) EpochEnd end) {
+                @Advice.Return(readOnly = false) EpochEnd end) {
             if (asked < epochs.latestEpoch()) {
                 for (EpochEntry entry : epochs.entries()) {
                     if (entry.epoch() == end.epoch()) {

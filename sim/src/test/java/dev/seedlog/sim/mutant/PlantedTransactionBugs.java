@@ -83,7 +83,7 @@ final class PlantedTransactionBugs {
 
         @Advice.OnMethodExit
         static void exit(@Advice.Argument(0) ProducerEntry known, @Advice.Argument(1) RecordBatch batch,
-                         @Advice.Return(readOnly = false) AppendStatus rejection) {
+                @Advice.Return(readOnly = false) AppendStatus rejection) {
             if (known == null && batch.baseSequence() != 0) {
                 rejection = AppendStatus.OUT_OF_ORDER_SEQUENCE_NUMBER;
             }
@@ -107,7 +107,7 @@ final class PlantedTransactionBugs {
 
         @Advice.OnMethodEnter
         static void enter(@Advice.FieldValue("log") PartitionLog log,
-                          @Advice.Argument(value = 0, readOnly = false) TransactionMarker marker) {
+                @Advice.Argument(value = 0, readOnly = false) TransactionMarker marker) {
             ProducerEntry known = log.producers().entry(marker.producerId());
             if (known != null && known.epoch() > marker.producerEpoch()) {
                 marker = new TransactionMarker(marker.producerId(), known.epoch(), marker.isCommit(),
@@ -154,7 +154,7 @@ final class PlantedTransactionBugs {
 
         @Advice.OnMethodExit
         static void exit(@Advice.Argument(0) PartitionLog log, @Advice.Argument(1) long offset,
-                         @Advice.Return(readOnly = false) List<AbortedTransaction> aborted) {
+                @Advice.Return(readOnly = false) List<AbortedTransaction> aborted) {
             aborted = FirstLook.at(log, offset, aborted);
         }
     }
@@ -166,7 +166,7 @@ final class PlantedTransactionBugs {
 
         @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
         static boolean enter(@Advice.FieldValue(value = "epoch", readOnly = false) short epoch,
-                             @Advice.Argument(0) short newEpoch) {
+                @Advice.Argument(0) short newEpoch) {
             epoch = newEpoch;
             return true;
         }
@@ -212,7 +212,7 @@ final class PlantedTransactionBugs {
 
         @Advice.OnMethodEnter
         static void enter(@Advice.FieldValue("log") PartitionLog log,
-                          @Advice.Argument(value = 0, readOnly = false) TransactionMarker marker) {
+                @Advice.Argument(value = 0, readOnly = false) TransactionMarker marker) {
             if (log.partition().partition() == 0 && !log.partition().topic().startsWith("__")) {
                 marker = new TransactionMarker(marker.producerId(), marker.producerEpoch(), false,
                         marker.coordinatorEpoch(), marker.transactionVersion());
@@ -227,7 +227,7 @@ final class PlantedTransactionBugs {
 
         @Advice.OnMethodEnter
         static void enter(@Advice.FieldValue("log") PartitionLog log,
-                          @Advice.Argument(value = 0, readOnly = false) TransactionMarker marker) {
+                @Advice.Argument(value = 0, readOnly = false) TransactionMarker marker) {
             boolean hasRecords = log.producers().hasTransaction(marker.producerId(), marker.producerEpoch())
                     || log.producers().hasTransaction(marker.producerId(), (short) (marker.producerEpoch() - 1));
             if (!hasRecords) {

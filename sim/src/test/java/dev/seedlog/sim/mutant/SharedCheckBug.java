@@ -7,7 +7,8 @@ import java.util.Set;
 /** Bugs for the checks that always fail together with another one. */
 enum SharedCheckBug {
     /** Inactive segments are not flushed. */
-    SEALED_NOT_FLUSHED("unseen", VerdictOfSeed.ALL, Bug.in("log.FlushTracker", "onSealed/1", PlantedBugs.Nothing.class)),
+    SEALED_NOT_FLUSHED("unseen", VerdictOfSeed.ALL,
+            Bug.in("log.FlushTracker", "onSealed/1", PlantedBugs.Nothing.class)),
     /** Clients build batches in reverse order. */
     BACK_TO_FRONT("int-nonmonotonic-send", VerdictOfSeed.NONE,
             Bug.in("client.ProducerBatch", "values/0", PlantedClientBugs.BackToFront.class)),

@@ -82,8 +82,8 @@ class ConvergenceCheckTest {
     /** The seconds that the reader waits until an open transaction is blamed. The topic is created late. */
     private long secondsUntilBlamed(long createdAfterSeconds) {
         cluster.start();
-        cluster.world().in(createdAfterSeconds * SECOND, () ->
-                cluster.world().node("setup").start(1, new SetupProgram(workload, CALM)));
+        cluster.world().in(createdAfterSeconds * SECOND,
+                () -> cluster.world().node("setup").start(1, new SetupProgram(workload, CALM)));
         List<Violation> found = cluster.judge(new Waiting());
         assertEquals(List.of("no-progress"), found.stream().map(Violation::kind).toList());
         assertTrue(found.get(0).what().contains("open transactions hide the end of [orders-0]"), found.get(0).what());

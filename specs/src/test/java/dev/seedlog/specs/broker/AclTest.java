@@ -84,7 +84,8 @@ class AclTest extends BrokerTest {
     private int create(TestClient client, String topic) {
         return client.call(Api.CREATE_TOPICS, 7, CreateTopicsRequest.builder().timeoutMs(30_000).topics(List.of(
                 CreateTopicsRequest.CreatableTopic.builder().name(topic).numPartitions(4)
-                        .replicationFactor((short) 1).build())).build(), CreateTopicsResponse::read)
+                        .replicationFactor((short) 1).build()))
+                .build(), CreateTopicsResponse::read)
                 .topics().get(0).errorCode();
     }
 
@@ -96,7 +97,8 @@ class AclTest extends BrokerTest {
         assertEquals(0, admin.call(Api.CREATE_ACLS, 3, CreateAclsRequest.builder().creations(List.of(
                 CreateAclsRequest.AclCreation.builder().resourceType(type).resourceName(name)
                         .resourcePatternType((byte) 3).principal("User:alice").host("*").operation(operation)
-                        .permissionType((byte) 3).build())).build(), CreateAclsResponse::read)
+                        .permissionType((byte) 3).build()))
+                .build(), CreateAclsResponse::read)
                 .results().get(0).errorCode());
     }
 
@@ -104,7 +106,8 @@ class AclTest extends BrokerTest {
         assertEquals(1, admin.call(Api.DELETE_ACLS, 3, DeleteAclsRequest.builder().filters(List.of(
                 DeleteAclsRequest.DeleteAclsFilter.builder().resourceTypeFilter((byte) 1).resourceNameFilter(name)
                         .patternTypeFilter((byte) 3).principalFilter(null).hostFilter(null).operation((byte) 1)
-                        .permissionType((byte) 1).build())).build(), DeleteAclsResponse::read)
+                        .permissionType((byte) 1).build()))
+                .build(), DeleteAclsResponse::read)
                 .filterResults().get(0).matchingAcls().size());
     }
 
@@ -167,8 +170,10 @@ class AclTest extends BrokerTest {
         return client.call(Api.PRODUCE, 9, ProduceRequest.builder().acks((short) -1).timeoutMs(1_000)
                 .topicData(Arrays.stream(topics).map(topic -> ProduceRequest.TopicProduceData.builder()
                         .name(topic).partitionData(List.of(ProduceRequest.PartitionProduceData.builder().index(0)
-                                .records(Payload.of(BufferSlice.of(DataPath.batch(1)))).build())).build())
-                        .toList()).build(), ProduceResponse::read).responses().stream()
+                                .records(Payload.of(BufferSlice.of(DataPath.batch(1)))).build()))
+                        .build())
+                        .toList())
+                .build(), ProduceResponse::read).responses().stream()
                 .map(topic -> (int) topic.partitionResponses().get(0).errorCode()).toList();
     }
 
@@ -308,7 +313,8 @@ class AclTest extends BrokerTest {
         forbid(admin, "g");
         assertEquals(0, admin.call(Api.SYNC_GROUP, 3, sync.memberId(leader.memberId()).assignments(List.of(
                 SyncGroupRequest.SyncGroupRequestAssignment.builder().memberId(follower.memberId())
-                        .assignment(BufferSlice.of(new byte[8])).build())).build(), SyncGroupResponse::read)
+                        .assignment(BufferSlice.of(new byte[8])).build()))
+                .build(), SyncGroupResponse::read)
                 .errorCode());
         SyncGroupResponse response = alice.response(Api.SYNC_GROUP, 3, SyncGroupResponse::read);
         assertEquals(ErrorCode.GROUP_AUTHORIZATION_FAILED.code(), response.errorCode());
@@ -324,7 +330,8 @@ class AclTest extends BrokerTest {
     private static JoinGroupRequest join() {
         return JoinGroupRequest.builder().groupId("g").sessionTimeoutMs(10_000).rebalanceTimeoutMs(10_000)
                 .protocolType("consumer").protocols(List.of(
-                        JoinGroupRequest.JoinGroupRequestProtocol.builder().name("range").build())).build();
+                        JoinGroupRequest.JoinGroupRequestProtocol.builder().name("range").build()))
+                .build();
     }
 
     @Test
@@ -351,7 +358,8 @@ class AclTest extends BrokerTest {
         alice.send(Api.TXN_OFFSET_COMMIT, 5, TxnOffsetCommitRequest.builder().transactionalId("t").groupId("g")
                 .producerId(7).topics(List.of(TxnOffsetCommitRequest.TxnOffsetCommitRequestTopic.builder().name("a")
                         .partitions(List.of(TxnOffsetCommitRequest.TxnOffsetCommitRequestPartition.builder().build()))
-                        .build())).build());
+                        .build()))
+                .build());
         world().runFor(Nanos.ofSeconds(1));
         assertFalse(alice.hasFrame());
         forbid(admin, resource);
@@ -414,7 +422,9 @@ class AclTest extends BrokerTest {
         return client.call(Api.LIST_OFFSETS, 7, ListOffsetsRequest.builder().replicaId(replicaId).topics(List.of(
                 ListOffsetsRequest.ListOffsetsTopic.builder().name("a").partitions(List.of(
                         ListOffsetsRequest.ListOffsetsPartition.builder().partitionIndex(0).timestamp(-1)
-                                .currentLeaderEpoch(-1).build())).build())).build(), ListOffsetsResponse::read)
+                                .currentLeaderEpoch(-1).build()))
+                        .build()))
+                .build(), ListOffsetsResponse::read)
                 .topics().get(0).partitions().get(0).errorCode();
     }
 
@@ -457,7 +467,7 @@ class AclTest extends BrokerTest {
     }
 
     private static MetadataResponse metadata(TestClient client, int version,
-                                             List<MetadataRequest.MetadataRequestTopic> topics) {
+            List<MetadataRequest.MetadataRequestTopic> topics) {
         return client.call(Api.METADATA, version, MetadataRequest.builder().topics(topics).allowAutoTopicCreation(true)
                 .build(), MetadataResponse::read);
     }

@@ -50,7 +50,9 @@ class AlterReplicaLogDirsTest extends BrokerTest {
         AlterReplicaLogDirsResponse response = client().call(Api.ALTER_REPLICA_LOG_DIRS, VERSION,
                 AlterReplicaLogDirsRequest.builder().dirs(List.of(AlterReplicaLogDir.builder().path(directory)
                         .topics(List.of(AlterReplicaLogDirTopic.builder().name(topic).partitions(List.of(partition))
-                                .build())).build())).build(), AlterReplicaLogDirsResponse::read);
+                                .build()))
+                        .build())).build(),
+                AlterReplicaLogDirsResponse::read);
         return ErrorCode.forCode(response.results().get(0).partitions().get(0).errorCode());
     }
 
@@ -117,8 +119,8 @@ class AlterReplicaLogDirsTest extends BrokerTest {
         }
         String from = directoryOf("orders");
         assertEquals(ErrorCode.NONE, move("orders", 0, other(from)));
-        world().runUntil("the controller is told", () ->
-                metrics().get("kafka.server:type=AssignmentsManager,name=QueuedReplicaToDirAssignments") == 1);
+        world().runUntil("the controller is told",
+                () -> metrics().get("kafka.server:type=AssignmentsManager,name=QueuedReplicaToDirAssignments") == 1);
         awaitMoved("orders", other(from));
         assertEquals(50, read("orders", 50).size());
         byte[] again = DataPath.bytes(Batches.at(DataPath.NOW + 49).producer(7, 0, 49).records(1, 100));

@@ -159,7 +159,8 @@ abstract class BadInputTest extends BrokerTest {
     private short create(String name) {
         return client().call(Api.CREATE_TOPICS, 5, CreateTopicsRequest.builder().timeoutMs(10_000).topics(List.of(
                 CreateTopicsRequest.CreatableTopic.builder().name(name).numPartitions(1).replicationFactor((short) 1)
-                        .build())).build(), CreateTopicsResponse::read).topics().get(0).errorCode();
+                        .build()))
+                .build(), CreateTopicsResponse::read).topics().get(0).errorCode();
     }
 
     private short describe(String name) {

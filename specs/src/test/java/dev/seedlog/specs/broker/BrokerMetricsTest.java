@@ -136,8 +136,7 @@ class BrokerMetricsTest extends BrokerTest {
         createTopic("t", 1);
         Map<String, Double> changes = changesBy(() -> {
             client().send(Api.PRODUCE, 9, DataPath.produceRequest("t", Uuid.ZERO, 0, (short) 0, DataPath.batch(1)));
-            world().runUntil("the record is there", () ->
-                    DataPath.fetch(client(), "t", 0, 0).highWatermark() == 1);
+            world().runUntil("the record is there", () -> DataPath.fetch(client(), "t", 0, 0).highWatermark() == 1);
         });
         assertMoved(changes, REQUESTS + "RequestsPerSec,request=Produce,version=9", 1,
                 REQUESTS + "ErrorsPerSec,request=Produce,error=NONE", 1);
@@ -260,7 +259,8 @@ class BrokerMetricsTest extends BrokerTest {
         assertMoved(changesBy(() -> connect().call(Api.API_VERSIONS, 3, ApiVersionsRequest.builder()
                 .clientSoftwareName("my-client").clientSoftwareVersion("1.2").build(), ApiVersionsResponse::read)),
                 "kafka.server:type=socket-server-metrics,clientSoftwareName=my-client,clientSoftwareVersion=1.2,"
-                        + "listener=PLAINTEXT,networkProcessor=0.connections", 1);
+                        + "listener=PLAINTEXT,networkProcessor=0.connections",
+                1);
     }
 
     @Test
@@ -349,7 +349,8 @@ class BrokerMetricsTest extends BrokerTest {
                 "kafka.log:type=Log,name=RetentionSizeInPercent,topic=t,partition=0", 100 * batch.length / 1_000);
         DeleteRecordsRequest request = DeleteRecordsRequest.builder().timeoutMs(10_000).topics(List.of(
                 DeleteRecordsRequest.DeleteRecordsTopic.builder().name("t").partitions(List.of(
-                        DeleteRecordsRequest.DeleteRecordsPartition.builder().offset(2).build())).build())).build();
+                        DeleteRecordsRequest.DeleteRecordsPartition.builder().offset(2).build())).build()))
+                .build();
         assertMoved(changesBy(() -> client().call(Api.DELETE_RECORDS, 2, request, DeleteRecordsResponse::read)),
                 "kafka.log:type=Log,name=LogStartOffset,topic=t,partition=0", 2);
     }

@@ -29,7 +29,8 @@ class BrokerSettingsTest extends BrokerTest {
     private CreateTopicsResponse.CreatableTopicResult createByDefault(String topic) {
         return client().call(Api.CREATE_TOPICS, 7, CreateTopicsRequest.builder().timeoutMs(30_000).topics(List.of(
                 CreateTopicsRequest.CreatableTopic.builder().name(topic).numPartitions(BY_DEFAULT)
-                        .replicationFactor(BY_DEFAULT).build())).build(), CreateTopicsResponse::read).topics().get(0);
+                        .replicationFactor(BY_DEFAULT).build()))
+                .build(), CreateTopicsResponse::read).topics().get(0);
     }
 
     @Test

@@ -180,7 +180,8 @@ abstract class BrokerTest extends WorldTest {
         DescribeConfigsResponse.DescribeConfigsResult result = client.call(Api.DESCRIBE_CONFIGS,
                 DESCRIBE_CONFIGS_VERSION, DescribeConfigsRequest.builder().resources(List.of(
                         DescribeConfigsRequest.DescribeConfigsResource.builder().resourceType(ConfigResource.TOPIC)
-                                .resourceName(topic).configurationKeys(List.of(key)).build())).build(),
+                                .resourceName(topic).configurationKeys(List.of(key)).build()))
+                        .build(),
                 DescribeConfigsResponse::read).results().get(0);
         return result.errorCode() == 0 ? result.configs().get(0).value() : null;
     }

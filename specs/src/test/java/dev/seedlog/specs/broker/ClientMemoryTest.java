@@ -151,14 +151,17 @@ class ClientMemoryTest extends BrokerTest {
         OffsetCommitRequest commit = OffsetCommitRequest.builder().groupId("g").topics(List.of(
                 OffsetCommitRequest.OffsetCommitRequestTopic.builder().name("t").partitions(List.of(
                         OffsetCommitRequest.OffsetCommitRequestPartition.builder().committedMetadata("m".repeat(4_000))
-                                .build())).build())).build();
+                                .build()))
+                        .build()))
+                .build();
         client().call(Api.FIND_COORDINATOR, 1, FindCoordinatorRequest.builder().key("g").build(),
                 FindCoordinatorResponse::read);
         world().runFor(Nanos.ofSeconds(1));
         client().call(Api.OFFSET_COMMIT, 8, commit, OffsetCommitResponse::read);
         client().send(Api.OFFSET_FETCH, 7, OffsetFetchRequest.builder().groupId("g").topics(List.of(
                 OffsetFetchRequest.OffsetFetchRequestTopic.builder().name("t")
-                        .partitionIndexes(Collections.nCopies(100, 0)).build())).build());
+                        .partitionIndexes(Collections.nCopies(100, 0)).build()))
+                .build());
         client().awaitClosed();
         assertFalse(client().hasFrame());
     }
@@ -166,8 +169,10 @@ class ClientMemoryTest extends BrokerTest {
     @Test
     void aTopicThatIsNamedInManyWaysIsDescribedOnce() {
         Uuid id = createTopic("t", 1);
-        List<MetadataRequest.MetadataRequestTopic> topics = IntStream.range(0, 10).mapToObj(number ->
-                MetadataRequest.MetadataRequestTopic.builder().topicId(id).name("n" + number).build()).toList();
+        List<MetadataRequest.MetadataRequestTopic> topics = IntStream.range(0, 10)
+                .mapToObj(
+                        number -> MetadataRequest.MetadataRequestTopic.builder().topicId(id).name("n" + number).build())
+                .toList();
         assertEquals(1, client().call(Api.METADATA, 12, MetadataRequest.builder().topics(topics).build(),
                 MetadataResponse::read).topics().size());
     }
@@ -221,7 +226,8 @@ class ClientMemoryTest extends BrokerTest {
     private static DescribeConfigsRequest describeBroker(int times) {
         return DescribeConfigsRequest.builder().includeDocumentation(true).resources(Collections.nCopies(times,
                 DescribeConfigsRequest.DescribeConfigsResource.builder().resourceType(ConfigResource.BROKER)
-                        .resourceName("1").configurationKeys(null).build())).build();
+                        .resourceName("1").configurationKeys(null).build()))
+                .build();
     }
 
     /** The first bytes of a frame of the largest size. */

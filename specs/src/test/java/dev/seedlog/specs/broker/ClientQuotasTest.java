@@ -99,7 +99,8 @@ class ClientQuotasTest extends BrokerTest {
         assertEquals(0, listOffsets(next, 7).throttleTimeMs(), "a follower also fetches with this connection");
         assertEquals(0, next.call(Api.ADD_PARTITIONS_TO_TXN, 5, AddPartitionsToTxnRequest.builder().transactions(
                 List.of(AddPartitionsToTxnRequest.AddPartitionsToTxnTransaction.builder().transactionalId("id")
-                        .build())).build(), AddPartitionsToTxnResponse::read).throttleTimeMs(), "of a leader");
+                        .build()))
+                .build(), AddPartitionsToTxnResponse::read).throttleTimeMs(), "of a leader");
         assertTrue(listOffsets(next, -1).throttleTimeMs() > 0);
     }
 
@@ -204,7 +205,8 @@ class ClientQuotasTest extends BrokerTest {
     private static CreateTopicsResponse create(TestClient from, String topic, int partitions, int version) {
         return from.call(Api.CREATE_TOPICS, version, CreateTopicsRequest.builder().timeoutMs(30_000)
                 .topics(List.of(CreateTopicsRequest.CreatableTopic.builder().name(topic).numPartitions(partitions)
-                        .replicationFactor((short) 1).build())).build(), CreateTopicsResponse::read);
+                        .replicationFactor((short) 1).build()))
+                .build(), CreateTopicsResponse::read);
     }
 
     @Test
@@ -246,12 +248,14 @@ class ClientQuotasTest extends BrokerTest {
     }
 
     private static AlterClientQuotasResponse.EntryData change(TestClient operator, String type, String name,
-                                                              String key, Double value) {
+            String key, Double value) {
         return operator.call(Api.ALTER_CLIENT_QUOTAS, 1, AlterClientQuotasRequest.builder().entries(List.of(
                 AlterClientQuotasRequest.EntryData.builder().entity(List.of(
                         AlterClientQuotasRequest.EntityData.builder().entityType(type).entityName(name).build()))
                         .ops(List.of(AlterClientQuotasRequest.OpData.builder().key(key).remove(value == null)
-                                .value(value == null ? 0 : value).build())).build())).build(),
+                                .value(value == null ? 0 : value).build()))
+                        .build()))
+                .build(),
                 AlterClientQuotasResponse::read).entries().get(0);
     }
 

@@ -70,7 +70,7 @@ class ClientTelemetryTest extends BrokerTest {
     }
 
     private static ErrorCode push(TestClient client, GetTelemetrySubscriptionsResponse subscription,
-                                  CompressionType compression, byte[] metrics, boolean terminating) {
+            CompressionType compression, byte[] metrics, boolean terminating) {
         client.sendAs("app", Api.PUSH_TELEMETRY, 0, PushTelemetryRequest.builder()
                 .clientInstanceId(subscription.clientInstanceId()).subscriptionId(subscription.subscriptionId())
                 .compressionType(compression.id).metrics(BufferSlice.of(metrics)).terminating(terminating)
@@ -81,7 +81,8 @@ class ClientTelemetryTest extends BrokerTest {
     private static byte[] gauge(String name, double value, CompressionType compression) {
         MetricsData data = MetricsData.newBuilder().addResourceMetrics(ResourceMetrics.newBuilder().addScopeMetrics(
                 ScopeMetrics.newBuilder().addMetrics(Metric.newBuilder().setName(name).setGauge(Gauge.newBuilder()
-                        .addDataPoints(NumberDataPoint.newBuilder().setAsDouble(value)))))).build();
+                        .addDataPoints(NumberDataPoint.newBuilder().setAsDouble(value))))))
+                .build();
         try {
             ByteBuffer compressed = ClientTelemetryUtils.compress(data, compression);
             byte[] bytes = new byte[compressed.remaining()];

@@ -71,7 +71,7 @@ class ClusterQueriesTest extends BrokerTest {
         for (String name : List.of("", "-x", "a b", "x".repeat(10) + "-", "ü")) {
             assertEquals(ErrorCode.INVALID_REQUEST.code(), client()
                     .call(Api.API_VERSIONS, 4, ApiVersionsRequest.builder()
-                    .clientSoftwareName(name).clientSoftwareVersion("1").build(), ApiVersionsResponse::read)
+                            .clientSoftwareName(name).clientSoftwareVersion("1").build(), ApiVersionsResponse::read)
                     .errorCode());
         }
     }
@@ -168,7 +168,8 @@ class ClusterQueriesTest extends BrokerTest {
         DescribeTopicPartitionsResponse response = client().call(Api.DESCRIBE_TOPIC_PARTITIONS, 0,
                 DescribeTopicPartitionsRequest.builder().topics(List.of(
                         DescribeTopicPartitionsRequest.TopicRequest.builder().name("users").build()))
-                        .cursor(cursor("orders", 0)).build(), DescribeTopicPartitionsResponse::read);
+                        .cursor(cursor("orders", 0)).build(),
+                DescribeTopicPartitionsResponse::read);
         assertEquals(ErrorCode.INVALID_REQUEST.code(), response.topics().get(0).errorCode());
         describePartitions(cursor("orders", -1), 100).topics()
                 .forEach(topic -> assertEquals(ErrorCode.INVALID_REQUEST.code(), topic.errorCode()));
@@ -200,7 +201,9 @@ class ClusterQueriesTest extends BrokerTest {
             DescribeLogDirsResponse response = client().call(Api.DESCRIBE_LOG_DIRS, version,
                     DescribeLogDirsRequest.builder().topics(List.of(
                             DescribeLogDirsRequest.DescribableLogDirTopic.builder().topic("orders")
-                                    .partitions(List.of(1)).build())).build(), DescribeLogDirsResponse::read);
+                                    .partitions(List.of(1)).build()))
+                            .build(),
+                    DescribeLogDirsResponse::read);
             DescribeLogDirsResponse.DescribeLogDirsResult directory = response.results().get(0);
             assertEquals(0, directory.errorCode());
             assertEquals(1, directory.topics().size(), "version " + version);
@@ -229,8 +232,8 @@ class ClusterQueriesTest extends BrokerTest {
     private InitProducerIdResponse initProducerId(int version, String transactionalId, long id, int epoch) {
         return client()
                 .call(Api.INIT_PRODUCER_ID, version, InitProducerIdRequest.builder().transactionalId(transactionalId)
-                .transactionTimeoutMs(1_000).producerId(id).producerEpoch((short) epoch).build(),
-                InitProducerIdResponse::read);
+                        .transactionTimeoutMs(1_000).producerId(id).producerEpoch((short) epoch).build(),
+                        InitProducerIdResponse::read);
     }
 
     private MetadataResponse metadata(int version, List<MetadataRequest.MetadataRequestTopic> topics) {

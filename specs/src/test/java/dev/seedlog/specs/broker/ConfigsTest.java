@@ -124,18 +124,23 @@ class ConfigsTest extends BrokerTest {
     private void alter(String key, String value) {
         assertEquals(0, client()
                 .call(Api.INCREMENTAL_ALTER_CONFIGS, 1, IncrementalAlterConfigsRequest.builder().resources(
-                List.of(IncrementalAlterConfigsRequest.AlterConfigsResource.builder().resourceType(TOPIC)
-                        .resourceName("t").configs(List.of(IncrementalAlterConfigsRequest.AlterableConfig.builder()
-                                .name(key).value(value).build())).build())).build(),
-                IncrementalAlterConfigsResponse::read).responses().get(0).errorCode());
+                        List.of(IncrementalAlterConfigsRequest.AlterConfigsResource.builder().resourceType(TOPIC)
+                                .resourceName("t")
+                                .configs(List.of(IncrementalAlterConfigsRequest.AlterableConfig.builder()
+                                        .name(key).value(value).build()))
+                                .build()))
+                        .build(),
+                        IncrementalAlterConfigsResponse::read)
+                .responses().get(0).errorCode());
     }
 
     private DescribeConfigsResponse.DescribeConfigsResult describe(int version, byte type, String name,
-                                                                   List<String> keys) {
+            List<String> keys) {
         return client().call(Api.DESCRIBE_CONFIGS, version, DescribeConfigsRequest.builder().includeSynonyms(true)
                 .includeDocumentation(version >= 3).resources(List.of(
                         DescribeConfigsRequest.DescribeConfigsResource.builder().resourceType(type).resourceName(name)
-                                .configurationKeys(keys).build())).build(), DescribeConfigsResponse::read)
+                                .configurationKeys(keys).build()))
+                .build(), DescribeConfigsResponse::read)
                 .results().get(0);
     }
 }

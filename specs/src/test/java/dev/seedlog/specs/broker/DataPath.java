@@ -43,11 +43,12 @@ final class DataPath {
                 ProduceRequest.TopicProduceData.builder().name(topic).topicId(topicId).partitionData(List.of(
                         ProduceRequest.PartitionProduceData.builder().index(partition)
                                 .records(records == null ? null : Payload.of(BufferSlice.of(records))).build()))
-                        .build())).build();
+                        .build()))
+                .build();
     }
 
     static ProduceResponse.PartitionProduceResponse produce(BrokerTest.TestClient client, String topic, int partition,
-                                                            byte[] records) {
+            byte[] records) {
         return only(client.call(Api.PRODUCE, PRODUCE_VERSION,
                 produceRequest(topic, Uuid.ZERO, partition, ALL, records), ProduceResponse::read));
     }
@@ -88,8 +89,8 @@ final class DataPath {
         if (partition.records() instanceof Payload.Bytes records) {
             BatchCursor cursor = new BatchCursor();
             BufferSlice slice = records.slice();
-            for (cursor.wrap(slice.buffer(), slice.offset(), slice.lengthBytes());
-                    cursor.next() == BatchCursor.Step.BATCH;) {
+            for (cursor.wrap(slice.buffer(), slice.offset(),
+                    slice.lengthBytes()); cursor.next() == BatchCursor.Step.BATCH;) {
                 offsets.add(cursor.batch().baseOffset());
             }
         }
@@ -97,11 +98,13 @@ final class DataPath {
     }
 
     static ListOffsetsResponse.ListOffsetsPartitionResponse listOffset(BrokerTest.TestClient client, int version,
-                                                                       String topic, long timestamp) {
+            String topic, long timestamp) {
         return client.call(Api.LIST_OFFSETS, version, ListOffsetsRequest.builder().replicaId(-1).topics(List.of(
                 ListOffsetsRequest.ListOffsetsTopic.builder().name(topic).partitions(List.of(
                         ListOffsetsRequest.ListOffsetsPartition.builder().partitionIndex(0).currentLeaderEpoch(-1)
-                                .timestamp(timestamp).build())).build())).build(), ListOffsetsResponse::read)
+                                .timestamp(timestamp).build()))
+                        .build()))
+                .build(), ListOffsetsResponse::read)
                 .topics().get(0).partitions().get(0);
     }
 }

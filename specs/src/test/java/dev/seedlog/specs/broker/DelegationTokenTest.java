@@ -106,11 +106,12 @@ class DelegationTokenTest extends BrokerTest {
     }
 
     private static CreateDelegationTokenResponse create(TestClient client, String owner, long lifetimeMs,
-                                                        String... renewers) {
+            String... renewers) {
         return client.call(Api.CREATE_DELEGATION_TOKEN, 3, CreateDelegationTokenRequest.builder()
                 .ownerPrincipalType(owner == null ? null : "User").ownerPrincipalName(owner).maxLifetimeMs(lifetimeMs)
                 .renewers(Arrays.stream(renewers).map(name -> CreatableRenewers.builder().principalType("User")
-                        .principalName(name).build()).toList()).build(), CreateDelegationTokenResponse::read);
+                        .principalName(name).build()).toList())
+                .build(), CreateDelegationTokenResponse::read);
     }
 
     private static CreateDelegationTokenResponse create(TestClient client) {
@@ -135,7 +136,8 @@ class DelegationTokenTest extends BrokerTest {
     private static DescribeDelegationTokenResponse describe(TestClient client, String... users) {
         return client.call(Api.DESCRIBE_DELEGATION_TOKEN, 3, DescribeDelegationTokenRequest.builder()
                 .owners(users.length == 0 ? null : Arrays.stream(users).map(name -> DescribeDelegationTokenOwner
-                        .builder().principalType("User").principalName(name).build()).toList()).build(),
+                        .builder().principalType("User").principalName(name).build()).toList())
+                .build(),
                 DescribeDelegationTokenResponse::read);
     }
 
@@ -173,7 +175,8 @@ class DelegationTokenTest extends BrokerTest {
         TestClient alice = login("alice");
         assertEquals(0, alice.call(Api.CREATE_TOPICS, 7, CreateTopicsRequest.builder().timeoutMs(30_000).topics(List.of(
                 CreateTopicsRequest.CreatableTopic.builder().name("a").numPartitions(1).replicationFactor((short) 1)
-                        .build())).build(), CreateTopicsResponse::read).topics().get(0).errorCode());
+                        .build()))
+                .build(), CreateTopicsResponse::read).topics().get(0).errorCode());
         CreateDelegationTokenResponse token = create(alice);
         TestClient worker = connect();
         assertEquals(0, login(worker, token.tokenId(), token.hmac().toByteArray()).errorCode());
@@ -299,7 +302,8 @@ class DelegationTokenTest extends BrokerTest {
         assertEquals(0, admin.call(Api.CREATE_ACLS, 3, CreateAclsRequest.builder().creations(List.of(
                 CreateAclsRequest.AclCreation.builder().resourceType(USER).resourceName("User:alice")
                         .resourcePatternType((byte) 3).principal("User:bob").host("*").operation(operation)
-                        .permissionType((byte) 3).build())).build(), CreateAclsResponse::read)
+                        .permissionType((byte) 3).build()))
+                .build(), CreateAclsResponse::read)
                 .results().get(0).errorCode());
     }
 

@@ -59,7 +59,8 @@ class DiskErrorsTest extends BrokerTest {
     }
 
     private ProduceResponse.PartitionProduceResponse produce(int partition) {
-        ProduceResponse.PartitionProduceResponse response = DataPath.produce(client(), "t", partition, DataPath.batch(3));
+        ProduceResponse.PartitionProduceResponse response =
+                DataPath.produce(client(), "t", partition, DataPath.batch(3));
         if (response.errorCode() == 0) {
             acknowledged.merge(partition, 3, Integer::sum);
         }
@@ -178,7 +179,8 @@ class DiskErrorsTest extends BrokerTest {
         disk().faults().where(path -> path.contains("__cluster_metadata")).failFlushes(1000);
         client().send(Api.CREATE_TOPICS, 7, CreateTopicsRequest.builder().timeoutMs(30_000)
                 .topics(List.of(CreateTopicsRequest.CreatableTopic.builder().name("u")
-                        .numPartitions(1).replicationFactor((short) 1).build())).build());
+                        .numPartitions(1).replicationFactor((short) 1).build()))
+                .build());
         var response = client().response(Api.CREATE_TOPICS, 7, CreateTopicsResponse::read);
         assertNotEquals(0, response.topics().get(0).errorCode());
         world().runUntil("the node ends", () -> !node().running());

@@ -86,7 +86,8 @@ class DynamicBrokerConfigsTest extends BrokerTest {
         AlterConfigsResponse.AlterConfigsResourceResponse replaced = client().call(Api.ALTER_CONFIGS, 2,
                 AlterConfigsRequest.builder().resources(List.of(AlterConfigsRequest.AlterConfigsResource.builder()
                         .resourceType(BROKER).resourceName("1").configs(List.of(AlterConfigsRequest.AlterableConfig
-                                .builder().name(unknown).value("required").build())).build())).build(),
+                                .builder().name(unknown).value("required").build()))
+                        .build())).build(),
                 AlterConfigsResponse::read).responses().get(0);
         assertEquals(ErrorCode.INVALID_CONFIG.code(), replaced.errorCode());
     }
@@ -154,11 +155,13 @@ class DynamicBrokerConfigsTest extends BrokerTest {
     }
 
     private IncrementalAlterConfigsResponse.AlterConfigsResourceResponse alter(String broker, String key, String value,
-                                                                               byte operation) {
+            byte operation) {
         return client().call(Api.INCREMENTAL_ALTER_CONFIGS, 1, IncrementalAlterConfigsRequest.builder().resources(
                 List.of(IncrementalAlterConfigsRequest.AlterConfigsResource.builder().resourceType(BROKER)
                         .resourceName(broker).configs(List.of(IncrementalAlterConfigsRequest.AlterableConfig.builder()
-                                .name(key).value(value).configOperation(operation).build())).build())).build(),
+                                .name(key).value(value).configOperation(operation).build()))
+                        .build()))
+                .build(),
                 IncrementalAlterConfigsResponse::read).responses().get(0);
     }
 
@@ -177,7 +180,8 @@ class DynamicBrokerConfigsTest extends BrokerTest {
     private List<DescribeConfigsResourceResult> describe(String broker) {
         return client().call(Api.DESCRIBE_CONFIGS, 4, DescribeConfigsRequest.builder().includeSynonyms(true)
                 .resources(List.of(DescribeConfigsRequest.DescribeConfigsResource.builder().resourceType(BROKER)
-                        .resourceName(broker).build())).build(), DescribeConfigsResponse::read)
+                        .resourceName(broker).build()))
+                .build(), DescribeConfigsResponse::read)
                 .results().get(0).configs();
     }
 }

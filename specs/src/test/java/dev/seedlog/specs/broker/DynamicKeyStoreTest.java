@@ -68,7 +68,9 @@ class DynamicKeyStoreTest extends BrokerTest {
                         IncrementalAlterConfigsRequest.AlterConfigsResource.builder().resourceType(BROKER)
                                 .resourceName("1").configs(List.of(IncrementalAlterConfigsRequest.AlterableConfig
                                         .builder().name(LOCATION).value(write("new.p12").toString()).build()))
-                                .build())).build(), IncrementalAlterConfigsResponse::read);
+                                .build()))
+                        .build(),
+                IncrementalAlterConfigsResponse::read);
         assertEquals(0, response.responses().get(0).errorCode(), response.responses().get(0).errorMessage());
         restartWithoutOldFile();
     }

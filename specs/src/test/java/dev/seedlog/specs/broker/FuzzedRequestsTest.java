@@ -156,7 +156,8 @@ class FuzzedRequestsTest extends BrokerTest {
     private static CreateTopicsResponse.CreatableTopicResult createTopic(TestClient admin, String name) {
         return admin.call(Api.CREATE_TOPICS, 7, CreateTopicsRequest.builder().timeoutMs(30_000).topics(List.of(
                 CreateTopicsRequest.CreatableTopic.builder().name(name).numPartitions(2).replicationFactor((short) 1)
-                        .build())).build(), CreateTopicsResponse::read).topics().get(0);
+                        .build()))
+                .build(), CreateTopicsResponse::read).topics().get(0);
     }
 
     /** Clients that send changed requests. */

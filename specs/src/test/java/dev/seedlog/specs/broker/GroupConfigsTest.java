@@ -112,7 +112,9 @@ class GroupConfigsTest extends BrokerTest {
         return client().call(Api.INCREMENTAL_ALTER_CONFIGS, 1, IncrementalAlterConfigsRequest.builder().resources(
                 List.of(IncrementalAlterConfigsRequest.AlterConfigsResource.builder().resourceType(type)
                         .resourceName(name).configs(List.of(IncrementalAlterConfigsRequest.AlterableConfig.builder()
-                                .name(key).value(value).build())).build())).build(),
+                                .name(key).value(value).build()))
+                        .build()))
+                .build(),
                 IncrementalAlterConfigsResponse::read).responses().get(0).errorCode();
     }
 
@@ -127,6 +129,7 @@ class GroupConfigsTest extends BrokerTest {
     private DescribeConfigsResponse.DescribeConfigsResult describe(byte type, String name) {
         return client().call(Api.DESCRIBE_CONFIGS, 4, DescribeConfigsRequest.builder().resources(List.of(
                 DescribeConfigsRequest.DescribeConfigsResource.builder().resourceType(type).resourceName(name)
-                        .build())).build(), DescribeConfigsResponse::read).results().get(0);
+                        .build()))
+                .build(), DescribeConfigsResponse::read).results().get(0);
     }
 }

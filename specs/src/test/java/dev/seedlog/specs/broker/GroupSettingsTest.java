@@ -58,7 +58,8 @@ class GroupSettingsTest extends BrokerTest {
         return JoinGroupRequest.builder().groupId(GROUP).sessionTimeoutMs(sessionTimeoutMs).rebalanceTimeoutMs(60_000)
                 .memberId("").protocolType("consumer").protocols(List.of(
                         JoinGroupRequest.JoinGroupRequestProtocol.builder().name("range").metadata(BufferSlice.EMPTY)
-                                .build())).build();
+                                .build()))
+                .build();
     }
 
     private int join(int sessionTimeoutMs) {
@@ -72,7 +73,9 @@ class GroupSettingsTest extends BrokerTest {
                         OffsetCommitRequest.OffsetCommitRequestTopic.builder().name("t").partitions(List.of(
                                 OffsetCommitRequest.OffsetCommitRequestPartition.builder().partitionIndex(0)
                                         .committedOffset(offset).committedLeaderEpoch(-1).committedMetadata(metadata)
-                                        .build())).build())).build(), OffsetCommitResponse::read)
+                                        .build()))
+                                .build()))
+                .build(), OffsetCommitResponse::read)
                 .topics().get(0).partitions().get(0).errorCode();
     }
 
@@ -84,7 +87,9 @@ class GroupSettingsTest extends BrokerTest {
         return client().call(Api.OFFSET_FETCH, 8, OffsetFetchRequest.builder().groups(List.of(
                 OffsetFetchRequest.OffsetFetchRequestGroup.builder().groupId(GROUP).topics(List.of(
                         OffsetFetchRequest.OffsetFetchRequestTopics.builder().name("t").partitionIndexes(List.of(0))
-                                .build())).build())).build(), OffsetFetchResponse::read)
+                                .build()))
+                        .build()))
+                .build(), OffsetFetchResponse::read)
                 .groups().get(0);
     }
 

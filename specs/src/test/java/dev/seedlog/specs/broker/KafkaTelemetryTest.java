@@ -68,10 +68,11 @@ class KafkaTelemetryTest extends BrokerTest {
                     new AlterConfigOp(new ConfigEntry("metrics", "*"), AlterConfigOp.OpType.SET),
                     new AlterConfigOp(new ConfigEntry("interval.ms", "200"), AlterConfigOp.OpType.SET),
                     new AlterConfigOp(new ConfigEntry("match", "client_software_name=apache-kafka-java"),
-                            AlterConfigOp.OpType.SET)))).all().get(30, TimeUnit.SECONDS);
+                            AlterConfigOp.OpType.SET))))
+                    .all().get(30, TimeUnit.SECONDS);
             assertEquals(List.of(SUBSCRIPTION), List.copyOf(admin.listConfigResources(
-                    Set.of(ConfigResource.Type.CLIENT_METRICS), new org.apache.kafka.clients.admin
-                            .ListConfigResourcesOptions()).all().get(30, TimeUnit.SECONDS)));
+                    Set.of(ConfigResource.Type.CLIENT_METRICS),
+                    new org.apache.kafka.clients.admin.ListConfigResourcesOptions()).all().get(30, TimeUnit.SECONDS)));
         }
     }
 
@@ -89,8 +90,10 @@ class KafkaTelemetryTest extends BrokerTest {
             String id = producer.clientInstanceId(Duration.ofSeconds(30)).toString();
             String labels = "{client_id=\"app\",client_instance_id=\"" + id + "\",client_software_name=\""
                     + "apache-kafka-java\"";
-            world().runUntil("the records are counted", () -> scrape(server).stream().anyMatch(line ->
-                    line.startsWith("org_apache_kafka_producer_record_send_total" + labels) && line.endsWith(" 3.0")));
+            world().runUntil("the records are counted",
+                    () -> scrape(server).stream()
+                            .anyMatch(line -> line.startsWith("org_apache_kafka_producer_record_send_total" + labels)
+                                    && line.endsWith(" 3.0")));
             assertTrue(scrape(server).contains("# TYPE org_apache_kafka_producer_record_send_total counter"));
         }
     }

@@ -40,7 +40,8 @@ class MetadataSettingsTest extends BrokerTest {
     private long committed() {
         return client().call(Api.DESCRIBE_QUORUM, 2, DescribeQuorumRequest.builder().topics(List.of(
                 DescribeQuorumRequest.TopicData.builder().topicName(METADATA).partitions(List.of(
-                        DescribeQuorumRequest.PartitionData.builder().partitionIndex(0).build())).build())).build(),
+                        DescribeQuorumRequest.PartitionData.builder().partitionIndex(0).build())).build()))
+                .build(),
                 DescribeQuorumResponse::read).topics().get(0).partitions().get(0).highWatermark();
     }
 
@@ -53,7 +54,8 @@ class MetadataSettingsTest extends BrokerTest {
         }
         assertEquals(0, client().call(Api.INCREMENTAL_ALTER_CONFIGS, 1, IncrementalAlterConfigsRequest.builder()
                 .resources(List.of(IncrementalAlterConfigsRequest.AlterConfigsResource.builder()
-                        .resourceType(ConfigResource.BROKER).resourceName("").configs(configs).build())).build(),
+                        .resourceType(ConfigResource.BROKER).resourceName("").configs(configs).build()))
+                .build(),
                 IncrementalAlterConfigsResponse::read).responses().get(0).errorCode());
     }
 
@@ -177,7 +179,8 @@ class MetadataSettingsTest extends BrokerTest {
         client().call(Api.DELETE_RECORDS, 2, DeleteRecordsRequest.builder().timeoutMs(1_000).topics(List.of(
                 DeleteRecordsRequest.DeleteRecordsTopic.builder().name("t").partitions(List.of(
                         DeleteRecordsRequest.DeleteRecordsPartition.builder().partitionIndex(0).offset(3).build()))
-                        .build())).build(), DeleteRecordsResponse::read);
+                        .build()))
+                .build(), DeleteRecordsResponse::read);
         restartWith("log.flush.start.offset.checkpoint.interval.ms", "3000");
         disk().lose(LOG_STARTS);
         world().runFor(Nanos.ofSeconds(4));

@@ -103,7 +103,9 @@ class NoisyNeighbourTest extends BrokerTest {
                         .entity(List.of(AlterClientQuotasRequest.EntityData.builder().entityType("client-id")
                                 .entityName("wild").build()))
                         .ops(List.of(AlterClientQuotasRequest.OpData.builder().key("producer_byte_rate").value(RATE)
-                                .build())).build())).build(), AlterClientQuotasResponse::read);
+                                .build()))
+                        .build())).build(),
+                AlterClientQuotasResponse::read);
         assertTrue(response.entries().get(0).errorCode() == 0, response::toString);
     }
 }

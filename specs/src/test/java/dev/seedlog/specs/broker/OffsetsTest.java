@@ -138,8 +138,10 @@ class OffsetsTest extends BrokerTest {
         DataPath.produce(client(), "t", 0, DataPath.bytes(Batches.at(5_000).producer(77, 2, 0).records(4, 1)));
         DescribeProducersResponse.PartitionResponse partition = client().call(Api.DESCRIBE_PRODUCERS, 0,
                 DescribeProducersRequest.builder()
-                .topics(List.of(DescribeProducersRequest.TopicRequest.builder().name("t")
-                        .partitionIndexes(List.of(0)).build())).build(), DescribeProducersResponse::read)
+                        .topics(List.of(DescribeProducersRequest.TopicRequest.builder().name("t")
+                                .partitionIndexes(List.of(0)).build()))
+                        .build(),
+                DescribeProducersResponse::read)
                 .topics().get(0).partitions().get(0);
         assertEquals(1, partition.activeProducers().size());
         assertEquals(77, partition.activeProducers().get(0).producerId());
@@ -164,14 +166,17 @@ class OffsetsTest extends BrokerTest {
         return client().call(Api.DELETE_RECORDS, 2, DeleteRecordsRequest.builder().timeoutMs(1_000).topics(List.of(
                 DeleteRecordsRequest.DeleteRecordsTopic.builder().name(topic).partitions(List.of(
                         DeleteRecordsRequest.DeleteRecordsPartition.builder().partitionIndex(0).offset(offset).build()))
-                        .build())).build(), DeleteRecordsResponse::read).topics().get(0).partitions().get(0);
+                        .build()))
+                .build(), DeleteRecordsResponse::read).topics().get(0).partitions().get(0);
     }
 
     private OffsetForLeaderEpochResponse.EpochEndOffset epochEnd(int version, int currentEpoch, int epoch) {
         return client().call(Api.OFFSET_FOR_LEADER_EPOCH, version, OffsetForLeaderEpochRequest.builder().topics(List.of(
                 OffsetForLeaderEpochRequest.OffsetForLeaderTopic.builder().topic("t").partitions(List.of(
                         OffsetForLeaderEpochRequest.OffsetForLeaderPartition.builder().partition(0)
-                                .currentLeaderEpoch(currentEpoch).leaderEpoch(epoch).build())).build())).build(),
+                                .currentLeaderEpoch(currentEpoch).leaderEpoch(epoch).build()))
+                        .build()))
+                .build(),
                 OffsetForLeaderEpochResponse::read).topics().get(0).partitions().get(0);
     }
 }

@@ -30,7 +30,8 @@ class ProduceFetchTest extends BrokerTest {
             boolean byId = version >= 13;
             ProduceResponse.PartitionProduceResponse response = DataPath.only(client().call(Api.PRODUCE, version,
                     DataPath.produceRequest(byId ? "" : "t", byId ? topicId : Uuid.ZERO, 0, DataPath.ALL,
-                            DataPath.batch(1)), ProduceResponse::read));
+                            DataPath.batch(1)),
+                    ProduceResponse::read));
             assertEquals(0, response.errorCode(), "version " + version);
             assertEquals(version - 3, response.baseOffset(), "version " + version);
         }
@@ -43,7 +44,8 @@ class ProduceFetchTest extends BrokerTest {
             boolean byId = version >= 13;
             FetchResponse response = client().call(Api.FETCH, version, FetchRequest.builder().maxBytes(10_000).topics(
                     List.of(FetchRequest.FetchTopic.builder().topic(byId ? "" : "t").topicId(byId ? topicId : Uuid.ZERO)
-                            .partitions(List.of(DataPath.from(0, 2))).build())).build(), FetchResponse::read);
+                            .partitions(List.of(DataPath.from(0, 2))).build()))
+                    .build(), FetchResponse::read);
             FetchResponse.PartitionData data = response.responses().get(0).partitions().get(0);
             assertEquals(0, data.errorCode(), "version " + version);
             assertEquals(5, data.highWatermark(), "version " + version);

@@ -62,7 +62,8 @@ class ReportedMetricsTest extends BrokerTest {
                             new ClientQuotaAlteration.Op("producer_byte_rate", 1.0),
                             new ClientQuotaAlteration.Op("controller_mutation_rate", 0.001),
                             new ClientQuotaAlteration.Op("consumer_byte_rate", 1e9),
-                            new ClientQuotaAlteration.Op("request_percentage", 1e6))))).all()
+                            new ClientQuotaAlteration.Op("request_percentage", 1e6)))))
+                    .all()
                     .get(PATIENCE_SECONDS, TimeUnit.SECONDS);
             admin.createTopics(List.of(new NewTopic("t", 1, (short) 1))).all().get(PATIENCE_SECONDS, TimeUnit.SECONDS);
         }

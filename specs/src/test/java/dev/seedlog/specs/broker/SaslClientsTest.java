@@ -85,8 +85,9 @@ class SaslClientsTest extends BrokerTest {
             alter(admin, new UserScramCredentialUpsertion("carol", new ScramCredentialInfo(SCRAM_SHA_256, 4_096), "c"),
                     new UserScramCredentialUpsertion("carol", new ScramCredentialInfo(SCRAM_SHA_512, 8_192), "d"));
             assertEquals(Set.of(new ScramCredentialInfo(SCRAM_SHA_256, 4_096),
-                    new ScramCredentialInfo(SCRAM_SHA_512, 8_192)), Set.copyOf(admin.describeUserScramCredentials()
-                    .all().get(PATIENCE_SECONDS, TimeUnit.SECONDS).get("carol").credentialInfos()));
+                    new ScramCredentialInfo(SCRAM_SHA_512, 8_192)),
+                    Set.copyOf(admin.describeUserScramCredentials()
+                            .all().get(PATIENCE_SECONDS, TimeUnit.SECONDS).get("carol").credentialInfos()));
             createTopic(client("SCRAM-SHA-256", SCRAM, "carol", "c"), "a");
             createTopic(client("SCRAM-SHA-512", SCRAM, "carol", "d"), "b");
             String wrong = loginError("SCRAM-SHA-256", SCRAM, "carol", "d");

@@ -203,8 +203,9 @@ class SaslLoginTest extends BrokerTest {
         String used = "kafka.network:type=SocketServer,name=MemoryPoolUsed";
         double before = metrics().get(used);
         for (int i = 0; i < 30; i++) {
-            client().call(Api.METADATA, 4, MetadataRequest.builder().topics(List.of(MetadataRequest
-                    .MetadataRequestTopic.builder().name(i + "x".repeat(5_000)).build())).build(),
+            client().call(Api.METADATA, 4, MetadataRequest.builder()
+                    .topics(List.of(MetadataRequest.MetadataRequestTopic.builder().name(i + "x".repeat(5_000)).build()))
+                    .build(),
                     MetadataResponse::read);
             assertTrue(i > 0 || metrics().get(used) > before + 5_000, "a decision is charged");
         }

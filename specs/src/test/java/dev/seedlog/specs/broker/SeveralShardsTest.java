@@ -209,7 +209,8 @@ class SeveralShardsTest extends BrokerTest {
         }
         ListOffsetsResponse response = everyShard.get(2).call(Api.LIST_OFFSETS, 7, ListOffsetsRequest.builder()
                 .replicaId(-1).topics(List.of(ListOffsetsRequest.ListOffsetsTopic.builder().name("t").partitions(all)
-                        .build())).build(), ListOffsetsResponse::read);
+                        .build()))
+                .build(), ListOffsetsResponse::read);
         assertEquals(repeated(3), response.topics().get(0).partitions().stream()
                 .map(ListOffsetsResponse.ListOffsetsPartitionResponse::offset).toList());
     }
@@ -311,7 +312,8 @@ class SeveralShardsTest extends BrokerTest {
                 ProduceRequest.TopicProduceData.builder().name("t").topicId(Uuid.ZERO).partitionData(
                         partitions.stream().map(each -> ProduceRequest.PartitionProduceData.builder().index(each)
                                 .records(Payload.of(BufferSlice.of(DataPath.batch(records)))).build()).toList())
-                        .build())).build();
+                        .build()))
+                .build();
     }
 
     private static FetchRequest.Builder fetchAll(int minBytes, int maxWaitMs) {
@@ -368,7 +370,9 @@ class SeveralShardsTest extends BrokerTest {
         return OffsetCommitRequest.builder().groupId(group).generationIdOrMemberEpoch(-1).memberId("")
                 .topics(List.of(OffsetCommitRequest.OffsetCommitRequestTopic.builder().name("t").partitions(List.of(
                         OffsetCommitRequest.OffsetCommitRequestPartition.builder().partitionIndex(0)
-                                .committedOffset(offset).committedLeaderEpoch(-1).build())).build())).build();
+                                .committedOffset(offset).committedLeaderEpoch(-1).build()))
+                        .build()))
+                .build();
     }
 
     private static List<Long> offsetsOfGroups() {
@@ -379,7 +383,9 @@ class SeveralShardsTest extends BrokerTest {
         List<OffsetFetchRequest.OffsetFetchRequestGroup> groups = GROUPS.stream()
                 .map(each -> OffsetFetchRequest.OffsetFetchRequestGroup.builder().groupId(each).topics(List.of(
                         OffsetFetchRequest.OffsetFetchRequestTopics.builder().name("t").partitionIndexes(List.of(0))
-                                .build())).build()).toList();
+                                .build()))
+                        .build())
+                .toList();
         OffsetFetchResponse[] response = new OffsetFetchResponse[1];
         do {
             // A coordinator may still be loading.

@@ -53,8 +53,9 @@ class SharedFlushesTest extends BrokerTest {
                         DataPath.batch(1)));
             }
             for (TestClient each : clients) {
-                assertEquals(0, DataPath.only(each.response(Api.PRODUCE, DataPath.PRODUCE_VERSION, ProduceResponse::read))
-                        .errorCode());
+                assertEquals(0,
+                        DataPath.only(each.response(Api.PRODUCE, DataPath.PRODUCE_VERSION, ProduceResponse::read))
+                                .errorCode());
             }
         }
         long tookNanos = ((SimNodeWorld) world()).nowNanos() - begin;
@@ -64,8 +65,8 @@ class SharedFlushesTest extends BrokerTest {
         startAgain();
         // Until the node has flushed the recovered records, it returns an error instead of an older end offset.
         ListOffsetsResponse.ListOffsetsPartitionResponse latest = DataPath.listOffset(client(), 7, "t", LATEST);
-        for (; latest.errorCode() == ErrorCode.OFFSET_NOT_AVAILABLE.code();
-                latest = DataPath.listOffset(client(), 7, "t", LATEST)) {
+        for (; latest.errorCode() == ErrorCode.OFFSET_NOT_AVAILABLE.code(); latest =
+                DataPath.listOffset(client(), 7, "t", LATEST)) {
             unknown++;
         }
         assertTrue(unknown > 0, "the end offset was available before the flush");

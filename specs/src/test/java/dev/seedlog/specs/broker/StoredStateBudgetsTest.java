@@ -83,7 +83,8 @@ class StoredStateBudgetsTest extends BrokerTest {
     private ErrorCode create(String topic, int partitions) {
         return ErrorCode.forCode(client().call(Api.CREATE_TOPICS, 7, CreateTopicsRequest.builder().timeoutMs(TIMEOUT_MS)
                 .topics(List.of(CreateTopicsRequest.CreatableTopic.builder().name(topic).numPartitions(partitions)
-                        .replicationFactor((short) 1).build())).build(), CreateTopicsResponse::read)
+                        .replicationFactor((short) 1).build()))
+                .build(), CreateTopicsResponse::read)
                 .topics().get(0).errorCode());
     }
 
@@ -97,7 +98,8 @@ class StoredStateBudgetsTest extends BrokerTest {
                 AlterConfigsRequest.AlterConfigsResource.builder().resourceType(type).resourceName(name)
                         .configs(value == null ? List.of() : List.of(
                                 AlterConfigsRequest.AlterableConfig.builder().name(key).value(value).build()))
-                        .build())).build(), AlterConfigsResponse::read).responses().get(0).errorCode());
+                        .build()))
+                .build(), AlterConfigsResponse::read).responses().get(0).errorCode());
     }
 
     private ErrorCode configureGroup(int number, String value) {
@@ -108,7 +110,8 @@ class StoredStateBudgetsTest extends BrokerTest {
         return ErrorCode.forCode(client().call(Api.CREATE_ACLS, 3, CreateAclsRequest.builder().creations(List.of(
                 CreateAclsRequest.AclCreation.builder().resourceType((byte) 2).resourceName("t").host("*")
                         .resourcePatternType((byte) 3).principal("User:" + user).operation((byte) 3)
-                        .permissionType((byte) 3).build())).build(), CreateAclsResponse::read)
+                        .permissionType((byte) 3).build()))
+                .build(), CreateAclsResponse::read)
                 .results().get(0).errorCode());
     }
 
@@ -117,7 +120,9 @@ class StoredStateBudgetsTest extends BrokerTest {
                 .generationIdOrMemberEpoch(-1).memberId("").topics(List.of(
                         OffsetCommitRequest.OffsetCommitRequestTopic.builder().name("t").partitions(List.of(
                                 OffsetCommitRequest.OffsetCommitRequestPartition.builder().partitionIndex(partition)
-                                        .committedMetadata(metadata).build())).build())).build(),
+                                        .committedMetadata(metadata).build()))
+                                .build()))
+                .build(),
                 OffsetCommitResponse::read).topics().get(0).partitions().get(0).errorCode());
     }
 
@@ -125,7 +130,8 @@ class StoredStateBudgetsTest extends BrokerTest {
         return ErrorCode.forCode(client().call(Api.JOIN_GROUP, 3, JoinGroupRequest.builder().groupId(group)
                 .sessionTimeoutMs(10_000).rebalanceTimeoutMs(TIMEOUT_MS).memberId("").protocolType("any")
                 .protocols(Collections.nCopies(protocols, JoinGroupRequest.JoinGroupRequestProtocol.builder()
-                        .name("range").metadata(BufferSlice.of(new byte[metadataBytes])).build())).build(),
+                        .name("range").metadata(BufferSlice.of(new byte[metadataBytes])).build()))
+                .build(),
                 JoinGroupResponse::read).errorCode());
     }
 
@@ -238,7 +244,8 @@ class StoredStateBudgetsTest extends BrokerTest {
         }
         client().call(Api.PRODUCE, DataPath.PRODUCE_VERSION, ProduceRequest.builder().acks(DataPath.ALL)
                 .timeoutMs(TIMEOUT_MS).topicData(List.of(ProduceRequest.TopicProduceData.builder().name("t")
-                        .partitionData(batches).build())).build(), ProduceResponse::read);
+                        .partitionData(batches).build()))
+                .build(), ProduceResponse::read);
         world().runFor(Nanos.ofSeconds(1));
         return metrics().entrySet().stream().filter(metric -> metric.getKey().contains("NumLogSegments,topic=t,"))
                 .mapToDouble(Map.Entry::getValue).sum();
@@ -280,11 +287,14 @@ class StoredStateBudgetsTest extends BrokerTest {
         client().call(Api.OFFSET_COMMIT, 8, OffsetCommitRequest.builder().groupId("g").generationIdOrMemberEpoch(-1)
                 .memberId("").topics(List.of(OffsetCommitRequest.OffsetCommitRequestTopic.builder().name("t")
                         .partitions(Collections.nCopies(100,
-                                OffsetCommitRequest.OffsetCommitRequestPartition.builder().build())).build())).build(),
+                                OffsetCommitRequest.OffsetCommitRequestPartition.builder().build()))
+                        .build()))
+                .build(),
                 OffsetCommitResponse::read);
         client().call(Api.OFFSET_DELETE, 0, OffsetDeleteRequest.builder().groupId("g").topics(List.of(
                 OffsetDeleteRequest.OffsetDeleteRequestTopic.builder().name("t").partitions(Collections.nCopies(100,
-                        OffsetDeleteRequest.OffsetDeleteRequestPartition.builder().build())).build())).build(),
+                        OffsetDeleteRequest.OffsetDeleteRequestPartition.builder().build())).build()))
+                .build(),
                 OffsetDeleteResponse::read);
         assertEquals(2, metrics().get("kafka.server:type=group-coordinator-metrics.offset-commit-count"));
         assertEquals(1, metrics().get("kafka.server:type=group-coordinator-metrics.offset-deletion-count"));

@@ -67,7 +67,8 @@ final class TransactionalId {
                 .v3AndBelowTransactionalId(id).v3AndBelowProducerId(producer.producerId())
                 .v3AndBelowProducerEpoch(producer.producerEpoch()).v3AndBelowTopics(List.of(
                         AddPartitionsToTxnRequest.AddPartitionsToTxnTopic.builder().name(topic)
-                                .partitions(IntList.copyOf(List.of(partitions))).build())).build(),
+                                .partitions(IntList.copyOf(List.of(partitions))).build()))
+                .build(),
                 AddPartitionsToTxnResponse::read).resultsByTopicV3AndBelow().get(0).resultsByPartition().get(0)
                 .partitionErrorCode());
     }

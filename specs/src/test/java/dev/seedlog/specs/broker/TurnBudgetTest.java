@@ -110,7 +110,8 @@ class TurnBudgetTest extends BrokerTest {
         DescribeConfigsResponse response = client().call(Api.DESCRIBE_CONFIGS, 4, DescribeConfigsRequest.builder()
                 .resources(Collections.nCopies(100, DescribeConfigsRequest.DescribeConfigsResource.builder()
                         .resourceType(ConfigResource.TOPIC).resourceName("t")
-                        .configurationKeys(List.of("retention.ms")).build())).build(), DescribeConfigsResponse::read);
+                        .configurationKeys(List.of("retention.ms")).build()))
+                .build(), DescribeConfigsResponse::read);
 
         assertEquals(Collections.nCopies(100, "7"),
                 response.results().stream().map(result -> result.configs().get(0).value()).toList());

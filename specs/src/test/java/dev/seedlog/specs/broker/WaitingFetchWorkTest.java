@@ -37,7 +37,7 @@ class WaitingFetchWorkTest extends BrokerTest {
         long aloneBytes = produceToAll();
         TestClient consumer = connect();
         consumer.send(Api.FETCH, DataPath.FETCH_VERSION, DataPath.fetchRequest("t", IntStream.range(0, PARTITIONS)
-                        .mapToObj(partition -> DataPath.from(partition, 0)).toArray(FetchRequest.FetchPartition[]::new))
+                .mapToObj(partition -> DataPath.from(partition, 0)).toArray(FetchRequest.FetchPartition[]::new))
                 .minBytes(ROUNDS * PARTITIONS * DataPath.batch(1).length).maxWaitMs(Integer.MAX_VALUE).build());
         world().runFor(Nanos.ofSeconds(1));
 
@@ -55,10 +55,12 @@ class WaitingFetchWorkTest extends BrokerTest {
         long before = THREADS.getCurrentThreadAllocatedBytes();
         client().call(Api.PRODUCE, DataPath.PRODUCE_VERSION, ProduceRequest.builder().acks(DataPath.ALL)
                 .timeoutMs(10_000).topicData(List.of(ProduceRequest.TopicProduceData.builder().name("t")
-                        .partitionData(IntStream.range(0, PARTITIONS).mapToObj(partition ->
-                                ProduceRequest.PartitionProduceData.builder().index(partition)
-                                        .records(Payload.of(BufferSlice.of(DataPath.batch(1)))).build()).toList())
-                        .build())).build(), ProduceResponse::read);
+                        .partitionData(IntStream.range(0, PARTITIONS)
+                                .mapToObj(partition -> ProduceRequest.PartitionProduceData.builder().index(partition)
+                                        .records(Payload.of(BufferSlice.of(DataPath.batch(1)))).build())
+                                .toList())
+                        .build()))
+                .build(), ProduceResponse::read);
         world().runFor(Nanos.ofMillis(100));
         return THREADS.getCurrentThreadAllocatedBytes() - before;
     }

@@ -50,7 +50,8 @@ class AbandonedRequestsTest {
         assertKeepsLittle(1, Api.PRODUCE, 9, ProduceRequest.builder().acks((short) -1).timeoutMs(LONG_MS).topicData(
                 List.of(ProduceRequest.TopicProduceData.builder().name(topic.name()).partitionData(List.of(
                         ProduceRequest.PartitionProduceData.builder()
-                                .records(Payload.of(new BufferSlice(batch, 0, batch.capacity()))).build())).build()))
+                                .records(Payload.of(new BufferSlice(batch, 0, batch.capacity()))).build()))
+                        .build()))
                 .unknownTaggedFields(LARGE).build());
     }
 
@@ -78,7 +79,8 @@ class AbandonedRequestsTest {
                 Nanos.ofMillis(20));
         assertKeepsLittle(coordinator, Api.OFFSET_FETCH, 7, OffsetFetchRequest.builder().groupId("g").topics(
                 Collections.nCopies(32, OffsetFetchRequest.OffsetFetchRequestTopic.builder().name("t".repeat(32_000))
-                        .partitionIndexes(List.of(0)).build())).build());
+                        .partitionIndexes(List.of(0)).build()))
+                .build());
     }
 
     @Test

@@ -44,8 +44,9 @@ class BrokersWithoutControllerTest {
                 assertEquals(version < 2, quorum.observers().stream()
                         .allMatch(observer -> observer.replicaDirectoryId().equals(Uuid.ZERO)));
                 assertEquals(version < 2 ? List.of() : List.of("CONTROLLER://node1:9093", "CONTROLLER://node2:9093",
-                        "CONTROLLER://node3:9093"), response.nodes().stream().map(BrokersWithoutControllerTest::listener)
-                        .sorted().toList());
+                        "CONTROLLER://node3:9093"),
+                        response.nodes().stream().map(BrokersWithoutControllerTest::listener)
+                                .sorted().toList());
             }
         }
     }

@@ -145,7 +145,7 @@ class ChangingVotersTest {
         Uuid directory = voters.directory(broker, 3);
         List<SimNode> others = List.of(cluster.member(2).machine(), cluster.member(3).machine());
         others.forEach(SimNode::pause);
-        voters.removeLater(broker, 3, directory, () -> { });
+        voters.removeLater(broker, 3, directory, () -> {});
         cluster.awaitMetric("the change is in the log", () -> cluster.metric(1, uncommitted) == 1);
         others.forEach(SimNode::resume);
         cluster.awaitMetric("the change is committed", () -> cluster.metric(1, uncommitted) == 0);

@@ -76,8 +76,8 @@ class ClusterMetricsTest {
         }
         for (String topic : List.of("one", "two")) {
             String ofPartition = ",consumergroup=readers,topic=" + topic + ",partition=0";
-            cluster.awaitMetric("the lag of " + topic, () ->
-                    metric(coordinator, "kafka:type=consumergroup,name=lag" + ofPartition) == 3);
+            cluster.awaitMetric("the lag of " + topic,
+                    () -> metric(coordinator, "kafka:type=consumergroup,name=lag" + ofPartition) == 3);
             assertEquals(4, metric(coordinator, "kafka:type=consumergroup,name=current_offset" + ofPartition));
         }
         assertEquals(6, metric(coordinator, "kafka:type=consumergroup,name=lag_sum,consumergroup=readers"));
@@ -90,8 +90,8 @@ class ClusterMetricsTest {
     void aBrokerReportsWhileItWaitsForControllers() {
         SimCluster waiting = new SimCluster(7, SimOptions.calm(), "broker", "controller");
         waiting.start(waiting.member(1));
-        waiting.awaitMetric("it reports", () ->
-                waiting.metric(1, "kafka.server:type=KafkaServer,name=BrokerState") == 1);
+        waiting.awaitMetric("it reports",
+                () -> waiting.metric(1, "kafka.server:type=KafkaServer,name=BrokerState") == 1);
         waiting.format(waiting.member(2), "the-cluster");
         waiting.start(waiting.member(2));
         waiting.awaitReady();
@@ -129,7 +129,9 @@ class ClusterMetricsTest {
                 Api.OFFSET_COMMIT, 7, OffsetCommitRequest.builder().groupId(group).generationIdOrMemberEpoch(-1)
                         .topics(List.of(OffsetCommitRequest.OffsetCommitRequestTopic.builder().name(topic).partitions(
                                 List.of(OffsetCommitRequest.OffsetCommitRequestPartition.builder().partitionIndex(0)
-                                        .committedOffset(offset).build())).build())).build(),
+                                        .committedOffset(offset).build()))
+                                .build()))
+                        .build(),
                 OffsetCommitResponse::read).topics().get(0).partitions().get(0).errorCode() == 0);
     }
 
@@ -151,10 +153,10 @@ class ClusterMetricsTest {
         topic.awaitIsr(1, 1);
         topic.produceAll(1, 60);
         cluster.start(cluster.member(2));
-        cluster.await("it lags", () ->
-                metric(2, "kafka.server:type=ReplicaFetcherManager,name=MaxLag,clientId=Replica") > 0);
-        cluster.awaitMetric("it does not lag", () ->
-                metric(2, "kafka.server:type=ReplicaFetcherManager,name=MaxLag,clientId=Replica") == 0);
+        cluster.await("it lags",
+                () -> metric(2, "kafka.server:type=ReplicaFetcherManager,name=MaxLag,clientId=Replica") > 0);
+        cluster.awaitMetric("it does not lag",
+                () -> metric(2, "kafka.server:type=ReplicaFetcherManager,name=MaxLag,clientId=Replica") == 0);
     }
 
     @Test
@@ -172,8 +174,8 @@ class ClusterMetricsTest {
         cluster.member(2).machine().pause();
         cluster.awaitMetric("the heartbeat is old", () -> metric(3, "kafka.controller:type=KafkaController,"
                 + "name=TimeSinceLastHeartbeatReceivedMs,broker=2") > 5_000);
-        assertTrue(metric(3, "kafka.controller:type=KafkaController,name=TimeSinceLastHeartbeatReceivedMs,broker=1")
-                < 5_000);
+        assertTrue(metric(3,
+                "kafka.controller:type=KafkaController,name=TimeSinceLastHeartbeatReceivedMs,broker=1") < 5_000);
     }
 
     @Test
@@ -186,8 +188,8 @@ class ClusterMetricsTest {
         cluster.member(1).machine().stop();
         cluster.await("broker 1 has stopped", () -> !cluster.member(1).machine().running());
         cluster.start(cluster.member(2));
-        cluster.awaitMetric("an eligible replica leads", () ->
-                metric(3, elections + "ElectionFromEligibleLeaderReplicasPerSec") == 1);
+        cluster.awaitMetric("an eligible replica leads",
+                () -> metric(3, elections + "ElectionFromEligibleLeaderReplicasPerSec") == 1);
         assertEquals(0, metric(3, elections + "UncleanLeaderElectionsPerSec"));
     }
 
@@ -202,8 +204,8 @@ class ClusterMetricsTest {
         topic.produceAll(1, 1);
         unsafe.member(1).machine().kill();
         unsafe.start(unsafe.member(2));
-        unsafe.awaitMetric("a replica without the record leads", () ->
-                unsafe.metric(3, "kafka.controller:type=ControllerStats,name=UncleanLeaderElectionsPerSec") == 1);
+        unsafe.awaitMetric("a replica without the record leads",
+                () -> unsafe.metric(3, "kafka.controller:type=ControllerStats,name=UncleanLeaderElectionsPerSec") == 1);
     }
 
     @Test
@@ -222,8 +224,8 @@ class ClusterMetricsTest {
     void aControlledShutdownIsCounted() {
         new SimTopic(cluster, "orders", 1, 2, 1).produceAll(2, 1);
         cluster.member(2).machine().stop();
-        cluster.await("broker 2 shuts down", () ->
-                metric(3, "kafka.controller:type=KafkaController,name=ControlledShutdownBrokerCount") == 1);
+        cluster.await("broker 2 shuts down",
+                () -> metric(3, "kafka.controller:type=KafkaController,name=ControlledShutdownBrokerCount") == 1);
     }
 
     @Test
@@ -289,8 +291,8 @@ class ClusterMetricsTest {
         topic.produceAll(1, 1);
         cluster.member(2).machine().pause();
         topic.produce(1, (short) 1);
-        cluster.awaitMetric("the leader has asked for a smaller ISR", () ->
-                metric(1, SERVER + "alter-partition-metrics,BrokerId=1.connection-count") == 1);
+        cluster.awaitMetric("the leader has asked for a smaller ISR",
+                () -> metric(1, SERVER + "alter-partition-metrics,BrokerId=1.connection-count") == 1);
         for (String type : List.of("heartbeat-metrics,BrokerId=1", "forwarding-metrics,BrokerId=1",
                 "raft-channel-metrics")) {
             assertEquals(1, metric(1, SERVER + type + ".connection-count"), type);
@@ -298,8 +300,8 @@ class ClusterMetricsTest {
         assertTrue(metric(1, SERVER + "ForwardingManager.RemoteTimeMs.p99") > 0);
         cluster.member(3).machine().kill();
         cluster.start(cluster.member(3));
-        cluster.awaitMetric("broker 1 has connected again", () ->
-                metric(1, SERVER + "heartbeat-metrics,BrokerId=1.connection-creation-total") == 2);
+        cluster.awaitMetric("broker 1 has connected again",
+                () -> metric(1, SERVER + "heartbeat-metrics,BrokerId=1.connection-creation-total") == 2);
         assertEquals(1, metric(1, SERVER + "heartbeat-metrics,BrokerId=1.connection-count"));
     }
 

@@ -114,7 +114,7 @@ class EveryVersionTest {
             ValidValues values = prepared(broker(), step.api());
             for (int i = 0; i < EXTREME_REQUESTS; i++) {
                 cluster.callLater(broker(), step.api(), step.version(), RequestGenerator.generate(step.api(),
-                        step.version(), new ExtremeValues(values, random)), step.api()::readResponse, response -> { });
+                        step.version(), new ExtremeValues(values, random)), step.api()::readResponse, response -> {});
             }
             cluster.world.runFor(SimCluster.SECOND / 20);
         }
@@ -170,8 +170,8 @@ class EveryVersionTest {
                 ApiVersionsRequest.builder().build(), ApiVersionsResponse::read).apiKeys()) {
             Api api = Api.forId(served.apiKey());
             // Produce advertises versions that no longer exist, as in Kafka (KAFKA-18659).
-            for (int version = Math.max(served.minVersion(), api.lowestVersion()); version <= served.maxVersion();
-                    version++) {
+            for (int version = Math.max(served.minVersion(), api.lowestVersion()); version <= served
+                    .maxVersion(); version++) {
                 steps.add(new ValidValues.Step(api, (short) version));
             }
         }

@@ -73,7 +73,8 @@ class ForwardedAclsTest {
         cluster.callLater(broker.clients(), Api.DELETE_ACLS, 3, DeleteAclsRequest.builder().filters(List.of(
                 DeleteAclsRequest.DeleteAclsFilter.builder().resourceTypeFilter(TOPIC).resourceNameFilter("t")
                         .patternTypeFilter(ANY).principalFilter(null).hostFilter("client").operation(ANY)
-                        .permissionType(ANY).build())).build(), DeleteAclsResponse::read, deleted -> { });
+                        .permissionType(ANY).build()))
+                .build(), DeleteAclsResponse::read, deleted -> {});
         cluster.world.runFor(SimCluster.SECOND / 10);
         List<MetadataResponse.MetadataResponseTopic> topics = new ArrayList<>();
         cluster.callLater(broker.clients(), Api.METADATA, 12, MetadataRequest.builder().topics(List.of(

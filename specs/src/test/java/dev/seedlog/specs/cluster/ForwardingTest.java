@@ -56,7 +56,8 @@ class ForwardingTest {
     private static final int TIMEOUT_MS = 30_000;
     private static final DescribeQuorumRequest ASK_QUORUM = DescribeQuorumRequest.builder().topics(List.of(
             DescribeQuorumRequest.TopicData.builder().topicName("__cluster_metadata").partitions(List.of(
-                    DescribeQuorumRequest.PartitionData.builder().partitionIndex(0).build())).build())).build();
+                    DescribeQuorumRequest.PartitionData.builder().partitionIndex(0).build())).build()))
+            .build();
 
     private final SimWorld world = new SimWorld(1, SimOptions.calm());
     private final ApiTable apis = new ApiTable();
@@ -119,7 +120,7 @@ class ForwardingTest {
     }
 
     private <Q extends WireMessage, A extends WireMessage> void ask(String name, ControllerGateway way,
-                                                                    ControllerCall<Q, A> call, Q request) {
+            ControllerCall<Q, A> call, Q request) {
         way.submit(call, request, TIMEOUT_MS, new Reply<A>() {
             @Override
             public void respond(A response) {

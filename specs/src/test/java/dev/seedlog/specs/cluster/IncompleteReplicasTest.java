@@ -78,7 +78,8 @@ class IncompleteReplicasTest {
     private void elect(int type) {
         cluster.call(cluster.member(3).clients(), Api.ELECT_LEADERS, 2, ElectLeadersRequest.builder()
                 .electionType((byte) type).timeoutMs(30_000).topicPartitions(List.of(ElectLeadersRequest.TopicPartitions
-                        .builder().topic("orders").partitions(IntList.of(0)).build())).build(),
+                        .builder().topic("orders").partitions(IntList.of(0)).build()))
+                .build(),
                 ElectLeadersResponse::read);
     }
 

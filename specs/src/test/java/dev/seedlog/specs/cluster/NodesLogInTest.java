@@ -50,7 +50,10 @@ class NodesLogInTest {
                         .upsertions(List.of(ScramCredentialUpsertion.builder().name(name)
                                 .mechanism(ScramHash.SHA_512.id()).iterations(4_096).salt(BufferSlice.of(salt))
                                 .saltedPassword(BufferSlice.of(SaltedPassword.compute(ScramHash.SHA_512, password, salt,
-                                        4_096))).build())).build(), AlterUserScramCredentialsResponse::read);
+                                        4_096)))
+                                .build()))
+                        .build(),
+                AlterUserScramCredentialsResponse::read);
         assertEquals(0, response.results().get(0).errorCode());
     }
 

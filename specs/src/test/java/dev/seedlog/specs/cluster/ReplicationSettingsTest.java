@@ -158,7 +158,9 @@ class ReplicationSettingsTest {
         IncrementalAlterConfigsRequest allow = IncrementalAlterConfigsRequest.builder().resources(List.of(
                 AlterConfigsResource.builder().resourceType(ConfigResource.TOPIC).resourceName(topic.name())
                         .configs(List.of(AlterableConfig.builder().name("unclean.leader.election.enable").value("true")
-                                .build())).build())).build();
+                                .build()))
+                        .build()))
+                .build();
         assertEquals(0, cluster.call(cluster.member(2).clients(), Api.INCREMENTAL_ALTER_CONFIGS, 1, allow,
                 IncrementalAlterConfigsResponse::read).responses().get(0).errorCode());
         cluster.world.runFor(10 * SECOND);
@@ -214,13 +216,14 @@ class ReplicationSettingsTest {
 
     /** The response of broker 1 or 2 to a consumer in the rack of the other one. */
     private static FetchResponse.PartitionData fetchFromOtherRack(SimCluster cluster, int broker, SimTopic topic,
-                                                                  long offset, int lastFetchedEpoch) {
+            long offset, int lastFetchedEpoch) {
         FetchResponse response = cluster.call(cluster.member(broker).clients(), Api.FETCH, 13, FetchRequest.builder()
                 .maxBytes(1_000).sessionEpoch(-1).rackId("rack" + (3 - broker))
                 .topics(List.of(FetchRequest.FetchTopic.builder()
                         .topicId(topic.id()).partitions(List.of(FetchRequest.FetchPartition.builder().partition(0)
                                 .fetchOffset(offset).lastFetchedEpoch(lastFetchedEpoch).currentLeaderEpoch(-1)
-                                .partitionMaxBytes(1_000).build())).build()))
+                                .partitionMaxBytes(1_000).build()))
+                        .build()))
                 .build(), FetchResponse::read);
         return response.responses().get(0).partitions().get(0);
     }
@@ -293,7 +296,9 @@ class ReplicationSettingsTest {
                 .groupId("group").generationIdOrMemberEpoch(-1).memberId("").topics(List.of(
                         OffsetCommitRequest.OffsetCommitRequestTopic.builder().name("orders").partitions(List.of(
                                 OffsetCommitRequest.OffsetCommitRequestPartition.builder().partitionIndex(0)
-                                        .committedOffset(1).committedLeaderEpoch(-1).build())).build())).build(),
+                                        .committedOffset(1).committedLeaderEpoch(-1).build()))
+                                .build()))
+                .build(),
                 OffsetCommitResponse::read).topics().get(0).partitions().get(0).errorCode();
     }
 }

@@ -328,7 +328,7 @@ final class SimCluster {
     }
 
     private <A extends WireMessage> Call<A> begin(HostPort to, Api api, int version, WireMessage request,
-                                                  RequestReader<A> reader) {
+            RequestReader<A> reader) {
         Call<A> call = new Call<>(reader);
         client.submit(env -> {
             FrameBuffers buffers = new FrameBuffers(MAX_RESPONSE_BYTES, env.timers());
@@ -343,7 +343,7 @@ final class SimCluster {
 
     /** Sends a request without waiting. {@code then} gets the response, unless the connection is lost. */
     <A extends WireMessage> void callLater(HostPort to, Api api, int version, WireMessage request,
-                                           RequestReader<A> reader, Consumer<A> then) {
+            RequestReader<A> reader, Consumer<A> then) {
         begin(to, api, version, request, reader).then = response -> {
             if (response != null) {
                 then.accept(response);
@@ -388,8 +388,10 @@ final class SimCluster {
 
     /** Requests a topic without waiting. The callback gets the error code. */
     void createTopicLater(Member broker, String name, IntConsumer error) {
-        begin(broker.clients(), Api.CREATE_TOPICS, CREATE_TOPICS_VERSION, creation(name), CreateTopicsResponse::read)
-                .then = response -> error.accept(response == null ? NETWORK_EXCEPTION : response.topics().get(0).errorCode());
+        begin(broker.clients(), Api.CREATE_TOPICS, CREATE_TOPICS_VERSION, creation(name),
+                CreateTopicsResponse::read).then =
+                        response -> error
+                                .accept(response == null ? NETWORK_EXCEPTION : response.topics().get(0).errorCode());
     }
 
     private static CreateTopicsRequest creation(String name) {
@@ -438,7 +440,8 @@ final class SimCluster {
         return call(at, Api.DESCRIBE_QUORUM, version, DescribeQuorumRequest.builder()
                 .topics(List.of(DescribeQuorumRequest.TopicData.builder().topicName("__cluster_metadata")
                         .partitions(List.of(DescribeQuorumRequest.PartitionData.builder().partitionIndex(0).build()))
-                        .build())).build(), DescribeQuorumResponse::read);
+                        .build()))
+                .build(), DescribeQuorumResponse::read);
     }
 
     /** Waits for a quorum leader among the running nodes, and returns it. */
@@ -448,8 +451,10 @@ final class SimCluster {
                 if (member.isController() && member.machine().running()) {
                     DescribeQuorumResponse response = tryCall(member.controllers(), Api.DESCRIBE_QUORUM, 2,
                             DescribeQuorumRequest.builder().topics(List.of(DescribeQuorumRequest.TopicData.builder()
-                                    .topicName("__cluster_metadata").partitions(List.of(DescribeQuorumRequest
-                                            .PartitionData.builder().partitionIndex(0).build())).build())).build(),
+                                    .topicName("__cluster_metadata")
+                                    .partitions(List.of(
+                                            DescribeQuorumRequest.PartitionData.builder().partitionIndex(0).build()))
+                                    .build())).build(),
                             DescribeQuorumResponse::read);
                     if (response != null && response.topics().get(0).partitions().get(0).errorCode() == 0) {
                         return member;
@@ -466,7 +471,7 @@ final class SimCluster {
         private final RequestReader<A> reader;
         private RequestChannel channel;
         private A response;
-        private Consumer<A> then = told -> { };
+        private Consumer<A> then = told -> {};
         private boolean over;
 
         private Call(RequestReader<A> reader) {

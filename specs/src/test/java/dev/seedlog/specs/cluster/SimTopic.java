@@ -65,7 +65,8 @@ final class SimTopic {
                 .assignments(List.of(CreatableReplicaAssignment.builder().partitionIndex(0)
                         .brokerIds(IntList.of(brokers)).build()))
                 .configs(configs.entrySet().stream().map(config -> CreatableTopicConfig.builder().name(config.getKey())
-                        .value(config.getValue()).build()).toList()).build();
+                        .value(config.getValue()).build()).toList())
+                .build();
         CreateTopicsResponse.CreatableTopicResult[] created = new CreateTopicsResponse.CreatableTopicResult[1];
         cluster.await("the topic is created", () -> {
             // The seed may make the controller reject valid requests.
@@ -90,7 +91,8 @@ final class SimTopic {
     MetadataResponse.MetadataResponsePartition seenBy(int broker) {
         MetadataResponse response = cluster.call(cluster.member(broker).clients(), Api.METADATA, 12,
                 MetadataRequest.builder().topics(List.of(MetadataRequest.MetadataRequestTopic.builder().name(name)
-                        .build())).build(), MetadataResponse::read);
+                        .build())).build(),
+                MetadataResponse::read);
         return response.topics().get(0).partitions().get(0);
     }
 
@@ -112,9 +114,12 @@ final class SimTopic {
     /** Deletes the topic, and waits until this broker does not have it any more. */
     void delete(int broker) {
         SimCluster.Member member = cluster.member(broker);
-        DeleteTopicsResponse response = cluster.call(member.clients(), Api.DELETE_TOPICS, 6, DeleteTopicsRequest.builder()
-                .timeoutMs(30_000).topics(List.of(DeleteTopicsRequest.DeleteTopicState.builder().name(name)
-                        .build())).build(), DeleteTopicsResponse::read);
+        DeleteTopicsResponse response = cluster.call(member.clients(), Api.DELETE_TOPICS, 6,
+                DeleteTopicsRequest.builder()
+                        .timeoutMs(30_000).topics(List.of(DeleteTopicsRequest.DeleteTopicState.builder().name(name)
+                                .build()))
+                        .build(),
+                DeleteTopicsResponse::read);
         assertEquals(0, response.responses().get(0).errorCode());
         cluster.await("the topic is deleted", () -> !cluster.sees(member, name));
     }
@@ -124,7 +129,9 @@ final class SimTopic {
         cluster.call(cluster.member(leader).clients(), Api.DELETE_RECORDS, 2, DeleteRecordsRequest.builder()
                 .timeoutMs(0).topics(List.of(DeleteRecordsRequest.DeleteRecordsTopic.builder().name(name)
                         .partitions(List.of(DeleteRecordsRequest.DeleteRecordsPartition.builder().offset(offset)
-                                .build())).build())).build(), DeleteRecordsResponse::read);
+                                .build()))
+                        .build()))
+                .build(), DeleteRecordsResponse::read);
     }
 
     /** Moves the partition to other brokers, without waiting for them. */
@@ -132,17 +139,20 @@ final class SimTopic {
         AlterPartitionReassignmentsResponse response = cluster.call(cluster.member(brokers[0]).clients(),
                 Api.ALTER_PARTITION_REASSIGNMENTS, 0, AlterPartitionReassignmentsRequest.builder().topics(List.of(
                         ReassignableTopic.builder().name(name).partitions(List.of(
-                                ReassignablePartition.builder().replicas(List.of(brokers)).build())).build())).build(),
+                                ReassignablePartition.builder().replicas(List.of(brokers)).build())).build()))
+                        .build(),
                 AlterPartitionReassignmentsResponse::read);
         assertEquals(0, response.responses().get(0).partitions().get(0).errorCode());
     }
 
     /** Starts to move a broker's replica to another log directory. */
     void moveTo(int broker, String directory) {
-        AlterReplicaLogDirsResponse response = cluster.call(cluster.member(broker).clients(), Api.ALTER_REPLICA_LOG_DIRS,
+        AlterReplicaLogDirsResponse response = cluster.call(cluster.member(broker).clients(),
+                Api.ALTER_REPLICA_LOG_DIRS,
                 2, AlterReplicaLogDirsRequest.builder().dirs(List.of(AlterReplicaLogDir.builder().path(directory)
                         .topics(List.of(AlterReplicaLogDirTopic.builder().name(name).partitions(List.of(0)).build()))
-                        .build())).build(), AlterReplicaLogDirsResponse::read);
+                        .build())).build(),
+                AlterReplicaLogDirsResponse::read);
         assertEquals(0, response.results().get(0).partitions().get(0).errorCode());
     }
 
@@ -178,8 +188,10 @@ final class SimTopic {
         return cluster.tryCall(cluster.member(broker).clients(), Api.PRODUCE, version,
                 ProduceRequest.builder().acks(acks).timeoutMs(3_000).topicData(List.of(topic.partitionData(List.of(
                         ProduceRequest.PartitionProduceData.builder().index(0)
-                                .records(Payload.of(new BufferSlice(bytes, 0, bytes.capacity()))).build())).build()))
-                        .build(), ProduceResponse::read);
+                                .records(Payload.of(new BufferSlice(bytes, 0, bytes.capacity()))).build()))
+                        .build()))
+                        .build(),
+                ProduceResponse::read);
     }
 
     /** Sends a record to a broker that must reject it. */
@@ -253,7 +265,9 @@ final class SimTopic {
                         FetchRequest.FetchTopic.builder().topicId(id).partitions(List.of(
                                 FetchRequest.FetchPartition.builder().partition(0).fetchOffset(offset)
                                         .currentLeaderEpoch(leaderEpoch)
-                                        .partitionMaxBytes(FETCH_BYTES).build())).build())).build(),
+                                        .partitionMaxBytes(FETCH_BYTES).build()))
+                                .build()))
+                        .build(),
                 SimTopic::readCopied);
     }
 

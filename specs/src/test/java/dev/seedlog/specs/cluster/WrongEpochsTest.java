@@ -103,11 +103,13 @@ class WrongEpochsTest {
                 BrokerHeartbeatResponse::read).errorCode()));
         assertEquals(ErrorCode.STALE_BROKER_EPOCH, ErrorCode.forCode(cluster.call(controller,
                 Api.ALLOCATE_PRODUCER_IDS, 0, AllocateProducerIdsRequest.builder().brokerId(1)
-                        .brokerEpoch(NO_BROKER_EPOCH).build(), AllocateProducerIdsResponse::read).errorCode()));
+                        .brokerEpoch(NO_BROKER_EPOCH).build(),
+                AllocateProducerIdsResponse::read).errorCode()));
         assertEquals(ErrorCode.STALE_BROKER_EPOCH, ErrorCode.forCode(cluster.call(controller,
                 Api.ASSIGN_REPLICAS_TO_DIRS, 0, AssignReplicasToDirsRequest.builder().brokerId(1)
                         .brokerEpoch(NO_BROKER_EPOCH).directories(List.of(AssignReplicasToDirsRequest.DirectoryData
-                                .builder().id(new Uuid(7, 7)).build())).build(),
+                                .builder().id(new Uuid(7, 7)).build()))
+                        .build(),
                 AssignReplicasToDirsResponse::read).errorCode()));
         assertEquals(ErrorCode.STALE_BROKER_EPOCH, ErrorCode.forCode(cluster.call(controller, Api.ALTER_PARTITION, 3,
                 AlterPartitionRequest.builder().brokerId(partition.leaderId()).brokerEpoch(NO_BROKER_EPOCH)
@@ -128,7 +130,9 @@ class WrongEpochsTest {
         return ErrorCode.forCode(cluster.call(leader(), Api.LIST_OFFSETS, 6, ListOffsetsRequest.builder().replicaId(-1)
                 .topics(List.of(ListOffsetsRequest.ListOffsetsTopic.builder().name("orders")
                         .partitions(List.of(ListOffsetsRequest.ListOffsetsPartition.builder().partitionIndex(0)
-                                .currentLeaderEpoch(epoch).timestamp(-1).build())).build())).build(),
+                                .currentLeaderEpoch(epoch).timestamp(-1).build()))
+                        .build()))
+                .build(),
                 ListOffsetsResponse::read).topics().get(0).partitions().get(0).errorCode());
     }
 
@@ -136,7 +140,8 @@ class WrongEpochsTest {
         return ErrorCode.forCode(cluster.call(leader(), Api.OFFSET_FOR_LEADER_EPOCH, 4, OffsetForLeaderEpochRequest
                 .builder().replicaId(-1).topics(List.of(OffsetForLeaderEpochRequest.OffsetForLeaderTopic.builder()
                         .topic("orders").partitions(List.of(OffsetForLeaderEpochRequest.OffsetForLeaderPartition
-                                .builder().partition(0).currentLeaderEpoch(epoch).leaderEpoch(0).build())).build()))
+                                .builder().partition(0).currentLeaderEpoch(epoch).leaderEpoch(0).build()))
+                        .build()))
                 .build(), OffsetForLeaderEpochResponse::read).topics().get(0).partitions().get(0).errorCode());
     }
 
@@ -145,7 +150,9 @@ class WrongEpochsTest {
                 .topics(List.of(VoteRequest.TopicData.builder().topicName(QUORUM_TOPIC)
                         .partitions(List.of(VoteRequest.PartitionData.builder().partitionIndex(0).replicaEpoch(epoch)
                                 .replicaId(otherVoter()).lastOffset(NO_BROKER_EPOCH).lastOffsetEpoch(epoch - 1)
-                                .preVote(preVote).build())).build())).build(),
+                                .preVote(preVote).build()))
+                        .build()))
+                .build(),
                 VoteResponse::read).topics().get(0).partitions().get(0).errorCode());
     }
 
@@ -153,7 +160,9 @@ class WrongEpochsTest {
         return ErrorCode.forCode(cluster.call(controller, Api.BEGIN_QUORUM_EPOCH, 1, BeginQuorumEpochRequest.builder()
                 .voterId(-1).topics(List.of(BeginQuorumEpochRequest.TopicData.builder().topicName(QUORUM_TOPIC)
                         .partitions(List.of(BeginQuorumEpochRequest.PartitionData.builder().partitionIndex(0)
-                                .leaderId(otherVoter()).leaderEpoch(epoch).build())).build())).build(),
+                                .leaderId(otherVoter()).leaderEpoch(epoch).build()))
+                        .build()))
+                .build(),
                 BeginQuorumEpochResponse::read).topics().get(0).partitions().get(0).errorCode());
     }
 
@@ -161,7 +170,9 @@ class WrongEpochsTest {
         return ErrorCode.forCode(cluster.call(controller, Api.END_QUORUM_EPOCH, 1, EndQuorumEpochRequest.builder()
                 .topics(List.of(EndQuorumEpochRequest.TopicData.builder().topicName(QUORUM_TOPIC)
                         .partitions(List.of(EndQuorumEpochRequest.PartitionData.builder().partitionIndex(0)
-                                .leaderId(otherVoter()).leaderEpoch(epoch).build())).build())).build(),
+                                .leaderId(otherVoter()).leaderEpoch(epoch).build()))
+                        .build()))
+                .build(),
                 EndQuorumEpochResponse::read).topics().get(0).partitions().get(0).errorCode());
     }
 
@@ -170,7 +181,10 @@ class WrongEpochsTest {
                 .replicaId(otherVoter()).maxBytes(1000).topics(List.of(FetchSnapshotRequest.TopicSnapshot.builder()
                         .name(QUORUM_TOPIC).partitions(List.of(FetchSnapshotRequest.PartitionSnapshot.builder()
                                 .partition(0).currentLeaderEpoch(epoch).snapshotId(FetchSnapshotRequest.SnapshotId
-                                        .builder().endOffset(1).epoch(1).build()).build())).build())).build(),
+                                        .builder().endOffset(1).epoch(1).build())
+                                .build()))
+                        .build()))
+                .build(),
                 FetchSnapshotResponse::read).topics().get(0).partitions().get(0).errorCode());
     }
 

@@ -24,7 +24,7 @@ public final class ForkedJvm implements AutoCloseable {
 
     /** Starts the JVM. Its output is written to {@code output}, which is emptied first. */
     public static ForkedJvm start(Path output, Map<String, String> environment, String mainClass,
-                                  List<String> arguments) {
+            List<String> arguments) {
         String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
         List<String> command = new ArrayList<>(List.of(java,
                 "--add-opens=java.base/jdk.internal.misc=ALL-UNNAMED", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1",

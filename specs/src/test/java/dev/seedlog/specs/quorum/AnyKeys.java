@@ -12,7 +12,7 @@ final class AnyKeys implements ConfigSchema {
 
     @Override
     public void validate(ConfigResource resource, TreePMap<String, String> after,
-                         TreePMap<String, String> before) {
+            TreePMap<String, String> before) {
         // All values are valid.
     }
 
@@ -33,7 +33,7 @@ final class AnyKeys implements ConfigSchema {
 
     @Override
     public List<CreatableTopicConfigs> effectiveTopicConfigs(ConfigsImage configs,
-                                                             TreePMap<String, String> ofTopic) {
+            TreePMap<String, String> ofTopic) {
         return List.of();
     }
 }

@@ -24,7 +24,8 @@ final class ConfigWrite implements Reply<IncrementalAlterConfigsResponse> {
         AlterableConfig config = AlterableConfig.builder().name(key).configOperation((byte) 0).value(value).build();
         IncrementalAlterConfigsRequest request = IncrementalAlterConfigsRequest.builder().resources(List.of(
                 AlterConfigsResource.builder().resourceType(ConfigResource.BROKER).resourceName("")
-                        .configs(List.of(config)).build())).build();
+                        .configs(List.of(config)).build()))
+                .build();
         controller.submit(AlterConfigsHandler.INCREMENTAL_CALL, request, 30_000, new ConfigWrite(onAcknowledged));
     }
 

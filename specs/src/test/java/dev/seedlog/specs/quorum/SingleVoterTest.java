@@ -72,7 +72,7 @@ class SingleVoterTest {
         one.begin();
         assertTrue(one.world.runUntil(() -> one.node != null && one.node.quorum != null, 1_000_000_000L));
         assertEquals(RaftDriver.State.OPENING, one.node.quorum.driver().state());
-        one.node.quorum.shutdown(1_000_000_000L, () -> { });
+        one.node.quorum.shutdown(1_000_000_000L, () -> {});
         one.settle();
         // Its log may be closed by now, and nothing may be appended to it.
         assertEquals(RaftDriver.State.STOPPED, one.node.quorum.driver().state());

@@ -63,7 +63,7 @@ class RecordsMatchKafkaTest {
 
     @Property(tries = 100)
     void everyHeaderFieldMatches(@ForAll("samples") List<Sample> samples, @ForAll Compression compression,
-                                       @ForAll long baseOffset, @ForAll int epoch) {
+            @ForAll long baseOffset, @ForAll int epoch) {
         byte[] bytes = Samples.kafkas(compression, samples);
         MutableRecordBatch patch = new MutableRecordBatch().wrap(new UnsafeBuffer(bytes), 0);
         patch.baseOffset(baseOffset >>> 2);

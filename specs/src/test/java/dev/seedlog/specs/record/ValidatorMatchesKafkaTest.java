@@ -53,8 +53,9 @@ class ValidatorMatchesKafkaTest {
         Arbitrary<CompressionPolicy> policy = Arbitraries.of(Compression.class).map(CompressionPolicy::of)
                 .injectNull(0.6).map(drawn -> drawn == null ? CompressionPolicy.PRODUCER : drawn);
         return Combinators.combine(Arbitraries.of(true, false), Arbitraries.of(TimestampType.class), window, window,
-                policy).as((keys, type, before, after, compression) ->
-                new ValidationRules(keys, Integer.MAX_VALUE, type, before, after, compression, 1 << 28));
+                policy)
+                .as((keys, type, before, after, compression) -> new ValidationRules(keys, Integer.MAX_VALUE, type,
+                        before, after, compression, 1 << 28));
     }
 
     private static BatchValidation ours(byte[] bytes, ValidationRules rules) {
@@ -154,13 +155,13 @@ class ValidatorMatchesKafkaTest {
 
     @Property(tries = 300)
     void goodBatches(@ForAll("samples") List<Sample> samples, @ForAll Compression compression,
-                     @ForAll("rules") ValidationRules rules) {
+            @ForAll("rules") ValidationRules rules) {
         compare(Samples.kafkas(compression, samples), rules, "good");
     }
 
     @Property(tries = 1_000)
     void mutatedRecords(@ForAll("samples") List<Sample> samples, @ForAll Compression compression,
-                        @ForAll("rules") ValidationRules rules, @ForAll long seed) throws IOException {
+            @ForAll("rules") ValidationRules rules, @ForAll long seed) throws IOException {
         Random random = new Random(seed);
         byte[] bytes = Samples.kafkas(Compression.NONE, samples.subList(0, Math.min(4, samples.size())));
         if (bytes.length > 5_000) {
@@ -185,7 +186,7 @@ class ValidatorMatchesKafkaTest {
 
     @Property(tries = 1_000)
     void mutatedHeaders(@ForAll("samples") List<Sample> samples, @ForAll("rules") ValidationRules rules,
-                        @ForAll long seed) {
+            @ForAll long seed) {
         Random random = new Random(seed);
         byte[] bytes = Samples.kafkas(Compression.NONE, samples.subList(0, Math.min(4, samples.size())));
         // Changes the header from the last offset delta on, and the attributes except the compression.

@@ -34,8 +34,8 @@ final class Comparison {
             short[] ofSeedlog = seedlog.versions(request);
             assertTrue(ofKafka != null && ofSeedlog != null, "both serve " + request);
             int highest = Math.min(request.highestVersion(), Math.min(ofKafka[1], ofSeedlog[1]));
-            for (int version = Math.max(request.lowestVersion(), Math.max(ofKafka[0], ofSeedlog[0]));
-                    version <= highest; version++) {
+            for (int version = Math.max(request.lowestVersion(),
+                    Math.max(ofKafka[0], ofSeedlog[0])); version <= highest; version++) {
                 add(request, version, kafka.respond(request, (short) version),
                         seedlog.respond(request, (short) version));
             }

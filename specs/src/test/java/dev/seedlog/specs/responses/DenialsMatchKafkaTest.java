@@ -59,7 +59,7 @@ class DenialsMatchKafkaTest {
     }
 
     private static void askAfter(List<AclBinding> acls, Comparison comparison, RespondingCluster kafka,
-                                 RespondingCluster seedlog, String... files) throws Exception {
+            RespondingCluster seedlog, String... files) throws Exception {
         kafka.restrict(CLIENT, acls);
         seedlog.restrict(CLIENT, acls);
         for (String file : files) {

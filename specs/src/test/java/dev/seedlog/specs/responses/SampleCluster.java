@@ -76,7 +76,8 @@ final class SampleCluster implements AutoCloseable {
                 new ClientQuotaAlteration(new ClientQuotaEntity(Map.of(ClientQuotaEntity.USER, "alice")), rates),
                 new ClientQuotaAlteration(new ClientQuotaEntity(defaultClient), rates),
                 new ClientQuotaAlteration(new ClientQuotaEntity(Map.of(ClientQuotaEntity.IP, "10.0.0.1")),
-                        List.of(new ClientQuotaAlteration.Op("connection_creation_rate", 100.0))))).all());
+                        List.of(new ClientQuotaAlteration.Op("connection_creation_rate", 100.0)))))
+                .all());
     }
 
     private static List<AlterConfigOp> set(String... keysAndValues) {

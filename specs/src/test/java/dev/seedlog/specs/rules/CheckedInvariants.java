@@ -58,7 +58,7 @@ final class CheckedInvariants {
     }
 
     private static void collect(String source, Pattern call, int idArgument, String type,
-                                Map<String, Set<String>> classesById) {
+            Map<String, Set<String>> classesById) {
         Matcher calls = call.matcher(source);
         while (calls.find()) {
             String argument = arguments(source, calls.end()).get(idArgument);

@@ -56,7 +56,7 @@ final class Snippets {
         JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
         StringWriter output = new StringWriter();
         try (StandardJavaFileManager files = compiler.getStandardFileManager(null, null, null);
-             Stream<Path> written = Files.walk(sources)) {
+                Stream<Path> written = Files.walk(sources)) {
             Files.createDirectories(classes);
             List<Path> units = written.filter(file -> file.toString().endsWith(".java")).toList();
             List<String> options = List.of("-d", classes.toString(), "--release", "17", "-proc:none",

@@ -109,7 +109,7 @@ class AuthorizerMatchesKafkaTest {
     }
 
     private void ask(org.apache.kafka.metadata.authorizer.StandardAuthorizer kafkas, StandardAuthorizer ours,
-                     MetadataImage image) throws Exception {
+            MetadataImage image) throws Exception {
         KafkaPrincipal who = new KafkaPrincipal(random.nextInt(5) == 0 ? "Group" : "User",
                 List.of("alice", "bob", "carol", "root").get(random.nextInt(4)));
         String host = HOSTS.get(1 + random.nextInt(2));
@@ -127,8 +127,8 @@ class AuthorizerMatchesKafkaTest {
                         + " with " + image.security().acls().byId().values();
                 assertEquals(kafkas.authorize(context, List.of(action)).get(0) == AuthorizationResult.ALLOWED,
                         ours.isAllowed(client, operation, type, name), about);
-                assertEquals(kafkas.authorizeByResourceType(context, theirs, theirType)
-                        == AuthorizationResult.ALLOWED, ours.isAllowedOnAny(client, operation, type),
+                assertEquals(kafkas.authorizeByResourceType(context, theirs, theirType) == AuthorizationResult.ALLOWED,
+                        ours.isAllowedOnAny(client, operation, type),
                         () -> "any: " + about.get());
             }
         }

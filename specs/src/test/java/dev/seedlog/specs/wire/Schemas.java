@@ -101,6 +101,6 @@ final class Schemas {
         String defaultText = node.path("default").isNull() ? "" : node.path("default").asText();
         return new FieldSchema(name.substring(0, 1).toLowerCase(Locale.ROOT) + name.substring(1), element, array,
                 struct, new FieldSchema.Rules(versions, Range.parse(node.path("nullableVersions").asText()), tagged,
-                node.path("ignorable").asBoolean(), defaultText));
+                        node.path("ignorable").asBoolean(), defaultText));
     }
 }

@@ -25,12 +25,13 @@ final class CompressionBombs implements HostileAction {
             batch.append(nowMs, null, BufferSlice.of(new byte[client.random().nextInt(2) * VALUE_BYTES]));
             batch.append(nowMs + 1, null, null);
             connection.send(Api.PRODUCE, client.version(Api.PRODUCE, 0),
-                    client.topics().produce(partition, batch.build()), response -> { });
+                    client.topics().produce(partition, batch.build()), response -> {});
         }
         connection.send(Api.LIST_OFFSETS, client.version(Api.LIST_OFFSETS, 0), ListOffsetsRequest.builder()
                 .replicaId(-1).topics(List.of(ListOffsetsRequest.ListOffsetsTopic.builder().name(partition.topic())
                         .partitions(List.of(ListOffsetsRequest.ListOffsetsPartition.builder().currentLeaderEpoch(-1)
-                                .partitionIndex(partition.partition()).timestamp(nowMs + 1).build())).build()))
+                                .partitionIndex(partition.partition()).timestamp(nowMs + 1).build()))
+                        .build()))
                 .build(), response -> connection.close());
     }
 }

@@ -63,7 +63,7 @@ final class ExtremeRequests implements HostileAction {
         private void sendNext() {
             ValidValues.Step step = steps.remove();
             if (steps.isEmpty()) {
-                connection.send(step.api(), step.version(), generate(step, 3), response -> { });
+                connection.send(step.api(), step.version(), generate(step, 3), response -> {});
                 connection.send(step.api(), step.version(), generate(step, 2), response -> connection.close());
             } else {
                 connection.send(step.api(), step.version(), generate(step, 1), response -> {

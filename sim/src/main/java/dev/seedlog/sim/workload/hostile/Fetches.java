@@ -29,6 +29,7 @@ final class Fetches {
     private static FetchRequest.FetchTopic topic(HostileTopics topics, TopicPartition partition, long offset) {
         return FetchRequest.FetchTopic.builder().topic(partition.topic()).topicId(topics.id(partition.topic()))
                 .partitions(List.of(FetchRequest.FetchPartition.builder().partition(partition.partition())
-                        .fetchOffset(offset).partitionMaxBytes(MAX_BYTES).build())).build();
+                        .fetchOffset(offset).partitionMaxBytes(MAX_BYTES).build()))
+                .build();
     }
 }

@@ -42,8 +42,8 @@ final class HostileConnection {
     private int matchedSecretBytes;
     private int nextCorrelationId;
     private String clientId = HostileUser.NAME;
-    private Runnable onReady = () -> { };
-    private Consumer<CloseReason> onClosed = why -> { };
+    private Runnable onReady = () -> {};
+    private Consumer<CloseReason> onClosed = why -> {};
     private boolean closed;
 
     private record Pending(Api api, short version, Consumer<WireMessage> onResponse) {

@@ -65,7 +65,7 @@ public final class HostileProgram implements NodeProgram {
 
         @Override
         public void start() {
-            cluster = new ClusterClient(env, workload.bootstrap(), settings, channel -> { });
+            cluster = new ClusterClient(env, workload.bootstrap(), settings, channel -> {});
             topics = new HostileTopics(env, workload, cluster);
             client = new HostileClient(env, workload, topics);
             topics.create(() -> next.startIn(0));

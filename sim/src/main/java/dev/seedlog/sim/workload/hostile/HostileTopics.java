@@ -65,9 +65,9 @@ final class HostileTopics {
     void create(Runnable then) {
         short replicas = workload.plan().topics().get(0).replicas();
         Map<String, String> configs = Map.of("retention.ms", "-1");
-        call(TopicCalls.create(ALLOWED, workload.bootstrap().size(), replicas, configs), () ->
-                call(TopicCalls.create(DENIED.topic(), 1, replicas, configs), () ->
-                        call(AclCalls.create(acls()), () -> {
+        call(TopicCalls.create(ALLOWED, workload.bootstrap().size(), replicas, configs),
+                () -> call(TopicCalls.create(DENIED.topic(), 1, replicas, configs),
+                        () -> call(AclCalls.create(acls()), () -> {
                             cluster.want(List.of(ALLOWED, DENIED.topic()));
                             appendSecret(then);
                         })));
@@ -88,7 +88,8 @@ final class HostileTopics {
     void appendSecret(Runnable then) {
         call(new SimpleCall<Void>(Api.PRODUCE, new AdminCall.LeaderOf(DENIED), version -> produce(DENIED, SECRET),
                 (body, version) -> AdminCall.Response.failed(ProduceResponse.read(body, version).responses().get(0)
-                        .partitionResponses().get(0).errorCode(), null)), then);
+                        .partitionResponses().get(0).errorCode(), null)),
+                then);
     }
 
     /** A batch with one record. */
@@ -109,7 +110,8 @@ final class HostileTopics {
                 ProduceRequest.TopicProduceData.builder().name(partition.topic()).topicId(id(partition.topic()))
                         .partitionData(List.of(ProduceRequest.PartitionProduceData.builder()
                                 .index(partition.partition()).records(Payload.of(batch)).build()))
-                        .build())).build();
+                        .build()))
+                .build();
     }
 
     /** Repeats a call of the super user until it succeeds or the faults end. */

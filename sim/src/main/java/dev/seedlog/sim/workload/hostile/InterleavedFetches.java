@@ -28,11 +28,11 @@ final class InterleavedFetches implements HostileAction {
             int requests = 2 + client.random().nextInt(MAX_REQUESTS - 1);
             for (int epoch = 1; epoch <= requests; epoch++) {
                 client.oneOf(connections).send(Api.FETCH, version, next(client, allowed)
-                        .sessionId(((FetchResponse) response).sessionId()).sessionEpoch(epoch).build(), any -> { });
+                        .sessionId(((FetchResponse) response).sessionId()).sessionEpoch(epoch).build(), any -> {});
             }
             second.send(Api.PRODUCE, client.version(Api.PRODUCE, 0), client.topics().produce(allowed, "wakes"),
-                    any -> { });
-            client.topics().appendSecret(() -> { });
+                    any -> {});
+            client.topics().appendSecret(() -> {});
             connections.forEach(connection -> connection.closeAfter(LIFETIME_MS));
         });
     }

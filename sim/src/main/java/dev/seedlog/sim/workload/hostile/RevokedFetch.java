@@ -75,7 +75,7 @@ final class RevokedFetch implements HostileAction {
 
         private void revoke() {
             admin.send(Api.DELETE_ACLS, ACLS_VERSION, AclCalls.delete(READ).request(ACLS_VERSION),
-                    revoked -> client.after(STEP_MS, () -> ifRevoked(() -> append(value, appended -> { }))));
+                    revoked -> client.after(STEP_MS, () -> ifRevoked(() -> append(value, appended -> {}))));
         }
 
         private void check(FetchResponse response) {

@@ -20,10 +20,10 @@ final class StalledLogins implements HostileAction {
             HostileConnection connection = client.connectWithoutLogin();
             connection.send(Api.SASL_HANDSHAKE, (short) 1,
                     SaslHandshakeRequest.builder().mechanism(SaslMechanism.SCRAM_SHA_256.mechanismName()).build(),
-                    response -> { });
+                    response -> {});
             connection.send(Api.SASL_AUTHENTICATE, client.version(Api.SASL_AUTHENTICATE, 0), SaslAuthenticateRequest
                     .builder().authBytes(BufferSlice.of(first.getBytes(StandardCharsets.UTF_8))).build(),
-                    response -> { });
+                    response -> {});
         }
     }
 }

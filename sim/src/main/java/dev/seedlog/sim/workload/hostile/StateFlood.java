@@ -51,7 +51,8 @@ public final class StateFlood implements HostileAction {
                     CreateDelegationTokenRequest.builder().maxLifetimeMs(-1).renewers(List.of(
                             CreateDelegationTokenRequest.CreatableRenewers.builder().principalType("User")
                                     .principalName("x".repeat(client.random().nextInt(MAX_RENEWER_LENGTH))).build()))
-                            .build(), response -> { });
+                            .build(),
+                    response -> {});
         }
         connection.send(Api.DESCRIBE_DELEGATION_TOKEN, client.version(Api.DESCRIBE_DELEGATION_TOKEN, 0),
                 DescribeDelegationTokenRequest.builder().owners(null).build(), response -> {
@@ -70,12 +71,13 @@ public final class StateFlood implements HostileAction {
         connection.send(Api.JOIN_GROUP, JOIN_VERSION, JoinGroupRequest.builder().groupId(HostileUser.NAME + "-large")
                 .sessionTimeoutMs(TIMEOUT_MS).rebalanceTimeoutMs(TIMEOUT_MS).memberId("").protocolType("any")
                 .protocols(List.of(JoinGroupRequest.JoinGroupRequestProtocol.builder().name("any")
-                        .metadata(BufferSlice.of(new byte[GROUP_BYTES_PER_PARTITION])).build())).build(), response -> {
-                            if (((JoinGroupResponse) response).errorCode() == ErrorCode.NONE.code()) {
-                                client.broken("over-budget", "a member has joined that is larger than its budget");
-                            }
-                            connection.close();
-                        });
+                        .metadata(BufferSlice.of(new byte[GROUP_BYTES_PER_PARTITION])).build()))
+                .build(), response -> {
+                    if (((JoinGroupResponse) response).errorCode() == ErrorCode.NONE.code()) {
+                        client.broken("over-budget", "a member has joined that is larger than its budget");
+                    }
+                    connection.close();
+                });
     }
 
     private static void createTopic(HostileClient client) {
@@ -83,11 +85,12 @@ public final class StateFlood implements HostileAction {
         HostileConnection connection = client.connectAsSuperUser();
         connection.send(Api.CREATE_TOPICS, client.version(Api.CREATE_TOPICS, 0), CreateTopicsRequest.builder()
                 .timeoutMs(TIMEOUT_MS).topics(List.of(CreateTopicsRequest.CreatableTopic.builder().name("too-large")
-                        .numPartitions(partitions).replicationFactor((short) 1).build())).build(), response -> {
-                            if (((CreateTopicsResponse) response).topics().get(0).errorCode() == 0) {
-                                client.broken("over-budget", "a topic with " + partitions + " partitions was created");
-                            }
-                            connection.close();
-                        });
+                        .numPartitions(partitions).replicationFactor((short) 1).build()))
+                .build(), response -> {
+                    if (((CreateTopicsResponse) response).topics().get(0).errorCode() == 0) {
+                        client.broken("over-budget", "a topic with " + partitions + " partitions was created");
+                    }
+                    connection.close();
+                });
     }
 }

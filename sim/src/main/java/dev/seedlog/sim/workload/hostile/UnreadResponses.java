@@ -15,10 +15,11 @@ final class UnreadResponses implements HostileAction {
         if (client.random().nextInt(2) == 0) {
             connection.send(Api.FETCH, client.version(Api.FETCH, 0),
                     Fetches.of(client.topics(), client.topics().allowedPartition()).minBytes(Integer.MAX_VALUE)
-                            .maxBytes(Integer.MAX_VALUE).maxWaitMs(Integer.MAX_VALUE).build(), response -> { });
+                            .maxBytes(Integer.MAX_VALUE).maxWaitMs(Integer.MAX_VALUE).build(),
+                    response -> {});
         }
         for (int left = client.random().nextInt(MAX_REQUESTS); left >= 0; left--) {
-            connection.send(Api.API_VERSIONS, (short) 0, ApiVersionsRequest.builder().build(), response -> { });
+            connection.send(Api.API_VERSIONS, (short) 0, ApiVersionsRequest.builder().build(), response -> {});
         }
     }
 }
