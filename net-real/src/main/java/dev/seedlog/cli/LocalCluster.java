@@ -1,5 +1,6 @@
 package dev.seedlog.cli;
 
+import dev.seedlog.base.HostPort;
 import dev.seedlog.base.config.Config;
 import dev.seedlog.base.config.ConfigException;
 import dev.seedlog.base.config.NodeConfig;
@@ -10,6 +11,7 @@ import dev.seedlog.metadata.MetadataRecord;
 import dev.seedlog.metadata.ScramCredentialText;
 import dev.seedlog.node.FormatOptions;
 import dev.seedlog.node.FormatProgram;
+import dev.seedlog.node.Topology;
 import dev.seedlog.real.SystemRandom;
 import dev.seedlog.real.disk.FileAccess;
 import dev.seedlog.record.CodecInstances;
@@ -43,8 +45,7 @@ public final class LocalCluster implements AutoCloseable {
 
     /** The difference between the ports for clients and those of controllers. */
     static final int CONTROLLER_PORT_OFFSET = 1_000;
-    private static final int MAX_REPLICAS = 3;
-    private static final String HOST = "localhost:";
+    private static final String HOST = "localhost";
     private static final String READY = "ready ";
     private static final long STOP_SECONDS = 60;
     private static final int MAX_NODES = 100;
@@ -93,17 +94,19 @@ public final class LocalCluster implements AutoCloseable {
             return broker(node) + CONTROLLER_PORT_OFFSET;
         }
 
-        private String listeners(int node, int further) {
-            return "PLAINTEXT://" + HOST + (broker(node) + further) + ",CONTROLLER://" + HOST
-                    + (controller(node) + further);
+        /** The nodes, each with both roles. */
+        public Topology topology() {
+            return Topology.combined(nodes);
         }
 
-        private String voters() {
-            List<String> voters = new ArrayList<>();
-            for (int voter = 1; voter <= nodes; voter++) {
-                voters.add(voter + "@" + HOST + (controller(voter) + detour));
-            }
-            return String.join(",", voters);
+        /** The listeners of a node. */
+        public List<Topology.Listener> listeners(Topology.Member node) {
+            return List.of(listener("PLAINTEXT", broker(node.id())),
+                    listener(Topology.CONTROLLER_LISTENER, controller(node.id())));
+        }
+
+        private Topology.Listener listener(String name, int port) {
+            return new Topology.Listener(name, new HostPort(HOST, port), new HostPort(HOST, port + detour));
         }
     }
 
@@ -122,7 +125,7 @@ public final class LocalCluster implements AutoCloseable {
 
     /** The address for a node's clients. */
     public String address(int node) {
-        return HOST + (ports.broker(node) + ports.detour());
+        return HOST + ":" + (ports.broker(node) + ports.detour());
     }
 
     /** The folder of a node with its configuration, its log (node.log), and its data. */
@@ -174,24 +177,14 @@ public final class LocalCluster implements AutoCloseable {
     private NodeConfig prepare(int node) throws IOException {
         Path data = folder(node).resolve("data");
         Files.createDirectories(folder(node));
-        // With three replicas and two of them in sync, any single node may fail.
-        int replicas = Math.min(ports.nodes(), MAX_REPLICAS);
-        List<String> lines = new ArrayList<>(List.of(
-                "# Written by 'seedlog' at each start of a local cluster.",
-                "node.id=" + node,
-                "process.roles=broker,controller",
-                "listeners=" + ports.listeners(node, 0),
-                "controller.listener.names=CONTROLLER",
-                "controller.quorum.voters=" + ports.voters(),
-                "default.replication.factor=" + replicas,
-                "offsets.topic.replication.factor=" + replicas,
-                "transaction.state.log.replication.factor=" + replicas,
-                "transaction.state.log.min.isr=" + (replicas > 2 ? 2 : 1),
-                "min.insync.replicas=" + (replicas > 2 ? 2 : 1),
-                "log.dirs=" + data));
-        if (ports.detour() > 0) {
-            lines.add("advertised.listeners=" + ports.listeners(node, ports.detour()));
-        }
+        Topology topology = ports.topology();
+        Map<String, String> settings = topology.settings(topology.member(node), ports::listeners);
+        settings.putAll(topology.internalTopicSettings());
+        settings.put("default.replication.factor", String.valueOf(topology.defaultReplicationFactor()));
+        settings.put("min.insync.replicas", String.valueOf(topology.defaultMinInSyncReplicas()));
+        settings.put("log.dirs", data.toString());
+        List<String> lines = new ArrayList<>(List.of("# Written by 'seedlog' at each start of a local cluster."));
+        settings.forEach((name, value) -> lines.add(name + "=" + value));
         if (metricsPort != 0) {
             lines.add("seedlog.metrics.port=" + (metricsPort + node - 1));
         }

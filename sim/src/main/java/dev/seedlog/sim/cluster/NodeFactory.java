@@ -4,9 +4,9 @@ import dev.seedlog.env.NodeProgram;
 import dev.seedlog.metadata.ClusterFeatures;
 import dev.seedlog.node.FormatOptions;
 import dev.seedlog.node.FormatProgram;
+import dev.seedlog.node.Topology;
 import dev.seedlog.quorum.QuorumObserver;
 import dev.seedlog.record.CodecInstances;
-import dev.seedlog.sim.draw.Topology;
 import java.util.List;
 import java.util.Map;
 
@@ -31,6 +31,6 @@ public interface NodeFactory {
     default NodeProgram format(Map<String, String> settings, ClusterFeatures features) {
         return new FormatProgram(SeedlogNodes.config(settings), CodecInstances.pureJava(),
                 new FormatOptions("the-simulated-cluster",
-                        !settings.containsKey(Topology.FIXED_VOTERS), false, features, List.of()));
+                        !settings.containsKey(Topology.STATIC_VOTERS), false, features, List.of()));
     }
 }

@@ -2,8 +2,8 @@ package dev.seedlog.sim.cluster;
 
 import dev.seedlog.base.HostPort;
 import dev.seedlog.base.TopicPartition;
+import dev.seedlog.node.Topology;
 import dev.seedlog.sim.draw.SwarmConfig;
-import dev.seedlog.sim.draw.Topology;
 import dev.seedlog.sim.report.Totals;
 import dev.seedlog.sim.workload.KnownVoters;
 import dev.seedlog.simworld.SimNode;

@@ -8,9 +8,10 @@ import dev.seedlog.metadata.BrokerImage;
 import dev.seedlog.metadata.ClusterFeatures;
 import dev.seedlog.node.RecoverOptions;
 import dev.seedlog.node.RecoverProgram;
+import dev.seedlog.node.Topology;
 import dev.seedlog.record.CodecInstances;
+import dev.seedlog.sim.draw.SimTopology;
 import dev.seedlog.sim.draw.SwarmConfig;
-import dev.seedlog.sim.draw.Topology;
 import dev.seedlog.sim.report.Totals;
 import dev.seedlog.sim.workload.GuestUser;
 import dev.seedlog.sim.workload.hostile.HostileUser;
@@ -38,11 +39,11 @@ public final class ServerNode {
     private final List<String> directories;
     private final ClusterFeatures features;
     private final int shards;
-    private final Topology topology;
+    private final SimTopology topology;
     private BooleanSupplier mayMove = () -> false;
     /** The number of registrations that its earlier processes sent. */
     private int formerRegistrations;
-    private int controllerPort = Topology.controllerPort();
+    private int controllerPort = SimTopology.controllerPort();
 
     ServerNode(SimWorld world, NodeFactory factory, SwarmConfig config, Topology.Member member,
             CommittedMetadata metadata, Totals totals) {
@@ -64,7 +65,7 @@ public final class ServerNode {
 
     /** The address for clients. */
     public HostPort address() {
-        return new HostPort(node.host(), Topology.clientPort());
+        return new HostPort(node.host(), SimTopology.clientPort());
     }
 
     /** Its number. */
@@ -94,7 +95,7 @@ public final class ServerNode {
 
     /** From its next start on its controller listens at another port. */
     public void moveController() {
-        controllerPort = Topology.otherControllerPort(controllerPort);
+        controllerPort = SimTopology.otherControllerPort(controllerPort);
         settings.putAll(topology.settings(member, controllerPort));
         addListenerForUsers();
     }

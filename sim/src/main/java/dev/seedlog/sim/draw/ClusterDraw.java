@@ -5,6 +5,7 @@ import dev.seedlog.base.config.ProcessRole;
 import dev.seedlog.client.ClientSettings;
 import dev.seedlog.env.RandomSource;
 import dev.seedlog.metadata.MetadataVersion;
+import dev.seedlog.node.Topology;
 import dev.seedlog.sim.workload.ClusterAction;
 import dev.seedlog.sim.workload.ClusterPlan;
 import java.util.ArrayList;
@@ -27,7 +28,7 @@ final class ClusterDraw {
 
     /** The operator's actions, or null. */
     static ClusterPlan draw(RandomSource random, SwarmConfig config) {
-        Topology topology = config.topology();
+        SimTopology topology = config.topology();
         MetadataVersion initialVersion = config.features().version();
         boolean operated = random.nextInt(100) < OPERATED_PERCENT;
         long meanPauseNanos = MILLI * List.of(300, 1_000, 3_000).get(random.nextInt(3));
@@ -55,7 +56,7 @@ final class ClusterDraw {
      * Adds the faults of clusters. A voter may only lose its disk if there are three, so with dynamic voters disks are
      * lost more often.
      */
-    static FaultMix faults(RandomSource random, FaultMix drawn, Topology topology) {
+    static FaultMix faults(RandomSource random, FaultMix drawn, SimTopology topology) {
         boolean wanted = random.nextInt(2) == 0;
         long meanNanos = 1_000 * MILLI * (2 + random.nextInt(7));
         return wanted && topology.changingVoters() && topology.movingController() == 0
@@ -63,7 +64,7 @@ final class ClusterDraw {
     }
 
     /** The actions that are possible in a cluster. */
-    private static EnumSet<ClusterAction> possible(Topology topology, MetadataVersion initialVersion) {
+    private static EnumSet<ClusterAction> possible(SimTopology topology, MetadataVersion initialVersion) {
         EnumSet<ClusterAction> possible = EnumSet.noneOf(ClusterAction.class);
         if (!topology.isSole()) {
             possible.add(ClusterAction.CHANGE_FEATURES);
@@ -82,7 +83,7 @@ final class ClusterDraw {
         return possible;
     }
 
-    private static ClusterPlan.Shape shape(Topology topology) {
+    private static ClusterPlan.Shape shape(SimTopology topology) {
         List<Integer> brokers = new ArrayList<>();
         Map<Integer, HostPort> controllers = new TreeMap<>();
         for (Topology.Member member : topology.members()) {
@@ -90,7 +91,7 @@ final class ClusterDraw {
                 brokers.add(member.id());
             }
             if (member.is(ProcessRole.CONTROLLER)) {
-                controllers.put(member.id(), new HostPort(topology.host(member), Topology.controllerPort()));
+                controllers.put(member.id(), new HostPort(topology.host(member), SimTopology.controllerPort()));
             }
         }
         int min = Integer.parseInt(topology.replication().getOrDefault("min.insync.replicas", "1"));

@@ -1,5 +1,7 @@
 package dev.seedlog.sim.draw;
 
+import dev.seedlog.base.HostPort;
+import dev.seedlog.node.Topology;
 import java.util.Collections;
 import java.util.Map;
 import java.util.TreeMap;
@@ -29,7 +31,7 @@ final class NodeLogins {
     private NodeLogins() {
     }
 
-    static String listener(String host) {
-        return "NODES://" + host + ":" + PORT;
+    static Topology.Listener listener(String host) {
+        return new Topology.Listener("NODES", new HostPort(host, PORT));
     }
 }

@@ -2,6 +2,7 @@ package dev.seedlog.sim.draw;
 
 import dev.seedlog.base.config.ProcessRole;
 import dev.seedlog.env.RandomSource;
+import dev.seedlog.node.Topology;
 import java.util.Map;
 import java.util.TreeMap;
 

@@ -2,6 +2,7 @@ package dev.seedlog.sim.draw;
 
 import dev.seedlog.base.config.ProcessRole;
 import dev.seedlog.metadata.ClusterFeatures;
+import dev.seedlog.node.Topology;
 import dev.seedlog.sim.workload.WorkloadPlan;
 import dev.seedlog.simworld.SimOptions;
 import java.util.List;
@@ -23,7 +24,7 @@ import java.util.stream.Collectors;
  * @param features the initial features
  * @param beyondBudget whether acknowledged records with acks=all may be lost
  */
-public record SwarmConfig(SimOptions world, Topology topology, Map<String, String> node, WorkloadPlan work,
+public record SwarmConfig(SimOptions world, SimTopology topology, Map<String, String> node, WorkloadPlan work,
         FaultMix faults, long faultNanos, ClusterFeatures features, boolean beyondBudget) {
 
     /** The configuration for flushed acknowledgements. */

@@ -55,7 +55,7 @@ public final class SwarmDraw {
         SwarmDraw draw = new SwarmDraw(root.fork("swarm"), root.fork("work"));
         SimOptions world = SimOptions.drawn(root.fork("world"));
         int shards = 1 + root.fork("shards").nextInt(MAX_SHARDS);
-        Topology topology = Topology.draw(root.fork("topology")).drawVoters(root.fork("voters"))
+        SimTopology topology = SimTopology.draw(root.fork("topology")).drawVoters(root.fork("voters"))
                 .drawRacks(root.fork("racks")).drawRoles(root.fork("roles"));
         SwarmConfig config = draw.config(world, topology, shards, openFiles(root.fork("open files")));
         config = config.beginningWith(FeatureDraw.draw(root.fork("features"), root.fork("versions"), config))
@@ -133,7 +133,7 @@ public final class SwarmDraw {
         return random.nextInt(2) == 0 ? DEFAULT_OPEN_FILES : 1 + random.nextInt(MAX_FEW_FILES);
     }
 
-    private SwarmConfig config(SimOptions world, Topology topology, int shards, int openFiles) {
+    private SwarmConfig config(SimOptions world, SimTopology topology, int shards, int openFiles) {
         long faultNanos = SECOND * between(60, 85);
         Map<String, String> node = new TreeMap<>();
         node.put(SwarmConfig.SHARDS, String.valueOf(shards));

@@ -5,14 +5,15 @@ import dev.seedlog.base.TopicPartition;
 import dev.seedlog.base.config.ProcessRole;
 import dev.seedlog.histories.Extras;
 import dev.seedlog.metadata.ClusterFeatures;
+import dev.seedlog.node.Topology;
 import dev.seedlog.sim.cluster.CommittedMetadata;
 import dev.seedlog.sim.cluster.ReplicaLog;
 import dev.seedlog.sim.cluster.SeedlogNodes;
 import dev.seedlog.sim.cluster.ServerCluster;
 import dev.seedlog.sim.cluster.ServerNode;
 import dev.seedlog.sim.draw.FaultMix;
+import dev.seedlog.sim.draw.SimTopology;
 import dev.seedlog.sim.draw.SwarmConfig;
-import dev.seedlog.sim.draw.Topology;
 import dev.seedlog.sim.fault.FaultBudget;
 import dev.seedlog.sim.oracle.QuorumWatch;
 import dev.seedlog.sim.oracle.ReplicaWatch;
@@ -58,7 +59,7 @@ public final class StagedCluster {
     /** Creates the nodes without starting them. */
     public StagedCluster(long seed, SimOptions options, Cast cast) {
         world = new SimWorld(seed, options);
-        Topology topology = new Topology(members(cast.roles()), 1, Map.of(), cast.changingVoters());
+        SimTopology topology = new SimTopology(new Topology(members(cast.roles()), cast.changingVoters()), 1, Map.of());
         SwarmConfig config = new SwarmConfig(options, topology, cast.settings(),
                 new WorkloadPlan(List.of(), List.of(), List.of(), List.of(), List.of()),
                 new FaultMix(Map.of(), 0, 0), 0, cast.features(), false);

@@ -3,6 +3,7 @@ package dev.seedlog.sim.storm;
 import dev.seedlog.base.HostPort;
 import dev.seedlog.cli.LocalCluster;
 import dev.seedlog.cli.NodeJvm;
+import dev.seedlog.node.Topology;
 import java.io.Closeable;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -78,9 +79,10 @@ public final class StormCluster implements Closeable {
         this.firstReady = new CountDownLatch(nodes);
         this.processes = new LocalCluster(ports, folder, jvm, overrides, new Ears());
         this.proxy = new Proxy(parties);
-        for (int node = 1; node <= nodes; node++) {
-            proxy.door(node, ports.broker(node) + DETOUR, ports.broker(node));
-            proxy.door(node, ports.controller(node) + DETOUR, ports.controller(node));
+        for (Topology.Member node : ports.topology().members()) {
+            for (Topology.Listener listener : ports.listeners(node)) {
+                proxy.door(node.id(), listener.advertised().port(), listener.bound().port());
+            }
         }
     }
 
@@ -91,12 +93,8 @@ public final class StormCluster implements Closeable {
         for (int i = 0; i < TRIES; i++) {
             LocalCluster.Ports ports = new LocalCluster.Ports(nodes,
                     LOWEST_PORT + ThreadLocalRandom.current().nextInt(PORTS), DETOUR);
-            boolean free = true;
-            for (int node = 1; node <= nodes; node++) {
-                free &= isFree(ports.broker(node)) && isFree(ports.controller(node))
-                        && isFree(ports.broker(node) + DETOUR) && isFree(ports.controller(node) + DETOUR);
-            }
-            if (free) {
+            if (ports.topology().members().stream().flatMap(node -> ports.listeners(node).stream())
+                    .allMatch(listener -> isFree(listener.bound().port()) && isFree(listener.advertised().port()))) {
                 return ports;
             }
         }

@@ -10,13 +10,14 @@ import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.MetadataRecord;
 import dev.seedlog.metadata.RecordApplier;
 import dev.seedlog.metadata.SupportedFeatures;
+import dev.seedlog.node.Topology;
 import dev.seedlog.sim.cluster.CommittedMetadata;
 import dev.seedlog.sim.cluster.IdleProgram;
 import dev.seedlog.sim.cluster.ServerCluster;
 import dev.seedlog.sim.cluster.ServerNode;
 import dev.seedlog.sim.draw.FaultMix;
+import dev.seedlog.sim.draw.SimTopology;
 import dev.seedlog.sim.draw.SwarmConfig;
-import dev.seedlog.sim.draw.Topology;
 import dev.seedlog.sim.report.Totals;
 import dev.seedlog.sim.workload.WorkloadPlan;
 import dev.seedlog.simworld.SimOptions;
@@ -44,7 +45,7 @@ class FaultBudgetTest {
     private long offset;
 
     private FaultBudget budget(boolean flushedAcks, int minIsr) {
-        Topology topology = new Topology(List.of(broker(1), broker(2), broker(3)), 2,
+        SimTopology topology = new SimTopology(new Topology(List.of(broker(1), broker(2), broker(3)), false), 2,
                 Map.of("min.insync.replicas", String.valueOf(minIsr)));
         SwarmConfig config = new SwarmConfig(SimOptions.calm(), topology,
                 Map.of(SwarmConfig.FLUSHED_ACKS, String.valueOf(flushedAcks)),

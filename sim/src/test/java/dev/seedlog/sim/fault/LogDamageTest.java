@@ -18,8 +18,8 @@ import dev.seedlog.sim.cluster.IdleProgram;
 import dev.seedlog.sim.cluster.ServerCluster;
 import dev.seedlog.sim.cluster.ServerNode;
 import dev.seedlog.sim.draw.FaultMix;
+import dev.seedlog.sim.draw.SimTopology;
 import dev.seedlog.sim.draw.SwarmConfig;
-import dev.seedlog.sim.draw.Topology;
 import dev.seedlog.sim.report.Totals;
 import dev.seedlog.sim.workload.Recorder;
 import dev.seedlog.sim.workload.WorkloadPlan;
@@ -45,7 +45,7 @@ class LogDamageTest {
 
     LogDamageTest() {
         FaultMix mix = new FaultMix(Map.of(), 0, 0);
-        SwarmConfig config = new SwarmConfig(SimOptions.calm(), Topology.SOLE, Map.of(),
+        SwarmConfig config = new SwarmConfig(SimOptions.calm(), SimTopology.SOLE, Map.of(),
                 new WorkloadPlan(List.of(), List.of(), List.of(), List.of(), List.of()), mix, 0,
                 ClusterFeatures.LATEST, false);
         Totals totals = new Totals();

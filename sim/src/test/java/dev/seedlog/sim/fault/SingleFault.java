@@ -1,12 +1,12 @@
 package dev.seedlog.sim.fault;
 
-import dev.seedlog.base.config.ProcessRole;
+import dev.seedlog.node.Topology;
 import dev.seedlog.sim.cluster.SeedlogNodes;
 import dev.seedlog.sim.draw.FaultKind;
 import dev.seedlog.sim.draw.FaultMix;
+import dev.seedlog.sim.draw.SimTopology;
 import dev.seedlog.sim.draw.SwarmConfig;
 import dev.seedlog.sim.draw.SwarmDraw;
-import dev.seedlog.sim.draw.Topology;
 import dev.seedlog.sim.report.SeedResult;
 import dev.seedlog.sim.run.RunOptions;
 import dev.seedlog.sim.run.SeedRun;
@@ -49,7 +49,7 @@ public final class SingleFault {
         SimOptions world = kind == null || !kind.lasting() ? quiet.world() : often(quiet.world(), kind);
         boolean replicated = losesRecords(kind) || kind != null && kind.isOfClusters();
         WorkloadPlan work = withStaticVoters(quiet.work());
-        return new SwarmConfig(world, replicated ? cluster(kind) : Topology.SOLE, quiet.node(),
+        return new SwarmConfig(world, replicated ? cluster(kind) : SimTopology.SOLE, quiet.node(),
                 replicated ? work.forReplicas() : work, new FaultMix(means, IN_TURN_PERMILLE, MAX_DOWN_NANOS),
                 quiet.faultNanos(), quiet.features(), false);
     }
@@ -77,16 +77,11 @@ public final class SingleFault {
      * The smallest cluster that can have this fault. If a broker loses its disk, another one has a replica of each
      * partition.
      */
-    private static Topology cluster(FaultKind kind) {
+    private static SimTopology cluster(FaultKind kind) {
         int controllers = kind == FaultKind.CONTROLLER_CHAIN || kind == FaultKind.BLACKOUT ? 3 : 1;
         int brokers = controllers > 1 ? 2 : 3;
-        List<Topology.Member> members = new ArrayList<>();
-        for (int id = 1; id <= controllers + brokers; id++) {
-            members.add(new Topology.Member(id,
-                    EnumSet.of(id <= controllers ? ProcessRole.CONTROLLER : ProcessRole.BROKER)));
-        }
         String min = kind == FaultKind.ISOLATED_LEADER || losesRecords(kind) ? "2" : "1";
-        return new Topology(members, 2, Map.of("default.replication.factor", "2",
+        return new SimTopology(Topology.separate(controllers, brokers), 2, Map.of("default.replication.factor", "2",
                 "offsets.topic.replication.factor", "2", "replica.lag.time.max.ms", "5000",
                 "min.insync.replicas", min));
     }

@@ -1,38 +1,33 @@
 package dev.seedlog.sim.draw;
 
+import dev.seedlog.base.HostPort;
 import dev.seedlog.base.config.NodeConfig;
-import dev.seedlog.base.config.ProcessRole;
 import dev.seedlog.env.RandomSource;
+import dev.seedlog.node.Topology;
+import dev.seedlog.node.Topology.Listener;
+import dev.seedlog.node.Topology.Member;
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * The nodes of a run.
+ * The topology of a simulated run, with the addresses of its nodes and the settings that a seed draws for it.
  *
- * @param members the nodes
+ * @param nodes the nodes and their roles
  * @param replicas the replication factor
  * @param replication the configurations for replication
- * @param changingVoters whether voters are dynamic (KIP-853); the first controller then starts alone
  * @param movingController the controller that may change its port in a restart, or 0. Only one does, because voters
  *     find each other with the addresses in the log
  * @param racks the number of racks, or 0
  * @param roles configurations in which brokers differ from controllers, or null
  */
-public record Topology(List<Member> members, int replicas, Map<String, String> replication,
-        boolean changingVoters, int movingController, int racks, RoleSettings roles) {
+public record SimTopology(Topology nodes, int replicas, Map<String, String> replication,
+        int movingController, int racks, RoleSettings roles) {
 
     /** One node with both roles. */
-    public static final Topology SOLE =
-            new Topology(List.of(new Member(1, EnumSet.allOf(ProcessRole.class))), 1, Map.of());
-
-    /** The configuration of static voters. */
-    public static final String FIXED_VOTERS = "controller.quorum.voters";
+    public static final SimTopology SOLE = new SimTopology(Topology.combined(1), 1, Map.of());
 
     private static final int CLIENT_PORT = 9092;
     private static final int CONTROLLER_PORT = 9093;
@@ -43,40 +38,30 @@ public record Topology(List<Member> members, int replicas, Map<String, String> r
     private static final int RACKS_PERCENT = 50;
     private static final int LOGINS_PERCENT = 30;
 
-    /** Nodes with static voters. */
-    public Topology(List<Member> members, int replicas, Map<String, String> replication) {
-        this(members, replicas, replication, false);
+    /** Nodes without racks, whose controllers keep their ports. */
+    public SimTopology(Topology nodes, int replicas, Map<String, String> replication) {
+        this(nodes, replicas, replication, 0, 0, null);
     }
 
-    /** Nodes without racks. */
-    public Topology(List<Member> members, int replicas, Map<String, String> replication, boolean changingVoters) {
-        this(members, replicas, replication, changingVoters, 0, 0, null);
-    }
-
-    /** Copies the collections. */
-    public Topology {
-        members = List.copyOf(members);
+    /** Copies the settings. */
+    public SimTopology {
         replication = new TreeMap<>(replication);
     }
 
-    /**
-     * A node.
-     *
-     * @param id the node id
-     * @param roles its roles
-     */
-    public record Member(int id, Set<ProcessRole> roles) {
+    /** The nodes. */
+    public List<Member> members() {
+        return nodes.members();
+    }
 
-        /** Whether the node has a role. */
-        public boolean is(ProcessRole role) {
-            return roles.contains(role);
-        }
+    /** Whether voters are dynamic (KIP-853). */
+    public boolean changingVoters() {
+        return nodes.hasDynamicVoters();
     }
 
     /**
      * Draws the nodes: a single one in half of the seeds, otherwise up to seven with one, three or five controllers.
      */
-    static Topology draw(RandomSource random) {
+    static SimTopology draw(RandomSource random) {
         boolean sole = random.nextInt(100) < SOLE_PERCENT;
         int controllers = List.of(1, 3, 3, 3, 5).get(random.nextInt(5));
         int brokers = 1 + random.nextInt(4);
@@ -85,24 +70,13 @@ public record Topology(List<Member> members, int replicas, Map<String, String> r
             return SOLE;
         }
         combined = Math.max(combined, controllers + brokers - 7);
-        List<Member> members = new ArrayList<>();
-        for (int id = 1; id <= controllers + brokers - combined; id++) {
-            Set<ProcessRole> roles = EnumSet.noneOf(ProcessRole.class);
-            if (id <= controllers) {
-                roles.add(ProcessRole.CONTROLLER);
-            }
-            if (id > controllers - combined) {
-                roles.add(ProcessRole.BROKER);
-            }
-            members.add(new Member(id, roles));
-        }
-        return replicated(random, members, brokers);
+        return replicated(random, Topology.of(controllers, brokers, combined));
     }
 
     /** Replicates partitions in most clusters with several brokers. */
-    private static Topology replicated(RandomSource random, List<Member> members, int brokers) {
+    private static SimTopology replicated(RandomSource random, Topology nodes) {
         boolean wanted = random.nextInt(100) < REPLICATED_PERCENT;
-        int replicas = Math.min(brokers, 2 + random.nextInt(2));
+        int replicas = Math.min(nodes.brokers().size(), 2 + random.nextInt(2));
         Map<String, String> settings = new TreeMap<>();
         settings.put("default.replication.factor", String.valueOf(replicas));
         settings.put("offsets.topic.replication.factor", String.valueOf(replicas));
@@ -120,40 +94,40 @@ public record Topology(List<Member> members, int replicas, Map<String, String> r
         if (random.fork("logins").nextInt(100) < LOGINS_PERCENT) {
             settings.putAll(NodeLogins.SETTINGS);
         }
-        return wanted && replicas > 1 ? new Topology(members, replicas, settings)
-                : new Topology(members, 1, Map.of());
+        return wanted && replicas > 1 ? new SimTopology(nodes, replicas, settings)
+                : new SimTopology(nodes, 1, Map.of());
     }
 
     /** Gives some clusters with several controllers dynamic voters. */
-    Topology drawVoters(RandomSource random) {
+    SimTopology drawVoters(RandomSource random) {
         boolean changing = random.nextInt(100) < CHANGING_PERCENT;
         boolean moving = random.nextInt(2) == 0;
-        int controllers = (int) members.stream().filter(each -> each.is(ProcessRole.CONTROLLER)).count();
+        int controllers = nodes.controllers().size();
         int mover = moving ? 1 + random.nextInt(controllers) : 0;
-        return changing && controllers > 1 ? new Topology(members, replicas, replication, true, mover, racks, roles)
+        return changing && controllers > 1
+                ? new SimTopology(nodes.withDynamicVoters(), replicas, replication, mover, racks, roles)
                 : this;
     }
 
     /** Gives half of the clusters with replicas racks, where consumers fetch from followers. */
-    Topology drawRacks(RandomSource random) {
+    SimTopology drawRacks(RandomSource random) {
         boolean wanted = random.nextInt(100) < RACKS_PERCENT;
         int count = 2 + random.nextInt(2);
         return wanted && replicas > 1
-                ? new Topology(members, replicas, replication, changingVoters, movingController, count, roles)
+                ? new SimTopology(nodes, replicas, replication, movingController, count, roles)
                 : this;
     }
 
     /** Gives brokers and controllers different configurations if no node has both roles. */
-    Topology drawRoles(RandomSource random) {
-        int brokers = (int) members.stream().filter(each -> each.is(ProcessRole.BROKER)).count();
-        RoleSettings drawn = RoleSettings.draw(random, brokers, replicas);
-        return members.stream().allMatch(each -> each.roles().size() == 1)
-                ? new Topology(members, replicas, replication, changingVoters, movingController, racks, drawn) : this;
+    SimTopology drawRoles(RandomSource random) {
+        RoleSettings drawn = RoleSettings.draw(random, nodes.brokers().size(), replicas);
+        return members().stream().allMatch(each -> each.roles().size() == 1)
+                ? new SimTopology(nodes, replicas, replication, movingController, racks, drawn) : this;
     }
 
     /** Whether there is a single node. */
     public boolean isSole() {
-        return members.size() == 1;
+        return nodes.isSingleNode();
     }
 
     /** The host name of a node. */
@@ -167,19 +141,16 @@ public record Topology(List<Member> members, int replicas, Map<String, String> r
      * @param controllerPort the port of its controller listener
      */
     public Map<String, String> settings(Member member, int controllerPort) {
-        Map<String, String> settings = new TreeMap<>();
-        List<String> listeners = new ArrayList<>();
-        if (member.is(ProcessRole.BROKER)) {
-            // Clients are told the machine's name.
-            listeners.add("PLAINTEXT://:" + CLIENT_PORT);
-            if (replication.containsKey(NodeLogins.LISTENER_KEY)) {
-                listeners.add(NodeLogins.listener(host(member)));
-            }
+        Map<String, String> settings =
+                nodes.settings(member, each -> listeners(each, each.equals(member) ? controllerPort : CONTROLLER_PORT));
+        if (isSole()) {
+            // Without voters the node formats itself, as in a plain "seedlog start".
+            settings.remove(Topology.STATIC_VOTERS);
+            settings.remove(Topology.BOOTSTRAP_CONTROLLERS);
+        } else if (changingVoters()) {
+            settings.put(Topology.BOOTSTRAP_CONTROLLERS,
+                    nodes.controllers().stream().map(this::controllerAddresses).collect(Collectors.joining(",")));
         }
-        if (member.is(ProcessRole.CONTROLLER)) {
-            listeners.add("CONTROLLER://" + host(member) + ":" + controllerPort);
-        }
-        settings.put("listeners", String.join(",", listeners));
         if (racks > 0) {
             settings.put("broker.rack", "rack-" + member.id() % racks);
             settings.put("replica.selector.class", NodeConfig.RACK_AWARE_SELECTOR);
@@ -188,26 +159,30 @@ public record Topology(List<Member> members, int replicas, Map<String, String> r
         if (roles != null) {
             settings.putAll(roles.of(member));
         }
-        if (!isSole()) {
-            settings.put("node.id", String.valueOf(member.id()));
-            settings.put("process.roles", member.roles().stream()
-                    .map(role -> role.name().toLowerCase(Locale.ROOT)).collect(Collectors.joining(",")));
-            settings.put(changingVoters ? "controller.quorum.bootstrap.servers" : FIXED_VOTERS, members.stream()
-                    .filter(each -> each.is(ProcessRole.CONTROLLER))
-                    .map(each -> (changingVoters ? "" : each.id() + "@") + host(each) + ":" + CONTROLLER_PORT
-                            + (each.id() == movingController ? "," + host(each) + ":" + OTHER_CONTROLLER_PORT : ""))
-                    .collect(Collectors.joining(",")));
-        }
         return settings;
+    }
+
+    private List<Listener> listeners(Member member, int controllerPort) {
+        List<Listener> listeners = new ArrayList<>();
+        // Without a host, clients are told the machine's name.
+        listeners.add(new Listener("PLAINTEXT", new HostPort("", CLIENT_PORT)));
+        if (replication.containsKey(NodeLogins.LISTENER_KEY)) {
+            listeners.add(NodeLogins.listener(host(member)));
+        }
+        listeners.add(new Listener(Topology.CONTROLLER_LISTENER, new HostPort(host(member), controllerPort)));
+        return listeners;
+    }
+
+    /** Every address that a controller may have during the run. */
+    private String controllerAddresses(Member controller) {
+        String first = host(controller) + ":" + CONTROLLER_PORT;
+        return controller.id() == movingController ? first + "," + host(controller) + ":" + OTHER_CONTROLLER_PORT
+                : first;
     }
 
     /** Whether a node has to be formatted before its first start. */
     boolean wantsFormat(Member member) {
-        if (changingVoters) {
-            return member.equals(members.stream().filter(each -> each.is(ProcessRole.CONTROLLER)).findFirst()
-                    .orElseThrow());
-        }
-        return member.is(ProcessRole.CONTROLLER) && !isSole();
+        return nodes.needsFormat(member) && (changingVoters() || !isSole());
     }
 
     /** The other port of a controller that changes its port. */
