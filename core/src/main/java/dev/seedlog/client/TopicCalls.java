@@ -40,15 +40,19 @@ public final class TopicCalls {
             Map<String, String> configs) {
         List<CreatableTopicConfig> settings = new ArrayList<>();
         configs.forEach((name, value) -> settings.add(CreatableTopicConfig.builder().name(name).value(value).build()));
-        CreatableTopic created = CreatableTopic.builder().name(topic).numPartitions(partitions)
-                .replicationFactor(replicationFactor).configs(settings).build();
+        return create(CreatableTopic.builder().name(topic).numPartitions(partitions)
+                .replicationFactor(replicationFactor).configs(settings).build());
+    }
+
+    /** Creates a topic, which may name its replicas. The result is its id. */
+    public static AdminCall<Uuid> create(CreatableTopic created) {
         return new SimpleCall<>(Api.CREATE_TOPICS, SimpleCall.ANY, version -> CreateTopicsRequest.builder()
                 .topics(List.of(created)).timeoutMs(TIMEOUT_MS).build(), (body, version) -> {
                     for (CreatableTopicResult result : CreateTopicsResponse.read(body, version).topics()) {
                         return result.errorCode() == 0 ? AdminCall.Response.of(result.topicId())
                                 : AdminCall.Response.failed(result.errorCode(), result.errorMessage());
                     }
-                    throw nothing("CreateTopics", topic);
+                    throw nothing("CreateTopics", created.name());
                 });
     }
 

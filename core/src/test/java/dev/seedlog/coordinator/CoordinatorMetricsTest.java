@@ -2,7 +2,7 @@ package dev.seedlog.coordinator;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.seedlog.env.contract.ObservedProgram;
+import dev.seedlog.metric.MetricNumbers;
 import dev.seedlog.metric.MetricReport;
 import org.junit.jupiter.api.Test;
 
@@ -15,7 +15,7 @@ class CoordinatorMetricsTest {
     private double metric(String name) {
         MetricReport report = new MetricReport();
         partition.coordinators().report(report, TYPE);
-        return ObservedProgram.numbers(report).get("kafka.server:type=" + TYPE + name);
+        return MetricNumbers.of(report).get("kafka.server:type=" + TYPE + name);
     }
 
     private void assertStates(int loading, int active, int failed) {

@@ -2,8 +2,8 @@ package dev.seedlog.group;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.seedlog.env.contract.ObservedProgram;
 import dev.seedlog.machine.Recorder;
+import dev.seedlog.metric.MetricNumbers;
 import dev.seedlog.metric.MetricReport;
 import dev.seedlog.wire.message.JoinGroupResponse;
 import dev.seedlog.wire.message.OffsetDeleteRequest;
@@ -19,7 +19,7 @@ class GroupCoordinatorMetricsTest {
     private void assertCount(int count, String event) {
         MetricReport report = new MetricReport();
         story.metrics.report(report);
-        assertEquals(count, ObservedProgram.numbers(report)
+        assertEquals(count, MetricNumbers.of(report)
                 .get("kafka.server:type=group-coordinator-metrics." + event + "-count"), event);
     }
 

@@ -2,7 +2,6 @@ package dev.seedlog.metric;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.seedlog.env.contract.ObservedProgram;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -17,7 +16,7 @@ class RecentValuesTest {
         MetricReport report = new MetricReport();
         values.report(report, BEAN, "commit-latency");
         assertEquals(Map.of("kafka.server:type=raft-metrics.commit-latency-avg", average,
-                "kafka.server:type=raft-metrics.commit-latency-max", max), ObservedProgram.numbers(report));
+                "kafka.server:type=raft-metrics.commit-latency-max", max), MetricNumbers.of(report));
     }
 
     @Test

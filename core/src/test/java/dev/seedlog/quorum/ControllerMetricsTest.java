@@ -2,10 +2,10 @@ package dev.seedlog.quorum;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.seedlog.env.contract.ObservedProgram;
 import dev.seedlog.machine.FakeClock;
 import dev.seedlog.machine.Rejection;
 import dev.seedlog.machine.Reply;
+import dev.seedlog.metric.MetricNumbers;
 import dev.seedlog.metric.MetricReport;
 import dev.seedlog.wire.ErrorCode;
 import java.util.ArrayList;
@@ -33,7 +33,7 @@ class ControllerMetricsTest {
     private double metric(String name) {
         MetricReport report = new MetricReport();
         metrics.report(report);
-        return ObservedProgram.numbers(report).get(CONTROLLER + name);
+        return MetricNumbers.of(report).get(CONTROLLER + name);
     }
 
     @Test

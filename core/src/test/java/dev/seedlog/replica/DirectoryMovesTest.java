@@ -7,7 +7,6 @@ import dev.seedlog.base.TopicPartition;
 import dev.seedlog.base.Uuid;
 import dev.seedlog.base.config.Config;
 import dev.seedlog.base.config.ConfigEntry;
-import dev.seedlog.env.contract.ObservedProgram;
 import dev.seedlog.log.Batches;
 import dev.seedlog.log.LogWorld;
 import dev.seedlog.log.MemoryDisk;
@@ -15,6 +14,7 @@ import dev.seedlog.log.PartitionLog;
 import dev.seedlog.log.config.LogConfig;
 import dev.seedlog.log.directory.DirectoryIdentity;
 import dev.seedlog.log.directory.LogDirectory;
+import dev.seedlog.metric.MetricNumbers;
 import dev.seedlog.metric.MetricReport;
 import dev.seedlog.wire.ErrorCode;
 import java.util.ArrayList;
@@ -143,7 +143,7 @@ class DirectoryMovesTest {
     private static void assertOneFailed(DirectoryMoves moves) {
         MetricReport report = new MetricReport();
         moves.report(report);
-        assertEquals(1, ObservedProgram.numbers(report).get("kafka.server:type=ReplicaAlterLogDirsManager,"
+        assertEquals(1, MetricNumbers.of(report).get("kafka.server:type=ReplicaAlterLogDirsManager,"
                 + "name=FailedPartitionsCount,clientId=ReplicaAlterLogDirs"));
     }
 
@@ -214,7 +214,7 @@ class DirectoryMovesTest {
         turns(moves, 30);
         MetricReport report = new MetricReport();
         moves.report(report);
-        assertEquals(MEGABYTE / 10, ObservedProgram.numbers(report).get(
+        assertEquals(MEGABYTE / 10, MetricNumbers.of(report).get(
                 "kafka.server:type=AlterLogDirsReplication.byte-rate"), MEGABYTE / 20);
     }
 }

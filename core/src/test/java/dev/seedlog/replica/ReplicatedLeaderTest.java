@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.base.BufferSlice;
-import dev.seedlog.env.contract.ObservedProgram;
 import dev.seedlog.log.Batches;
+import dev.seedlog.metric.MetricNumbers;
 import dev.seedlog.metric.MetricReport;
 import dev.seedlog.replica.leader.Acks;
 import dev.seedlog.replica.leader.AppendOutcome;
@@ -204,7 +204,7 @@ class ReplicatedLeaderTest {
         fixture.proposals.remove(0).response().rejected(ErrorCode.INELIGIBLE_REPLICA);
         MetricReport report = new MetricReport();
         fixture.tools.isrChanges().report(report);
-        assertEquals(1, ObservedProgram.numbers(report).get(
+        assertEquals(1, MetricNumbers.of(report).get(
                 "kafka.server:type=ReplicaManager,name=FailedIsrUpdatesPerSec"));
     }
 

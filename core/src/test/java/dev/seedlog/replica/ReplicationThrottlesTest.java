@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.base.Uuid;
-import dev.seedlog.env.contract.ObservedProgram;
 import dev.seedlog.machine.FakeClock;
 import dev.seedlog.metadata.ConfigResource;
 import dev.seedlog.metadata.MetadataDelta;
@@ -14,6 +13,7 @@ import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.MetadataRecord;
 import dev.seedlog.metadata.RecordApplier;
 import dev.seedlog.metadata.SupportedFeatures;
+import dev.seedlog.metric.MetricNumbers;
 import dev.seedlog.metric.MetricReport;
 import dev.seedlog.replica.throttle.ReplicationThrottle;
 import dev.seedlog.wire.WireMessage;
@@ -112,7 +112,7 @@ class ReplicationThrottlesTest {
         shard.fetching().took(new TopicPartition(TOPIC, 0), 90_000, true);
         MetricReport report = new MetricReport();
         shard.report(report);
-        Map<String, Double> rates = ObservedProgram.numbers(report);
+        Map<String, Double> rates = MetricNumbers.of(report);
         assertEquals(2_000, rates.get("kafka.server:type=LeaderReplication.byte-rate"));
         assertEquals(1_000, rates.get("kafka.server:type=FollowerReplication.byte-rate"));
     }

@@ -2,8 +2,8 @@ package dev.seedlog.log.compaction;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.seedlog.env.contract.ObservedProgram;
 import dev.seedlog.machine.FakeClock;
+import dev.seedlog.metric.MetricNumbers;
 import dev.seedlog.metric.MetricReport;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -19,7 +19,7 @@ class CleanerMetricsTest {
     private Map<String, Double> reported() {
         MetricReport report = new MetricReport();
         metrics.report(report);
-        return ObservedProgram.numbers(report);
+        return MetricNumbers.of(report);
     }
 
     @Test

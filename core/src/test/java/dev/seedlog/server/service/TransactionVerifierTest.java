@@ -11,7 +11,6 @@ import dev.seedlog.env.Clock;
 import dev.seedlog.env.Faults;
 import dev.seedlog.env.Probes;
 import dev.seedlog.env.ShardEnv;
-import dev.seedlog.env.contract.ObservedProgram;
 import dev.seedlog.forwarding.BrokerRequests;
 import dev.seedlog.log.Batches;
 import dev.seedlog.machine.Reply;
@@ -20,6 +19,7 @@ import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.MetadataRecord;
 import dev.seedlog.metadata.RecordApplier;
 import dev.seedlog.metadata.SupportedFeatures;
+import dev.seedlog.metric.MetricNumbers;
 import dev.seedlog.metric.MetricReport;
 import dev.seedlog.replica.LedTopic;
 import dev.seedlog.replica.leader.TransactionVerification;
@@ -121,7 +121,7 @@ class TransactionVerifierTest {
         verifier.report(report);
         String metric = "kafka.server:type=AddPartitionsToTxnManager,name=";
         assertEquals(Map.of(metric + "VerificationTimeMs", 3.0, metric + "VerificationFailureRate", 1.0),
-                ObservedProgram.numbers(report));
+                MetricNumbers.of(report));
     }
 
     private void verify(TransactionProtocol protocol, int... partitions) {

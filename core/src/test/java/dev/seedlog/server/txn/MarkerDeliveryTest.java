@@ -7,7 +7,6 @@ import dev.seedlog.env.Faults;
 import dev.seedlog.env.Probes;
 import dev.seedlog.env.ShardEnv;
 import dev.seedlog.env.TimerQueue;
-import dev.seedlog.env.contract.ObservedProgram;
 import dev.seedlog.forwarding.BrokerRequests;
 import dev.seedlog.machine.FakeClock;
 import dev.seedlog.machine.Rejection;
@@ -18,6 +17,7 @@ import dev.seedlog.metadata.MetadataRecord;
 import dev.seedlog.metadata.PartitionImage;
 import dev.seedlog.metadata.RecordApplier;
 import dev.seedlog.metadata.SupportedFeatures;
+import dev.seedlog.metric.MetricNumbers;
 import dev.seedlog.metric.MetricReport;
 import dev.seedlog.request.RequestReader;
 import dev.seedlog.txn.MarkerSender;
@@ -218,7 +218,7 @@ class MarkerDeliveryTest {
     private List<Double> delayed() {
         MetricReport report = new MetricReport();
         delivery.report(report);
-        Map<String, Double> metrics = ObservedProgram.numbers(report);
+        Map<String, Double> metrics = MetricNumbers.of(report);
         String name = "kafka.coordinator.transaction:type=TransactionMarkerChannelManager,name=";
         return List.of(metrics.get(name + "UnknownDestinationQueueSize"),
                 metrics.get(name + "LogAppendRetryQueueSize"));

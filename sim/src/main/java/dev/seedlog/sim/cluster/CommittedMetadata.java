@@ -18,9 +18,20 @@ public final class CommittedMetadata implements QuorumObserver {
     private final List<QuorumObserver> observers = new ArrayList<>();
     private final List<BiConsumer<MetadataImage, MetadataImage>> onNewer = new ArrayList<>();
     private final Map<Integer, List<Uuid>> processes = new TreeMap<>();
+    private final Map<Integer, MetadataImage> applied = new TreeMap<>();
     private final Set<Integer> epochs = new HashSet<>();
     private MetadataImage newest = MetadataImage.EMPTY;
     private long newestOffset = -1;
+    private Election lastElection = new Election(-1, -1);
+
+    /**
+     * An election of the metadata quorum.
+     *
+     * @param nodeId the elected controller; -1 before the first election
+     * @param epoch its epoch
+     */
+    public record Election(int nodeId, int epoch) {
+    }
 
     /** Adds an observer of all nodes, which is called after this one. */
     public void observe(QuorumObserver observer) {
@@ -35,6 +46,9 @@ public final class CommittedMetadata implements QuorumObserver {
     @Override
     public void leads(int nodeId, int epoch) {
         epochs.add(epoch);
+        if (epoch > lastElection.epoch()) {
+            lastElection = new Election(nodeId, epoch);
+        }
         observers.forEach(each -> each.leads(nodeId, epoch));
     }
 
@@ -45,6 +59,7 @@ public final class CommittedMetadata implements QuorumObserver {
 
     @Override
     public void follows(int nodeId, long appliedOffset, MetadataImage image) {
+        applied.put(nodeId, image);
         if (appliedOffset > newestOffset) {
             MetadataImage before = newest;
             newestOffset = appliedOffset;
@@ -58,6 +73,21 @@ public final class CommittedMetadata implements QuorumObserver {
     public void registers(int brokerId, Uuid incarnationId) {
         processes.computeIfAbsent(brokerId, unseen -> new ArrayList<>()).add(incarnationId);
         observers.forEach(each -> each.registers(brokerId, incarnationId));
+    }
+
+    @Override
+    public void startWaits(int nodeId, String what) {
+        observers.forEach(each -> each.startWaits(nodeId, what));
+    }
+
+    /** The image that a node has applied last. */
+    public MetadataImage appliedBy(int nodeId) {
+        return applied.getOrDefault(nodeId, MetadataImage.EMPTY);
+    }
+
+    /** The election with the highest epoch. */
+    public Election lastElection() {
+        return lastElection;
     }
 
     /** The latest image. */

@@ -3,9 +3,14 @@ package dev.seedlog.sim.cluster;
 import dev.seedlog.base.HostPort;
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.base.Uuid;
+import dev.seedlog.base.config.NodeConfig;
 import dev.seedlog.base.config.ProcessRole;
+import dev.seedlog.env.NodeProgram;
+import dev.seedlog.env.ShardProgram;
 import dev.seedlog.metadata.BrokerImage;
 import dev.seedlog.metadata.ClusterFeatures;
+import dev.seedlog.metadata.MetadataImage;
+import dev.seedlog.metric.MetricReport;
 import dev.seedlog.node.RecoverOptions;
 import dev.seedlog.node.RecoverProgram;
 import dev.seedlog.node.Topology;
@@ -18,16 +23,22 @@ import dev.seedlog.sim.workload.hostile.HostileUser;
 import dev.seedlog.simworld.DiskLosses;
 import dev.seedlog.simworld.SimNode;
 import dev.seedlog.simworld.SimWorld;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** A node under test: how it is started, and started again. */
 public final class ServerNode {
 
     private static final long SECTOR_BYTES = 512;
+    private static final String METADATA_LOG_DIR = "metadata.log.dir";
     private static final String PROTOCOLS = "listener.security.protocol.map";
 
     private final Topology.Member member;
@@ -36,10 +47,13 @@ public final class ServerNode {
     private final CommittedMetadata metadata;
     private final Map<String, String> settings;
     private final Totals totals;
-    private final List<String> directories;
+    private final Set<String> providedDirectories = new TreeSet<>();
+    /** The shards of its last process. */
+    private final List<ShardProgram> shards = new ArrayList<>();
     private final ClusterFeatures features;
-    private final int shards;
     private final SimTopology topology;
+    private List<String> directories;
+    private Map<String, @Nullable String> overrides = Map.of();
     private BooleanSupplier mayMove = () -> false;
     /** The number of registrations that its earlier processes sent. */
     private int formerRegistrations;
@@ -56,11 +70,10 @@ public final class ServerNode {
         topology = config.topology();
         settings.putAll(topology.settings(member, controllerPort));
         addListenerForUsers();
-        shards = Integer.parseInt(settings.getOrDefault(SwarmConfig.SHARDS, "1"));
         node = world.node(config.topology().host(member));
         directories = config.logDirs();
         settings.put(SwarmConfig.LOG_DIRS, String.join(",", directories));
-        directories.forEach(node.disk()::provide);
+        provideDirectories(SwarmConfig.LOG_DIRS, String.join(",", directories));
     }
 
     /** The address for clients. */
@@ -117,14 +130,58 @@ public final class ServerNode {
         }
     }
 
+    /** Creates the directories that a setting names, unless they were created before. */
+    public void provideDirectories(String name, String value) {
+        if (name.equals(SwarmConfig.LOG_DIRS) || name.equals(METADATA_LOG_DIR)) {
+            Stream.of(value.split(",")).filter(providedDirectories::add).forEach(node.disk()::provide);
+        }
+    }
+
+    /** Replaces all its directories by empty ones. */
+    public void loseDirectories() {
+        for (String directory : providedDirectories) {
+            if (node.disk().isDirectory(directory)) {
+                node.disk().loseDirectory(directory);
+            }
+            node.disk().provide(directory);
+        }
+    }
+
+    /** Sets a test's own settings, which win over those of the run. A null value removes a setting. */
+    public void override(Map<String, @Nullable String> own) {
+        overrides = new TreeMap<>(own);
+        directories = List.of(settings().getOrDefault(SwarmConfig.LOG_DIRS, SwarmConfig.FIRST_LOG_DIR).split(","));
+    }
+
+    /** The settings of its configuration file. */
+    public Map<String, String> settings() {
+        return settingsWith(overrides);
+    }
+
+    /** The configuration that it would have with other {@linkplain #override overrides}. */
+    public NodeConfig configWith(Map<String, @Nullable String> own) {
+        return SeedlogNodes.config(settingsWith(own));
+    }
+
+    private Map<String, String> settingsWith(Map<String, @Nullable String> own) {
+        Map<String, String> all = new TreeMap<>(settings);
+        own.forEach((name, value) -> all.compute(name, (same, replaced) -> value));
+        return all;
+    }
+
+    /** The program that formats its directories for this cluster. */
+    public NodeProgram formatProgram() {
+        return factory.format(settings(), features);
+    }
+
     /** Formats its directories. */
     void format() {
-        node.start(1, factory.format(settings, features));
+        node.start(1, formatProgram());
     }
 
     /** Runs {@code seedlog recover} instead of the node, which must be stopped. */
     public void recover(RecoverOptions options, Consumer<String> out) {
-        node.start(1, new RecoverProgram(SeedlogNodes.config(settings), CodecInstances.pureJava(), options, out));
+        node.start(1, new RecoverProgram(configWith(overrides), CodecInstances.pureJava(), options, out));
     }
 
     /** Its process, on its machine. */
@@ -142,7 +199,14 @@ public final class ServerNode {
                 }
             }
             formerRegistrations = metadata.processesOf(id()).size();
-            node.start(shards, factory.create(settings, metadata));
+            Map<String, String> current = settings();
+            NodeProgram program = factory.create(current, metadata);
+            shards.clear();
+            node.start(Integer.parseInt(current.getOrDefault(SwarmConfig.SHARDS, "1")), (env, control) -> {
+                ShardProgram shard = program.createShard(env, control);
+                shards.add(shard);
+                return shard;
+            });
         }
     }
 
@@ -152,6 +216,46 @@ public final class ServerNode {
         List<Uuid> sent = metadata.processesOf(id());
         return node.running() && registered != null && sent.size() > formerRegistrations
                 && registered.incarnationId().equals(sent.get(sent.size() - 1));
+    }
+
+    /** Whether it has completed its start and is not paused. A broker must also be registered and not fenced. */
+    public boolean isServing() {
+        BrokerImage broker = metadata.newest().cluster().broker(id());
+        return node.running() && !node.paused() && node.bootstrap() != null
+                && (!isBroker() || broker != null && broker.isActive());
+    }
+
+    /** Describes its process and its registration. */
+    public String describe() {
+        if (!node.running()) {
+            return node.fatalReason() == null ? "it does not run" : "it exited: " + node.fatalReason();
+        }
+        String process = node.paused() ? "it is paused" : node.bootstrap() == null ? "it is starting" : "it runs";
+        BrokerImage broker = metadata.newest().cluster().broker(id());
+        String registration = broker == null ? ", not registered" : broker.fenced() ? ", fenced" : ", not fenced";
+        return isBroker() ? process + registration : process;
+    }
+
+    /** The metadata that it has applied last. */
+    public MetadataImage metadata() {
+        return metadata.appliedBy(id());
+    }
+
+    /** The metrics of all shards of its last process. */
+    public MetricReport metricReport() {
+        MetricReport all = new MetricReport();
+        for (ShardProgram shard : shards) {
+            MetricReport own = new MetricReport();
+            shard.report(own);
+            all.addAll(own);
+        }
+        return all;
+    }
+
+    /** Its replica of a partition; null without {@linkplain #directoryOf exactly one} log. */
+    public @Nullable ReplicaLog log(TopicPartition partition) {
+        String directory = directoryOf(partition);
+        return directory == null ? null : ReplicaLog.read(node.disk(), directory, 0);
     }
 
     /** Its log directories. */

@@ -2,13 +2,15 @@ package dev.seedlog.sim.oracle;
 
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.log.file.LogFileNames;
-import dev.seedlog.metadata.PartitionImage;
+import dev.seedlog.metadata.ConfigsImage;
+import dev.seedlog.metadata.TopicImage;
 import dev.seedlog.sim.cluster.ReplicaLog;
 import dev.seedlog.sim.cluster.ServerCluster;
 import dev.seedlog.sim.cluster.ServerNode;
 import dev.seedlog.sim.workload.Recorder;
 import dev.seedlog.simworld.SimDisk;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -25,21 +27,32 @@ public record QuietReplicas(ServerCluster cluster, Map<TopicPartition, Long> end
 
     /** Reports all differences. */
     public void check() {
-        cluster.metadata().newest().topics().byId().values().forEach(topic -> topic.partitions().forEach(
-                (number, assigned) -> compare(new TopicPartition(topic.name(), number), assigned)));
-        for (ServerNode server : cluster.nodes()) {
-            Set<String> found = new HashSet<>();
-            server.directories().stream().flatMap(directory -> server.node().disk().names(directory, true).stream())
-                    .filter(name -> LogFileNames.partitionOf(name) != null && !found.add(name))
-                    .forEach(name -> recorder.broken("replica-twice", "broker " + server.id() + " has a log of " + name
-                            + " in several directories"));
+        for (TopicImage topic : cluster.metadata().newest().topics().byId().values()) {
+            topic.partitions()
+                    .forEach((number, assigned) -> compare(new TopicPartition(topic.name(), number), assigned.leader(),
+                            assigned.replicas().stream().map(broker -> cluster.broker(broker).orElseThrow()).toList()));
         }
+        cluster.nodes().forEach(this::checkOneLogEach);
     }
 
-    private void compare(TopicPartition partition, PartitionImage assigned) {
+    /** Reports the partitions of which a node has several logs. */
+    public void checkOneLogEach(ServerNode server) {
+        Set<String> found = new HashSet<>();
+        server.directories().stream().flatMap(directory -> server.node().disk().names(directory, true).stream())
+                .filter(name -> LogFileNames.partitionOf(name) != null && !found.add(name))
+                .forEach(name -> recorder.broken("replica-twice",
+                        "broker " + server.id() + " has a log of " + name + " in several directories"));
+    }
+
+    /** Reports the differences between some replicas of a partition, which include the leader. */
+    public void compare(TopicPartition partition, int leaderId, List<ServerNode> servers) {
         Map<Integer, ReplicaLog> replicas = new TreeMap<>();
-        for (int broker : assigned.replicas()) {
-            ServerNode server = cluster.broker(broker).orElseThrow();
+        ConfigsImage configs = cluster.metadata().newest().configs();
+        boolean compacted =
+                servers.stream().anyMatch(server -> RetentionCheck.of(configs, partition.topic(), server).compacts());
+        for (ServerNode server : servers) {
+            int broker = server.id();
+
             SimDisk disk = server.node().disk();
             String directory = server.directoryOf(partition);
             // A replica that moves to another log directory has two.
@@ -49,14 +62,14 @@ public record QuietReplicas(ServerCluster cluster, Map<TopicPartition, Long> end
                 ReplicaLog.segments(disk, directory).forEach(name -> indexes.check(LogFileNames.offsetOf(name)));
             }
         }
-        boolean compacted = RetentionCheck.of(cluster.metadata().newest().configs(), partition.topic()).compacts();
-        ReplicaLog leader = replicas.remove(assigned.leader());
+
+        ReplicaLog leader = replicas.remove(leaderId);
         if (leader != null) {
             replicas.forEach((broker, follower) -> {
                 // The newest offset commits may still be on their way to the follower.
                 long replicated = Math.max(follower.endOffset(), ends.getOrDefault(partition, 0L));
                 checkContains(follower, leader, replicated, compacted, wrong(broker, partition));
-                checkContains(leader, follower, Long.MAX_VALUE, compacted, wrong(assigned.leader(), partition));
+                checkContains(leader, follower, Long.MAX_VALUE, compacted, wrong(leaderId, partition));
             });
         }
     }

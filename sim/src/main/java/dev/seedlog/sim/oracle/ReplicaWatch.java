@@ -18,9 +18,12 @@ import dev.seedlog.simworld.SimNode;
 import dev.seedlog.simworld.SimWorld;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * Compares each replica with the {@link CommittedLog} of its partition: a leader after its election, and a broker when
@@ -40,7 +43,12 @@ public final class ReplicaWatch implements LogObserver {
     private final Map<Replica, Change> changes = new HashMap<>();
     /** The configurations so far, the newest first. A broker may still use an earlier one. */
     private final List<ConfigsImage> configs = new ArrayList<>(List.of(ConfigsImage.EMPTY));
+    private final Set<Leader> leaders = new HashSet<>();
+    private final Set<String> deletableTopics = new HashSet<>();
     private boolean broken;
+
+    private record Leader(SimNode node, int incarnation, Uuid topicId, TopicPartition partition) {
+    }
 
     private record Replica(SimNode node, int incarnation, Uuid topicId, String directory) {
     }
@@ -71,6 +79,36 @@ public final class ReplicaWatch implements LogObserver {
     @Override
     public void leads(SimNode node, Uuid topicId, String directory, int leaderEpoch) {
         change(node, topicId, directory).electedInEpoch = leaderEpoch;
+        leaders.add(new Leader(node, node.incarnation(), topicId, partition(directory)));
+    }
+
+    /** Whether the current process of a broker has taken up the leadership of a partition at some time. */
+    public boolean hasLed(ServerNode server, Uuid topicId, TopicPartition partition) {
+        return leaders.contains(new Leader(server.node(), server.node().incarnation(), topicId, partition));
+    }
+
+    /** Allows the logs of a topic to advance their start by DeleteRecords requests that are not in the history. */
+    public void allowDeleteRecords(String topic) {
+        deletableTopics.add(topic);
+    }
+
+    /** Checks that a broker has all committed records of a partition, unless records may be lost. */
+    public void checkComplete(ServerNode server, Uuid topicId, TopicPartition partition) {
+        ReplicaLog content = server.log(partition);
+        if (content != null && !recorder.isBeyondBudget()) {
+            log(topicId, partition).checkComplete(content, isCompacted(partition, server.node()),
+                    differences(server.node().name() + ", which leads " + partition + " in the end,"));
+        }
+    }
+
+    private boolean isCompacted(TopicPartition partition, SimNode node) {
+        return retentions(partition, node).anyMatch(RetentionCheck::compacts);
+    }
+
+    /** All retention settings that a replica has had. */
+    private Stream<RetentionCheck> retentions(TopicPartition partition, SimNode node) {
+        ServerNode server = cluster.on(node).orElseThrow();
+        return configs.stream().map(each -> RetentionCheck.of(each, partition.topic(), server)).distinct();
     }
 
     @Override
@@ -90,9 +128,10 @@ public final class ReplicaWatch implements LogObserver {
             return;
         }
         CommittedLog log = log(topicId, partition);
-        if (logStartOffset > Math.max(log.startOffset, recorder.deletedBefore(partition, topicId))) {
-            List<String> violations = configs.stream().map(each -> RetentionCheck.of(each, partition.topic()))
-                    .distinct().map(check -> check.violation(node, directory, log.startOffset, logStartOffset))
+        if (!deletableTopics.contains(partition.topic())
+                && logStartOffset > Math.max(log.startOffset, recorder.deletedBefore(partition, topicId))) {
+            List<String> violations = retentions(partition, node)
+                    .map(check -> check.violation(node, directory, log.startOffset, logStartOffset))
                     .toList();
             if (!violations.contains(null)) {
                 recorder.broken("deleted-too-early", node.name() + " of " + partition + " " + violations.get(0));
@@ -161,7 +200,7 @@ public final class ReplicaWatch implements LogObserver {
         } else if (mustHaveAll) {
             String role = isElected ? "leads " + partition + " in epoch " + leaderEpoch
                     : "joins the ISR of " + partition;
-            boolean compacted = configs.stream().anyMatch(all -> RetentionCheck.of(all, partition.topic()).compacts());
+            boolean compacted = isCompacted(partition, replica.node);
             log.checkComplete(content, compacted, differences(subject + role + ","));
         }
         log.commit(content, change.highWatermark, recorder.isBeyondBudget(),

@@ -5,7 +5,9 @@ import dev.seedlog.metadata.ConfigResource;
 import dev.seedlog.metadata.ConfigsImage;
 import dev.seedlog.record.BatchCursor;
 import dev.seedlog.sim.cluster.ReplicaLog;
+import dev.seedlog.sim.cluster.ServerNode;
 import dev.seedlog.simworld.SimNode;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
@@ -15,13 +17,26 @@ import java.util.Map;
  */
 record RetentionCheck(String policy, long retentionMs, long retentionBytes) {
 
-    private static final String WEEK_MS = "604800000";
+    private static final String WEEK_HOURS = "168";
 
-    static RetentionCheck of(ConfigsImage configs, String topic) {
+    /** The retention of a topic on a broker: by the topic's configuration, else by the broker's. */
+    static RetentionCheck of(ConfigsImage configs, String topic, ServerNode server) {
+        Map<String, String> broker = server.settings();
+        broker.putAll(configs.of(ConfigResource.ALL_BROKERS));
+        broker.putAll(configs.of(ConfigResource.broker(server.id())));
         Map<String, String> config = configs.of(ConfigResource.topic(topic));
-        return new RetentionCheck(config.getOrDefault("cleanup.policy", "delete"),
-                Long.parseLong(config.getOrDefault("retention.ms", WEEK_MS)),
-                Long.parseLong(config.getOrDefault("retention.bytes", "-1")));
+        String retentionMs = config.getOrDefault("retention.ms", broker.get("log.retention.ms"));
+        return new RetentionCheck(
+                config.getOrDefault("cleanup.policy", broker.getOrDefault("log.cleanup.policy", "delete")),
+                retentionMs == null ? coarseRetentionMs(broker) : Long.parseLong(retentionMs),
+                Long.parseLong(
+                        config.getOrDefault("retention.bytes", broker.getOrDefault("log.retention.bytes", "-1"))));
+    }
+
+    private static long coarseRetentionMs(Map<String, String> broker) {
+        String minutes = broker.get("log.retention.minutes");
+        return minutes != null ? Duration.ofMinutes(Long.parseLong(minutes)).toMillis()
+                : Duration.ofHours(Long.parseLong(broker.getOrDefault("log.retention.hours", WEEK_HOURS))).toMillis();
     }
 
     boolean compacts() {

@@ -4,19 +4,20 @@ import dev.seedlog.base.TopicPartition;
 import dev.seedlog.client.FeatureCalls;
 import dev.seedlog.metadata.MetadataVersion;
 import dev.seedlog.metadata.PartitionImage;
-import dev.seedlog.sim.report.Violation;
+import dev.seedlog.testkit.SimulatedCluster;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.IntList;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A scenario on a simulated cluster, step by step:
- * <pre>
- * try (var t = ScenarioSetup.seeded(7).brokers(3).topic("orders", partitions(1), replicas(3), minIsr(2))) {
+ * A story on a {@link SimulatedCluster}, told step by step with clients whose history is checked:
+ *
+ * <pre>{@code
+ * try (var t = Scenario.on(simulated(7).brokers(3)).topic("orders", partitions(1), replicas(3), minIsr(2))) {
  *     t.producer().acksAll().send(10).expectAcked(10);
  *     var old = t.leaderOf("orders-0").isolateFromBrokers();
  *     t.producerPinnedTo(old).acksAll().send(3).expectNoAck();
@@ -24,48 +25,49 @@ import java.util.stream.Stream;
  *     old.heal().expectTruncatedTo(10).expectCaughtUp();
  *     t.consumer().expectReadsExactly(15);
  * }
- * </pre>
+ * }</pre>
  *
- * <p>The scenario runs the real product in virtual time, so minutes take a fraction of a second. Equal seeds give equal
- * runs. An action takes no time. An expectation runs the world until it holds; after a minute it fails with a {@link
- * ScenarioFailure}, which has the expected and the actual state, the virtual time, the seed and the latest events. All
- * invariants are checked.
+ * <p>An action takes no time. An expectation runs the world until it holds, and fails after a minute with a {@link
+ * dev.seedlog.testkit.ClusterFailure}.
  *
- * <p>{@link #close} ends all faults and starts all nodes. Then the cluster must recover in bounded time, and the
- * clients' history is checked as that of any run.
+ * <p>{@link #close} closes the cluster, which ends all faults. A consumer then reads all topics of the scenario, and
+ * the clients' history is checked as that of any run.
  */
 public final class Scenario implements AutoCloseable {
 
-    private static final int MAX_VIOLATIONS = 5;
+    private static final int DEFAULT_REPLICAS = 3;
 
     private final Story story;
     private final List<ScenarioNode> nodes;
     private final ScenarioClients clients;
-    private final int usualReplicas;
+
     private final ScenarioAdmin admin;
     private final ScenarioVoters voters;
     private final ScenarioOperator operator;
 
-    Scenario(Story story, int usualReplicas) {
-        this.story = story;
-        this.nodes = story.cluster().nodes().stream().map(server -> new ScenarioNode(story, server)).toList();
+    private Scenario(SimulatedCluster cluster) {
+        this.story = new Story(cluster);
+        this.nodes = cluster.nodes().stream().map(node -> new ScenarioNode(story, node)).toList();
         this.clients = new ScenarioClients(story);
-        this.usualReplicas = usualReplicas;
         this.admin = new ScenarioAdmin(story, null);
         this.voters = new ScenarioVoters(story, admin);
         this.operator = new ScenarioOperator(story, admin);
+        cluster.oracle().judgeClients(clients);
     }
 
-    /** The objects that all parts of this scenario share. */
-    Story story() {
-        return story;
+    /** Starts a cluster, and waits until all its nodes serve. Closing the scenario closes the cluster. */
+    public static Scenario on(SimulatedCluster.Builder cluster) {
+        return on(cluster.start());
     }
 
-    Scenario started() {
-        story.cluster().start();
-        nodes.forEach(ScenarioNode::mustRun);
-        nodes.forEach(ScenarioNode::expectServing);
-        return this;
+    /** Tells a story on a cluster that serves. Closing the scenario closes the cluster. */
+    public static Scenario on(SimulatedCluster cluster) {
+        return new Scenario(cluster);
+    }
+
+    /** The cluster, for actions that have no verb here. */
+    public SimulatedCluster cluster() {
+        return story.cluster();
     }
 
     /** Creates a topic and waits for it. */
@@ -76,7 +78,8 @@ public final class Scenario implements AutoCloseable {
 
     /** Requests a topic without waiting. */
     public TopicCreation beginTopic(String name, TopicOption... options) {
-        return new TopicCreation(story, TopicOption.plan(name, usualReplicas, options));
+        return new TopicCreation(story,
+                TopicOption.plan(name, Math.min(cluster().brokers().size(), DEFAULT_REPLICAS), options));
     }
 
     /** Creates a producer. */
@@ -148,9 +151,9 @@ public final class Scenario implements AutoCloseable {
         ErrorCode error = admin.call(FeatureCalls.update(MetadataVersion.FEATURE, level,
                 FeatureCalls.Change.UPGRADE)).error();
         if (error != ErrorCode.NONE) {
-            throw story.failure("the cluster is upgraded to " + release, error.name(), null);
+            throw cluster().failure("the cluster is upgraded to " + release, error.name());
         }
-        story.timeline().note("the cluster is upgraded to " + release);
+        cluster().note("the cluster is upgraded to " + release);
         return this;
     }
 
@@ -172,7 +175,7 @@ public final class Scenario implements AutoCloseable {
 
     private ScenarioNode expectLeader(String name, String what, Predicate<PartitionImage> condition) {
         TopicPartition partition = Story.partition(name);
-        story.await(partition + " " + what, () -> story.image(partition) != null
+        cluster().awaitUntil(partition + " " + what, () -> story.image(partition) != null
                 && condition.test(story.image(partition)), () -> story.text(partition));
         return node(story.image(partition).leader());
     }
@@ -180,9 +183,10 @@ public final class Scenario implements AutoCloseable {
     /** Expects that a partition has no leader for this time. */
     public Scenario expectLeaderless(String name, long forMs) {
         TopicPartition partition = Story.partition(name);
-        story.await(partition + " has no leader", () -> !story.image(partition).hasLeader(),
+        cluster().awaitUntil(partition + " has no leader", () -> !story.image(partition).hasLeader(),
                 () -> story.text(partition));
-        story.holds(forMs * Story.MILLI, partition + " has no leader", () -> !story.image(partition).hasLeader(),
+        cluster().assertHolds(Duration.ofMillis(forMs), partition + " has no leader",
+                () -> !story.image(partition).hasLeader(),
                 () -> story.text(partition));
         return this;
     }
@@ -203,7 +207,7 @@ public final class Scenario implements AutoCloseable {
     public Scenario expectIsr(String name, ScenarioNode... nodes) {
         TopicPartition partition = Story.partition(name);
         List<Integer> wanted = Stream.of(nodes).map(ScenarioNode::id).sorted().toList();
-        story.await("the ISR of " + partition + " is " + wanted,
+        cluster().awaitUntil("the ISR of " + partition + " is " + wanted,
                 () -> sorted(story.image(partition).isr()).equals(wanted), () -> story.text(partition));
         return this;
     }
@@ -212,7 +216,7 @@ public final class Scenario implements AutoCloseable {
     public Scenario expectEligible(String name, ScenarioNode... nodes) {
         TopicPartition partition = Story.partition(name);
         List<Integer> wanted = Stream.of(nodes).map(ScenarioNode::id).sorted().toList();
-        story.await("the ELR of " + partition + " is " + wanted,
+        cluster().awaitUntil("the ELR of " + partition + " is " + wanted,
                 () -> sorted(story.image(partition).elr()).equals(wanted), () -> story.text(partition));
         return this;
     }
@@ -225,45 +229,46 @@ public final class Scenario implements AutoCloseable {
 
     /** Waits for an active controller, and returns it. */
     public ScenarioNode controller() {
-        story.await("there is a controller", () -> story.timeline().controller() >= 0, () -> "none was elected");
-        return node(story.timeline().controller());
+        cluster().awaitUntil("there is a controller", () -> cluster().lastElection().nodeId() >= 0,
+                () -> "none was elected");
+        return node(cluster().lastElection().nodeId());
     }
 
     /** Expects that another node than this one becomes the active controller. */
     public ScenarioNode expectControllerOtherThan(ScenarioNode node) {
-        story.await("another controller than " + node, () -> story.timeline().controller() != node.id(),
-                () -> "node " + story.timeline().controller());
+        cluster().awaitUntil("another controller than " + node, () -> cluster().lastElection().nodeId() != node.id(),
+                () -> "node " + cluster().lastElection().nodeId());
         return controller();
     }
 
     /** Expects that this node is elected controller. */
     public Scenario expectController(ScenarioNode node) {
-        int before = story.timeline().controllerEpoch();
-        story.await(node + " is elected controller",
-                () -> story.timeline().controllerEpoch() > before && story.timeline().controller() == node.id(),
-                () -> "node " + story.timeline().controller() + " in epoch " + story.timeline().controllerEpoch());
+        int before = cluster().lastElection().epoch();
+        cluster().awaitUntil(node + " is elected controller",
+                () -> cluster().lastElection().epoch() > before && cluster().lastElection().nodeId() == node.id(),
+                () -> "node " + cluster().lastElection().nodeId() + " in epoch " + cluster().lastElection().epoch());
         return this;
     }
 
     /** Expects an election of a controller, perhaps the same one, in a new epoch. */
     public ScenarioNode expectElection() {
-        int before = story.timeline().controllerEpoch();
-        story.await("a controller is elected in an epoch behind " + before,
-                () -> story.timeline().controllerEpoch() > before, () -> "there was no election");
+        int before = cluster().lastElection().epoch();
+        cluster().awaitUntil("a controller is elected in an epoch behind " + before,
+                () -> cluster().lastElection().epoch() > before, () -> "there was no election");
         return controller();
     }
 
     /** Expects no election of a controller for this time. */
     public Scenario expectNoElection(long forMs) {
-        int before = story.timeline().controllerEpoch();
-        story.holds(forMs * Story.MILLI, "no controller is elected",
-                () -> story.timeline().controllerEpoch() == before, () -> story.timeline().controller() + " is");
+        int before = cluster().lastElection().epoch();
+        cluster().assertHolds(Duration.ofMillis(forMs), "no controller is elected",
+                () -> cluster().lastElection().epoch() == before, () -> cluster().lastElection().nodeId() + " is");
         return this;
     }
 
     /** Runs the world. */
     public Scenario runFor(long millis) {
-        story.run(millis * Story.MILLI);
+        cluster().runFor(Duration.ofMillis(millis));
         return this;
     }
 
@@ -271,23 +276,11 @@ public final class Scenario implements AutoCloseable {
     @Override
     public void close() {
         try {
-            if (!story.failed()) {
-                judge();
-            }
+            clients.rest();
+            cluster().close();
         } finally {
             story.close();
         }
     }
 
-    private void judge() {
-        clients.rest();
-        story.cluster().world().network().heal();
-        nodes.forEach(ScenarioNode::recover);
-        List<Violation> violations = story.judge(clients);
-        if (!violations.isEmpty()) {
-            throw story.failure("the history of all clients is right", violations.stream().limit(MAX_VIOLATIONS)
-                    .map(found -> found.kind() + ": " + found.what() + String.join("\n        ", found.operations()))
-                    .collect(Collectors.joining("\n    and: ")), null);
-        }
-    }
 }

@@ -54,12 +54,12 @@ final class ScenarioAdmin {
             admin = new CommandedAdmin(story.workload(), Story.calm());
             var client = story.client("admin", admin);
             if (pinnedTo != null) {
-                story.pin(client, pinnedTo.server());
+                story.pin(client, pinnedTo);
             }
         }
         Outcome<T> outcome = new Outcome<>();
         admin.call(call, outcome);
-        story.await("a response to " + call.api(), () -> outcome.over, () -> "none");
+        story.cluster().awaitUntil("a response to " + call.api(), () -> outcome.over, () -> "none");
         return outcome;
     }
 
@@ -67,8 +67,8 @@ final class ScenarioAdmin {
     void have(String what, AdminCall<?> call) {
         Outcome<?> outcome = call(call);
         if (outcome.error() != ErrorCode.NONE) {
-            throw story.failure(what, outcome.error().name(), null);
+            throw story.cluster().failure(what, outcome.error().name());
         }
-        story.timeline().note(what);
+        story.cluster().note(what);
     }
 }

@@ -6,6 +6,7 @@ import dev.seedlog.client.GroupCalls;
 import dev.seedlog.sim.workload.CommandedAdmin;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.ErrorCode;
+import java.time.Duration;
 import java.util.Map;
 
 /** An offset commit for a group without members, without retries. */
@@ -23,7 +24,7 @@ public final class ScenarioCommit {
         CommandedAdmin admin = new CommandedAdmin(story.workload(), PATIENT);
         var client = story.client("committer", admin);
         if (pinnedTo != null) {
-            story.pin(client, pinnedTo.server());
+            story.pin(client, pinnedTo);
         }
         admin.call(GroupCalls.commitOffset(group, Story.partition(partition), offset), new AdminListener<Void>() {
             @Override
@@ -36,18 +37,19 @@ public final class ScenarioCommit {
                 outcome = error.name();
             }
         });
-        story.timeline().note("offset " + offset + " of " + partition + " is committed for " + group);
+        story.cluster().note("offset " + offset + " of " + partition + " is committed for " + group);
     }
 
     /** Expects that it is acknowledged. */
     public ScenarioCommit expectAcked() {
-        story.await("the offset is committed", () -> outcome.equals("acknowledged"), () -> outcome);
+        story.cluster().awaitUntil("the offset is committed", () -> outcome.equals("acknowledged"), () -> outcome);
         return this;
     }
 
     /** Expects that it is not acknowledged for this time. */
     public ScenarioCommit expectNoAck(long forMs) {
-        story.holds(forMs * Story.MILLI, "the offset is not committed", () -> !outcome.equals("acknowledged"),
+        story.cluster().assertHolds(Duration.ofMillis(forMs), "the offset is not committed",
+                () -> !outcome.equals("acknowledged"),
                 () -> outcome);
         return this;
     }

@@ -22,24 +22,24 @@ public final class ScenarioConsumer {
     public ScenarioConsumer expectReadsExactly(int records) {
         AuditorProgram reader = reader();
         String name = begin(reader);
-        story.await(name + " reads everything to its end", reader::done,
+        story.cluster().awaitUntil(name + " reads everything to its end", reader::done,
                 () -> "it has read " + reader.records() + " records, and not all of " + reader.missing());
         if (reader.records() != records) {
-            throw story.failure(name + " reads exactly " + records + " records", "it has read " + reader.records(),
-                    null);
+            throw story.cluster().failure(name + " reads exactly " + records + " records",
+                    "it has read " + reader.records());
         }
         return this;
     }
 
     private AuditorProgram reader() {
         return new AuditorProgram(pinnedTo == null ? story.workload()
-                : story.workload(List.of(pinnedTo.server().address()), story.topics()), Story.calm(), false);
+                : story.workload(List.of(pinnedTo.node().address()), story.topics()), Story.calm(), false);
     }
 
     private String begin(AuditorProgram reader) {
         SimNode machine = story.client("consumer", reader);
         if (pinnedTo != null) {
-            story.pin(machine, pinnedTo.server());
+            story.pin(machine, pinnedTo);
         }
         return machine.name();
     }

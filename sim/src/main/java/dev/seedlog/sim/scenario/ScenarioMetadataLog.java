@@ -17,7 +17,7 @@ public final class ScenarioMetadataLog {
     ScenarioMetadataLog(Story story, ScenarioNode node) {
         this.story = story;
         this.node = node;
-        this.files = new MetadataFiles(node.server().node().disk(), node.server().directories().get(0));
+        this.files = new MetadataFiles(node.node().machine().disk(), node.node().logDirs().get(0));
     }
 
     /** Flips a bit in the first batch of the log. */
@@ -36,22 +36,24 @@ public final class ScenarioMetadataLog {
 
     private ScenarioMetadataLog damaged(String name) {
         if (name == null) {
-            throw story.failure(node + " has a metadata file to damage", "it has none", null);
+            throw story.cluster().failure(node + " has a metadata file to damage", "it has none");
         }
-        story.timeline().note(node + " has damage in its metadata file " + name);
+        story.cluster().note(node + " has damage in its metadata file " + name);
         return this;
     }
 
     /** Expects that the node finds damage and sets its files aside. */
     public ScenarioMetadataLog expectSetAside() {
-        story.await(node + " sets its metadata log aside", () -> files.setAside() > 0, () -> "it has not");
+        story.cluster().awaitUntil(node + " sets its metadata log aside", () -> files.setAside() > 0,
+                () -> "it has not");
         return this;
     }
 
     /** Expects that the node sets its files aside and fetches the whole log again. */
     public ScenarioMetadataLog expectRepaired() {
         expectSetAside();
-        story.await(node + " has repaired its metadata log", () -> !files.isUnderRepair(), () -> "it is under repair");
+        story.cluster().awaitUntil(node + " has repaired its metadata log", () -> !files.isUnderRepair(),
+                () -> "it is under repair");
         return this;
     }
 
@@ -61,17 +63,17 @@ public final class ScenarioMetadataLog {
      * @param sources the nodes whose copies the operator brings to this one
      */
     public ScenarioMetadataLog recoverFrom(ScenarioNode... sources) {
-        SimNode machine = node.server().node();
+        SimNode machine = node.node().machine();
         List<String> paths = new ArrayList<>();
         for (ScenarioNode source : sources) {
             paths.add("/copy-of-" + source.id());
             new ScenarioMetadataLog(story, source).files.copyTo(story.cluster().world(), machine,
                     paths.get(paths.size() - 1));
         }
-        node.server().recover(new RecoverOptions(paths, null, true), story.timeline()::note);
+        node.node().server().recover(new RecoverOptions(paths, null, true), story.cluster()::note);
         node.expectDown();
         if (machine.fatalReason() != null) {
-            throw story.failure(node + " is recovered", machine.fatalReason(), null);
+            throw story.cluster().failure(node + " is recovered", machine.fatalReason());
         }
         return this;
     }

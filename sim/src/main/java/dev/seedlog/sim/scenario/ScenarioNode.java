@@ -4,108 +4,86 @@ import dev.seedlog.base.TopicPartition;
 import dev.seedlog.metadata.BrokerImage;
 import dev.seedlog.metadata.PartitionImage;
 import dev.seedlog.sim.cluster.ReplicaLog;
-import dev.seedlog.sim.cluster.ServerNode;
 import dev.seedlog.simworld.SimNetwork;
 import dev.seedlog.simworld.SimNode;
-import dev.seedlog.simworld.SimOptions;
-import java.util.ArrayList;
+import dev.seedlog.testkit.SimulatedNode;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.Predicate;
 
-/** A node of a scenario, with its faults and expectations. Each method returns the node itself. */
+/**
+ * A node of a scenario: the faults of a {@link SimulatedNode}, and expectations about its logs. Each method returns the
+ * node itself.
+ */
 public final class ScenarioNode {
 
     private final Story story;
-    private final ServerNode server;
+    private final SimulatedNode node;
     /** Its logs when it was last healed, resumed or started. */
     private final Map<TopicPartition, ReplicaLog> before = new TreeMap<>();
 
-    ScenarioNode(Story story, ServerNode server) {
+    ScenarioNode(Story story, SimulatedNode node) {
         this.story = story;
-        this.server = server;
+        this.node = node;
     }
 
     /** The node id. */
     public int id() {
-        return server.id();
+        return node.id();
     }
 
-    ServerNode server() {
-        return server;
+    SimulatedNode node() {
+        return node;
     }
 
     private SimNode machine() {
-        return server.node();
+        return node.machine();
     }
 
     private SimNetwork network() {
         return story.cluster().world().network();
     }
 
-    /** Expects the process to run until it is killed or stopped. */
-    void mustRun() {
-        story.setMustRun(server, true);
-    }
-
-    private void mayEnd() {
-        story.setMustRun(server, false);
-    }
-
     private ScenarioNode does(String what) {
-        story.timeline().note(this + " " + what);
+        story.cluster().note(this + " " + what);
         return this;
-    }
-
-    private List<SimNode> others(Predicate<ServerNode> which) {
-        List<SimNode> others = new ArrayList<>();
-        for (ServerNode other : story.cluster().nodes()) {
-            if (other != server && which.test(other)) {
-                others.add(other.node());
-            }
-        }
-        return others;
     }
 
     /** Partitions the node from the other brokers, in both directions. Clients can still connect. */
     public ScenarioNode isolateFromBrokers() {
-        network().partition(List.of(machine()), others(ServerNode::isBroker));
-        return does("is cut off from the other brokers");
+        story.cluster().partition(List.of(node),
+                story.cluster().brokers().stream().filter(other -> other != node).toList());
+        return this;
     }
 
     /** Partitions the node from all other nodes, in both directions. Clients can still connect. */
     public ScenarioNode isolateFromNodes() {
-        network().partition(List.of(machine()), others(node -> true));
-        return does("is cut off from the other nodes");
+        node.isolate();
+        return this;
     }
 
     /** Partitions the node from another one, in both directions. */
     public ScenarioNode isolateFrom(ScenarioNode other) {
-        network().partition(List.of(machine()), List.of(other.machine()));
-        return does("is cut off from " + other);
+        story.cluster().partition(List.of(node), List.of(other.node));
+        return this;
     }
 
     /** Ends all partitions between the node and other nodes. */
     public ScenarioNode heal() {
         remember();
-        for (SimNode other : others(node -> true)) {
-            network().unblock(machine(), other);
-            network().unblock(other, machine());
-        }
-        return does("is reached by all again");
+        node.heal();
+        return this;
     }
 
     /** Kills the process, as with SIGKILL. */
     public ScenarioNode kill() {
-        mayEnd();
-        machine().kill();
-        return does("is killed");
+        node.kill();
+        return this;
     }
 
     /** Kills the process at a random moment of its next turn that writes. */
     public ScenarioNode killWhenItWrites() {
-        mayEnd();
+
         machine().killInWritingTurn();
         return does("is to be killed when it writes");
     }
@@ -118,52 +96,45 @@ public final class ScenarioNode {
 
     /** Cuts the machine's power. A random part of the unflushed data is lost. */
     public ScenarioNode powerCut() {
-        mayEnd();
-        story.cluster().powerCut(server);
-        return does("loses its power");
+        node.powerCut();
+        return this;
     }
 
     /** Cuts the machine's power and replaces its disk by an empty one. */
     public ScenarioNode loseDisk() {
-        mayEnd();
-        story.cluster().loseDisk(server);
-        return does("loses its disk");
+        node.loseDisk();
+        return this;
     }
 
     /** Shuts the process down, and expects exit status 0. */
     public ScenarioNode stop() {
-        mayEnd();
-        machine().stop();
-        does("is stopped");
-        story.await(this + " stops with status 0", () -> !machine().running() && machine().exitStatus() == 0,
-                () -> machine().running() ? "it runs" : "status " + machine().exitStatus());
+        node.stop();
         return this;
     }
 
     /** Pauses the process, as a long garbage collection does. Data that is sent to it waits. */
     public ScenarioNode pause() {
-        machine().pause();
-        return does("is paused");
+        node.pause();
+        return this;
     }
 
     /** Resumes the process. */
     public ScenarioNode resume() {
         remember();
-        machine().resume();
-        return does("is resumed");
+        node.resume();
+        return this;
     }
 
     /** Starts the node again. */
     public ScenarioNode start() {
         remember();
-        server.start();
-        mustRun();
-        return does("is started");
+        node.start();
+        return this;
     }
 
     /** Starts the node again, with another port for its controller. */
     public ScenarioNode startElsewhere() {
-        server.moveController();
+        node.server().moveController();
         return start();
     }
 
@@ -185,27 +156,9 @@ public final class ScenarioNode {
         return does("has a disk that works again");
     }
 
-    /** Ends all faults of the node, and starts it if it is down. */
-    void recover() {
-        SimOptions.NetworkOptions links = story.cluster().world().options().network();
-        for (SimNode other : others(node -> true)) {
-            network().setLatency(machine(), other, links.minLatencyNanos(), links.maxLatencyNanos());
-        }
-        if (machine().paused()) {
-            machine().resume();
-        }
-        if (!machine().running()) {
-            start();
-        }
-        // Cancels a planned kill.
-        machine().inWritingTurn(() -> {});
-        machine().disk().faults().unstick();
-        mustRun();
-    }
-
     private void remember() {
         before.clear();
-        for (TopicPartition partition : story.cluster().recorder().partitions()) {
+        for (TopicPartition partition : story.recorder().partitions()) {
             ReplicaLog log = log(partition);
             if (log != null) {
                 before.put(partition, log);
@@ -214,11 +167,7 @@ public final class ScenarioNode {
     }
 
     private ReplicaLog log(TopicPartition partition) {
-        return log(server, partition);
-    }
-
-    private ReplicaLog log(ServerNode node, TopicPartition partition) {
-        return story.cluster().log(node, partition);
+        return node.server().log(partition);
     }
 
     /**
@@ -237,10 +186,11 @@ public final class ScenarioNode {
     private ScenarioNode expectTruncatedTo(TopicPartition partition, long offset) {
         ReplicaLog had = before.get(partition);
         if (had == null || had.endOffset() <= offset) {
-            throw story.failure(this + " has more of " + partition + " than " + offset + " records to throw away",
-                    had == null ? "it has none" : "it had " + had.endOffset(), null);
+            throw story.cluster().failure(
+                    this + " has more of " + partition + " than " + offset + " records to throw away",
+                    had == null ? "it has none" : "it had " + had.endOffset());
         }
-        story.await(this + " truncates " + partition + " to " + offset,
+        story.cluster().awaitUntil(this + " truncates " + partition + " to " + offset,
                 () -> kept(had, partition) == offset,
                 () -> "it has kept " + kept(had, partition) + " of " + had.endOffset());
         return this;
@@ -263,29 +213,29 @@ public final class ScenarioNode {
      */
     public ScenarioNode expectInSync(String name) {
         TopicPartition partition = Story.partition(name);
-        story.await(this + " is in the ISR of " + partition,
+        story.cluster().awaitUntil(this + " is in the ISR of " + partition,
                 () -> story.image(partition).isr().containsInt(id()), () -> story.text(partition));
-        long known = story.cluster().recorder().counts()
-                .knownEnd(story.cluster().recorder().presentKey(partition));
+        long known = story.recorder().counts()
+                .knownEnd(story.recorder().presentKey(partition));
         int leader = story.image(partition).leader();
-        long shared = kept(log(story.node(leader), partition), partition);
+        long shared = kept(story.cluster().node(leader).server().log(partition), partition);
         if (shared < known) {
-            throw story.failure(this + " has the log of " + partition + ", up to " + known,
-                    "it matches the leader, node " + leader + ", only up to " + shared, null);
+            throw story.cluster().failure(this + " has the log of " + partition + ", up to " + known,
+                    "it matches the leader, node " + leader + ", only up to " + shared);
         }
         return this;
     }
 
     /** Expects that the node is in the ISR of all its partitions, with exactly the records of the leader. */
     public ScenarioNode expectCaughtUp() {
-        story.await(this + " has caught up", () -> behind().isEmpty(), this::behind);
+        story.cluster().awaitUntil(this + " has caught up", () -> behind().isEmpty(), this::behind);
         return this;
     }
 
     /** Describes the partitions where the node differs from the leader; empty if there are none. */
     private String behind() {
         StringBuilder behind = new StringBuilder();
-        for (TopicPartition partition : story.cluster().recorder().partitions()) {
+        for (TopicPartition partition : story.recorder().partitions()) {
             PartitionImage image = story.image(partition);
             if (image == null || !image.replicas().containsInt(id())) {
                 continue;
@@ -295,7 +245,7 @@ public final class ScenarioNode {
                 continue;
             }
             ReplicaLog mine = log(partition);
-            ReplicaLog leaders = log(story.node(image.leader()), partition);
+            ReplicaLog leaders = story.cluster().node(image.leader()).server().log(partition);
             if (mine == null || leaders == null || mine.endOffset() != leaders.endOffset()
                     || !mine.records().equals(leaders.records())) {
                 behind.append(partition).append(": it ends at ").append(mine == null ? 0 : mine.endOffset())
@@ -307,45 +257,42 @@ public final class ScenarioNode {
 
     /** Expects that the controller fences the broker. */
     public ScenarioNode expectFenced() {
-        story.await(this + " is fenced", () -> broker() != null && broker().fenced(), this::registration);
+        story.cluster().awaitUntil(this + " is fenced", () -> broker() != null && broker().fenced(),
+                node.server()::describe);
         return this;
     }
 
     /** Expects that the node runs and its broker is registered and not fenced. */
     public ScenarioNode expectServing() {
-        story.await(this + " serves", () -> machine().running() && machine().bootstrap() != null
-                && (!server.isBroker() || broker() != null && broker().isActive()), this::registration);
+        node.awaitServing();
         return this;
     }
 
     /** Expects that the metadata has the log directories of this broker (KIP-858). */
     public ScenarioNode expectNamesItsDirectories() {
-        story.await(this + " has named its log directories", () -> broker() != null && !broker().logDirs().isEmpty(),
-                this::registration);
+        story.cluster().awaitUntil(this + " has named its log directories",
+                () -> broker() != null && !broker().logDirs().isEmpty(),
+                node.server()::describe);
         return this;
     }
 
     /** Expects that the process ends by itself, with an error that contains this text. */
     public ScenarioNode expectFails(String text) {
-        mayEnd();
-        story.await(this + " fails with: " + text, () -> !machine().running()
-                && String.valueOf(machine().fatalReason()).contains(text), () -> "" + machine().fatalReason());
+        String reason = String.valueOf(node.awaitExit().exitReason());
+        if (!reason.contains(text)) {
+            throw story.cluster().failure(this + " fails with: " + text, reason);
+        }
         return this;
     }
 
     /** Expects that the process ends. */
     public ScenarioNode expectDown() {
-        story.await(this + " is down", () -> !machine().running(), () -> "it runs");
+        story.cluster().awaitUntil(this + " is down", () -> !node.isRunning(), () -> "it runs");
         return this;
     }
 
     private BrokerImage broker() {
         return story.image().cluster().broker(id());
-    }
-
-    private String registration() {
-        return (machine().running() ? "it runs, " : "it does not run, ") + (broker() == null ? "not registered"
-                : broker().fenced() ? "fenced" : "not fenced");
     }
 
     @Override

@@ -32,7 +32,7 @@ public final class ScenarioOffsetFetch {
     private void expect(String expected) {
         String seen = outcome.error() == ErrorCode.NONE ? outcome.result().toString() : outcome.error().name();
         if (!seen.equals(expected)) {
-            throw story.failure(what + " is " + expected, seen, null);
+            throw story.cluster().failure(what + " is " + expected, seen);
         }
     }
 }

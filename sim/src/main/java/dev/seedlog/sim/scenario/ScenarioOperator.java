@@ -5,8 +5,8 @@ import dev.seedlog.client.PlacementCalls;
 import dev.seedlog.client.RecordCalls;
 import dev.seedlog.histories.Invocation;
 import dev.seedlog.histories.OpValue;
-import dev.seedlog.sim.cluster.ServerNode;
 import dev.seedlog.sim.workload.Recorder;
+import dev.seedlog.testkit.SimulatedNode;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -32,7 +32,7 @@ public final class ScenarioOperator {
 
     /** Deletes the records of a partition before an offset. */
     public ScenarioOperator deleteBefore(String partition, long offset) {
-        Recorder recorder = story.cluster().recorder();
+        Recorder recorder = story.recorder();
         int key = recorder.presentKey(Story.partition(partition));
         Invocation open = recorder.deletesRecords(key, offset);
         admin.have(partition + " begins at " + offset, RecordCalls.deleteBefore(Story.partition(partition), offset));
@@ -51,7 +51,7 @@ public final class ScenarioOperator {
     }
 
     private ScenarioOperator throttle(String topic, String replicas, String rate) {
-        for (ServerNode node : story.cluster().nodes()) {
+        for (SimulatedNode node : story.cluster().nodes()) {
             if (node.isBroker()) {
                 admin.have("node " + node.id() + " has the throttled rate " + rate, ConfigCalls.alterBroker(node.id(),
                         bothWays(".replication.throttled.rate", rate)));

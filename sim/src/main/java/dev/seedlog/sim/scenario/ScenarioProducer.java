@@ -5,6 +5,7 @@ import dev.seedlog.client.ClientSettings;
 import dev.seedlog.client.ProducerSettings;
 import dev.seedlog.sim.workload.CommandedProducer;
 import dev.seedlog.simworld.SimNode;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
@@ -22,7 +23,7 @@ public final class ScenarioProducer {
     private static final long PINNED_PATIENCE_NANOS = 10 * Story.SECOND;
     private static final int PINNED_IN_FLIGHT = 1_000;
     /** The time for which nothing must happen. */
-    private static final long SILENCE_NANOS = 5 * Story.SECOND;
+    private static final Duration SILENCE = Duration.ofSeconds(5);
 
     private final Story story;
     private final ScenarioNode pinnedTo;
@@ -57,14 +58,14 @@ public final class ScenarioProducer {
     /** Sends records without waiting. */
     public ScenarioProducer send(int records) {
         program().send(partition(), records);
-        story.timeline().note(name + " sends " + records + " records to " + partition());
+        story.cluster().note(name + " sends " + records + " records to " + partition());
         return this;
     }
 
     /** Sends a record repeatedly, until {@link #rest} or the end of the scenario. */
     public ScenarioProducer sendEvery(long intervalMs) {
         program().sendEvery(partition(), intervalMs * Story.MILLI);
-        story.timeline().note(name + " sends a record every " + intervalMs + " ms to " + partition());
+        story.cluster().note(name + " sends a record every " + intervalMs + " ms to " + partition());
         return this;
     }
 
@@ -78,19 +79,20 @@ public final class ScenarioProducer {
 
     /** Expects that exactly this many records are acknowledged, and none fails. */
     public ScenarioProducer expectAcked(int records) {
-        story.await(records + " records of " + name + " are acknowledged",
+        story.cluster().awaitUntil(records + " records of " + name + " are acknowledged",
                 () -> program().acked() >= records || lost() > 0, this::state);
         if (program().acked() != records || lost() > 0) {
-            throw story.failure("exactly " + records + " records of " + name + " are acknowledged", state(), null);
+            throw story.cluster().failure("exactly " + records + " records of " + name + " are acknowledged", state());
         }
         return this;
     }
 
     /** Expects that all records are acknowledged. */
     public ScenarioProducer expectAllAcked() {
-        story.await("all records of " + name + " are acknowledged", () -> pending() == 0 || lost() > 0, this::state);
+        story.cluster().awaitUntil("all records of " + name + " are acknowledged", () -> pending() == 0 || lost() > 0,
+                this::state);
         if (lost() > 0) {
-            throw story.failure("all records of " + name + " are acknowledged", state(), null);
+            throw story.cluster().failure("all records of " + name + " are acknowledged", state());
         }
         return this;
     }
@@ -98,7 +100,7 @@ public final class ScenarioProducer {
     /** Expects that further records are acknowledged. */
     public ScenarioProducer expectProgress(int records) {
         int now = program().acked();
-        story.await(records + " more records of " + name + " are acknowledged",
+        story.cluster().awaitUntil(records + " more records of " + name + " are acknowledged",
                 () -> program().acked() >= now + records, this::state);
         return this;
     }
@@ -106,7 +108,8 @@ public final class ScenarioProducer {
     /** Expects that no pending record is acknowledged for five seconds. */
     public ScenarioProducer expectNoAck() {
         int now = program().acked();
-        story.holds(SILENCE_NANOS, "no record of " + name + " is acknowledged", () -> program().acked() == now,
+        story.cluster().assertHolds(SILENCE, "no record of " + name + " is acknowledged",
+                () -> program().acked() == now,
                 this::state);
         return this;
     }
@@ -148,12 +151,12 @@ public final class ScenarioProducer {
                 : new ProducerSettings(acks, acks == ALL, acks == ALL ? MAX_IN_FLIGHT : 1, TIMEOUT_MS, BACKOFF_NANOS);
         ClientSettings client = pinned ? new ClientSettings("pinned", 2 * PINNED_TIMEOUT_MS * Story.MILLI,
                 50 * Story.MILLI, Story.SECOND, Map.of()) : Story.calm();
-        program = new CommandedProducer(pinned ? story.workload(List.of(pinnedTo.server().address()), story.topics())
+        program = new CommandedProducer(pinned ? story.workload(List.of(pinnedTo.node().address()), story.topics())
                 : story.workload(), client, settings);
         SimNode machine = story.client("producer", program);
         name = machine.name();
         if (pinned) {
-            story.pin(machine, pinnedTo.server());
+            story.pin(machine, pinnedTo);
         }
     }
 

@@ -6,6 +6,7 @@ import dev.seedlog.client.QuorumCalls;
 import dev.seedlog.client.QuorumCalls.Quorum;
 import dev.seedlog.client.QuorumCalls.Replica;
 import dev.seedlog.wire.ErrorCode;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -13,7 +14,7 @@ import java.util.stream.Stream;
 public final class ScenarioVoters {
 
     private static final String LISTENER = "CONTROLLER";
-    private static final long PAUSE_NANOS = 200 * Story.MILLI;
+    private static final Duration PAUSE = Duration.ofMillis(200);
     private static final int MAX_TRIES = 50;
 
     private final Story story;
@@ -30,9 +31,9 @@ public final class ScenarioVoters {
             if (outcome.error() == ErrorCode.NONE) {
                 return outcome.result();
             }
-            story.run(PAUSE_NANOS);
+            story.cluster().runFor(PAUSE);
         }
-        throw story.failure("a controller describes the quorum", "all requests failed", null);
+        throw story.cluster().failure("a controller describes the quorum", "all requests failed");
     }
 
     /** Adds a controller as a voter, with retries. */
@@ -42,18 +43,18 @@ public final class ScenarioVoters {
             Quorum quorum = quorum();
             Uuid directory = directory(quorum.observers(), node);
             if (directory == null && directory(quorum.voters(), node) != null) {
-                story.timeline().note(node + " votes");
+                story.cluster().note(node + " votes");
                 return this;
             }
             error = directory == null ? ErrorCode.VOTER_NOT_FOUND
                     : admin.call(addition(node, directory)).error();
-            story.run(PAUSE_NANOS);
+            story.cluster().runFor(PAUSE);
         }
-        throw story.failure(node + " becomes a voter", error.name(), null);
+        throw story.cluster().failure(node + " becomes a voter", error.name());
     }
 
     private static AdminCall<Void> addition(ScenarioNode node, Uuid directory) {
-        return QuorumCalls.addVoter(node.id(), directory, LISTENER, node.server().controllerAddress());
+        return QuorumCalls.addVoter(node.id(), directory, LISTENER, node.node().controllerAddress());
     }
 
     /** Removes a voter, with retries. */
@@ -62,13 +63,13 @@ public final class ScenarioVoters {
         for (int tries = 0; tries < MAX_TRIES; tries++) {
             Uuid directory = directory(quorum().voters(), node);
             if (directory == null) {
-                story.timeline().note(node + " is no longer a voter");
+                story.cluster().note(node + " is no longer a voter");
                 return this;
             }
             error = admin.call(QuorumCalls.removeVoter(node.id(), directory)).error();
-            story.run(PAUSE_NANOS);
+            story.cluster().runFor(PAUSE);
         }
-        throw story.failure(node + " is no longer a voter", error.name(), null);
+        throw story.cluster().failure(node + " is no longer a voter", error.name());
     }
 
     /** Expects exactly these voters. */
@@ -76,7 +77,7 @@ public final class ScenarioVoters {
         List<Integer> wanted = Stream.of(nodes).map(ScenarioNode::id).sorted().toList();
         List<Integer> found = quorum().voters().stream().map(Replica::id).sorted().toList();
         if (!found.equals(wanted)) {
-            throw story.failure("the voters are " + wanted, "they are " + found, null);
+            throw story.cluster().failure("the voters are " + wanted, "they are " + found);
         }
         return this;
     }

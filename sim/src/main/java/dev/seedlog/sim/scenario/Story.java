@@ -8,72 +8,41 @@ import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.PartitionImage;
 import dev.seedlog.metadata.TopicImage;
 import dev.seedlog.record.CodecInstances;
-import dev.seedlog.sim.cluster.ServerNode;
-import dev.seedlog.sim.report.Violation;
-import dev.seedlog.sim.workload.Clients;
+import dev.seedlog.sim.workload.Recorder;
 import dev.seedlog.sim.workload.TopicPlan;
 import dev.seedlog.sim.workload.Workload;
 import dev.seedlog.sim.workload.WorkloadPlan;
-import dev.seedlog.simworld.SimFailure;
 import dev.seedlog.simworld.SimNode;
+import dev.seedlog.testkit.SimulatedCluster;
+import dev.seedlog.testkit.SimulatedNode;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.function.BooleanSupplier;
-import java.util.function.Supplier;
 
-/** The parts that all objects of a scenario share: the cluster, its clients, and waiting for conditions. */
+/** The parts that all objects of a scenario share: the cluster, its topics and its clients. */
 final class Story {
 
     static final long MILLI = 1_000_000;
     static final long SECOND = 1_000 * MILLI;
-    /** The time limit of expectations. */
-    private static final long PATIENCE_NANOS = 60 * SECOND;
-    private static final long LOOK_NANOS = 5 * MILLI;
+
     private static final ClientSettings CALM = new ClientSettings("calm", 5 * SECOND, 50 * MILLI, SECOND, Map.of());
 
-    private final long seed;
-    private final StagedCluster cluster;
-    private final ScenarioTimeline timeline;
-    private final Set<ServerNode> mustRun = new HashSet<>();
+    private final SimulatedCluster cluster;
+
     private final List<TopicPlan> topics = new ArrayList<>();
     private final List<Workload> workloads = new ArrayList<>();
     private int clients;
-    private boolean failed;
 
-    Story(long seed, StagedCluster cluster) {
-        this.seed = seed;
+    Story(SimulatedCluster cluster) {
         this.cluster = cluster;
-        this.timeline = new ScenarioTimeline(cluster.world()::nowNanos);
-        cluster.metadata().observe(timeline);
     }
 
-    StagedCluster cluster() {
+    SimulatedCluster cluster() {
         return cluster;
     }
 
-    ScenarioTimeline timeline() {
-        return timeline;
-    }
-
-    /** The node with this id. */
-    ServerNode node(int id) {
-        return cluster.nodes().get(id - 1);
-    }
-
-    /** Sets whether the scenario fails if the process of a node ends; by default it does not. */
-    void setMustRun(ServerNode node, boolean must) {
-        if (must) {
-            mustRun.add(node);
-        } else {
-            mustRun.remove(node);
-        }
-    }
-
-    boolean failed() {
-        return failed;
+    Recorder recorder() {
+        return cluster.oracle().recorder();
     }
 
     /** The topics of the scenario. */
@@ -94,7 +63,7 @@ final class Story {
 
     /** The latest committed metadata on any node. */
     MetadataImage image() {
-        return cluster.metadata().newest();
+        return cluster.metadata();
     }
 
     /** The committed state of a partition, or null. */
@@ -106,34 +75,36 @@ final class Story {
     /** Describes the committed state of a partition. */
     String text(TopicPartition partition) {
         PartitionImage image = image(partition);
-        return image == null ? partition + " does not exist" : partition + ": " + ScenarioTimeline.text(image);
+        if (image == null) {
+            return partition + " does not exist";
+        }
+        return partition + ": " + (image.hasLeader() ? "leader " + image.leader() : "no leader") + " in epoch "
+                + image.leaderEpoch() + ", ISR " + image.isr() + (image.elr().isEmpty() ? "" : ", ELR " + image.elr());
     }
 
     /** Starts a client on its own machine. */
     SimNode client(String kind, NodeProgram program) {
-        SimNode machine = cluster.world().node(kind + "-" + ++clients);
-        machine.start(1, program);
-        return machine;
+        return cluster.startClient(kind + "-" + ++clients, program);
     }
 
     /** A workload for a client that knows these brokers and topics. */
     Workload workload(List<HostPort> bootstrap, List<TopicPlan> known) {
         Workload workload = new Workload(bootstrap, new WorkloadPlan(known, List.of(), List.of(), List.of(),
-                List.of()), cluster.recorder(), CodecInstances.pureJava());
+                List.of()), recorder(), CodecInstances.pureJava());
         workloads.add(workload);
         return workload;
     }
 
     /** A workload for a client that knows all brokers and topics. */
     Workload workload() {
-        return workload(cluster.bootstrap(), topics);
+        return workload(cluster.brokerAddresses(), topics);
     }
 
     /** Limits a client to one node. */
-    void pin(SimNode client, ServerNode to) {
+    void pin(SimNode client, ScenarioNode to) {
         cluster.world().network().partition(List.of(client),
-                cluster.nodes().stream().filter(node -> node != to).map(ServerNode::node).toList());
-        timeline.note(client.name() + " reaches only node " + to.id());
+                cluster.nodes().stream().filter(node -> node != to.node()).map(SimulatedNode::machine).toList());
+        cluster.note(client.name() + " reaches only " + to);
     }
 
     /** The default client settings. */
@@ -141,71 +112,9 @@ final class Story {
         return CALM;
     }
 
-    /** Runs the world. */
-    void run(long nanos) {
-        long until = cluster.world().nowNanos() + nanos;
-        while (cluster.world().nowNanos() < until) {
-            advance(Math.min(LOOK_NANOS, until - cluster.world().nowNanos()));
-        }
-    }
-
-    private void advance(long nanos) {
-        try {
-            cluster.world().runFor(nanos);
-        } catch (SimFailure failure) {
-            throw failure("no process fails", failure.getMessage(), failure);
-        }
-        for (ServerNode node : cluster.nodes()) {
-            if (mustRun.contains(node) && !node.node().running()) {
-                throw failure("node " + node.id() + " runs", "it ended: " + node.node().fatalReason(), null);
-            }
-        }
-    }
-
-    /** Waits until a condition holds, and fails after {@link #PATIENCE_NANOS}. */
-    void await(String expected, BooleanSupplier condition, Supplier<String> seen) {
-        long deadline = cluster.world().nowNanos() + PATIENCE_NANOS;
-        while (!condition.getAsBoolean()) {
-            if (cluster.world().nowNanos() >= deadline) {
-                throw failure(expected + ", within " + PATIENCE_NANOS / SECOND + " s", seen.get(), null);
-            }
-            advance(LOOK_NANOS);
-        }
-        timeline.note("as expected: " + expected);
-    }
-
-    /** Runs the world, and fails if a condition does not hold during the whole time. */
-    void holds(long nanos, String expected, BooleanSupplier condition, Supplier<String> seen) {
-        long until = cluster.world().nowNanos() + nanos;
-        while (condition.getAsBoolean()) {
-            if (cluster.world().nowNanos() >= until) {
-                timeline.note("as expected for " + nanos / MILLI + " ms: " + expected);
-                return;
-            }
-            advance(LOOK_NANOS);
-        }
-        throw failure(expected + ", for " + nanos / MILLI + " ms", seen.get(), null);
-    }
-
-    /** Creates the failure of the scenario. */
-    ScenarioFailure failure(String expected, String seen, Throwable cause) {
-        failed = true;
-        return new ScenarioFailure("expected: " + expected + "\n    seen: " + seen + "\n    when: "
-                + timeline.time().strip() + " of virtual time, seed " + seed + "\nwhat happened:\n" + timeline.text(),
-                cause);
-    }
-
     /** Releases native memory. */
     void close() {
         workloads.forEach(Workload::close);
     }
 
-    /** Waits until the cluster has recovered, then checks the history. */
-    List<Violation> judge(Clients clients) {
-        try {
-            return cluster.judge(clients);
-        } catch (SimFailure failure) {
-            throw failure("no process fails", failure.getMessage(), failure);
-        }
-    }
 }

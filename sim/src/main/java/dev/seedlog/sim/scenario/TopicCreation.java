@@ -6,6 +6,7 @@ import dev.seedlog.metadata.TopicImage;
 import dev.seedlog.sim.workload.SetupProgram;
 import dev.seedlog.sim.workload.TopicPlan;
 import dev.seedlog.sim.workload.Workload;
+import java.time.Duration;
 import java.util.List;
 
 /** A CreateTopics request with retries. */
@@ -18,26 +19,28 @@ public final class TopicCreation {
     TopicCreation(Story story, TopicPlan plan) {
         this.story = story;
         this.plan = plan;
-        this.workload = story.workload(story.cluster().bootstrap(), List.of(plan));
+        this.workload = story.workload(story.cluster().brokerAddresses(), List.of(plan));
         story.client("setup", new SetupProgram(workload, Story.calm()));
-        story.timeline().note("topic " + plan.name() + " is asked for");
+        story.cluster().note("topic " + plan.name() + " is asked for");
     }
 
     /** Expects that the topic is created with all partitions, replicas and leaders. */
     public void expectCreated() {
-        story.await("topic " + plan.name() + " is created", workload::topicsCreated, () -> "no successful response");
-        story.await("topic " + plan.name() + " is as it was asked for", this::complete, this::text);
+        story.cluster().awaitUntil("topic " + plan.name() + " is created", workload::topicsCreated,
+                () -> "no successful response");
+        story.cluster().awaitUntil("topic " + plan.name() + " is as it was asked for", this::complete, this::text);
         TopicImage topic = story.image().topics().topic(plan.name());
-        story.cluster().recorder().withReplicas(plan.replicas());
+        story.recorder().withReplicas(plan.replicas());
         for (int i = 0; i < plan.partitions(); i++) {
-            story.cluster().recorder().key(new TopicPartition(plan.name(), i), topic.id());
+            story.recorder().key(new TopicPartition(plan.name(), i), topic.id());
         }
         story.topics().add(plan);
     }
 
     /** Expects no successful response for this time. */
     public TopicCreation expectNotCreated(long forMs) {
-        story.holds(forMs * Story.MILLI, "no response reports topic " + plan.name() + " as created",
+        story.cluster().assertHolds(Duration.ofMillis(forMs),
+                "no response reports topic " + plan.name() + " as created",
                 () -> !workload.topicsCreated(), () -> "a response did");
         return this;
     }

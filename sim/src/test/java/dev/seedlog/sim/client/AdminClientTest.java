@@ -5,20 +5,27 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.seedlog.base.Nanos;
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.base.Uuid;
 import dev.seedlog.client.AdminCall;
+import dev.seedlog.client.AdminClient;
+import dev.seedlog.client.AdminListener;
 import dev.seedlog.client.ConfigCalls;
 import dev.seedlog.client.GroupCalls;
 import dev.seedlog.client.RecordCalls;
 import dev.seedlog.client.TopicCalls;
+import dev.seedlog.testkit.AdminResult;
+import dev.seedlog.testkit.SimulatedCluster;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.WireMessage;
 import dev.seedlog.wire.WireReader;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** Requests of the admin client to a real broker, and its handling of errors. */
@@ -26,24 +33,30 @@ class AdminClientTest {
 
     private static final TopicPartition ORDERS = new TopicPartition("orders", 0);
 
-    private final ClientStage stage = new ClientStage();
+    private final SimulatedCluster cluster = TestClients.singleBroker().start();
+    private AdminClient admin;
+
+    @AfterEach
+    void closeCluster() {
+        cluster.close();
+    }
 
     private Uuid create(String topic) {
-        ClientStage.AdminResult<Uuid> told = stage.ask(
+        AdminResult<Uuid> told = cluster.call(
                 TopicCalls.create(topic, 1, (short) 1, Map.of("retention.ms", "-1")));
-        assertEquals(ErrorCode.NONE, told.error);
-        return told.result;
+        assertEquals(ErrorCode.NONE, told.error());
+        return told.value();
     }
 
     @Test
     void aTopicIsCreatedGrownDeletedAndRecreated() {
         Uuid first = create("orders");
         assertEquals(ErrorCode.TOPIC_ALREADY_EXISTS,
-                stage.ask(TopicCalls.create("orders", 1, (short) 1, Map.of())).error);
-        assertEquals(ErrorCode.NONE, stage.ask(TopicCalls.addPartitions("orders", 3)).error);
-        assertEquals(ErrorCode.INVALID_PARTITIONS, stage.ask(TopicCalls.addPartitions("orders", 2)).error);
-        assertEquals(ErrorCode.NONE, stage.ask(TopicCalls.delete(first)).error);
-        assertEquals(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, stage.ask(TopicCalls.delete("orders")).error);
+                cluster.call(TopicCalls.create("orders", 1, (short) 1, Map.of())).error());
+        assertEquals(ErrorCode.NONE, cluster.call(TopicCalls.addPartitions("orders", 3)).error());
+        assertEquals(ErrorCode.INVALID_PARTITIONS, cluster.call(TopicCalls.addPartitions("orders", 2)).error());
+        assertEquals(ErrorCode.NONE, cluster.call(TopicCalls.delete(first)).error());
+        assertEquals(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, cluster.call(TopicCalls.delete("orders")).error());
         assertNotEquals(first, create("orders"));
     }
 
@@ -53,44 +66,46 @@ class AdminClientTest {
         Map<String, String> changes = new TreeMap<>();
         changes.put("segment.ms", "5000");
         changes.put("retention.ms", null);
-        assertEquals(ErrorCode.NONE, stage.ask(ConfigCalls.alterTopic("orders", changes)).error);
+        assertEquals(ErrorCode.NONE, cluster.call(ConfigCalls.alterTopic("orders", changes)).error());
         assertEquals(Map.of("segment.ms", "5000", "retention.ms", "604800000"),
-                stage.ask(ConfigCalls.describeTopic("orders", List.of("segment.ms", "retention.ms"))).result);
+                cluster.call(ConfigCalls.describeTopic("orders", List.of("segment.ms", "retention.ms"))).value());
         assertEquals(ErrorCode.INVALID_CONFIG,
-                stage.ask(ConfigCalls.alterTopic("orders", Map.of("segment.ms", "soon"))).error);
+                cluster.call(ConfigCalls.alterTopic("orders", Map.of("segment.ms", "soon"))).error());
     }
 
     @Test
     void listsOffsetsAndRejectsDeletionsBehindTheEnd() {
         create("orders");
-        assertEquals(0, stage.ask(RecordCalls.offset(ORDERS, RecordCalls.LATEST)).result);
-        assertEquals(0, stage.ask(RecordCalls.offset(ORDERS, RecordCalls.EARLIEST)).result);
-        assertEquals(0, stage.ask(RecordCalls.deleteBefore(ORDERS, -1)).result);
-        ClientStage.AdminResult<Long> rejected = stage.ask(RecordCalls.deleteBefore(ORDERS, 5));
-        assertEquals(ErrorCode.OFFSET_OUT_OF_RANGE, rejected.error);
-        assertTrue(rejected.certain);
+        assertEquals(0, cluster.call(RecordCalls.offset(ORDERS, RecordCalls.LATEST)).value());
+        assertEquals(0, cluster.call(RecordCalls.offset(ORDERS, RecordCalls.EARLIEST)).value());
+        assertEquals(0, cluster.call(RecordCalls.deleteBefore(ORDERS, -1)).value());
+        AdminResult<Long> rejected = cluster.call(RecordCalls.deleteBefore(ORDERS, 5));
+        assertEquals(ErrorCode.OFFSET_OUT_OF_RANGE, rejected.error());
+        assertTrue(rejected.isCertain());
     }
 
     @Test
     void anUnknownGroupIsDeadAndCannotBeDeleted() {
         create("orders");
-        assertEquals("GROUP_ID_NOT_FOUND", String.valueOf(stage.ask(GroupCalls.describe("nobody")).error));
-        assertEquals(ErrorCode.GROUP_ID_NOT_FOUND, stage.ask(GroupCalls.delete("nobody")).error);
-        assertEquals(List.of(), stage.ask(GroupCalls.list()).result);
+        assertEquals("GROUP_ID_NOT_FOUND", String.valueOf(cluster.call(GroupCalls.describe("nobody")).error()));
+        assertEquals(ErrorCode.GROUP_ID_NOT_FOUND, cluster.call(GroupCalls.delete("nobody")).error());
+        assertEquals(List.of(), cluster.call(GroupCalls.list()).value());
     }
 
     @Test
     void aCallSurvivesARestartAndALostResponseIsUncertain() {
         create("orders");
-        stage.broker.kill();
-        ClientStage.AdminResult<Long> told = stage.begin(RecordCalls.offset(ORDERS, RecordCalls.LATEST));
-        stage.world.runFor(3 * ClientStage.SECOND);
-        stage.start();
-        stage.await(() -> told.error != null);
-        assertEquals(ErrorCode.NONE, told.error);
-        ClientStage.AdminResult<Void> lost = stage.begin(TopicCalls.addPartitions("orders", 2));
-        stage.broker.kill();
-        stage.await(() -> lost.error != null);
+        TestClients.start(cluster, "admin", (env, client) -> admin = new AdminClient(env, client, Nanos.ofSeconds(20)));
+        cluster.runFor(Duration.ofSeconds(1));
+        cluster.node(1).kill();
+        Outcome<Long> offset = begin(RecordCalls.offset(ORDERS, RecordCalls.LATEST));
+        cluster.runFor(Duration.ofSeconds(3));
+        cluster.node(1).start();
+        cluster.stepUntil("the call ends", () -> offset.error != null);
+        assertEquals(ErrorCode.NONE, offset.error);
+        Outcome<Void> lost = begin(TopicCalls.addPartitions("orders", 2));
+        cluster.node(1).kill();
+        cluster.stepUntil("the call ends", () -> lost.error != null);
         assertEquals(ErrorCode.REQUEST_TIMED_OUT, lost.error);
         assertFalse(lost.certain);
     }
@@ -100,7 +115,7 @@ class AdminClientTest {
     void aCallWithoutAControllerMayHaveTakenEffect() {
         create("orders");
         AdminCall<Void> growing = TopicCalls.addPartitions("orders", 2);
-        ClientStage.AdminResult<Void> told = stage.ask(new AdminCall<>() {
+        AdminResult<Void> told = cluster.call(new AdminCall<>() {
             @Override
             public Api api() {
                 return growing.api();
@@ -122,6 +137,29 @@ class AdminClientTest {
                 return Response.failed(ErrorCode.BROKER_NOT_AVAILABLE.code(), null);
             }
         });
-        assertFalse(told.certain);
+        assertFalse(told.isCertain());
+    }
+
+    private <T> Outcome<T> begin(AdminCall<T> call) {
+        Outcome<T> outcome = new Outcome<>();
+        admin.call(call, outcome);
+        return outcome;
+    }
+
+    /** The end of a call that the test does not wait for. */
+    private static final class Outcome<T> implements AdminListener<T> {
+        private ErrorCode error;
+        private boolean certain;
+
+        @Override
+        public void onDone(T value) {
+            error = ErrorCode.NONE;
+        }
+
+        @Override
+        public void onFailed(ErrorCode why, String message, boolean isCertain) {
+            error = why;
+            certain = isCertain;
+        }
     }
 }

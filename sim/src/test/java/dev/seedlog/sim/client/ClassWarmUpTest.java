@@ -8,45 +8,50 @@ import dev.seedlog.client.ClassWarmUp;
 import dev.seedlog.client.TopicCalls;
 import dev.seedlog.record.CodecInstances;
 import dev.seedlog.simworld.SimNode;
+import dev.seedlog.testkit.SimulatedCluster;
 import dev.seedlog.wire.ErrorCode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 class ClassWarmUpTest {
 
-    private final ClientStage stage = new ClientStage();
     private final List<Boolean> ends = new ArrayList<>();
+    private final SimulatedCluster cluster = TestClients.singleBroker().start();
+
+    @AfterEach
+    void closeCluster() {
+        cluster.close();
+    }
 
     @Test
     void producesConsumesCommitsAndEndsOnce() {
         SimNode client = warmUp(new HostPort("broker", 9092));
-        stage.await(() -> !ends.isEmpty());
+        cluster.stepUntil(() -> !ends.isEmpty());
         assertEquals(List.of(true), ends);
         client.stop();
-        stage.await(() -> !client.running());
+        cluster.stepUntil(() -> !client.running());
         assertEquals(List.of(true), ends);
     }
 
     @Test
     void endsIfTheTopicExists() {
-        assertEquals(ErrorCode.NONE, stage.ask(TopicCalls.create("class-warm-up", 1, (short) 1, Map.of())).error);
+        assertEquals(ErrorCode.NONE, cluster.call(TopicCalls.create("class-warm-up", 1, (short) 1, Map.of())).error());
         warmUp(new HostPort("broker", 9092));
-        stage.await(() -> !ends.isEmpty());
+        cluster.stepUntil(() -> !ends.isEmpty());
         assertFalse(ends.get(0));
     }
 
     @Test
     void endsWithoutAResponse() {
         warmUp(new HostPort("broker", 1));
-        stage.await(() -> !ends.isEmpty());
+        cluster.stepUntil(() -> !ends.isEmpty());
         assertFalse(ends.get(0));
     }
 
     private SimNode warmUp(HostPort broker) {
-        SimNode client = stage.world.node("class-warm-up");
-        client.start(1, new ClassWarmUp(broker, CodecInstances.pureJava(), ends::add));
-        return client;
+        return cluster.startClient("class-warm-up", new ClassWarmUp(broker, CodecInstances.pureJava(), ends::add));
     }
 }

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.base.HostPort;
+import dev.seedlog.base.Nanos;
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.base.Uuid;
 import dev.seedlog.client.ClientChannel;
@@ -34,6 +35,7 @@ import dev.seedlog.wire.message.MetadataRequest;
 import dev.seedlog.wire.message.MetadataResponse;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -47,7 +49,7 @@ class FetcherTest {
     private static final int FOLLOWER = 2;
     private static final int WAIT_MS = 500;
     /** The time for which a consumer reads from a follower before it asks the leader again. */
-    private static final long PREFERENCE_NANOS = 300 * ClientStage.SECOND;
+    private static final long PREFERENCE_NANOS = Nanos.ofSeconds(300);
 
     private final SimWorld world = new SimWorld(1);
     private final Codecs codecs = new Codecs(CodecInstances.pureJava());
@@ -67,14 +69,14 @@ class FetcherTest {
         world.node("broker").start(1, (env, control) -> new FakeBroker(env, this::onLeaderAsked));
         world.node("follower").start(1, (env, control) -> new FakeBroker(env, this::onFollowerAsked));
         FetcherSettings settings = new FetcherSettings(WAIT_MS, 1, 1 << 20, 1 << 20, false, 50_000_000).in("near");
-        world.node("reader").start(1, (env, control) -> new ClientStage.Shard("reader", (shard, cluster) -> {
+        world.node("reader").start(1, TestClients.program("reader", Map.of(), (shard, cluster) -> {
             cluster.want(List.of(PARTITION.topic()));
             fetcher = new Fetcher(shard, cluster, settings,
                     new RecordReader(codecs, RecordReader.DEFAULT_MAX_DECOMPRESSED_BYTES), new Heard());
             fetcher.assignAt(PARTITION, 5);
-        }, env, control));
+        }));
         assertTrue(world.runUntil(() -> heard.contains("lacks it"), 2 * PREFERENCE_NANOS));
-        world.runFor(ClientStage.SECOND);
+        world.runFor(Nanos.ofSeconds(1));
         assertEquals(List.of("lacks it"), heard);
         assertEquals(5, fetcher.position(PARTITION));
         assertTrue(askedOfLeader > 1, "the leader knows what is out of range");

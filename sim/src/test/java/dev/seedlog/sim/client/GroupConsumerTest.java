@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.base.BufferSlice;
-import dev.seedlog.base.Nanos;
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.client.ClientChannel;
 import dev.seedlog.client.CommitListener;
@@ -30,7 +29,9 @@ import dev.seedlog.record.Compression;
 import dev.seedlog.record.CompressionLevels;
 import dev.seedlog.record.RecordReader;
 import dev.seedlog.simworld.SimNode;
+import dev.seedlog.testkit.SimulatedCluster;
 import dev.seedlog.wire.ErrorCode;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -46,7 +47,13 @@ class GroupConsumerTest {
     private static final FetcherSettings FETCHING = new FetcherSettings(500, 1, 1 << 20, 1 << 20, true, 50_000_000);
     private static final int PARTITIONS = 4;
 
-    private final ClientStage stage = new ClientStage();
+    private final SimulatedCluster cluster = TestClients.singleBroker().start();
+
+    @AfterEach
+    void closeCluster() {
+        cluster.close();
+    }
+
     private final Codecs codecs = new Codecs(CodecInstances.pureJava());
     private Producer producer;
     private int acked;
@@ -57,13 +64,14 @@ class GroupConsumerTest {
     }
 
     private void topicWith(int recordsEach) {
-        assertEquals(ErrorCode.NONE, stage.ask(TopicCalls.create("orders", PARTITIONS, (short) 1, Map.of())).error);
-        stage.client("producer", (env, cluster) -> {
-            producer = new Producer(env, cluster, new ProducerSettings((short) -1, true, 5, 1_000, 50_000_000),
+        assertEquals(ErrorCode.NONE,
+                cluster.call(TopicCalls.create("orders", PARTITIONS, (short) 1, Map.of())).error());
+        TestClients.start(cluster, "producer", (env, client) -> {
+            producer = new Producer(env, client, new ProducerSettings((short) -1, true, 5, 1_000, 50_000_000),
                     new BatchBuilder(codecs, CompressionLevels.DEFAULT), new Acks());
-            cluster.want(List.of("orders"));
+            client.want(List.of("orders"));
         });
-        stage.await(() -> producer != null);
+        cluster.stepUntil(() -> producer != null);
         send(recordsEach);
     }
 
@@ -77,14 +85,14 @@ class GroupConsumerTest {
             producer.add(new ProducerBatch(new TopicPartition("orders", i), Compression.NONE, 1_000, values));
         }
         producer.advance();
-        stage.await(() -> acked == before + PARTITIONS);
+        cluster.stepUntil(() -> acked == before + PARTITIONS);
     }
 
     private Member join(GroupProtocol protocol) {
         Member member = new Member();
         GroupSettings settings = new GroupSettings("readers", null, 6_000, 10_000, 1_000, protocol, true, 0);
-        member.node = stage.client("member", (env, cluster) -> {
-            member.consumer = new GroupConsumer(env, cluster, settings, member, FETCHING,
+        member.node = TestClients.start(cluster, "member", (env, client) -> {
+            member.consumer = new GroupConsumer(env, client, settings, member, FETCHING,
                     new RecordReader(codecs, RecordReader.DEFAULT_MAX_DECOMPRESSED_BYTES), member);
             member.consumer.subscribe(List.of("orders"));
         });
@@ -92,7 +100,7 @@ class GroupConsumerTest {
     }
 
     private void awaitShared(Member... members) {
-        stage.await(() -> {
+        cluster.stepUntil(() -> {
             TreeSet<TopicPartition> taken = new TreeSet<>();
             boolean stable = true;
             for (Member member : members) {
@@ -110,19 +118,19 @@ class GroupConsumerTest {
     void oneMemberReadsAllPartitionsAndTwoShareThem() {
         topicWith(3);
         Member first = join(GroupProtocol.RANGE);
-        stage.await(() -> first.records == 3 * PARTITIONS);
+        cluster.stepUntil(() -> first.records == 3 * PARTITIONS);
         Member second = join(GroupProtocol.RANGE);
         awaitShared(first, second);
         assertTrue(first.told.contains("revoked 4"), first.told + " must revoke all partitions");
-        assertEquals("Stable", stage.ask(GroupCalls.describe("readers")).result.state());
-        assertEquals(List.of("readers"), stage.ask(GroupCalls.list()).result);
+        assertEquals("Stable", cluster.call(GroupCalls.describe("readers")).value().state());
+        assertEquals(List.of("readers"), cluster.call(GroupCalls.list()).value());
     }
 
     @Test
     void cooperativeMembersKeepWhatDoesNotMove() {
         topicWith(3);
         Member first = join(GroupProtocol.COOPERATIVE_STICKY);
-        stage.await(() -> first.records == 3 * PARTITIONS);
+        cluster.stepUntil(() -> first.records == 3 * PARTITIONS);
         Member second = join(GroupProtocol.COOPERATIVE_STICKY);
         awaitShared(first, second);
         assertEquals(List.of("assigned 4 +4", "revoked 2", "assigned 2 +0"), first.sorted());
@@ -133,15 +141,15 @@ class GroupConsumerTest {
     void aMemberContinuesAtTheOffsetsThatAFormerOneCommitted() {
         topicWith(3);
         Member first = join(GroupProtocol.RANGE);
-        stage.await(() -> first.records == 3 * PARTITIONS);
+        cluster.stepUntil(() -> first.records == 3 * PARTITIONS);
         first.consumer.commit();
-        stage.await(() -> first.commits == 1);
+        cluster.stepUntil(() -> first.commits == 1);
         first.consumer.close();
-        stage.await(() -> first.consumer.state() == MemberState.STOPPED);
+        cluster.stepUntil(() -> first.consumer.state() == MemberState.STOPPED);
         send(2);
         Member second = join(GroupProtocol.RANGE);
-        stage.await(() -> second.records == 2 * PARTITIONS);
-        stage.world.runFor(2 * ClientStage.SECOND);
+        cluster.stepUntil(() -> second.records == 2 * PARTITIONS);
+        cluster.runFor(Duration.ofSeconds(2));
         assertEquals(2 * PARTITIONS, second.records);
     }
 
@@ -149,10 +157,10 @@ class GroupConsumerTest {
     void aMemberWhoseSessionExpiredLosesItsPartitionsAndJoinsAgain() {
         topicWith(3);
         Member first = join(GroupProtocol.RANGE);
-        stage.await(() -> first.records == 3 * PARTITIONS);
+        cluster.stepUntil(() -> first.records == 3 * PARTITIONS);
         first.node.pause();
         Member second = join(GroupProtocol.RANGE);
-        stage.await(() -> second.consumer != null && second.consumer.owned().size() == PARTITIONS);
+        cluster.stepUntil(() -> second.consumer != null && second.consumer.owned().size() == PARTITIONS);
         first.node.resume();
         awaitShared(first, second);
         assertTrue(first.told.contains("lost 4"), first.told.toString());
@@ -164,15 +172,15 @@ class GroupConsumerTest {
         Member first = join(GroupProtocol.COOPERATIVE_STICKY);
         Member second = join(GroupProtocol.COOPERATIVE_STICKY);
         awaitShared(first, second);
-        stage.await(() -> first.records + second.records >= PARTITIONS);
+        cluster.stepUntil(() -> first.records + second.records >= PARTITIONS);
         first.consumer.commit();
-        stage.await(() -> first.commits == 1);
-        stage.broker.kill();
-        stage.world.runFor(2 * ClientStage.SECOND);
-        stage.start();
+        cluster.stepUntil(() -> first.commits == 1);
+        cluster.node(1).kill();
+        cluster.runFor(Duration.ofSeconds(2));
+        cluster.node(1).start();
         int read = first.records + second.records;
         send(1);
-        stage.await(() -> first.records + second.records >= read + PARTITIONS);
+        cluster.stepUntil(() -> first.records + second.records >= read + PARTITIONS);
         awaitShared(first, second);
     }
 
@@ -181,13 +189,13 @@ class GroupConsumerTest {
     void committedOffsetsAreFetchedSoonAfterTheRestartOfTheCoordinator() {
         topicWith(1);
         Member member = join(GroupProtocol.COOPERATIVE_STICKY);
-        stage.await(() -> member.records == PARTITIONS);
+        cluster.stepUntil(() -> member.records == PARTITIONS);
         for (int delayMillis = 0; delayMillis < 100; delayMillis += 5) {
-            stage.broker.kill();
-            stage.start();
-            stage.world.runFor(Nanos.ofMillis(delayMillis));
+            cluster.node(1).kill();
+            cluster.node(1).start();
+            cluster.runFor(Duration.ofMillis(delayMillis));
             member.consumer.seekToCommitted();
-            stage.world.runFor(5 * ClientStage.SECOND);
+            cluster.runFor(Duration.ofSeconds(5));
             assertTrue(member.consumer.fetcher().position(new TopicPartition("orders", 0)) >= 0,
                     "no position after a delay of " + delayMillis + " ms");
         }
@@ -198,8 +206,8 @@ class GroupConsumerTest {
         topicWith(1);
         Member first = join(GroupProtocol.COOPERATIVE_STICKY);
         awaitShared(first);
-        assertEquals(ErrorCode.NONE, stage.ask(TopicCalls.addPartitions("orders", PARTITIONS + 2)).error);
-        stage.await(() -> first.consumer.owned().size() == PARTITIONS + 2);
+        assertEquals(ErrorCode.NONE, cluster.call(TopicCalls.addPartitions("orders", PARTITIONS + 2)).error());
+        cluster.stepUntil(() -> first.consumer.owned().size() == PARTITIONS + 2);
     }
 
     /** Counts the acknowledged batches. */

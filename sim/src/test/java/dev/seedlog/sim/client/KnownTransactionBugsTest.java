@@ -3,12 +3,14 @@ package dev.seedlog.sim.client;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
+import dev.seedlog.base.Nanos;
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.client.ProducerSession;
 import dev.seedlog.client.TransactionState;
-import dev.seedlog.sim.client.TransactionStage.Reader;
-import dev.seedlog.sim.client.TransactionStage.Writer;
+import dev.seedlog.sim.client.TransactionFixture.Reader;
+import dev.seedlog.sim.client.TransactionFixture.Writer;
 import dev.seedlog.wire.ErrorCode;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -18,51 +20,52 @@ import org.junit.jupiter.api.Test;
  */
 class KnownTransactionBugsTest {
 
-    private static final TopicPartition PARTITION = TransactionStage.PARTITION;
-    private static final TopicPartition OFFSETS = TransactionStage.OFFSETS;
-    private static final long MILLI = ClientStage.SECOND / 1_000;
+    private static final TopicPartition PARTITION = TransactionFixture.PARTITION;
+    private static final TopicPartition OFFSETS = TransactionFixture.OFFSETS;
+    private static final long MILLI = Nanos.ofMillis(1);
 
     private static ProducerSession nextEpoch(ProducerSession session) {
         return new ProducerSession(session.producerId(), (short) (session.epoch() + 1));
     }
 
     /** Sets the latency of the broker's connections to itself, which coordinators and leaders use. */
-    private static void slowInside(TransactionStage t, long latencyMs) {
-        t.stage.world.network().setLatency(t.stage.broker, t.stage.broker, latencyMs * MILLI, latencyMs * MILLI);
+    private static void slowInside(TransactionFixture t, long latencyMs) {
+        t.cluster.world().network().setLatency(t.broker.machine(), t.broker.machine(), latencyMs * MILLI,
+                latencyMs * MILLI);
     }
 
     /** KAFKA-17754 */
     @Test
     void aDelayedEndOfATransactionDoesNotEndTheNextOne() {
-        try (TransactionStage t = new TransactionStage()) {
+        try (TransactionFixture t = new TransactionFixture()) {
             Writer writer = t.writer("writer", 60_000);
-            Reader committed = t.reader(TransactionStage.FETCHING.committedOnly());
+            Reader committed = t.reader(TransactionFixture.FETCHING.committedOnly());
             ProducerSession first = writer.session;
             writer.send(1);
             writer.end(true);
             writer.send(2);
-            t.stage.world.runFor(ClientStage.SECOND);
+            t.cluster.runFor(Duration.ofSeconds(1));
             assertNotEquals(first, writer.session);
             t.late.end(writer.transactionalId, first, true);
             t.late.end(writer.transactionalId, first, false);
-            t.stage.world.runFor(ClientStage.SECOND);
+            t.cluster.runFor(Duration.ofSeconds(1));
             assertEquals(List.of(1, 1), committed.values);
             writer.end(true);
-            t.stage.await(() -> committed.values.size() == 4);
+            t.cluster.stepUntil(() -> committed.values.size() == 4);
         }
     }
 
     /** KAFKA-14884: otherwise the last stable offset would wait for this batch for ever. */
     @Test
     void aVerifiedBatchIsNotAppendedAfterTheMarkerOfItsTransaction() {
-        try (TransactionStage t = new TransactionStage(0)) {
+        try (TransactionFixture t = new TransactionFixture(0)) {
             Writer writer = t.writer("writer", 60_000);
             writer.send(1);
             writer.end(true);
             assertEquals(ErrorCode.NONE, t.late.addPartition(writer.transactionalId, writer.session));
             slowInside(t, 200);
             var batch = t.late.beginProduce(writer.transactionalId, writer.session, 1);
-            t.stage.world.runFor(300 * MILLI);
+            t.cluster.runFor(Duration.ofMillis(300));
             // The coordinator has confirmed the transaction, but the leader does not know it yet.
             slowInside(t, 1);
             assertEquals(ErrorCode.NONE, t.late.end(writer.transactionalId, writer.session, false));
@@ -74,17 +77,17 @@ class KnownTransactionBugsTest {
     /** KAFKA-19999: otherwise the coordinator would repeat the marker for ever. */
     @Test
     void aMarkerWhoseAnswerWasLostIsAcceptedAgain() {
-        try (TransactionStage t = new TransactionStage()) {
+        try (TransactionFixture t = new TransactionFixture()) {
             Writer writer = t.writer("writer", 60_000);
-            Reader committed = t.reader(TransactionStage.FETCHING.committedOnly());
+            Reader committed = t.reader(TransactionFixture.FETCHING.committedOnly());
             writer.send(1);
-            t.stage.world.runFor(ClientStage.SECOND);
+            t.cluster.runFor(Duration.ofSeconds(1));
             assertEquals(ErrorCode.NONE, t.late.endMarker(PARTITION, nextEpoch(writer.session), true));
             assertEquals(ErrorCode.NONE, t.late.endMarker(PARTITION, nextEpoch(writer.session), true));
             writer.end(true);
             writer.send(2);
             writer.end(true);
-            t.stage.await(() -> committed.values.size() == 4);
+            t.cluster.stepUntil(() -> committed.values.size() == 4);
             assertEquals(List.of(1, 1, 2, 2), committed.values.stream().sorted().toList());
         }
     }
@@ -92,26 +95,26 @@ class KnownTransactionBugsTest {
     /** KAFKA-18575: the marker that arrives in between belongs to the previous transaction. */
     @Test
     void aTransactionBeginsWhileTheMarkersOfTheLastOneAreWritten() {
-        try (TransactionStage t = new TransactionStage()) {
+        try (TransactionFixture t = new TransactionFixture()) {
             Writer writer = t.writer("writer", 60_000);
-            Reader committed = t.reader(TransactionStage.FETCHING.committedOnly());
+            Reader committed = t.reader(TransactionFixture.FETCHING.committedOnly());
             slowInside(t, 20);
             writer.send(1);
             writer.end(true);
             writer.send(2);
             writer.end(true);
-            t.stage.await(() -> committed.values.size() == 4);
+            t.cluster.stepUntil(() -> committed.values.size() == 4);
         }
     }
 
     /** KAFKA-17507: otherwise the next transaction would read the same records again. */
     @Test
     void theOffsetsOfATransactionAreKnownWhenItsMarkerIsAnswered() {
-        try (TransactionStage t = new TransactionStage()) {
+        try (TransactionFixture t = new TransactionFixture()) {
             Writer writer = t.writer("writer", 60_000);
             writer.producer.begin();
             writer.consume("readers", 7);
-            t.stage.world.runFor(ClientStage.SECOND);
+            t.cluster.runFor(Duration.ofSeconds(1));
             assertEquals(-1, t.late.committedOffset("readers"));
             assertEquals(ErrorCode.NONE, t.late.endMarker(OFFSETS, nextEpoch(writer.session), true));
             assertEquals(7, t.late.committedOffset("readers"));
@@ -121,10 +124,10 @@ class KnownTransactionBugsTest {
     /** KAFKA-19367 */
     @Test
     void aTakeoverDuringATransactionUsesOneEpochToFenceAndOneForItself() {
-        try (TransactionStage t = new TransactionStage()) {
+        try (TransactionFixture t = new TransactionFixture()) {
             Writer first = t.writer("writer", 60_000);
             first.send(1);
-            t.stage.world.runFor(ClientStage.SECOND);
+            t.cluster.runFor(Duration.ofSeconds(1));
             Writer second = t.writer("writer", 60_000);
             assertEquals(nextEpoch(nextEpoch(first.session)), second.session);
         }
@@ -133,9 +136,9 @@ class KnownTransactionBugsTest {
     /** KAFKA-18660 */
     @Test
     void theLastEpochOfAProducerIdIsFollowedByAnotherId() {
-        try (TransactionStage t = new TransactionStage()) {
+        try (TransactionFixture t = new TransactionFixture()) {
             Writer writer = t.writer("writer", 60_000);
-            Reader committed = t.reader(TransactionStage.FETCHING.committedOnly());
+            Reader committed = t.reader(TransactionFixture.FETCHING.committedOnly());
             ProducerSession last =
                     t.late.advanceToEpoch((short) (Short.MAX_VALUE - 1), writer.transactionalId, writer.session);
             assertEquals(ErrorCode.NONE, t.late.produce(writer.transactionalId, last, 0));
@@ -144,20 +147,20 @@ class KnownTransactionBugsTest {
             assertNotEquals(last.producerId(), next.producerId());
             assertEquals(ErrorCode.NONE, t.late.produce(writer.transactionalId, next, 0));
             assertEquals(ErrorCode.NONE, t.late.end(writer.transactionalId, next, true));
-            t.stage.await(() -> committed.values.size() == 2);
+            t.cluster.stepUntil(() -> committed.values.size() == 2);
         }
     }
 
     /** KAFKA-9144: otherwise a late marker would end the next transaction of this producer id. */
     @Test
     void aProducerIsRememberedForItsWholeTimeAfterAMarker() {
-        try (TransactionStage t = new TransactionStage()) {
+        try (TransactionFixture t = new TransactionFixture()) {
             Writer writer = t.writer("writer", 60_000);
             ProducerSession first = writer.session;
             writer.send(1);
-            t.stage.world.runFor(15 * ClientStage.SECOND);
+            t.cluster.runFor(Duration.ofSeconds(15));
             writer.end(true);
-            t.stage.world.runFor(10 * ClientStage.SECOND);
+            t.cluster.runFor(Duration.ofSeconds(10));
             assertEquals(ErrorCode.INVALID_PRODUCER_EPOCH, t.late.oldMarker(PARTITION, first, false));
         }
     }
@@ -165,7 +168,7 @@ class KnownTransactionBugsTest {
     /** KAFKA-18202 */
     @Test
     void aTransactionBeginsWithTheFirstSequenceNumber() {
-        try (TransactionStage t = new TransactionStage()) {
+        try (TransactionFixture t = new TransactionFixture()) {
             Writer writer = t.writer("writer", 60_000);
             assertEquals(ErrorCode.OUT_OF_ORDER_SEQUENCE_NUMBER,
                     t.late.produce(writer.transactionalId, writer.session, 5));
@@ -176,7 +179,7 @@ class KnownTransactionBugsTest {
     /** The reverse of KAFKA-18202: its first batches may have been deleted, and its state with them. */
     @Test
     void anIdempotentProducerThatIsUnknownContinuesWithItsSequence() {
-        try (TransactionStage t = new TransactionStage()) {
+        try (TransactionFixture t = new TransactionFixture()) {
             ProducerSession idempotent = new ProducerSession(77, (short) 0);
             assertEquals(ErrorCode.NONE, t.late.await(t.late.beginProduce(null, idempotent, 5)));
             assertEquals(ErrorCode.OUT_OF_ORDER_SEQUENCE_NUMBER,
@@ -187,16 +190,16 @@ class KnownTransactionBugsTest {
     /** Otherwise only the offsets, which are added later, would be committed. */
     @Test
     void aCoordinatorThatTakesOverKnowsThePartitionsOfTheTransaction() {
-        try (TransactionStage t = new TransactionStage()) {
+        try (TransactionFixture t = new TransactionFixture()) {
             Writer writer = t.writer("writer", 60_000);
             writer.send(1);
-            t.stage.world.runFor(ClientStage.SECOND);
-            t.stage.broker.kill();
-            t.stage.start();
+            t.cluster.runFor(Duration.ofSeconds(1));
+            t.broker.kill();
+            t.broker.start();
             writer.consume("readers", 7);
             writer.end(true);
-            Reader committed = t.reader(TransactionStage.FETCHING.committedOnly());
-            t.stage.await(() -> committed.values.size() == 2);
+            Reader committed = t.reader(TransactionFixture.FETCHING.committedOnly());
+            t.cluster.stepUntil(() -> committed.values.size() == 2);
             assertEquals(7, t.late.committedOffset("readers"));
         }
     }
@@ -204,23 +207,23 @@ class KnownTransactionBugsTest {
     /** The marker was sent before the producer got its next epoch, and arrives late. */
     @Test
     void anAbortOfAnEarlierEpochDoesNotEndTheTransaction() {
-        try (TransactionStage t = new TransactionStage()) {
+        try (TransactionFixture t = new TransactionFixture()) {
             Writer writer = t.writer("writer", 60_000);
-            Reader committed = t.reader(TransactionStage.FETCHING.committedOnly());
+            Reader committed = t.reader(TransactionFixture.FETCHING.committedOnly());
             ProducerSession first = writer.session;
             writer.send(1);
             writer.end(true);
             writer.send(2);
-            t.stage.world.runFor(ClientStage.SECOND);
+            t.cluster.runFor(Duration.ofSeconds(1));
             assertEquals(ErrorCode.INVALID_PRODUCER_EPOCH, t.late.oldMarker(PARTITION, first, false));
             writer.end(true);
-            t.stage.await(() -> committed.values.size() == 4);
+            t.cluster.stepUntil(() -> committed.values.size() == 4);
         }
     }
 
     @Test
     void aCommitThatIsRepeatedSucceedsAgain() {
-        try (TransactionStage t = new TransactionStage()) {
+        try (TransactionFixture t = new TransactionFixture()) {
             Writer writer = t.writer("writer", 60_000);
             ProducerSession first = writer.session;
             writer.send(1);
@@ -231,24 +234,24 @@ class KnownTransactionBugsTest {
 
     @Test
     void theLastStableOffsetIsTheFirstOfAllOpenTransactions() {
-        try (TransactionStage t = new TransactionStage()) {
+        try (TransactionFixture t = new TransactionFixture()) {
             Writer first = t.writer("first", 60_000);
             Writer second = t.writer("second", 60_000);
             first.send(1);
-            t.stage.world.runFor(ClientStage.SECOND);
+            t.cluster.runFor(Duration.ofSeconds(1));
             second.send(2);
-            t.stage.world.runFor(ClientStage.SECOND);
+            t.cluster.runFor(Duration.ofSeconds(1));
             assertEquals(0, t.late.lastStableOffset());
             second.end(true);
-            t.stage.world.runFor(ClientStage.SECOND);
+            t.cluster.runFor(Duration.ofSeconds(1));
             assertEquals(0, t.late.lastStableOffset());
             second.send(3);
-            t.stage.world.runFor(ClientStage.SECOND);
+            t.cluster.runFor(Duration.ofSeconds(1));
             first.end(true);
-            t.stage.world.runFor(ClientStage.SECOND);
+            t.cluster.runFor(Duration.ofSeconds(1));
             assertEquals(3, t.late.lastStableOffset());
             second.end(true);
-            t.stage.world.runFor(ClientStage.SECOND);
+            t.cluster.runFor(Duration.ofSeconds(1));
             assertEquals(6, t.late.lastStableOffset());
         }
     }
@@ -256,16 +259,16 @@ class KnownTransactionBugsTest {
     /** The fetch has searched for records and for aborted transactions before there were any. */
     @Test
     void aDelayedFetchReturnsTransactionsAbortedMeanwhile() {
-        try (TransactionStage t = new TransactionStage()) {
+        try (TransactionFixture t = new TransactionFixture()) {
             Writer writer = t.writer("writer", 60_000);
-            Reader committed = t.reader(TransactionStage.FETCHING.committedOnly());
-            t.stage.world.runFor(ClientStage.SECOND);
+            Reader committed = t.reader(TransactionFixture.FETCHING.committedOnly());
+            t.cluster.runFor(Duration.ofSeconds(1));
             writer.send(1);
-            t.stage.world.runFor(ClientStage.SECOND / 10);
+            t.cluster.runFor(Duration.ofMillis(100));
             writer.end(false);
             writer.send(2);
             writer.end(true);
-            t.stage.await(() -> committed.values.size() >= 2);
+            t.cluster.stepUntil(() -> committed.values.size() >= 2);
             assertEquals(List.of(2, 2), committed.values);
         }
     }
@@ -273,15 +276,15 @@ class KnownTransactionBugsTest {
     /** Each transaction counts from 0, so its first batch looks like that of the one before. */
     @Test
     void aBatchIsNoDuplicateOfOneInAnAbortedTransaction() {
-        try (TransactionStage t = new TransactionStage()) {
+        try (TransactionFixture t = new TransactionFixture()) {
             Writer writer = t.writer("writer", 60_000);
-            Reader committed = t.reader(TransactionStage.FETCHING.committedOnly());
+            Reader committed = t.reader(TransactionFixture.FETCHING.committedOnly());
             writer.send(1);
-            t.stage.world.runFor(ClientStage.SECOND);
+            t.cluster.runFor(Duration.ofSeconds(1));
             writer.end(false);
             writer.send(2);
             writer.end(true);
-            t.stage.await(() -> committed.values.equals(List.of(2, 2)));
+            t.cluster.stepUntil(() -> committed.values.equals(List.of(2, 2)));
             assertEquals(TransactionState.READY, writer.producer.state());
         }
     }
@@ -289,7 +292,7 @@ class KnownTransactionBugsTest {
     /** An abort makes librdkafka reuse the sequences of a batch whose response was lost, in the same epoch. */
     @Test
     void aSequenceOfAnAbortedTransactionIsNotAcknowledgedAgain() {
-        try (TransactionStage t = new TransactionStage(0)) {
+        try (TransactionFixture t = new TransactionFixture(0)) {
             Writer writer = t.writer("writer", 60_000);
             String id = writer.transactionalId;
             assertEquals(ErrorCode.NONE, t.late.addPartition(id, writer.session));

@@ -11,6 +11,7 @@ import dev.seedlog.record.BatchBuilder;
 import dev.seedlog.record.Codecs;
 import dev.seedlog.record.Compression;
 import dev.seedlog.record.CompressionLevels;
+import dev.seedlog.testkit.SimulatedCluster;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.Payload;
@@ -54,20 +55,20 @@ import java.util.function.BiFunction;
  */
 final class SingleRequests {
 
-    private static final TopicPartition PARTITION = TransactionStage.PARTITION;
+    private static final TopicPartition PARTITION = TransactionFixture.PARTITION;
     /** The highest versions of clients that add partitions to transactions themselves. */
     private static final Map<Api, Short> FIRST_PROTOCOL =
             Map.of(Api.PRODUCE, (short) 11, Api.END_TXN, (short) 4, Api.ADD_PARTITIONS_TO_TXN, (short) 3);
     private static final int MAX_IN_FLIGHT = 1_000;
     private static final long LOOK_NANOS = 1_000_000;
 
-    private final ClientStage stage;
+    private final SimulatedCluster cluster;
     private final Codecs codecs;
     /** Requests that the client sends in its next turn. */
     private final Deque<Runnable> orders = new ArrayDeque<>();
     private Clock clock;
     private Timer look;
-    private ClusterClient cluster;
+    private ClusterClient client;
 
     /**
      * A response that may not have arrived yet.
@@ -79,22 +80,22 @@ final class SingleRequests {
         private boolean lost;
     }
 
-    SingleRequests(ClientStage stage, Codecs codecs, int transactionVersion) {
-        this.stage = stage;
+    SingleRequests(SimulatedCluster cluster, Codecs codecs, int transactionVersion) {
+        this.cluster = cluster;
         this.codecs = codecs;
-        stage.client("late", transactionVersion < 2 ? FIRST_PROTOCOL : Map.of(), (env, client) -> {
-            client.want(List.of(PARTITION.topic()));
+        TestClients.start(cluster, "late", transactionVersion < 2 ? FIRST_PROTOCOL : Map.of(), (env, started) -> {
+            started.want(List.of(PARTITION.topic()));
             clock = env.clock();
             look = env.timers().create("requests", this::send);
             look.startIn(LOOK_NANOS);
-            cluster = client;
+            client = started;
         });
-        stage.await(() -> cluster != null && cluster.leaderChannel(PARTITION) != null);
+        cluster.stepUntil(() -> client != null && client.leaderChannel(PARTITION) != null);
     }
 
     /** Waits for a response. */
     <T> T await(Response<T> response) {
-        stage.await(() -> response.value != null || response.lost);
+        cluster.stepUntil(() -> response.value != null || response.lost);
         if (response.lost) {
             throw new AssertionError("the connection was lost");
         }
@@ -108,7 +109,7 @@ final class SingleRequests {
                 (body, version) -> ErrorCode.forCode(InitProducerIdResponse.read(body, version).errorCode()));
     }
 
-    /** Adds {@link TransactionStage#PARTITION} to a transaction, in the first protocol. */
+    /** Adds {@link TransactionFixture#PARTITION} to a transaction, in the first protocol. */
     ErrorCode addPartition(String transactionalId, ProducerSession session) {
         return await(send(Api.ADD_PARTITIONS_TO_TXN, AddPartitionsToTxnRequest.builder()
                 .v3AndBelowTransactionalId(transactionalId).v3AndBelowProducerId(session.producerId())
@@ -162,7 +163,7 @@ final class SingleRequests {
         builder.append(clock.epochMillis(), null, BufferSlice.of(new byte[] {99}));
         ProduceRequest request = ProduceRequest.builder().transactionalId(transactionalId).acks((short) -1)
                 .timeoutMs(1_000).topicData(List.of(TopicProduceData.builder().name(PARTITION.topic())
-                        .topicId(cluster.view().topicId(PARTITION.topic())).partitionData(List.of(PartitionProduceData
+                        .topicId(client.view().topicId(PARTITION.topic())).partitionData(List.of(PartitionProduceData
                                 .builder().records(Payload.of(builder.build())).build()))
                         .build()))
                 .build();
@@ -170,7 +171,7 @@ final class SingleRequests {
                 .responses().get(0).partitionResponses().get(0).errorCode()));
     }
 
-    /** Commits an offset of {@link TransactionStage#PARTITION} in a transaction; returns the error. */
+    /** Commits an offset of {@link TransactionFixture#PARTITION} in a transaction; returns the error. */
     ErrorCode commitOffset(String transactionalId, ProducerSession session, String group, long offset) {
         return await(send(Api.TXN_OFFSET_COMMIT, TxnOffsetCommitRequest.builder().transactionalId(transactionalId)
                 .groupId(group).producerId(session.producerId()).producerEpoch(session.epoch())
@@ -201,7 +202,7 @@ final class SingleRequests {
                         .topics().get(0).partitions().get(0).errorCode())));
     }
 
-    /** The last stable offset of {@link TransactionStage#PARTITION}. */
+    /** The last stable offset of {@link TransactionFixture#PARTITION}. */
     long lastStableOffset() {
         return await(send(Api.LIST_OFFSETS, ListOffsetsRequest.builder().replicaId(-1).isolationLevel((byte) 1)
                 .topics(List.of(ListOffsetsRequest.ListOffsetsTopic.builder().name(PARTITION.topic())
@@ -212,11 +213,11 @@ final class SingleRequests {
                         .offset()));
     }
 
-    /** The committed offset of a group for {@link TransactionStage#PARTITION}, without those in open transactions. */
+    /** The committed offset of a group for {@link TransactionFixture#PARTITION}, without those in open transactions. */
     long committedOffset(String group) {
         return await(send(Api.OFFSET_FETCH, OffsetFetchRequest.builder().groups(List.of(OffsetFetchRequestGroup
                 .builder().groupId(group).topics(List.of(OffsetFetchRequestTopics.builder().name(PARTITION.topic())
-                        .topicId(cluster.view().topicId(PARTITION.topic())).partitionIndexes(List.of(0)).build()))
+                        .topicId(client.view().topicId(PARTITION.topic())).partitionIndexes(List.of(0)).build()))
                 .build())).build(),
                 (body, version) -> OffsetFetchResponse.read(body, version).groups().get(0).topics().get(0)
                         .partitions().get(0).committedOffset()));
@@ -224,7 +225,7 @@ final class SingleRequests {
 
     private <T> Response<T> send(Api api, WireMessage request, BiFunction<WireReader, Short, T> reader) {
         Response<T> response = new Response<>();
-        orders.add(() -> cluster.leaderChannel(PARTITION).send(api, request, new ResponseHandler() {
+        orders.add(() -> client.leaderChannel(PARTITION).send(api, request, new ResponseHandler() {
             @Override
             public void onResponse(WireReader body, short version) {
                 response.value = reader.apply(body, version);

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.base.BufferSlice;
+import dev.seedlog.base.Nanos;
 import dev.seedlog.client.ClientChannel;
 import dev.seedlog.client.ConsumerGroupMetadata;
 import dev.seedlog.client.GroupGeneration;
@@ -53,20 +54,20 @@ class TransactionalProducerTest {
             coordinator = new FakeCoordinator(env, transactionVersion);
             return coordinator;
         });
-        world.node("client").start(1, (env, control) -> new ClientStage.Shard("client", (shard, cluster) -> {
+        world.node("client").start(1, TestClients.program("client", Map.of(), (shard, cluster) -> {
             cluster.want(List.of(FakeCoordinator.PARTITION.topic()));
             producer = new TransactionalProducer(shard, cluster,
                     new ProducerSettings((short) -1, true, 5, 1_000, BACKOFF_NANOS),
                     new TransactionSettings("payments", 10_000, BACKOFF_NANOS),
                     new BatchBuilder(codecs, CompressionLevels.DEFAULT), new Batches(), new Transactions());
-        }, env, control));
+        }));
         await(TransactionState.READY);
         coordinator.requests.clear();
         events.clear();
     }
 
     private void await(TransactionState state) {
-        assertTrue(world.runUntil(() -> producer != null && producer.state() == state, 30 * ClientStage.SECOND),
+        assertTrue(world.runUntil(() -> producer != null && producer.state() == state, Nanos.ofSeconds(30)),
                 () -> producer.state() + " after " + coordinator.requests);
     }
 
@@ -195,7 +196,7 @@ class TransactionalProducerTest {
         coordinator.fails(Api.PRODUCE, ErrorCode.NETWORK_EXCEPTION);
         producer.begin();
         send();
-        world.runFor(ClientStage.SECOND);
+        world.runFor(Nanos.ofSeconds(1));
         producer.abort();
         await(TransactionState.READY);
         assertEquals(List.of("Produce 13: payments in epoch 0 from 0 -> NETWORK_EXCEPTION",

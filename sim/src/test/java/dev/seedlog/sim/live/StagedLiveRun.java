@@ -3,32 +3,26 @@ package dev.seedlog.sim.live;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.seedlog.base.config.ProcessRole;
-import dev.seedlog.metadata.ClusterFeatures;
-import dev.seedlog.sim.scenario.StagedCluster;
 import dev.seedlog.simworld.SimNode;
-import dev.seedlog.simworld.SimOptions;
-import java.util.EnumSet;
-import java.util.List;
-import java.util.Map;
+import dev.seedlog.testkit.SeedlogCluster;
+import dev.seedlog.testkit.SimulatedCluster;
 
 /** The clients of storms on real clusters, run on a simulated node. */
 public final class StagedLiveRun {
 
     private static final long SECOND = 1_000_000_000;
 
-    private final StagedCluster cluster = new StagedCluster(1, SimOptions.calm(), new StagedCluster.Cast(
-            List.of(EnumSet.allOf(ProcessRole.class)), false, Map.of(), ClusterFeatures.LATEST));
-    private final SimNode clients = cluster.world().node("clients");
+    private final SimulatedCluster cluster = SeedlogCluster.simulated(1).start();
+    private final SimNode clients;
     private final LiveRun run;
     private boolean over;
 
     /** Runs the workload of a seed until everything was read. */
     public StagedLiveRun(long seed) {
-        cluster.start();
-        run = new LiveRun(new LiveRun.Plan(cluster.bootstrap(), seed, 10 * SECOND, 40, "", 1), FaultInjector.NONE,
+
+        run = new LiveRun(new LiveRun.Plan(cluster.brokerAddresses(), seed, 10 * SECOND, 40, "", 1), FaultInjector.NONE,
                 () -> over = true);
-        clients.start(1, run);
+        clients = cluster.startClient("clients", run);
         assertTrue(cluster.world().runUntil(() -> over || !clients.running(), 300 * SECOND), "the run does not end");
     }
 

@@ -13,7 +13,7 @@ class StoryMutantTest {
     @ParameterizedTest
     @EnumSource(ClusterBug.class)
     void makesItsStoryFail(ClusterBug bug) {
-        assertShows("ScenarioFailure", verdict(bug.bug(), "scenario.HardStoriesTest", bug.story()), bug);
+        assertShows("ClusterFailure", verdict(bug.bug(), "scenario.HardStoriesTest", bug.story()), bug);
     }
 
     @ParameterizedTest

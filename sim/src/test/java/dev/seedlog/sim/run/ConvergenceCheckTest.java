@@ -4,12 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.base.TopicPartition;
-import dev.seedlog.base.config.ProcessRole;
 import dev.seedlog.client.ClientSettings;
-import dev.seedlog.metadata.ClusterFeatures;
 import dev.seedlog.record.CodecInstances;
 import dev.seedlog.sim.report.Violation;
-import dev.seedlog.sim.scenario.StagedCluster;
 import dev.seedlog.sim.workload.AuditorProgram;
 import dev.seedlog.sim.workload.Clients;
 import dev.seedlog.sim.workload.SetupProgram;
@@ -17,8 +14,8 @@ import dev.seedlog.sim.workload.TopicPlan;
 import dev.seedlog.sim.workload.Workload;
 import dev.seedlog.sim.workload.WorkloadPlan;
 import dev.seedlog.simworld.SimNode;
-import dev.seedlog.simworld.SimOptions;
-import java.util.EnumSet;
+import dev.seedlog.testkit.SeedlogCluster;
+import dev.seedlog.testkit.SimulatedCluster;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
@@ -29,12 +26,11 @@ class ConvergenceCheckTest {
     private static final long SECOND = 1_000_000_000;
     private static final ClientSettings CALM = new ClientSettings("calm", SECOND, SECOND, SECOND, Map.of());
 
-    private final StagedCluster cluster = new StagedCluster(1, SimOptions.calm(), new StagedCluster.Cast(
-            List.of(EnumSet.allOf(ProcessRole.class)), false, Map.of("auto.create.topics.enable", "false"),
-            ClusterFeatures.LATEST));
-    private final Workload workload = new Workload(cluster.bootstrap(), new WorkloadPlan(
+    private final SimulatedCluster cluster =
+            SeedlogCluster.simulated(1).config("auto.create.topics.enable", "false").build();
+    private final Workload workload = new Workload(cluster.brokerAddresses(), new WorkloadPlan(
             List.of(new TopicPlan("orders", 1, Map.of(), TopicPlan.Kind.TRANSACTIONAL)), List.of(), List.of(),
-            List.of(), List.of()), cluster.recorder(), CodecInstances.pureJava());
+            List.of(), List.of()), cluster.oracle().recorder(), CodecInstances.pureJava());
     private long pausedAtNanos;
 
     /** Clients whose first auditor never reaches the end of a partition, as behind an open transaction. */
@@ -81,10 +77,13 @@ class ConvergenceCheckTest {
 
     /** The seconds that the reader waits until an open transaction is blamed. The topic is created late. */
     private long secondsUntilBlamed(long createdAfterSeconds) {
-        cluster.start();
+
+        cluster.node(1).start();
         cluster.world().in(createdAfterSeconds * SECOND,
                 () -> cluster.world().node("setup").start(1, new SetupProgram(workload, CALM)));
-        List<Violation> found = cluster.judge(new Waiting());
+        cluster.oracle().judgeClients(new Waiting());
+        cluster.oracle().awaitClients();
+        List<Violation> found = cluster.oracle().judge(List.of());
         assertEquals(List.of("no-progress"), found.stream().map(Violation::kind).toList());
         assertTrue(found.get(0).what().contains("open transactions hide the end of [orders-0]"), found.get(0).what());
         return Math.round((double) (cluster.world().nowNanos() - pausedAtNanos) / SECOND);

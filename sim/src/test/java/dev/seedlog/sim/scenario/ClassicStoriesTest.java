@@ -3,6 +3,7 @@ package dev.seedlog.sim.scenario;
 import static dev.seedlog.sim.scenario.TopicOption.minIsr;
 import static dev.seedlog.sim.scenario.TopicOption.partitions;
 import static dev.seedlog.sim.scenario.TopicOption.replicas;
+import static dev.seedlog.testkit.SeedlogCluster.simulated;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -14,7 +15,7 @@ class ClassicStoriesTest {
 
     @Test
     void anIsolatedLeaderLosesOnlyUnacknowledgedRecords() {
-        try (var t = ScenarioSetup.seeded(7).brokers(3).topic("orders", partitions(1), replicas(3), minIsr(2))) {
+        try (var t = Scenario.on(simulated(7).brokers(3)).topic("orders", partitions(1), replicas(3), minIsr(2))) {
             t.producer().acksAll().send(10).expectAcked(10);
             var old = t.leaderOf("orders-0").isolateFromBrokers();
             t.producerPinnedTo(old).acksAll().send(3).expectNoAck();
@@ -26,7 +27,7 @@ class ClassicStoriesTest {
 
     @Test
     void twoQuickFailoversLoseNothing() {
-        try (var t = ScenarioSetup.seeded(1).brokers(3).topic("orders", minIsr(2))) {
+        try (var t = Scenario.on(simulated(1).brokers(3)).topic("orders", minIsr(2))) {
             var producer = t.producer().acksAll().send(10).expectAcked(10);
             var first = t.leaderOf("orders-0").kill();
             var second = t.expectLeaderOtherThan("orders-0", first);
@@ -43,7 +44,7 @@ class ClassicStoriesTest {
 
     @Test
     void onlyTheLastIsrMemberMayLeadWhenAllReturn() {
-        try (var t = ScenarioSetup.seeded(2).brokers(3).controllers(1).topic("orders", minIsr(1))) {
+        try (var t = Scenario.on(simulated(2).brokers(3).controllers(1)).topic("orders", minIsr(1))) {
             var producer = t.producer().acksAll().send(5).expectAcked(5);
             var last = t.leaderOf("orders-0");
             List<ScenarioNode> followers = t.followersOf("orders-0");
@@ -62,8 +63,8 @@ class ClassicStoriesTest {
 
     @Test
     void thePreferredLeaderLeadsAgainWhenItIsBack() {
-        try (var t = ScenarioSetup.seeded(3).brokers(3).controllers(1)
-                .with("leader.imbalance.check.interval.seconds", "5").topic("orders", minIsr(2))) {
+        try (var t = Scenario.on(simulated(3).brokers(3).controllers(1)
+                .config("leader.imbalance.check.interval.seconds", "5")).topic("orders", minIsr(2))) {
             var producer = t.producer().send(5).expectAcked(5);
             var preferred = t.leaderOf("orders-0");
             preferred.stop();
@@ -78,7 +79,7 @@ class ClassicStoriesTest {
 
     @Test
     void aSlowFollowerLeavesAndRejoinsTheIsr() {
-        try (var t = ScenarioSetup.seeded(4).brokers(3).controllers(1).with("replica.lag.time.max.ms", "4000")
+        try (var t = Scenario.on(simulated(4).brokers(3).controllers(1).config("replica.lag.time.max.ms", "4000"))
                 .topic("orders", minIsr(2))) {
             var producer = t.producer().sendEvery(20).expectProgress(10);
             var leader = t.leaderOf("orders-0");
@@ -98,7 +99,7 @@ class ClassicStoriesTest {
     @Test
     void aKilledControllerLeavesNoPartialTopic() {
         for (long seed = 1; seed <= 5; seed++) {
-            try (var t = ScenarioSetup.seeded(seed).brokers(3).controllers(3).topic("orders")) {
+            try (var t = Scenario.on(simulated(seed).brokers(3).controllers(3)).topic("orders")) {
                 var old = t.controller();
                 var creation = t.beginTopic("payments", partitions(10), replicas(3));
                 old.killWhenItWrites();
@@ -114,7 +115,7 @@ class ClassicStoriesTest {
 
     @Test
     void aLeaderPausedBeyondItsSessionLosesLeadership() {
-        try (var t = ScenarioSetup.seeded(5).brokers(3).controllers(1).topic("orders", minIsr(2))) {
+        try (var t = Scenario.on(simulated(5).brokers(3).controllers(1)).topic("orders", minIsr(2))) {
             t.producer().send(5).expectAcked(5);
             var paused = t.leaderOf("orders-0").pause();
             t.producerPinnedTo(paused).acksLeader().send(3).expectNoAck();
@@ -129,7 +130,7 @@ class ClassicStoriesTest {
 
     @Test
     void aPausedControllerDelaysOtherPartitionsForOneBrokerSession() {
-        try (var t = ScenarioSetup.seeded(5).brokers(3).topic("orders", partitions(2), minIsr(2))) {
+        try (var t = Scenario.on(simulated(5).brokers(3)).topic("orders", partitions(2), minIsr(2))) {
             var controller = t.controller();
             String ledElsewhere = t.leaderOf("orders-0").id() == controller.id() ? "orders-1" : "orders-0";
             var producer = t.producer().to(ledElsewhere).acksAll().sendEvery(100).expectProgress(5);
@@ -146,7 +147,7 @@ class ClassicStoriesTest {
 
     @Test
     void aVoterIsReplacedUnderLoad() {
-        try (var t = ScenarioSetup.seeded(6).brokers(3).controllers(4).changingVoters().topic("orders", minIsr(2))) {
+        try (var t = Scenario.on(simulated(6).brokers(3).controllers(4).dynamicVoters()).topic("orders", minIsr(2))) {
             var producer = t.producer().sendEvery(50).expectProgress(5);
             t.voters().add(t.node(2)).add(t.node(3)).expect(t.node(1), t.node(2), t.node(3));
             t.node(3).loseDisk();
@@ -162,7 +163,7 @@ class ClassicStoriesTest {
 
     @Test
     void aVoterReportsItsNewEndpoints() {
-        try (var t = ScenarioSetup.seeded(9).brokers(1).controllers(3).changingVoters().topic("orders")) {
+        try (var t = Scenario.on(simulated(9).brokers(1).controllers(3).dynamicVoters()).topic("orders")) {
             t.voters().add(t.node(2)).add(t.node(3));
             t.node(3).kill().startElsewhere();
             t.runFor(15_000);
@@ -178,7 +179,7 @@ class ClassicStoriesTest {
 
     @Test
     void aFollowerWithALostDiskCatchesUp() {
-        try (var t = ScenarioSetup.seeded(8).brokers(3).controllers(1).topic("orders", minIsr(2))) {
+        try (var t = Scenario.on(simulated(8).brokers(3).controllers(1)).topic("orders", minIsr(2))) {
             var producer = t.producer().send(10).expectAcked(10);
             var leader = t.leaderOf("orders-0");
             var lost = t.followersOf("orders-0").get(0).loseDisk();
@@ -195,8 +196,8 @@ class ClassicStoriesTest {
 
     @Test
     void withoutAnElrThePartitionWaitsForTheLastIsrMember() {
-        try (var t = ScenarioSetup.seeded(9).brokers(3).controllers(1)
-                .feature("eligible.leader.replicas.version", 0).topic("orders", minIsr(2))) {
+        try (var t = Scenario.on(simulated(9).brokers(3).controllers(1)
+                .feature("eligible.leader.replicas.version", 0)).topic("orders", minIsr(2))) {
             t.producer().send(10).expectAcked(10);
             var last = t.leaderOf("orders-0");
             var followers = t.followersOf("orders-0");
@@ -213,7 +214,7 @@ class ClassicStoriesTest {
 
     @Test
     void aClusterIsUpgradedUnderLoad() {
-        try (var t = ScenarioSetup.seeded(10).brokers(3).release("3.6").topic("orders", minIsr(2))) {
+        try (var t = Scenario.on(simulated(10).brokers(3).metadataVersion("3.6")).topic("orders", minIsr(2))) {
             var producer = t.producer().sendEvery(50).expectProgress(5);
             t.upgradeTo("3.9").upgradeTo("4.3");
             producer.expectProgress(5);
@@ -227,8 +228,9 @@ class ClassicStoriesTest {
 
     @Test
     void anUncleanElectionKeepsTheRecordsOfTheElectedReplica() {
-        try (var t = ScenarioSetup.seeded(11).brokers(2).controllers(1).with("unclean.leader.election.enable", "true")
-                .topic("orders", minIsr(1))) {
+        try (var t =
+                Scenario.on(simulated(11).brokers(2).controllers(1).config("unclean.leader.election.enable", "true"))
+                        .topic("orders", minIsr(1))) {
             var producer = t.producer().send(5).expectAcked(5);
             var leader = t.leaderOf("orders-0");
             var follower = t.followersOf("orders-0").get(0).expectCaughtUp().kill();
@@ -245,7 +247,7 @@ class ClassicStoriesTest {
     /** Seed 20261223000517: the log was marked as cleanly closed, but the leader epochs beside it were old. */
     @Test
     void aControllerStopsWhileItLoadsItsLog() {
-        try (var t = ScenarioSetup.seeded(14).controllers(1).brokers(1).topic("orders")) {
+        try (var t = Scenario.on(simulated(14).controllers(1).brokers(1)).topic("orders")) {
             var controller = t.controller();
             for (int loadingMs = 1; loadingMs <= 5; loadingMs++) {
                 controller.kill().start();

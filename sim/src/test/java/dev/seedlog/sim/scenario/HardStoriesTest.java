@@ -4,7 +4,9 @@ import static dev.seedlog.sim.scenario.TopicOption.minIsr;
 import static dev.seedlog.sim.scenario.TopicOption.partitions;
 import static dev.seedlog.sim.scenario.TopicOption.replicas;
 import static dev.seedlog.sim.scenario.TopicOption.setting;
+import static dev.seedlog.testkit.SeedlogCluster.simulated;
 
+import dev.seedlog.testkit.SimulatedCluster;
 import dev.seedlog.wire.ErrorCode;
 import org.junit.jupiter.api.Test;
 
@@ -14,13 +16,13 @@ import org.junit.jupiter.api.Test;
  */
 class HardStoriesTest {
 
-    private static ScenarioSetup threeBrokers(long seed) {
-        return ScenarioSetup.seeded(seed).brokers(3).controllers(1);
+    private static SimulatedCluster.Builder threeBrokers(long seed) {
+        return simulated(seed).brokers(3).controllers(1);
     }
 
     @Test
     void aFollowerWithAnOldHighWatermarkKeepsCommittedRecords() {
-        try (var t = threeBrokers(1).topic("orders", minIsr(1))) {
+        try (var t = Scenario.on(threeBrokers(1)).topic("orders", minIsr(1))) {
             var first = t.leaderOf("orders-0");
             var second = t.followersOf("orders-0").get(0);
             var third = t.followersOf("orders-0").get(1);
@@ -38,7 +40,7 @@ class HardStoriesTest {
 
     @Test
     void truncatesRecordsOfAnEpochUnknownToTheNextLeader() {
-        try (var t = threeBrokers(2).with("leader.imbalance.check.interval.seconds", "3")
+        try (var t = Scenario.on(threeBrokers(2).config("leader.imbalance.check.interval.seconds", "3"))
                 .topic("orders", minIsr(2))) {
             var preferred = t.leaderOf("orders-0");
             t.producer().send(10).expectAcked(10);
@@ -60,7 +62,7 @@ class HardStoriesTest {
 
     @Test
     void aDivergedReplicaIsNotInSync() {
-        try (var t = threeBrokers(3).topic("orders", minIsr(1))) {
+        try (var t = Scenario.on(threeBrokers(3)).topic("orders", minIsr(1))) {
             t.producer().send(10).expectAcked(10);
             var old = t.leaderOf("orders-0").isolateFromNodes();
             t.producerPinnedTo(old).send(8).expectNoAck();
@@ -85,7 +87,7 @@ class HardStoriesTest {
     }
 
     private static void divergeFromDeletedRecords(int ofOldLeader) {
-        try (var t = threeBrokers(15).topic("orders", minIsr(1))) {
+        try (var t = Scenario.on(threeBrokers(15)).topic("orders", minIsr(1))) {
             t.producer().send(10).expectAcked(10);
             var old = t.leaderOf("orders-0").isolateFromNodes();
             t.producerPinnedTo(old).send(ofOldLeader).expectNoAck();
@@ -98,7 +100,7 @@ class HardStoriesTest {
 
     @Test
     void theLastReplicaAcknowledgesNothingBelowTheMinimumIsr() {
-        try (var t = threeBrokers(4).topic("orders", minIsr(2))) {
+        try (var t = Scenario.on(threeBrokers(4)).topic("orders", minIsr(2))) {
             var producer = t.producer().send(10).expectAcked(10);
             var leader = t.leaderOf("orders-0");
             t.followersOf("orders-0").forEach(ScenarioNode::kill);
@@ -112,7 +114,8 @@ class HardStoriesTest {
 
     @Test
     void anIsrChangeOfAnEarlierLeaderEpochIsRejected() {
-        try (var t = threeBrokers(5).with("replica.lag.time.max.ms", "4000").topic("orders", minIsr(1))) {
+        try (var t =
+                Scenario.on(threeBrokers(5).config("replica.lag.time.max.ms", "4000")).topic("orders", minIsr(1))) {
             var producer = t.producer().send(10).expectAcked(10);
             var old = t.leaderOf("orders-0");
             var next = t.followersOf("orders-0").get(0);
@@ -134,7 +137,7 @@ class HardStoriesTest {
 
     @Test
     void metadataThatAMajorityHasNotFlushedIsNotCommitted() {
-        try (var t = ScenarioSetup.seeded(6).controllers(3).brokers(1).topic("orders")) {
+        try (var t = Scenario.on(simulated(6).controllers(3).brokers(1)).topic("orders")) {
             var controller = t.controller();
             t.nodes().stream().filter(node -> node.id() <= 3 && node != controller).forEach(ScenarioNode::stickDisk);
             var creation = t.beginTopic("payments").expectNotCreated(3_000);
@@ -145,7 +148,7 @@ class HardStoriesTest {
 
     @Test
     void aVoteIsNotCountedBeforeItIsDurable() {
-        try (var t = ScenarioSetup.seeded(7).controllers(3).brokers(1).topic("orders")) {
+        try (var t = Scenario.on(simulated(7).controllers(3).brokers(1)).topic("orders")) {
             t.nodes().stream().filter(node -> node.id() <= 3).forEach(ScenarioNode::stickDisk);
             t.controller().kill();
             t.expectNoElection(10_000);
@@ -156,7 +159,7 @@ class HardStoriesTest {
 
     @Test
     void aControllerThatIsStartedAgainAtOnceLeadsInANewEpochOnly() {
-        try (var t = ScenarioSetup.seeded(8).controllers(3).brokers(1).topic("orders")) {
+        try (var t = Scenario.on(simulated(8).controllers(3).brokers(1)).topic("orders")) {
             t.controller().kill().start();
             t.expectElection();
             t.topic("payments");
@@ -166,7 +169,7 @@ class HardStoriesTest {
     /** Figure 8 of the Raft paper. Each fetch returns a single batch, so that a follower can have a part of the log. */
     @Test
     void aVoterUnderRepairDoesNotVote() {
-        try (var t = ScenarioSetup.seeded(11).controllers(3).brokers(1).start()) {
+        try (var t = Scenario.on(simulated(11).controllers(3).brokers(1))) {
             ScenarioNode leader = t.controller();
             ScenarioNode damaged = t.node(leader.id() % 3 + 1);
             ScenarioNode behind = t.node(damaged.id() % 3 + 1).kill();
@@ -187,8 +190,8 @@ class HardStoriesTest {
 
     @Test
     void metadataOfAnEarlierEpochIsNotCommittedBecauseAMajorityHasIt() {
-        try (var t = ScenarioSetup.seeded(9).controllers(3).brokers(1).with("controller.quorum.fetch.max.bytes", "1")
-                .with("controller.quorum.election.timeout.ms", "3000").with("metadata.max.idle.interval.ms", "0")
+        try (var t = Scenario.on(simulated(9).controllers(3).brokers(1).config("controller.quorum.fetch.max.bytes", "1")
+                .config("controller.quorum.election.timeout.ms", "3000").config("metadata.max.idle.interval.ms", "0"))
                 .topic("orders")) {
             var first = t.controller();
             var others = t.nodes().subList(0, 3).stream().filter(node -> node != first).toList();
@@ -217,7 +220,7 @@ class HardStoriesTest {
 
     @Test
     void anElrMemberLeadsAfterTheLastIsrMemberLostItsDisk() {
-        try (var t = threeBrokers(1).topic("orders", minIsr(2))) {
+        try (var t = Scenario.on(threeBrokers(1)).topic("orders", minIsr(2))) {
             var producer = t.producer().send(10).expectAcked(10);
             var last = t.leaderOf("orders-0");
             var first = t.followersOf("orders-0").get(0).kill();
@@ -241,7 +244,7 @@ class HardStoriesTest {
 
     @Test
     void theLastKnownLeaderLeadsAgainAfterAPowerFailure() {
-        try (var t = threeBrokers(3).topic("orders", minIsr(1), setting("flush.messages", "1"))) {
+        try (var t = Scenario.on(threeBrokers(3)).topic("orders", minIsr(1), setting("flush.messages", "1"))) {
             var producer = t.producer().send(10).expectAcked(10);
             var last = t.leaderOf("orders-0");
             var followers = t.followersOf("orders-0");
@@ -261,7 +264,7 @@ class HardStoriesTest {
 
     @Test
     void aThrottleDoesNotDelayInSyncReplicas() {
-        try (var t = threeBrokers(9).topic("orders", minIsr(3))) {
+        try (var t = Scenario.on(threeBrokers(9)).topic("orders", minIsr(3))) {
             t.operator().throttle("orders", 1);
             var producer = t.producer();
             for (int sent = 10; sent <= 50; sent += 10) {
@@ -278,7 +281,8 @@ class HardStoriesTest {
      */
     @Test
     void aThrottledReplicaCatchesUpAfterTheThrottleIsRemoved() {
-        try (var t = threeBrokers(10).with("replica.fetch.max.bytes", "500").topic("orders", replicas(1))) {
+        try (var t =
+                Scenario.on(threeBrokers(10).config("replica.fetch.max.bytes", "500")).topic("orders", replicas(1))) {
             var producer = t.producer();
             for (int sent = 10; sent <= 200; sent += 10) {
                 producer.send(10).expectAcked(sent);
@@ -296,8 +300,8 @@ class HardStoriesTest {
     /** KAFKA-20634: the log of the next leader has grown beyond the offsets of the lost commits. */
     @Test
     void aReplacedCoordinatorAcknowledgesNoLostCommit() {
-        try (var t = threeBrokers(13).with("offsets.topic.num.partitions", "1")
-                .with("offsets.topic.replication.factor", "3").with("offsets.commit.timeout.ms", "90000")
+        try (var t = Scenario.on(threeBrokers(13).config("offsets.topic.num.partitions", "1")
+                .config("offsets.topic.replication.factor", "3").config("offsets.commit.timeout.ms", "90000"))
                 .topic("orders")) {
             t.commit("billing", "orders-0", 1).expectAcked();
             var old = t.leaderOf("__consumer_offsets-0").isolateFromNodes();
@@ -313,8 +317,8 @@ class HardStoriesTest {
     /** Otherwise an exactly-once application would process the records from offset 1 again. */
     @Test
     void aReplacedCoordinatorReturnsNoOldOffset() {
-        try (var t = threeBrokers(16).with("offsets.topic.num.partitions", "1")
-                .with("offsets.commit.timeout.ms", "1000").with("offsets.topic.replication.factor", "3")
+        try (var t = Scenario.on(threeBrokers(16).config("offsets.topic.num.partitions", "1")
+                .config("offsets.commit.timeout.ms", "1000").config("offsets.topic.replication.factor", "3"))
                 .topic("orders")) {
             t.commit("billing", "orders-0", 1).expectAcked();
             var old = t.leaderOf("__consumer_offsets-0");
@@ -333,7 +337,7 @@ class HardStoriesTest {
      */
     @Test
     void fetchesOfAFormerProcessDoNotReturnAReplicaToTheIsr() {
-        try (var t = ScenarioSetup.seeded(14).brokers(2).controllers(1).with("replica.lag.time.max.ms", "10000")
+        try (var t = Scenario.on(simulated(14).brokers(2).controllers(1).config("replica.lag.time.max.ms", "10000"))
                 .topic("orders", minIsr(1))) {
             var leader = t.leaderOf("orders-0");
             var producer = t.producer().send(1).expectAcked(1);
@@ -359,7 +363,7 @@ class HardStoriesTest {
     /** Seed 20261226508406: the reassignment removed the leader, and the only other copy was not flushed. */
     @Test
     void aReassignmentKeepsTheLeaderUntilTheNewIsrIsLargeEnough() {
-        try (var t = threeBrokers(17).topic("orders", replicas(2), minIsr(2))) {
+        try (var t = Scenario.on(threeBrokers(17)).topic("orders", replicas(2), minIsr(2))) {
             t.producer().send(10).expectAcked(10);
             var leader = t.leaderOf("orders-0");
             var follower = t.followersOf("orders-0").get(0).loseDisk().isolateFrom(leader).start().expectServing();
@@ -376,9 +380,9 @@ class HardStoriesTest {
      */
     @Test
     void fetchingResumesAtOnceAfterASlowFlush() {
-        try (var t = ScenarioSetup.seeded(12).brokers(2).controllers(1).shards(1).with("seedlog.fsync.acks", "true")
-                .with("replica.fetch.wait.max.ms", "90000").with("replica.lag.time.max.ms", "200000")
-                .with("replica.socket.timeout.ms", "100000").topic("orders", minIsr(2), partitions(4))) {
+        try (var t = Scenario.on(simulated(12).brokers(2).controllers(1).shards(1).config("seedlog.fsync.acks", "true")
+                .config("replica.fetch.wait.max.ms", "90000").config("replica.lag.time.max.ms", "200000")
+                .config("replica.socket.timeout.ms", "100000")).topic("orders", minIsr(2), partitions(4))) {
             var producer = t.producer().to("orders-0").send(1).expectAcked(1);
             var follower = t.followersOf("orders-0").get(0).stickDisk();
             producer.send(1);
@@ -391,7 +395,7 @@ class HardStoriesTest {
     /** The leader has advanced its high watermark in that turn, but has not written or sent anything. */
     @Test
     void aLeaderKilledDuringAPauseHasNotCommittedItsLastTurn() {
-        try (var t = ScenarioSetup.seeded(5).brokers(1).controllers(1).topic("orders")) {
+        try (var t = Scenario.on(simulated(5).brokers(1).controllers(1)).topic("orders")) {
             t.producer().send(10).expectAcked(10);
             var leader = t.leaderOf("orders-0").pauseWhenItWrites();
             var producer = t.producer().send(1);

@@ -2,7 +2,9 @@ package dev.seedlog.sim.scenario;
 
 import static dev.seedlog.sim.scenario.TopicOption.minIsr;
 import static dev.seedlog.sim.scenario.TopicOption.setting;
+import static dev.seedlog.testkit.SeedlogCluster.simulated;
 
+import dev.seedlog.testkit.SimulatedCluster;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -11,13 +13,13 @@ import org.junit.jupiter.api.Test;
  */
 class LossStoriesTest {
 
-    private static ScenarioSetup twoBrokers(long seed) {
-        return ScenarioSetup.seeded(seed).brokers(2).controllers(1);
+    private static SimulatedCluster.Builder twoBrokers(long seed) {
+        return simulated(seed).brokers(2).controllers(1);
     }
 
     @Test
     void aReplacedLeaderServesReadsUntilItLearnsOfTheNewEpoch() {
-        try (var t = twoBrokers(1).feature("eligible.leader.replicas.version", 0)
+        try (var t = Scenario.on(twoBrokers(1).feature("eligible.leader.replicas.version", 0))
                 .topic("orders", minIsr(1), setting("unclean.leader.election.enable", "true"))) {
             t.producer().send(10).expectAcked(10);
             var old = t.leaderOf("orders-0").isolateFromNodes();
@@ -33,7 +35,7 @@ class LossStoriesTest {
     /** Apache Kafka elects the empty replica, and the other one is truncated. */
     @Test
     void aReplacedDiskDoesNotEraseTheOtherReplica() {
-        try (var t = twoBrokers(1).topic("orders", minIsr(1))) {
+        try (var t = Scenario.on(twoBrokers(1)).topic("orders", minIsr(1))) {
             t.producer().send(10).expectAcked(10);
             var old = t.leaderOf("orders-0").isolateFromNodes();
             t.expectLeaderOtherThan("orders-0", old).loseDisk().start().expectServing();
@@ -44,7 +46,8 @@ class LossStoriesTest {
 
     @Test
     void aFencedReplicaLeavesTheIsrDespiteAQuickReturn() {
-        try (var t = twoBrokers(2).feature("eligible.leader.replicas.version", 0).topic("orders", minIsr(1))) {
+        try (var t =
+                Scenario.on(twoBrokers(2).feature("eligible.leader.replicas.version", 0)).topic("orders", minIsr(1))) {
             t.producer().send(10).expectAcked(10);
             var leader = t.leaderOf("orders-0");
             var follower = t.followersOf("orders-0").get(0).expectCaughtUp();

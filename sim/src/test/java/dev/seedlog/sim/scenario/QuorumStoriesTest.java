@@ -3,7 +3,9 @@ package dev.seedlog.sim.scenario;
 import static dev.seedlog.sim.scenario.TopicOption.minIsr;
 import static dev.seedlog.sim.scenario.TopicOption.partitions;
 import static dev.seedlog.sim.scenario.TopicOption.replicas;
+import static dev.seedlog.testkit.SeedlogCluster.simulated;
 
+import dev.seedlog.testkit.SimulatedCluster;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -12,15 +14,15 @@ class QuorumStoriesTest {
 
     private static final String SNAPSHOT_BYTES = "metadata.log.max.record.bytes.between.snapshots";
 
-    private static Scenario withOrders(ScenarioSetup setup) {
-        Scenario t = setup.topic("orders", partitions(1), replicas(3), minIsr(2));
+    private static Scenario withOrders(SimulatedCluster.Builder cluster) {
+        Scenario t = Scenario.on(cluster).topic("orders", partitions(1), replicas(3), minIsr(2));
         t.producer().acksAll().send(10).expectAcked(10);
         return t;
     }
 
     @Test
     void aDamagedLeaderResignsAndIsRepairedWhileItRuns() {
-        try (var t = withOrders(ScenarioSetup.seeded(1))) {
+        try (var t = withOrders(simulated(1).brokers(3))) {
             ScenarioNode leader = t.controller();
             t.metadataLogOf(leader).damageFirstBatch().expectRepaired();
             t.expectControllerOtherThan(leader).kill();
@@ -32,7 +34,7 @@ class QuorumStoriesTest {
 
     @Test
     void aDynamicVoterRepairsASnapshotThatItFindsDamagedAtItsStart() {
-        try (var t = withOrders(ScenarioSetup.seeded(2).changingVoters().with(SNAPSHOT_BYTES, "500"))) {
+        try (var t = withOrders(simulated(2).brokers(3).dynamicVoters().config(SNAPSHOT_BYTES, "500"))) {
             t.voters().add(t.node(2)).add(t.node(3));
             t.metadataLogOf(t.node(2).stop()).damageSnapshot();
             t.metadataLogOf(t.node(2).start().expectServing()).expectRepaired();
@@ -44,7 +46,7 @@ class QuorumStoriesTest {
 
     @Test
     void aBrokerRepairsItsCopyAndKeepsItsPartitions() {
-        try (var t = withOrders(ScenarioSetup.seeded(3).controllers(1).with(SNAPSHOT_BYTES, "500"))) {
+        try (var t = withOrders(simulated(3).brokers(3).controllers(1).config(SNAPSHOT_BYTES, "500"))) {
             ScenarioNode leader = t.leaderOf("orders-0");
             t.metadataLogOf(leader).damageSnapshot().expectRepaired();
             t.topic("payments").expectLeader("orders-0", leader);
@@ -54,7 +56,8 @@ class QuorumStoriesTest {
 
     @Test
     void aSoleVoterWithADamagedSnapshotStopsAndIsRecoveredFromItsLog() {
-        try (var t = ScenarioSetup.seeded(4).brokers(1).with(SNAPSHOT_BYTES, "500").topic("orders", partitions(1))) {
+        try (var t =
+                Scenario.on(simulated(4).brokers(1).config(SNAPSHOT_BYTES, "500")).topic("orders", partitions(1))) {
             t.producer().acksAll().send(10).expectAcked(10);
             t.metadataLogOf(t.node(1).stop()).damageSnapshot();
             t.metadataLogOf(t.node(1).start().expectFails("no other voter has a copy")).recoverFrom();
@@ -65,7 +68,7 @@ class QuorumStoriesTest {
 
     @Test
     void staticVotersAreRebuiltFromTheNewerCopyOfABroker() {
-        try (var t = withOrders(ScenarioSetup.seeded(5).controllers(3).with(SNAPSHOT_BYTES, "500"))) {
+        try (var t = withOrders(simulated(5).brokers(3).controllers(3).config(SNAPSHOT_BYTES, "500"))) {
             t.node(1).stop();
             t.topic("payments", partitions(1)).runFor(1_000);
             List.of(4, 5, 6).forEach(id -> t.node(id).kill());
@@ -80,7 +83,7 @@ class QuorumStoriesTest {
 
     @Test
     void theOnlySurvivorOfBothRolesServesItsRecordsAgain() {
-        try (var t = withOrders(ScenarioSetup.seeded(7))) {
+        try (var t = withOrders(simulated(7).brokers(3))) {
             t.runFor(1_000).node(1).kill();
             List.of(2, 3).forEach(id -> t.node(id).loseDisk());
             t.metadataLogOf(t.node(1)).recoverFrom();
@@ -94,7 +97,7 @@ class QuorumStoriesTest {
 
     @Test
     void dynamicVotersAreRebuiltAroundTheSurvivor() {
-        try (var t = withOrders(ScenarioSetup.seeded(6).controllers(3).changingVoters())) {
+        try (var t = withOrders(simulated(6).brokers(3).controllers(3).dynamicVoters())) {
             t.voters().add(t.node(2)).add(t.node(3));
             t.runFor(1_000);
             List.of(1, 2).forEach(id -> t.node(id).loseDisk());

@@ -3,17 +3,19 @@ package dev.seedlog.sim.scenario;
 import static dev.seedlog.sim.scenario.TopicOption.minIsr;
 import static dev.seedlog.sim.scenario.TopicOption.replicas;
 import static dev.seedlog.sim.scenario.TopicOption.setting;
+import static dev.seedlog.testkit.SeedlogCluster.simulated;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.seedlog.testkit.ClusterFailure;
 import org.junit.jupiter.api.Test;
 
 /** A failed expectation ends the scenario with an explanation. */
 class ScenarioTest {
 
-    private static void assertSays(ScenarioFailure failure, String... parts) {
+    private static void assertSays(ClusterFailure failure, String... parts) {
         for (String part : parts) {
             assertTrue(failure.getMessage().contains(part), () -> part + " is not in\n" + failure.getMessage());
         }
@@ -21,37 +23,37 @@ class ScenarioTest {
 
     @Test
     void aFailedExpectationPrintsTheStateAndTheRecentEvents() {
-        try (var t = ScenarioSetup.seeded(3).brokers(3).controllers(1).topic("orders", minIsr(2))) {
+        try (var t = Scenario.on(simulated(3).brokers(3).controllers(1)).topic("orders", minIsr(2))) {
             var leader = t.leaderOf("orders-0");
             t.followersOf("orders-0").forEach(ScenarioNode::kill);
             t.expectIsr("orders-0", leader);
-            assertSays(assertThrows(ScenarioFailure.class, () -> t.producer().send(2).expectAcked(2)),
+            assertSays(assertThrows(ClusterFailure.class, () -> t.producer().send(2).expectAcked(2)),
                     "expected: 2 records of producer-2 are acknowledged, within 60 s",
-                    "seen: 0 of 2 acknowledged", "seed 3", "is killed", ": fenced", "-> [" + leader.id() + "]",
+                    "actual: 0 of 2 acknowledged", "seed 3", "is killed", ": fenced", "-> [" + leader.id() + "]",
                     "sends 2 records");
         }
     }
 
     @Test
     void moreThanWasExpectedIsAFailureToo() {
-        try (var t = ScenarioSetup.seeded(4).brokers(1).topic("orders")) {
+        try (var t = Scenario.on(simulated(4).brokers(1)).topic("orders")) {
             t.producer().send(3).expectAcked(3);
-            assertSays(assertThrows(ScenarioFailure.class, () -> t.consumer().expectReadsExactly(2)),
+            assertSays(assertThrows(ClusterFailure.class, () -> t.consumer().expectReadsExactly(2)),
                     "reads exactly 2 records", "it has read 3");
         }
     }
 
     @Test
     void anAcknowledgementWhereNoneIsExpectedIsAFailure() {
-        try (var t = ScenarioSetup.seeded(5).brokers(1).topic("orders")) {
-            assertThrows(ScenarioFailure.class, () -> t.producer().send(1).expectNoAck());
+        try (var t = Scenario.on(simulated(5).brokers(1)).topic("orders")) {
+            assertThrows(ClusterFailure.class, () -> t.producer().send(1).expectNoAck());
         }
     }
 
     @Test
     void aLostRecordFailsTheScenarioAtItsEnd() {
-        ScenarioFailure failure = assertThrows(ScenarioFailure.class, () -> {
-            try (var t = ScenarioSetup.seeded(6).brokers(2).controllers(1)
+        ClusterFailure failure = assertThrows(ClusterFailure.class, () -> {
+            try (var t = Scenario.on(simulated(6).brokers(2).controllers(1))
                     .topic("orders", replicas(2), minIsr(1), setting("unclean.leader.election.enable", "true"))) {
                 var leader = t.leaderOf("orders-0");
                 var follower = t.followersOf("orders-0").get(0).kill();
@@ -62,15 +64,15 @@ class ScenarioTest {
                 t.expectLeader("orders-0", follower);
             }
         });
-        assertSays(failure, "the history of all clients is right", "lost-write");
+        assertSays(failure, "the cluster keeps its guarantees", "lost-write");
     }
 
     @Test
     void aNodeThatStopsUnexpectedlyFailsTheScenario() {
-        try (var t = ScenarioSetup.seeded(7).brokers(1).topic("orders")) {
-            t.node(1).server().node().disk().faults().failWrites(1_000);
-            assertSays(assertThrows(ScenarioFailure.class, () -> t.producer().send(1).expectAcked(1)),
-                    "expected: node 1 runs", "it ended");
+        try (var t = Scenario.on(simulated(7).brokers(1)).topic("orders")) {
+            t.cluster().node(1).disk().faults().failWrites(1_000);
+            assertSays(assertThrows(ClusterFailure.class, () -> t.producer().send(1).expectAcked(1)),
+                    "expected: node 1 runs", "it exited");
         }
     }
 
@@ -81,12 +83,12 @@ class ScenarioTest {
     }
 
     private static String hash(long seed) {
-        try (var t = ScenarioSetup.seeded(seed).brokers(3).shards(2).inAnOddWorld().topic("orders", minIsr(2))) {
+        try (var t = Scenario.on(simulated(seed).brokers(3).shards(2).randomConditions()).topic("orders", minIsr(2))) {
             t.producer().send(10).expectAcked(10);
             var old = t.leaderOf("orders-0").powerCut();
             t.expectLeaderOtherThan("orders-0", old);
             old.start().expectCaughtUp();
-            return t.story().cluster().world().trace().hex();
+            return t.cluster().world().trace().hex();
         }
     }
 }

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.cli.CertificateAuthority;
-import dev.seedlog.env.contract.ObservedProgram;
 import dev.seedlog.env.contract.TestWorld;
+import dev.seedlog.metric.MetricNumbers;
 import dev.seedlog.real.TestCertificates;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -74,7 +74,7 @@ class SslClientsTest extends BrokerTest {
     }
 
     private double logins(String outcome) {
-        return ObservedProgram.numbers(((RealNodeWorld.Node) node()).process().report(60_000))
+        return MetricNumbers.of(((RealNodeWorld.Node) node()).process().report(60_000))
                 .get("kafka.server:type=socket-server-metrics,listener=SSL,networkProcessor=0." + outcome
                         + "-authentication-total");
     }

@@ -27,6 +27,8 @@ import dev.seedlog.record.Codecs;
 import dev.seedlog.record.Compression;
 import dev.seedlog.record.CompressionLevels;
 import dev.seedlog.record.RecordReader;
+import dev.seedlog.testkit.SimulatedCluster;
+import dev.seedlog.testkit.SimulatedNode;
 import dev.seedlog.wire.ErrorCode;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,45 +36,50 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** A broker with the topic {@code orders} of two partitions, for transactions and for single requests. */
-final class TransactionStage implements AutoCloseable {
+final class TransactionFixture implements AutoCloseable {
 
     static final TopicPartition PARTITION = new TopicPartition("orders", 0);
     static final TopicPartition OFFSETS = new TopicPartition("__consumer_offsets", 0);
     static final FetcherSettings FETCHING = new FetcherSettings(500, 1, 1 << 20, 1 << 20, true, 20_000_000);
     private static final long BACKOFF_NANOS = 20_000_000;
 
-    final ClientStage stage = new ClientStage(Map.of("transaction.state.log.num.partitions", "1",
-            "producer.id.expiration.ms", "20000", "log.retention.check.interval.ms", "1000"));
+    final SimulatedCluster cluster = TestClients.singleBroker().config("transaction.state.log.num.partitions", "1")
+            .config("producer.id.expiration.ms", "20000").config("log.retention.check.interval.ms", "1000").start();
+    final SimulatedNode broker = cluster.node(1);
     /** Sends the requests of a client or a coordinator that arrive too late, too early or twice. */
     final SingleRequests late;
     private final Codecs codecs = new Codecs(CodecInstances.pureJava());
 
     /** Uses the current protocol. */
-    TransactionStage() {
+    TransactionFixture() {
         this(2);
     }
 
     /** Uses a level of {@code transaction.version}: 0 for the first protocol, 2 for the second. */
-    TransactionStage(int transactionVersion) {
+    TransactionFixture(int transactionVersion) {
         if (transactionVersion < 2) {
-            assertEquals(ErrorCode.NONE, stage.ask(FeatureCalls.update("transaction.version",
-                    (short) transactionVersion, FeatureCalls.Change.SAFE_DOWNGRADE)).error);
+            assertEquals(ErrorCode.NONE, cluster.call(FeatureCalls.update("transaction.version",
+                    (short) transactionVersion, FeatureCalls.Change.SAFE_DOWNGRADE)).error());
         }
-        assertEquals(ErrorCode.NONE, stage.ask(TopicCalls.create("orders", 2, (short) 1, Map.of())).error);
-        late = new SingleRequests(stage, codecs, transactionVersion);
+        assertEquals(ErrorCode.NONE, cluster.call(TopicCalls.create("orders", 2, (short) 1, Map.of())).error());
+        late = new SingleRequests(cluster, codecs, transactionVersion);
     }
 
     @Override
     public void close() {
-        codecs.close();
+        try {
+            cluster.close();
+        } finally {
+            codecs.close();
+        }
     }
 
     Writer writer(String transactionalId, int timeoutMs) {
         Writer writer = new Writer(transactionalId);
-        stage.client("writer", (env, cluster) -> {
-            cluster.want(List.of("orders"));
+        TestClients.start(cluster, "writer", (env, client) -> {
+            client.want(List.of("orders"));
             writer.clock = env.clock();
-            writer.producer = new TransactionalProducer(env, cluster,
+            writer.producer = new TransactionalProducer(env, client,
                     new ProducerSettings((short) -1, true, 5, 1_000, BACKOFF_NANOS),
                     new TransactionSettings(transactionalId, timeoutMs, BACKOFF_NANOS),
                     new BatchBuilder(codecs, CompressionLevels.DEFAULT), writer, writer);
@@ -83,14 +90,14 @@ final class TransactionStage implements AutoCloseable {
 
     /** Another client for single requests, with a connection of its own. */
     SingleRequests anotherClient() {
-        return new SingleRequests(stage, codecs, 2);
+        return new SingleRequests(cluster, codecs, 2);
     }
 
     Reader reader(FetcherSettings settings) {
         Reader reader = new Reader();
-        stage.client("reader", (env, cluster) -> {
-            cluster.want(List.of("orders"));
-            Fetcher fetcher = new Fetcher(env, cluster, settings,
+        TestClients.start(cluster, "reader", (env, client) -> {
+            client.want(List.of("orders"));
+            Fetcher fetcher = new Fetcher(env, client, settings,
                     new RecordReader(codecs, RecordReader.DEFAULT_MAX_DECOMPRESSED_BYTES), reader);
             fetcher.assign(PARTITION, true);
             fetcher.assign(new TopicPartition("orders", 1), true);
@@ -110,7 +117,7 @@ final class TransactionStage implements AutoCloseable {
         }
 
         void await(TransactionState state) {
-            stage.await(() -> producer != null && producer.state() == state);
+            cluster.stepUntil(() -> producer != null && producer.state() == state);
         }
 
         void send(int value) {

@@ -1,0 +1,21 @@
+package dev.seedlog.testkit;
+
+import dev.seedlog.wire.ErrorCode;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The result of an admin call, after its retries.
+ *
+ * @param error the error, or {@code NONE}
+ * @param message the broker's explanation of the error
+ * @param value what a successful call returns
+ * @param isCertain false if the call has failed, but may have taken effect all the same
+ * @param <T> the type of the value
+ */
+public record AdminResult<T>(ErrorCode error, @Nullable String message, @Nullable T value, boolean isCertain) {
+
+    /** Whether the call has succeeded. */
+    public boolean isOk() {
+        return error == ErrorCode.NONE;
+    }
+}

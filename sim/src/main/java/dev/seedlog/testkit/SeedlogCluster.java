@@ -1,0 +1,131 @@
+package dev.seedlog.testkit;
+
+import dev.seedlog.base.Uuid;
+import dev.seedlog.metadata.MetadataImage;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+
+/**
+ * A cluster of brokers and controllers for one test.
+ *
+ * <pre>{@code
+ * try (var cluster = SeedlogCluster.simulated(7).brokers(3).topic("orders", 6, 3).start()) {
+ *     var leader = cluster.leaderOf("orders", 0).kill();
+ *     cluster.awaitUntil(() -> !cluster.isrOf("orders", 0).contains(leader.id()));
+ * }
+ * }</pre>
+ *
+ * <p>A test never sleeps. Methods that wait let the cluster run, and throw a {@link ClusterFailure} after a minute.
+ * They also throw it if a node exits although the test has not {@linkplain ClusterNode#allowExit allowed} that.
+ *
+ * <p>One thread at a time may use a cluster. Different clusters are independent.
+ */
+public interface SeedlogCluster extends AutoCloseable {
+
+    /**
+     * Begins to describe a cluster in a simulation: time, network and disks are virtual, and the test's thread runs all
+     * nodes.
+     *
+     * @param seed decides every delay and random choice. A test with the same seed runs in the same way each time
+     */
+    static SimulatedCluster.Builder simulated(long seed) {
+        return new SimulatedCluster.Builder(seed);
+    }
+
+    /** The value for a client's {@code bootstrap.servers}: the addresses of all brokers, separated by commas. */
+    String bootstrapServers();
+
+    /** All nodes, whether they run or not. */
+    List<? extends ClusterNode> nodes();
+
+    /** The nodes with the broker role. */
+    List<? extends ClusterNode> brokers();
+
+    /** The nodes with the controller role. */
+    List<? extends ClusterNode> controllers();
+
+    /**
+     * The node with this {@code node.id}. Ids begin at 1.
+     *
+     * @throws IllegalArgumentException if there is none
+     */
+    ClusterNode node(int id);
+
+    /** Waits until a partition has a leader that {@linkplain ClusterNode#isServing serves}, and returns it. */
+    ClusterNode leaderOf(String topic, int partition);
+
+    /** Waits for the {@linkplain #leaderOf leader} of a partition, and returns the other replicas in their order. */
+    List<? extends ClusterNode> followersOf(String topic, int partition);
+
+    /** The ids of a partition's in-sync replicas at this moment, sorted; empty if the partition does not exist. */
+    List<Integer> isrOf(String topic, int partition);
+
+    /** Waits until a broker coordinates a consumer group, and returns it. The group does not have to exist. */
+    ClusterNode coordinatorOf(String group);
+
+    /** Waits until a running controller leads the metadata quorum, and returns it. */
+    ClusterNode activeController();
+
+    /** The newest metadata that the controllers have committed. A broker may not have applied it yet. */
+    MetadataImage metadata();
+
+    /**
+     * Creates a topic, and waits until the leaders of all its partitions serve them.
+     *
+     * @return the topic's id
+     * @throws ClusterFailure if the cluster rejects the topic
+     */
+    Uuid createTopic(TopicSpec topic);
+
+    /** Creates a topic with the default configuration, as {@link #createTopic(TopicSpec)} does. */
+    default Uuid createTopic(String name, int partitions, int replicationFactor) {
+        return createTopic(TopicSpec.named(name).partitions(partitions).replicationFactor(replicationFactor));
+    }
+
+    /**
+     * Partitions the network between two sets of nodes, in both directions, until {@link #heal}. Connections stay open
+     * and deliver nothing. Clients still reach all nodes.
+     */
+    void partition(Collection<? extends ClusterNode> side, Collection<? extends ClusterNode> otherSide);
+
+    /** Ends all network partitions. */
+    void heal();
+
+    /** Lets time pass, to show that something does not happen. To wait for something, use {@link #awaitUntil}. */
+    void runFor(Duration duration);
+
+    /** Waits until a condition holds. The condition is polled, and may itself use the cluster. */
+    default void awaitUntil(BooleanSupplier condition) {
+        awaitUntil("the test's condition holds", condition);
+    }
+
+    /**
+     * Waits until a condition holds.
+     *
+     * @param expected the condition in words, for the failure message
+     */
+    default void awaitUntil(String expected, BooleanSupplier condition) {
+        awaitUntil(expected, condition, () -> "it did not happen");
+    }
+
+    /**
+     * Waits until a condition holds.
+     *
+     * @param expected the condition in words, for the failure message
+     * @param actual describes the state after the timeout, for the failure message
+     */
+    void awaitUntil(String expected, BooleanSupplier condition, Supplier<String> actual);
+
+    /** Waits until every node that runs also {@linkplain ClusterNode#isServing serves}. */
+    void awaitServing();
+
+    /**
+     * Ends all nodes and leaves nothing behind. A simulated cluster is {@linkplain SimulatedCluster#close checked}
+     * first.
+     */
+    @Override
+    void close();
+}

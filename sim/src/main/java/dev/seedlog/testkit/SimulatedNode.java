@@ -1,0 +1,353 @@
+package dev.seedlog.testkit;
+
+import dev.seedlog.base.HostPort;
+import dev.seedlog.base.config.NodeConfig;
+import dev.seedlog.env.NodeProgram;
+import dev.seedlog.metadata.MetadataImage;
+import dev.seedlog.metric.MetricReport;
+import dev.seedlog.node.FormatOptions;
+import dev.seedlog.node.FormatProgram;
+import dev.seedlog.record.CodecInstances;
+import dev.seedlog.sim.cluster.ServerNode;
+import dev.seedlog.simworld.SimDisk;
+import dev.seedlog.simworld.SimNetwork;
+import dev.seedlog.simworld.SimNode;
+import dev.seedlog.simworld.SimOptions;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** A node of a {@link SimulatedCluster}. Its machine can also lose power, and its disk can fail. */
+public final class SimulatedNode implements ClusterNode {
+
+    private static final int NO_PROCESS = -1;
+
+    private final SimulatedCluster cluster;
+    private final ServerNode server;
+    private final Map<String, @Nullable String> overrides = new TreeMap<>();
+    /** The incarnation of the process whose exit would fail the test. Tools that run on the machine have others. */
+    private int watchedIncarnation = NO_PROCESS;
+
+    private boolean mayExit;
+    private boolean isMember;
+    private long diskErrorsAtStart;
+
+    SimulatedNode(SimulatedCluster cluster, ServerNode server) {
+        this.cluster = cluster;
+        this.server = server;
+    }
+
+    @Override
+    public int id() {
+        return server.id();
+    }
+
+    @Override
+    public boolean isBroker() {
+        return server.isBroker();
+    }
+
+    @Override
+    public boolean isController() {
+        return server.isController();
+    }
+
+    /** The name of its machine. */
+    public String host() {
+        return machine().host();
+    }
+
+    @Override
+    public HostPort address() {
+        return server.address();
+    }
+
+    @Override
+    public HostPort controllerAddress() {
+        return server.controllerAddress();
+    }
+
+    /** Its process in the simulation, for its clock and for faults in the middle of a write. */
+    public SimNode machine() {
+        return server.node();
+    }
+
+    /** Its disk, to read and damage files and to inject I/O errors. */
+    public SimDisk disk() {
+        return machine().disk();
+    }
+
+    /** The node as the oracle and the simulator's faults see it. */
+    public ServerNode server() {
+        return server;
+    }
+
+    /** The log directories of its last start. */
+    public List<String> logDirs() {
+        return server.directories();
+    }
+
+    /** The metadata that this node has applied. It may be older than that of the cluster. */
+    public MetadataImage metadata() {
+        return server.metadata();
+    }
+
+    @Override
+    public MetricReport metricReport() {
+        return server.metricReport();
+    }
+
+    @Override
+    public boolean isRunning() {
+        return machine().running();
+    }
+
+    boolean isResponsive() {
+        return isRunning() && !machine().paused();
+    }
+
+    @Override
+    public boolean isServing() {
+        return server.isServing();
+    }
+
+    @Override
+    public int exitStatus() {
+        return machine().exitStatus();
+    }
+
+    @Override
+    public @Nullable String exitReason() {
+        return machine().fatalReason();
+    }
+
+    /** Changes a setting for the next start. Directories that it names for the first time are created. */
+    @Override
+    public SimulatedNode config(String name, @Nullable String value) {
+        String expanded = ClusterBuilder.expand(value, id());
+        overrides.put(name, expanded);
+        if (expanded != null) {
+            server.provideDirectories(name, expanded);
+        }
+        return this;
+    }
+
+    void applyConfig() {
+        server.override(overrides);
+    }
+
+    /** The complete configuration of its next start, for a tool that {@linkplain #run runs} on its machine. */
+    public NodeConfig nodeConfig() {
+        return server.configWith(overrides);
+    }
+
+    /** Formats the stopped node for this cluster, as {@code seedlog format} does. */
+    public SimulatedNode format() {
+        applyConfig();
+        return runToSuccess("is formatted", server.formatProgram());
+    }
+
+    /** Formats the stopped node with other options, such as another cluster id. */
+    public SimulatedNode format(FormatOptions options) {
+        return runToSuccess("is formatted", new FormatProgram(nodeConfig(), CodecInstances.pureJava(), options));
+    }
+
+    private SimulatedNode runToSuccess(String what, NodeProgram tool) {
+        String error = run(tool).exitReason();
+        if (error != null) {
+            throw cluster.failure(this + " " + what, error);
+        }
+        return note(what);
+    }
+
+    /** Runs a tool on the machine of the stopped node, and waits for its end. {@link #exitReason} returns its error. */
+    public SimulatedNode run(NodeProgram tool) {
+        checkExit();
+        machine().start(1, tool);
+        cluster.stepUntil("the tool on " + this + " ends", () -> !isRunning());
+        return this;
+    }
+
+    @Override
+    public SimulatedNode start() {
+        if (isRunning()) {
+            throw new IllegalStateException(this + " is running: stop or kill it before it is started again");
+        }
+        checkExit();
+        applyConfig();
+        diskErrorsAtStart = disk().faults().failed();
+        server.start();
+        watchedIncarnation = machine().incarnation();
+        isMember = true;
+        return note("is started");
+    }
+
+    @Override
+    public SimulatedNode awaitServing() {
+        cluster.awaitUntil(this + " serves", this::isServing, server::describe);
+        return this;
+    }
+
+    @Override
+    public SimulatedNode restart() {
+        if (isRunning()) {
+            stop();
+        }
+        return start().awaitServing();
+    }
+
+    @Override
+    public SimulatedNode stop() {
+        beginStop().awaitExit();
+        if (exitStatus() != 0) {
+            throw cluster.failure(this + " stops with status 0", "status " + exitStatus() + ": " + exitReason());
+        }
+        return this;
+    }
+
+    @Override
+    public SimulatedNode beginStop() {
+        machine().stop();
+        return note("is stopped");
+    }
+
+    @Override
+    public SimulatedNode kill() {
+        machine().kill();
+        return note("is killed");
+    }
+
+    /**
+     * Cuts the machine's power: the process ends, and a random part of its unflushed writes is lost. If the other
+     * replicas cannot make up for that, the oracle {@linkplain SimulatedCluster#allowDataLoss allows data loss}.
+     */
+    public SimulatedNode powerCut() {
+        cluster.oracle().beforePowerCut(server);
+        machine().powerCut();
+        return note("loses its power");
+    }
+
+    /** Cuts the machine's power and replaces its disk by an empty one. Data loss is judged as for {@link #powerCut}. */
+    public SimulatedNode loseDisk() {
+        cluster.oracle().beforeDiskLoss(server);
+        machine().powerCut();
+        server.loseDirectories();
+        return note("loses its disk");
+    }
+
+    /** Kills the node for good: it is not started at the end, and the cluster must recover without it. */
+    public SimulatedNode retire() {
+        isMember = false;
+        machine().kill();
+        return note("is retired");
+    }
+
+    @Override
+    public SimulatedNode pause() {
+        machine().pause();
+        return note("is paused");
+    }
+
+    @Override
+    public SimulatedNode resume() {
+        machine().resume();
+        return note("is resumed");
+    }
+
+    @Override
+    public SimulatedNode isolate() {
+        cluster.partition(List.of(this), others());
+        return this;
+    }
+
+    @Override
+    public SimulatedNode heal() {
+        for (SimulatedNode other : others()) {
+            network().unblock(machine(), other.machine());
+            network().unblock(other.machine(), machine());
+        }
+        return note("reaches all nodes again");
+    }
+
+    private List<SimulatedNode> others() {
+        return cluster.nodes().stream().filter(node -> node != this).toList();
+    }
+
+    private SimNetwork network() {
+        return cluster.world().network();
+    }
+
+    @Override
+    public SimulatedNode allowExit() {
+        mayExit = true;
+        return this;
+    }
+
+    @Override
+    public SimulatedNode awaitExit() {
+        watchedIncarnation = NO_PROCESS;
+        cluster.awaitUntil(this + " exits", () -> !isRunning(), server::describe);
+        return this;
+    }
+
+    boolean hasExitedUnexpectedly() {
+        return !mayExit && !isRunning() && machine().incarnation() == watchedIncarnation && exitReason() != null;
+    }
+
+    void checkExit() {
+        if (hasExitedUnexpectedly()) {
+            throw cluster.failure(this + " runs", "it exited: " + exitReason());
+        }
+    }
+
+    /** Whether the node must recover at the end: it was started, and not retired since. */
+    boolean isMember() {
+        return isMember;
+    }
+
+    /** Repairs the machine, as an operator would. A node with disk errors needs a restart to use its directories. */
+    void endFaults() {
+        SimOptions options = cluster.world().options();
+        for (SimulatedNode other : others()) {
+            network()
+                    .setLatency(
+                            machine(),
+                            other.machine(),
+                            options.network().minLatencyNanos(),
+                            options.network().maxLatencyNanos());
+        }
+        network().refuseConnects(machine(), false);
+        machine().resume();
+        // Cancels a kill or pause that waits for a write.
+        machine().inWritingTurn(() -> {});
+        disk().faults().clear();
+        disk().setCapacity(options.disk().capacityBytes());
+        if (disk().faults().failed() > diskErrorsAtStart) {
+            watchedIncarnation = NO_PROCESS;
+            kill();
+        }
+        startIfNeeded();
+    }
+
+    /** Starts a member that is down. From then on it must not exit. */
+    void startIfNeeded() {
+        if (isMember && !isRunning()) {
+            if (disk().faults().flushesFailed()) {
+                disk().replace();
+            }
+            start();
+            mayExit = false;
+        }
+    }
+
+    private SimulatedNode note(String what) {
+        cluster.note(this + " " + what);
+        return this;
+    }
+
+    @Override
+    public String toString() {
+        return "node " + id();
+    }
+}

@@ -1,0 +1,10 @@
+/**
+ * Clusters for tests. Begin with {@link dev.seedlog.testkit.SeedlogCluster}: it starts a cluster that speaks the Kafka
+ * protocol, and {@link dev.seedlog.testkit.ClusterNode} kills, pauses and isolates its nodes.
+ *
+ * <p>The package depends on no test framework. A failed expectation is an {@link java.lang.AssertionError}.
+ */
+@NullMarked
+package dev.seedlog.testkit;
+
+import org.jspecify.annotations.NullMarked;

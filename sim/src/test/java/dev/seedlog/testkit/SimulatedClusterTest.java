@@ -1,0 +1,184 @@
+package dev.seedlog.testkit;
+
+import static dev.seedlog.testkit.SeedlogCluster.simulated;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.seedlog.sim.scenario.Scenario;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** The verbs of a simulated cluster, and the oracle that judges it when it is closed. */
+class SimulatedClusterTest {
+
+    private static final String OFFSETS = "__consumer_offsets";
+
+    private static void assertSays(ClusterFailure failure, String... parts) {
+        for (String part : parts) {
+            assertTrue(failure.getMessage().contains(part), () -> part + " is not in\n" + failure.getMessage());
+        }
+    }
+
+    /** A broker with a committed record that no recorded client has written. */
+    private static SimulatedCluster withCommittedOffset() {
+        SimulatedCluster cluster = simulated(1)
+                .config("offsets.topic.num.partitions", "1")
+                .topic("orders", 1, 1)
+                .start();
+        Scenario.on(cluster).commit("readers", "orders-0", 5).expectAcked();
+        return cluster;
+    }
+
+    @Test
+    void aKilledLeaderLeavesTheIsrAndIsBackInTheEnd() {
+        SimulatedCluster closed;
+        try (var cluster = SeedlogCluster.simulated(7).brokers(3).topic("orders", 6, 3).start()) {
+            var leader = cluster.leaderOf("orders", 0).kill();
+            cluster.awaitUntil(() -> !cluster.isrOf("orders", 0).contains(leader.id()));
+            assertNotEquals(leader, cluster.leaderOf("orders", 0));
+            assertTrue(cluster.followersOf("orders", 0).contains(leader));
+            closed = cluster;
+        }
+        assertEquals(List.of(1, 2, 3), closed.isrOf("orders", 0));
+    }
+
+    @Test
+    void nodesAreFoundByTheirRoles() {
+        try (var cluster = simulated(2)
+                .controllers(3)
+                .brokers(2)
+                .config("offsets.topic.num.partitions", "2")
+                .topic(TopicSpec.named("orders").replicas(5, 4))
+                .start()) {
+            assertEquals("node-4:9092,node-5:9092", cluster.bootstrapServers());
+            assertEquals(5, cluster.leaderOf("orders", 0).id());
+            assertNotEquals(cluster.coordinatorOf("a"), cluster.coordinatorOf("b"));
+            var controller = cluster.activeController().pause();
+            assertNotEquals(controller, cluster.activeController());
+            assertThrows(IllegalArgumentException.class, () -> cluster.node(6));
+        }
+    }
+
+    @Test
+    void anIsolatedBrokerServesAgainWhenItIsHealed() {
+        try (var cluster = simulated(3).controllers(1).brokers(1).start()) {
+            var broker = cluster.node(2).isolate();
+            cluster.awaitUntil(() -> !broker.isServing());
+            broker.heal().awaitServing();
+        }
+    }
+
+    @Test
+    void aChangedSettingTakesEffectAtTheNextStart() {
+        try (var cluster = simulated(4).config("broker.rack", "rack-{id}").start()) {
+            var broker = cluster.node(1).config("broker.rack", "moved");
+            assertEquals("rack-1", cluster.metadata().cluster().broker(1).rack());
+            broker.restart();
+            assertEquals("moved", cluster.metadata().cluster().broker(1).rack());
+        }
+    }
+
+    @Test
+    void aFailurePrintsTheSeedAndTheLatestEvents() {
+        try (var cluster = simulated(5).start()) {
+            cluster.node(1).kill();
+            assertSays(
+                    assertThrows(ClusterFailure.class, () -> cluster.leaderOf("orders", 0)),
+                    "expected: orders-0 has a leader that serves, within 60 s",
+                    "actual: the partition does not exist",
+                    "seed 5",
+                    "node 1 is killed");
+        }
+    }
+
+    @Test
+    void aRejectedTopicFailsWithTheBrokersReason() {
+        try (var cluster = simulated(6).start()) {
+            assertSays(
+                    assertThrows(ClusterFailure.class, () -> cluster.createTopic("orders", 1, 2)),
+                    "INVALID_REPLICATION_FACTOR");
+        }
+    }
+
+    @Test
+    void anExitFailsTheTestUnlessItIsAwaited() {
+        try (var cluster = simulated(7).build()) {
+            cluster.node(1).disk().setCapacity(0);
+            assertTrue(cluster.node(1).start().awaitExit().exitReason().contains("/data"));
+            cluster.node(1).start();
+            assertSays(
+                    assertThrows(ClusterFailure.class, () -> cluster.runFor(Duration.ofSeconds(1))),
+                    "expected: node 1 runs",
+                    "it exited");
+        }
+    }
+
+    @Test
+    void closingEndsTheFaultsOfADisk() {
+        SimulatedCluster cluster = withCommittedOffset();
+        cluster.node(1).allowExit().disk().faults().failWrites(1_000);
+        cluster.runFor(Duration.ofSeconds(2));
+        assertFalse(cluster.node(1).isRunning());
+        cluster.close();
+        assertTrue(cluster.node(1).isServing());
+    }
+
+    @Test
+    void aNodeThatCannotStartAgainFailsTheTestUnlessItIsRetired() {
+        SimulatedCluster cluster = simulated(8).start();
+        cluster.node(1).stop().config("node.id", "2");
+        assertSays(assertThrows(ClusterFailure.class, cluster::close), "expected: node 1 runs");
+
+        try (var other = simulated(8).start()) {
+            other.node(1).stop().config("node.id", "2").retire();
+        }
+    }
+
+    @Test
+    void aLostRecordFailsTheTestUnlessDataLossIsAllowed() {
+        SimulatedCluster cluster = withCommittedOffset();
+        loseOffsets(cluster);
+        assertSays(assertThrows(ClusterFailure.class, cluster::close), "replicas-differ", "lacks offset 0");
+
+        try (var other = withCommittedOffset().allowDataLoss()) {
+            loseOffsets(other);
+        }
+    }
+
+    private static void loseOffsets(SimulatedCluster cluster) {
+        cluster.node(1).kill().disk().empty("/data/" + OFFSETS + "-0/00000000000000000000.log");
+    }
+
+    @Test
+    void aRecordThatIsLostUnderARunningLeaderIsFoundInTheEnd() {
+        SimulatedCluster cluster = withCommittedOffset();
+        cluster.node(1).disk().empty("/data/" + OFFSETS + "-0/00000000000000000000.log");
+        assertSays(assertThrows(ClusterFailure.class, cluster::close), "replicas-differ", "lacks offset 0");
+    }
+
+    @Test
+    void aReplicaThatNeverCatchesUpFailsTheTestUnlessItsTopicMayBeUnavailable() {
+        assertSays(assertThrows(ClusterFailure.class, withDeafFollower()::close), "recovers", "orders-0 lacks");
+        withDeafFollower().allowUnavailable("orders").close();
+    }
+
+    private static SimulatedCluster withDeafFollower() {
+        SimulatedCluster cluster = simulated(9)
+                .controllers(1)
+                .brokers(2)
+                .config("replica.lag.time.max.ms", "2000")
+                .brokerConfig("listeners", "PLAINTEXT://:9092,INTERNAL://:9095")
+                .brokerConfig("listener.security.protocol.map",
+                        "PLAINTEXT:PLAINTEXT,INTERNAL:PLAINTEXT,CONTROLLER:PLAINTEXT")
+                .brokerConfig("inter.broker.listener.name", "INTERNAL")
+                .brokerConfig("advertised.listeners", "PLAINTEXT://node-{id}:9092,INTERNAL://node-{id}:1")
+                .topic(TopicSpec.named("orders").replicas(2, 3))
+                .start();
+        cluster.node(3).restart();
+        return cluster;
+    }
+}
