@@ -17,7 +17,6 @@
     <dependency>
       <groupId>us.bpsm</groupId>
       <artifactId>edn-java</artifactId>
-      <scope>test</scope>
     </dependency>
   </dependencies>
 

@@ -2,41 +2,52 @@ package dev.seedlog.histories.edn;
 
 import dev.seedlog.histories.Keyword;
 import dev.seedlog.histories.Tagged;
-import java.io.EOFException;
 import java.io.IOException;
-import java.math.BigDecimal;
-import java.math.BigInteger;
+import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
+import us.bpsm.edn.EdnException;
+import us.bpsm.edn.EdnIOException;
+import us.bpsm.edn.EdnSyntaxException;
+import us.bpsm.edn.Symbol;
+import us.bpsm.edn.TaggedValue;
+import us.bpsm.edn.parser.CollectionBuilder;
+import us.bpsm.edn.parser.Parser;
+import us.bpsm.edn.parser.Parsers;
 
 /**
- * Parses the whole notation and holds only one value at a time, because a history may be larger than the memory. Whole
- * numbers and keywords, which are most of a history, are parsed fastest.
+ * Parses the values of a file with edn-java, one at a time, because a history may be larger than the memory.
  *
- * <p>Whole numbers are {@link Long} (or {@link BigInteger} if they are larger), vectors and lists are {@link List}, and
- * collections keep their order. This is a parser of its own because it must read a million operations in seconds, and
- * errors must have line numbers.
+ * <p>Vectors and lists are {@link List}, and maps and sets keep their order. Keywords are {@link Keyword}, and symbols
+ * and tagged values are {@link Tagged}.
  */
 final class EdnParser {
 
     /** The result of {@link #next} at the end of the file. */
-    static final Object END = new Object();
+    static final Object END = Parser.END_OF_INPUT;
 
-    /** Marks the end of a collection. */
-    private static final Object CLOSED = new Object();
     private static final int MAX_DEPTH = 100;
 
     private final EdnInput in;
-    private final EdnAtoms atoms;
+    private final Parser parser = Parsers.newParser(Parsers.newParserConfigBuilder()
+            .setVectorFactory(() -> new Elements(elements -> elements))
+            .setListFactory(() -> new Elements(elements -> elements))
+            .setSetFactory(() -> new Elements(EdnParser::set))
+            .setMapFactory(() -> new Elements(EdnParser::map))
+            .putTagHandler(Parser.Config.EDN_INSTANT, TaggedValue::newTaggedValue)
+            .putTagHandler(Parser.Config.EDN_UUID, TaggedValue::newTaggedValue)
+            .build());
+    private boolean started;
     private boolean withinList;
+    private int depth;
 
-    EdnParser(EdnInput in) {
-        this.in = in;
-        this.atoms = new EdnAtoms(in);
+    EdnParser(InputStream in) {
+        this.in = new EdnInput(in);
     }
 
     /** The current line, counted from 1. */
@@ -52,266 +63,104 @@ final class EdnParser {
      */
     Object next() throws IOException {
         try {
-            return nextTop();
-        } catch (EOFException e) {
-            throw new UnreadableHistoryException(in.line(), "the history is cut short: " + e.getMessage());
+            return nextValue();
+        } catch (EdnIOException e) {
+            throw e.getCause();
+        } catch (EdnException | NumberFormatException e) {
+            throw error(in.isAtEnd() ? "the history is cut short: " + e.getMessage() : e.getMessage());
+        } catch (StackOverflowError e) {
+            // edn-java recurses for each tag and within discarded values, where it calls no builder.
+            throw error("values are nested too deep");
         }
     }
 
-    private Object nextTop() throws IOException {
+    private Object nextValue() throws IOException {
         in.beginValue();
         int c = in.skipBlank();
-        if (c == EdnInput.EOF) {
-            if (withinList) {
-                throw new EOFException("the vector that it is in never ends");
-            }
-            return END;
-        }
-        if (in.values() == 0 && !withinList && (c == '[' || c == '(')) {
+        if (!started && (c == '[' || c == '(')) {
             in.read();
             withinList = true;
-            return nextTop();
+            c = in.skipBlank();
         }
+        started = true;
         if (withinList && (c == ']' || c == ')')) {
             in.read();
             withinList = false;
-            if (in.skipBlank() != EdnInput.EOF) {
+            if (in.skipBlank() != EdnInput.END_OF_INPUT) {
                 throw error("there is something behind the end of the vector");
             }
-            return END;
         }
-        in.countValue();
-        Object value = value(0);
-        return value == EdnInput.DISCARDED ? nextTop() : value;
+        Object value = parser.nextValue(in);
+        if (value == END && withinList) {
+            throw new EdnSyntaxException("the vector that it is in never ends");
+        }
+        return convert(value);
     }
 
-    /** Parses a value, or returns {@link EdnInput#DISCARDED}. */
-    private Object value(int depth) throws IOException {
-        if (depth > MAX_DEPTH) {
-            throw error("values are nested more than " + MAX_DEPTH + " deep");
+    private static Object convert(Object value) {
+        if (value instanceof us.bpsm.edn.Keyword keyword) {
+            return new Keyword(keyword.getPrefix().isEmpty() ? keyword.getName()
+                    : keyword.getPrefix() + "/" + keyword.getName());
         }
-        int c = in.skipBlank();
-        switch (c) {
-            case EdnInput.EOF:
-                throw new EOFException("a value is missing");
-            case '{':
-                in.read();
-                return map(depth);
-            case '[':
-                in.read();
-                return list(']', depth);
-            case '(':
-                in.read();
-                return list(')', depth);
-            case '#':
-                in.read();
-                return dispatched(depth);
-            case ']':
-            case ')':
-            case '}':
-                throw error("'" + (char) c + "' closes nothing that is open here");
-            default:
-                return atoms.read(c);
+        if (value instanceof Symbol symbol) {
+            return new Tagged("", symbol.toString());
         }
+        if (value instanceof TaggedValue tagged) {
+            return new Tagged(tagged.getTag().toString().substring(1), convert(tagged.getValue()));
+        }
+        return value;
     }
 
-    private Object elementOrClosed(char close, int depth) throws IOException {
-        while (true) {
-            int c = in.skipBlank();
-            if (c == EdnInput.EOF) {
-                throw new EOFException("'" + close + "' is missing");
-            }
-            if (c == close) {
-                in.read();
-                return CLOSED;
-            }
-            Object value = value(depth + 1);
-            if (value != EdnInput.DISCARDED) {
-                return value;
+    private static Map<Object, Object> map(List<Object> elements) {
+        if (elements.size() % 2 != 0) {
+            throw new EdnSyntaxException("a map has the key " + elements.get(elements.size() - 1) + " without a value");
+        }
+        Map<Object, Object> map = new LinkedHashMap<>();
+        for (int i = 0; i < elements.size(); i += 2) {
+            map.put(elements.get(i), elements.get(i + 1));
+            if (map.size() <= i / 2) {
+                throw new EdnSyntaxException("a map has the key " + elements.get(i) + " twice");
             }
         }
+        return map;
     }
 
-    private List<Object> list(char close, int depth) throws IOException {
-        List<Object> all = new ArrayList<>(4);
-        Object element = elementOrClosed(close, depth);
-        while (element != CLOSED) {
-            all.add(element);
-            element = elementOrClosed(close, depth);
-        }
-        return all;
-    }
-
-    private Map<Object, Object> map(int depth) throws IOException {
-        Map<Object, Object> all = new LinkedHashMap<>();
-        Object key = elementOrClosed('}', depth);
-        while (key != CLOSED) {
-            Object value = elementOrClosed('}', depth);
-            if (value == CLOSED) {
-                throw error("a map has the key " + key + " without a value");
+    private static Set<Object> set(List<Object> elements) {
+        Set<Object> set = new LinkedHashSet<>();
+        for (Object element : elements) {
+            if (!set.add(element)) {
+                throw new EdnSyntaxException("a set has " + element + " twice");
             }
-            if (all.containsKey(key)) {
-                throw error("a map has the key " + key + " twice");
-            }
-            all.put(key, value);
-            key = elementOrClosed('}', depth);
         }
-        return all;
-    }
-
-    private Object dispatched(int depth) throws IOException {
-        int c = in.peek();
-        if (c == '{') {
-            in.read();
-            Set<Object> all = new LinkedHashSet<>();
-            for (Object element : list('}', depth)) {
-                if (!all.add(element)) {
-                    throw error("a set has " + element + " twice");
-                }
-            }
-            return all;
-        }
-        if (c == '_') {
-            in.read();
-            Object dropped = value(depth + 1);
-            while (dropped == EdnInput.DISCARDED) {
-                dropped = value(depth + 1);
-            }
-            return EdnInput.DISCARDED;
-        }
-        if (c == '#') {
-            in.read();
-            return atoms.infinity();
-        }
-        if (!Character.isLetter(c)) {
-            throw error("'#' is followed by nothing that it may precede");
-        }
-        String tag = in.token();
-        Object value = value(depth + 1);
-        while (value == EdnInput.DISCARDED) {
-            value = value(depth + 1);
-        }
-        return new Tagged(tag, value);
+        return set;
     }
 
     private UnreadableHistoryException error(String what) {
         return new UnreadableHistoryException(in.line(), what);
     }
 
-    /** Parses values that contain no other values. */
-    private static final class EdnAtoms {
+    /** Collects the elements of a collection in their order. The collections of edn-java are unordered. */
+    private final class Elements implements CollectionBuilder {
 
-        private static final int CACHED_KEYWORDS = 256;
+        private final List<Object> elements = new ArrayList<>();
+        private final Function<List<Object>, Object> collection;
 
-        private final EdnInput in;
-        private final Keyword[] keywords = new Keyword[CACHED_KEYWORDS];
-
-        private EdnAtoms(EdnInput in) {
-            this.in = in;
-        }
-
-        private Object read(int c) throws IOException {
-            switch (c) {
-                case '"':
-                    in.read();
-                    return in.string();
-                case ':':
-                    in.read();
-                    return keyword();
-                case '\\':
-                    in.read();
-                    return character();
-                default:
-                    return c >= '0' && c <= '9' || c == '-' || c == '+' ? numberOrSymbol() : symbol(in.token());
+        private Elements(Function<List<Object>, Object> collection) {
+            this.collection = collection;
+            if (++depth > MAX_DEPTH) {
+                throw new EdnSyntaxException("values are nested more than " + MAX_DEPTH + " deep");
             }
         }
 
-        private Keyword keyword() throws IOException {
-            int hash = in.scanToken();
-            if (in.tokenLength() == 0) {
-                throw error("a colon has no name behind it");
-            }
-            int slot = hash & CACHED_KEYWORDS - 1;
-            Keyword cached = keywords[slot];
-            if (cached == null || !in.tokenIs(cached.name())) {
-                cached = new Keyword(in.tokenText());
-                keywords[slot] = cached;
-            }
-            return cached;
+        @Override
+        public void add(Object element) {
+            elements.add(convert(element));
         }
 
-        private Object numberOrSymbol() throws IOException {
-            in.scanToken();
-            long small = in.tokenAsLong();
-            return small != EdnInput.NO_LONG ? (Object) small : largeNumber(in.tokenText());
-        }
-
-        private Object largeNumber(String text) throws IOException {
-            boolean digits = text.chars().anyMatch(Character::isDigit);
-            if (!digits) {
-                return symbol(text);
-            }
-            try {
-                if (text.endsWith("M")) {
-                    return new BigDecimal(text.substring(0, text.length() - 1));
-                }
-                if (text.matches("[+-]?(0|[1-9][0-9]*)N?")) {
-                    boolean large = text.endsWith("N");
-                    BigInteger number = new BigInteger(large ? text.substring(0, text.length() - 1) : text);
-                    return number.bitLength() < Long.SIZE && !large ? (Object) number.longValue() : number;
-                }
-                if (text.matches("[+-]?(0|[1-9][0-9]*)(\\.[0-9]*)?([eE][+-]?[0-9]+)?")) {
-                    return Double.valueOf(text);
-                }
-            } catch (NumberFormatException e) {
-                throw error("'" + text + "' is no number");
-            }
-            throw error("'" + text + "' is no number");
-        }
-
-        private Object symbol(String text) throws IOException {
-            return switch (text) {
-                case "nil" -> null;
-                case "true" -> Boolean.TRUE;
-                case "false" -> Boolean.FALSE;
-                case "" -> throw error("'" + (char) in.peek() + "' begins no value");
-                default -> new Tagged("", text);
-            };
-        }
-
-        private Object infinity() throws IOException {
-            String name = in.token();
-            return switch (name) {
-                case "Inf" -> Double.POSITIVE_INFINITY;
-                case "-Inf" -> Double.NEGATIVE_INFINITY;
-                case "NaN" -> Double.NaN;
-                default -> throw error("'##" + name + "' is no value");
-            };
-        }
-
-        private Object character() throws IOException {
-            // The first character may be a delimiter: \( is a character as well.
-            char first = (char) in.read();
-            String text = first + in.token();
-            return switch (text) {
-                case "newline" -> '\n';
-                case "space" -> ' ';
-                case "tab" -> '\t';
-                case "return" -> '\r';
-                default -> {
-                    if (text.length() == 1) {
-                        yield first;
-                    }
-                    if (text.matches("u[0-9a-fA-F]{4}")) {
-                        yield (char) Integer.parseInt(text.substring(1), 16);
-                    }
-                    throw error("'\\" + text + "' is no character");
-                }
-            };
-        }
-
-        private UnreadableHistoryException error(String what) {
-            return new UnreadableHistoryException(in.line(), what);
+        @Override
+        public Object build() {
+            depth--;
+            return collection.apply(elements);
         }
     }
 }

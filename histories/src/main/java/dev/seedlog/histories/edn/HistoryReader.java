@@ -22,7 +22,7 @@ public final class HistoryReader {
      * @throws IOException if the stream cannot be read
      */
     public static long read(InputStream in, OpSink sink) throws IOException {
-        EdnParser parser = new EdnParser(new EdnInput(in));
+        EdnParser parser = new EdnParser(in);
         OpDecoder decoder = new OpDecoder();
         HistoryRules rules = new HistoryRules();
         long count = 0;

@@ -1,13 +1,14 @@
 package dev.seedlog.histories.edn;
 
-import dev.seedlog.histories.Extras;
 import dev.seedlog.histories.Op;
 import dev.seedlog.histories.OpSink;
-import java.io.ByteArrayOutputStream;
+import java.io.BufferedWriter;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.io.OutputStreamWriter;
 import java.io.UncheckedIOException;
+import java.io.Writer;
 import java.nio.charset.StandardCharsets;
 
 /**
@@ -16,13 +17,11 @@ import java.nio.charset.StandardCharsets;
  */
 public final class HistoryWriter implements OpSink, Closeable {
 
-    private final EdnOutput out;
-    private final ValueEncoder values;
+    private final Writer out;
 
     /** Creates a writer. {@link #close} closes the stream. */
     public HistoryWriter(OutputStream out) {
-        this.out = new EdnOutput(out);
-        this.values = new ValueEncoder(this.out);
+        this.out = new BufferedWriter(new OutputStreamWriter(out, StandardCharsets.UTF_8));
     }
 
     /**
@@ -33,29 +32,10 @@ public final class HistoryWriter implements OpSink, Closeable {
     @Override
     public void accept(Op op) {
         try {
-            write(op);
-            out.raw('\n');
+            out.append(text(op)).append('\n');
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-    }
-
-    private void write(Op op) throws IOException {
-        out.ascii("{:process ");
-        if (op.isNemesis()) {
-            out.ascii(":nemesis");
-        } else {
-            out.number(op.process());
-        }
-        out.ascii(", :type :").ascii(op.type().word()).ascii(", :f :").utf8(op.f().name()).ascii(", :value ");
-        values.write(op.value());
-        out.ascii(", :index ").number(op.index()).ascii(", :time ").number(op.timeNanos());
-        Extras extras = op.extras();
-        for (int i = 0; i < extras.size(); i++) {
-            out.ascii(", :").utf8(extras.name(i)).raw(' ');
-            values.data(extras.value(i));
-        }
-        out.raw('}');
     }
 
     /** Writes the buffer to the stream. */
@@ -68,16 +48,8 @@ public final class HistoryWriter implements OpSink, Closeable {
         out.close();
     }
 
-    /** Formats an operation as in the file, for reports. */
+    /** Formats an operation as in the file, without the line break. */
     public static String text(Op op) {
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        HistoryWriter writer = new HistoryWriter(bytes);
-        try {
-            writer.write(op);
-            writer.flush();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-        return bytes.toString(StandardCharsets.UTF_8);
+        return EdnPrinter.print(OpEncoder.encode(op));
     }
 }

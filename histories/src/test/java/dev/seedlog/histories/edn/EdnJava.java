@@ -19,7 +19,7 @@ import us.bpsm.edn.parser.Parseable;
 import us.bpsm.edn.parser.Parser;
 import us.bpsm.edn.parser.Parsers;
 
-/** The oracle: another parser of the notation. */
+/** Parses with the default configuration of edn-java, to check our builders and our input against it. */
 final class EdnJava {
 
     private EdnJava() {
@@ -30,8 +30,7 @@ final class EdnJava {
     }
 
     static List<Object> ours(String text) throws IOException {
-        EdnParser parser = new EdnParser(new EdnInput(
-                new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8))));
+        EdnParser parser = new EdnParser(new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)));
         List<Object> all = new ArrayList<>();
         for (Object value = parser.next(); value != EdnParser.END; value = parser.next()) {
             all.add(value);

@@ -87,6 +87,13 @@ class GoldenFilesTest {
     }
 
     @Test
+    void tagsAndSymbolsInExtrasRoundTrip() throws IOException {
+        String text = "{:process :nemesis, :type :info, :f :kill, :value nil, :index 0, :time 0, "
+                + ":error #my/error {:at #inst \"2026-12-27T00:00:00Z\", :via [java.io.IOException \\a 1.5M]}}\n";
+        assertEquals(text, write(read(text)));
+    }
+
+    @Test
     void tagsOfOperationsAndDiscardedValuesAreIgnored() throws IOException {
         String tagged = golden("register.edn").replace("{:process 0", "#_ {:no [more]} #jepsen.history.Op{:process 0");
         assertEquals(read(golden("register.edn")), read(tagged));

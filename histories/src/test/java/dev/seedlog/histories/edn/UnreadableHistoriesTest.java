@@ -94,11 +94,13 @@ class UnreadableHistoriesTest {
             new Bad("unknown key of a value", asked("list-offsets", "{:key 0, :begin 3}"), 1, ":begin"),
             new Bad("missing key of a value", asked("commit", "{:generation 3}"), 1, ":group is missing"),
             new Bad("something that is no map", "[[1 2]]", 1, "an operation should be a map"),
-            new Bad("a bracket too much", WRITE + "}\n" + WRITTEN, 2, "closes nothing"),
-            new Bad("brackets that do not match", WRITE.replace("1,", "[1},"), 1, "closes nothing"),
-            new Bad("an unknown escape", WRITE.replace(":value 1", ":value \"\\q\""), 1, "unknown escape"),
-            new Bad("a number that is none", WRITE.replace(":value 1", ":value 1x"), 1, "'1x' is no number"),
+            new Bad("a bracket too much", WRITE + "}\n" + WRITTEN, 2, "Unexpected END_MAP_OR_SET"),
+            new Bad("brackets that do not match", WRITE.replace("1,", "[1},"), 1, "Expected END_VECTOR"),
+            new Bad("an unknown escape", WRITE.replace(":value 1", ":value \"\\q\""), 1, "Unsupported 'q' escape"),
+            new Bad("a number that is none", WRITE.replace(":value 1", ":value 1x"), 1, "Not a number: '1x'"),
             new Bad("bytes of something else", "\u0000\u0001\u0002", 1, "begins no value"),
+            new Bad("an exponent without digits", WRITE + "{:value 1e+}\n", 2, "1e+"),
+            new Bad("nothing but tags", WRITE + "#a ".repeat(1_000_000), 2, "deep"),
             new Bad("nothing but depth", "[".repeat(1_000_000), 1, "deep"));
 
     @TestFactory
