@@ -16,7 +16,7 @@ import dev.seedlog.sim.fault.FaultBudget;
 import dev.seedlog.sim.report.Totals;
 import dev.seedlog.sim.report.Violation;
 import dev.seedlog.sim.run.ClusterOracle;
-import dev.seedlog.sim.workload.WorkloadPlan;
+import dev.seedlog.sim.workload.plan.WorkloadPlan;
 import dev.seedlog.simworld.SimFailure;
 import dev.seedlog.simworld.SimNode;
 import dev.seedlog.simworld.SimOptions;

@@ -1,7 +1,7 @@
 package dev.seedlog.sim.cluster;
 
 import dev.seedlog.env.NodeProgram;
-import dev.seedlog.sim.workload.KillableProgram;
+import dev.seedlog.sim.workload.client.KillableProgram;
 import dev.seedlog.simworld.SimNode;
 import dev.seedlog.simworld.SimWorld;
 import java.util.ArrayList;

@@ -5,7 +5,7 @@ import dev.seedlog.base.TopicPartition;
 import dev.seedlog.node.Topology;
 import dev.seedlog.sim.draw.SwarmConfig;
 import dev.seedlog.sim.report.Totals;
-import dev.seedlog.sim.workload.KnownVoters;
+import dev.seedlog.sim.workload.client.KnownVoters;
 import dev.seedlog.simworld.SimNode;
 import dev.seedlog.simworld.SimWorld;
 import java.util.ArrayList;

@@ -18,7 +18,7 @@ import dev.seedlog.record.CodecInstances;
 import dev.seedlog.sim.draw.SimTopology;
 import dev.seedlog.sim.draw.SwarmConfig;
 import dev.seedlog.sim.report.Totals;
-import dev.seedlog.sim.workload.GuestUser;
+import dev.seedlog.sim.workload.acl.GuestUser;
 import dev.seedlog.sim.workload.hostile.HostileUser;
 import dev.seedlog.simworld.DiskLosses;
 import dev.seedlog.simworld.SimNode;

@@ -3,7 +3,7 @@ package dev.seedlog.sim.draw;
 import dev.seedlog.base.config.ProcessRole;
 import dev.seedlog.metadata.ClusterFeatures;
 import dev.seedlog.node.Topology;
-import dev.seedlog.sim.workload.WorkloadPlan;
+import dev.seedlog.sim.workload.plan.WorkloadPlan;
 import dev.seedlog.simworld.SimOptions;
 import java.util.List;
 import java.util.Map;

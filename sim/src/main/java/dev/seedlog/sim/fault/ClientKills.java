@@ -2,7 +2,7 @@ package dev.seedlog.sim.fault;
 
 import dev.seedlog.env.RandomSource;
 import dev.seedlog.sim.draw.FaultKind;
-import dev.seedlog.sim.workload.KillableProgram;
+import dev.seedlog.sim.workload.client.KillableProgram;
 import dev.seedlog.simworld.SimNode;
 import java.util.ArrayList;
 import java.util.List;

@@ -4,7 +4,7 @@ import dev.seedlog.env.RandomSource;
 import dev.seedlog.sim.cluster.ServerNode;
 import dev.seedlog.sim.draw.FaultKind;
 import dev.seedlog.sim.draw.FaultMix;
-import dev.seedlog.sim.workload.KnownVoters;
+import dev.seedlog.sim.workload.client.KnownVoters;
 import dev.seedlog.simworld.SimNode;
 import java.util.ArrayList;
 import java.util.List;

@@ -9,7 +9,7 @@ import dev.seedlog.sim.draw.FaultMix;
 import dev.seedlog.sim.draw.SwarmConfig;
 import dev.seedlog.sim.report.Totals;
 import dev.seedlog.sim.report.Violation;
-import dev.seedlog.sim.workload.Recorder;
+import dev.seedlog.sim.workload.history.Recorder;
 import dev.seedlog.simworld.SimWorld;
 import java.util.ArrayList;
 import java.util.EnumMap;

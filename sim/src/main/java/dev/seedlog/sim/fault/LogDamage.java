@@ -9,7 +9,7 @@ import dev.seedlog.sim.cluster.DamagedFiles;
 import dev.seedlog.sim.cluster.ReplicaLog;
 import dev.seedlog.sim.cluster.ServerNode;
 import dev.seedlog.sim.draw.FaultKind;
-import dev.seedlog.sim.workload.Recorder;
+import dev.seedlog.sim.workload.history.Recorder;
 import dev.seedlog.simworld.SimDisk;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,7 +2,7 @@ package dev.seedlog.sim.fault;
 
 import dev.seedlog.sim.cluster.ServerNode;
 import dev.seedlog.sim.draw.FaultMix;
-import dev.seedlog.sim.workload.Recorder;
+import dev.seedlog.sim.workload.history.Recorder;
 
 /**
  * The faults of a node, and its operator.

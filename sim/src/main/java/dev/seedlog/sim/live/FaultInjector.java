@@ -1,7 +1,7 @@
 package dev.seedlog.sim.live;
 
 import dev.seedlog.env.ShardEnv;
-import dev.seedlog.sim.workload.Recorder;
+import dev.seedlog.sim.workload.history.Recorder;
 
 /** Injects faults into a cluster during a workload. All methods are called on the clients' shard. */
 public interface FaultInjector {

@@ -1,7 +1,7 @@
 package dev.seedlog.sim.oracle;
 
-import dev.seedlog.sim.workload.ProducerPlan;
-import dev.seedlog.sim.workload.WorkloadPlan;
+import dev.seedlog.sim.workload.plan.ProducerPlan;
+import dev.seedlog.sim.workload.plan.WorkloadPlan;
 import dev.seedlog.simworld.SimNode;
 import dev.seedlog.simworld.SimWorld;
 import java.util.Comparator;

@@ -3,7 +3,7 @@ package dev.seedlog.sim.oracle;
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.record.ControlRecordType;
 import dev.seedlog.record.RecordReader;
-import dev.seedlog.sim.workload.Recorder;
+import dev.seedlog.sim.workload.history.Recorder;
 import dev.seedlog.txn.Transaction;
 import dev.seedlog.txn.TransactionRecord;
 import dev.seedlog.txn.TransactionRecordCodec;

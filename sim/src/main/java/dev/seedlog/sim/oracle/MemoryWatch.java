@@ -1,6 +1,6 @@
 package dev.seedlog.sim.oracle;
 
-import dev.seedlog.sim.workload.Recorder;
+import dev.seedlog.sim.workload.history.Recorder;
 import dev.seedlog.simworld.MemoryObserver;
 import dev.seedlog.simworld.SimNode;
 

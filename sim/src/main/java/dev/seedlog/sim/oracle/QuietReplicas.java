@@ -7,7 +7,7 @@ import dev.seedlog.metadata.TopicImage;
 import dev.seedlog.sim.cluster.ReplicaLog;
 import dev.seedlog.sim.cluster.ServerCluster;
 import dev.seedlog.sim.cluster.ServerNode;
-import dev.seedlog.sim.workload.Recorder;
+import dev.seedlog.sim.workload.history.Recorder;
 import dev.seedlog.simworld.SimDisk;
 import java.util.HashSet;
 import java.util.List;

@@ -12,7 +12,7 @@ import dev.seedlog.sim.cluster.DamagedFiles;
 import dev.seedlog.sim.cluster.ReplicaLog;
 import dev.seedlog.sim.cluster.ServerCluster;
 import dev.seedlog.sim.cluster.ServerNode;
-import dev.seedlog.sim.workload.Recorder;
+import dev.seedlog.sim.workload.history.Recorder;
 import dev.seedlog.simworld.LogObserver;
 import dev.seedlog.simworld.SimNode;
 import dev.seedlog.simworld.SimWorld;

@@ -15,7 +15,7 @@ import dev.seedlog.sim.oracle.QuorumWatch;
 import dev.seedlog.sim.oracle.ReplicaWatch;
 import dev.seedlog.sim.report.Violation;
 import dev.seedlog.sim.workload.Clients;
-import dev.seedlog.sim.workload.Recorder;
+import dev.seedlog.sim.workload.history.Recorder;
 import dev.seedlog.simworld.SimWorld;
 import java.util.ArrayList;
 import java.util.List;

@@ -5,9 +5,9 @@ import dev.seedlog.sim.cluster.CommittedMetadata;
 import dev.seedlog.sim.cluster.DamagedFiles;
 import dev.seedlog.sim.cluster.ServerCluster;
 import dev.seedlog.sim.oracle.QuietReplicas;
-import dev.seedlog.sim.workload.AuditorProgram;
 import dev.seedlog.sim.workload.Clients;
-import dev.seedlog.sim.workload.Recorder;
+import dev.seedlog.sim.workload.history.Recorder;
+import dev.seedlog.sim.workload.partition.AuditorProgram;
 import dev.seedlog.simworld.SimWorld;
 import java.util.function.BooleanSupplier;
 

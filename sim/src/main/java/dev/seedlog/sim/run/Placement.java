@@ -2,7 +2,7 @@ package dev.seedlog.sim.run;
 
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.sim.cluster.CommittedMetadata;
-import dev.seedlog.sim.workload.ClusterWork;
+import dev.seedlog.sim.workload.client.ClusterWork;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;

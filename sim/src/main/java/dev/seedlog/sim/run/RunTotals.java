@@ -5,11 +5,11 @@ import dev.seedlog.histories.F;
 import dev.seedlog.sim.cluster.ServerCluster;
 import dev.seedlog.sim.report.Totals;
 import dev.seedlog.sim.report.Totals.Count;
-import dev.seedlog.sim.workload.ClusterAction;
-import dev.seedlog.sim.workload.ClusterWork;
-import dev.seedlog.sim.workload.GuestOperation;
-import dev.seedlog.sim.workload.TopicUserProgram;
-import dev.seedlog.sim.workload.WorkCounts;
+import dev.seedlog.sim.workload.acl.GuestOperation;
+import dev.seedlog.sim.workload.admin.TopicUserProgram;
+import dev.seedlog.sim.workload.client.ClusterWork;
+import dev.seedlog.sim.workload.history.WorkCounts;
+import dev.seedlog.sim.workload.plan.ClusterAction;
 import dev.seedlog.simworld.SimWorld;
 
 /** Adds to the totals what the parts of a run have counted until its end. */

@@ -4,8 +4,8 @@ import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.TopicImage;
 import dev.seedlog.sim.draw.RoleSettings;
 import dev.seedlog.sim.draw.SwarmConfig;
-import dev.seedlog.sim.workload.Recorder;
-import dev.seedlog.sim.workload.TopicUserProgram;
+import dev.seedlog.sim.workload.admin.TopicUserProgram;
+import dev.seedlog.sim.workload.history.Recorder;
 
 /**
  * Checks that new topics have the defaults of the right role: those of brokers for automatically created and internal

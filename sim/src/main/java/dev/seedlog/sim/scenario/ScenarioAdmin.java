@@ -2,7 +2,7 @@ package dev.seedlog.sim.scenario;
 
 import dev.seedlog.client.AdminCall;
 import dev.seedlog.client.AdminListener;
-import dev.seedlog.sim.workload.CommandedAdmin;
+import dev.seedlog.sim.workload.admin.CommandedAdmin;
 import dev.seedlog.wire.ErrorCode;
 
 /** Sends admin requests and waits for the results. */

@@ -1,8 +1,8 @@
 package dev.seedlog.sim.scenario;
 
 import dev.seedlog.base.TopicPartition;
-import dev.seedlog.sim.workload.AuditorProgram;
 import dev.seedlog.sim.workload.Clients;
+import dev.seedlog.sim.workload.partition.AuditorProgram;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -3,7 +3,7 @@ package dev.seedlog.sim.scenario;
 import dev.seedlog.client.AdminListener;
 import dev.seedlog.client.ClientSettings;
 import dev.seedlog.client.GroupCalls;
-import dev.seedlog.sim.workload.CommandedAdmin;
+import dev.seedlog.sim.workload.admin.CommandedAdmin;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.ErrorCode;
 import java.time.Duration;

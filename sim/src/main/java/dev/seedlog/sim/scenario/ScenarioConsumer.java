@@ -1,6 +1,6 @@
 package dev.seedlog.sim.scenario;
 
-import dev.seedlog.sim.workload.AuditorProgram;
+import dev.seedlog.sim.workload.partition.AuditorProgram;
 import dev.seedlog.simworld.SimNode;
 import java.util.List;
 

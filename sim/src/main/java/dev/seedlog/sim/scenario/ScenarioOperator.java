@@ -5,7 +5,7 @@ import dev.seedlog.client.PlacementCalls;
 import dev.seedlog.client.RecordCalls;
 import dev.seedlog.histories.Invocation;
 import dev.seedlog.histories.OpValue;
-import dev.seedlog.sim.workload.Recorder;
+import dev.seedlog.sim.workload.history.Recorder;
 import dev.seedlog.testkit.SimulatedNode;
 import java.util.List;
 import java.util.Map;

@@ -3,7 +3,7 @@ package dev.seedlog.sim.scenario;
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.client.ClientSettings;
 import dev.seedlog.client.ProducerSettings;
-import dev.seedlog.sim.workload.CommandedProducer;
+import dev.seedlog.sim.workload.partition.CommandedProducer;
 import dev.seedlog.simworld.SimNode;
 import java.time.Duration;
 import java.util.List;

@@ -3,9 +3,9 @@ package dev.seedlog.sim.scenario;
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.metadata.PartitionImage;
 import dev.seedlog.metadata.TopicImage;
-import dev.seedlog.sim.workload.SetupProgram;
-import dev.seedlog.sim.workload.TopicPlan;
-import dev.seedlog.sim.workload.Workload;
+import dev.seedlog.sim.workload.admin.SetupProgram;
+import dev.seedlog.sim.workload.client.Workload;
+import dev.seedlog.sim.workload.plan.TopicPlan;
 import java.time.Duration;
 import java.util.List;
 

@@ -1,6 +1,6 @@
 package dev.seedlog.sim.scenario;
 
-import dev.seedlog.sim.workload.TopicPlan;
+import dev.seedlog.sim.workload.plan.TopicPlan;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;

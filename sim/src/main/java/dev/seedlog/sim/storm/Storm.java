@@ -3,7 +3,7 @@ package dev.seedlog.sim.storm;
 import dev.seedlog.cli.ExitStatus;
 import dev.seedlog.env.ShardEnv;
 import dev.seedlog.sim.live.FaultInjector;
-import dev.seedlog.sim.workload.Recorder;
+import dev.seedlog.sim.workload.history.Recorder;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;

@@ -1,6 +1,8 @@
 package dev.seedlog.sim.workload;
 
 import dev.seedlog.base.TopicPartition;
+import dev.seedlog.sim.workload.client.ClusterWork;
+import dev.seedlog.sim.workload.partition.AuditorProgram;
 import java.util.List;
 import java.util.Map;
 

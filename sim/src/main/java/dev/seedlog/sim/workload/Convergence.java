@@ -1,6 +1,8 @@
 package dev.seedlog.sim.workload;
 
 import dev.seedlog.base.TopicPartition;
+import dev.seedlog.sim.workload.group.MemberProgram;
+import dev.seedlog.sim.workload.partition.ConsumerProgram;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

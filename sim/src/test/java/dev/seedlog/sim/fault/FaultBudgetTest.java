@@ -19,7 +19,7 @@ import dev.seedlog.sim.draw.FaultMix;
 import dev.seedlog.sim.draw.SimTopology;
 import dev.seedlog.sim.draw.SwarmConfig;
 import dev.seedlog.sim.report.Totals;
-import dev.seedlog.sim.workload.WorkloadPlan;
+import dev.seedlog.sim.workload.plan.WorkloadPlan;
 import dev.seedlog.simworld.SimOptions;
 import dev.seedlog.simworld.SimWorld;
 import dev.seedlog.wire.WireMessage;

@@ -3,7 +3,7 @@ package dev.seedlog.sim.mutant;
 import dev.seedlog.sim.draw.FaultKind;
 import dev.seedlog.sim.draw.SwarmDraw;
 import dev.seedlog.sim.fault.DrawnFaults;
-import dev.seedlog.sim.workload.TopicPlan;
+import dev.seedlog.sim.workload.plan.TopicPlan;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

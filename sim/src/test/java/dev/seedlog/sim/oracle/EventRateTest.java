@@ -13,7 +13,7 @@ import dev.seedlog.env.ShardEnv;
 import dev.seedlog.env.ShardMessage;
 import dev.seedlog.env.ShardProgram;
 import dev.seedlog.env.Timer;
-import dev.seedlog.sim.workload.WorkloadPlan;
+import dev.seedlog.sim.workload.plan.WorkloadPlan;
 import dev.seedlog.simworld.SimWorld;
 import java.util.List;
 import org.agrona.DirectBuffer;

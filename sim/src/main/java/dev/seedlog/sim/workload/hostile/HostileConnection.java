@@ -8,7 +8,7 @@ import dev.seedlog.env.ConnectionHandler;
 import dev.seedlog.env.Outbound;
 import dev.seedlog.env.ShardEnv;
 import dev.seedlog.env.Timer;
-import dev.seedlog.sim.workload.Recorder;
+import dev.seedlog.sim.workload.history.Recorder;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.WireMessage;
 import dev.seedlog.wire.WireReader;

@@ -9,7 +9,7 @@ import dev.seedlog.env.ShardEnv;
 import dev.seedlog.env.ShardMessage;
 import dev.seedlog.env.ShardProgram;
 import dev.seedlog.env.Timer;
-import dev.seedlog.sim.workload.Workload;
+import dev.seedlog.sim.workload.client.Workload;
 import java.util.ArrayList;
 import java.util.List;
 

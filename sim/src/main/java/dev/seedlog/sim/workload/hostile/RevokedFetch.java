@@ -3,7 +3,7 @@ package dev.seedlog.sim.workload.hostile;
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.metadata.AclOperation;
 import dev.seedlog.metadata.ResourceType;
-import dev.seedlog.sim.workload.AclCalls;
+import dev.seedlog.sim.workload.acl.AclCalls;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.Payload;
 import dev.seedlog.wire.WireMessage;

@@ -1,0 +1,95 @@
+package dev.seedlog.sim.workload.client;
+
+import dev.seedlog.client.ClientChannel;
+import dev.seedlog.client.ClientSettings;
+import dev.seedlog.client.ClusterClient;
+import dev.seedlog.env.NodeControl;
+import dev.seedlog.env.ShardEnv;
+import dev.seedlog.env.ShardMessage;
+import dev.seedlog.env.ShardProgram;
+import dev.seedlog.sim.workload.history.Recorder;
+import dev.seedlog.wire.Api;
+
+/** The base of all clients: a program with one shard. */
+public abstract class ClientShard implements ShardProgram {
+
+    private static final short FIRST_FETCH_BY_EPOCH = 9;
+
+    private final Workload workload;
+    private final ShardEnv env;
+    private final NodeControl control;
+    private final ClientSettings settings;
+    private ClusterClient cluster;
+
+    protected ClientShard(Workload workload, ClientSettings settings, ShardEnv env, NodeControl control) {
+        this.workload = workload;
+        this.settings = settings;
+        this.env = env;
+        this.control = control;
+    }
+
+    protected Workload workload() {
+        return workload;
+    }
+
+    protected Recorder recorder() {
+        return workload.recorder();
+    }
+
+    /**
+     * Whether the broker that responded certainly is the leader: it is the only broker, or the request contains the
+     * leader epoch (KIP-320).
+     */
+    protected boolean surelyLeads(ClientChannel channel) {
+        return workload.bootstrap().size() == 1 || channel.version(Api.FETCH) >= FIRST_FETCH_BY_EPOCH;
+    }
+
+    protected ShardEnv env() {
+        return env;
+    }
+
+    public ClusterClient cluster() {
+        return cluster;
+    }
+
+    @Override
+    public final void start() {
+        connect();
+        begin();
+    }
+
+    /** Opens new connections, without any earlier state. */
+    protected final void connect() {
+        if (cluster != null) {
+            cluster.stop();
+        }
+        cluster = new ClusterClient(env, workload.bootstrap(), settings, channel -> {});
+    }
+
+    /** Called in the first turn. */
+    protected abstract void begin();
+
+    /** Called when the program ends, to stop its timers. */
+    protected void end() {
+        // Most clients have none.
+    }
+
+    @Override
+    public void onMail(int fromShard, ShardMessage message) {
+        // There is one shard.
+    }
+
+    @Override
+    public void endTurn() {
+        if (cluster != null) {
+            cluster.endTurn();
+        }
+    }
+
+    @Override
+    public void stop() {
+        end();
+        cluster.stop();
+        control.stopped();
+    }
+}

@@ -1,0 +1,67 @@
+package dev.seedlog.sim.workload.client;
+
+import dev.seedlog.base.TopicPartition;
+import dev.seedlog.base.Uuid;
+import dev.seedlog.sim.workload.plan.ClusterAction;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** The results of the operators, and the final replicas of partitions. */
+public final class ClusterWork {
+
+    private static final int MANY_VOTERS = 3;
+
+    private final KnownVoters voters = new KnownVoters();
+    private boolean manyVoters;
+    private final Map<ClusterAction, Long> done = new EnumMap<>(ClusterAction.class);
+    private final Map<TopicPartition, ExpectedReplicas> expectedReplicas = new TreeMap<>();
+
+    /**
+     * The requested replicas of a partition.
+     *
+     * @param topicId the topic id
+     * @param replicas the brokers in order
+     */
+    public record ExpectedReplicas(Uuid topicId, List<Integer> replicas) {
+
+        /** Copies the list. */
+        public ExpectedReplicas {
+            replicas = List.copyOf(replicas);
+        }
+    }
+
+    /** The known voters of the metadata quorum. */
+    public KnownVoters voters() {
+        return voters;
+    }
+
+    /** Records the number of voters. */
+    public void sawVoters(int count) {
+        manyVoters |= count >= MANY_VOTERS;
+    }
+
+    /** Whether there are enough voters to lose one. */
+    public boolean hasManyVoters() {
+        return manyVoters;
+    }
+
+    public void did(ClusterAction action) {
+        done.merge(action, 1L, Long::sum);
+    }
+
+    public void expectReplicas(TopicPartition partition, ExpectedReplicas replicas) {
+        expectedReplicas.put(partition, replicas);
+    }
+
+    /** The number of successful actions of a kind. */
+    public long done(ClusterAction action) {
+        return done.getOrDefault(action, 0L);
+    }
+
+    /** The final replicas of partitions. */
+    public Map<TopicPartition, ExpectedReplicas> expectedReplicas() {
+        return expectedReplicas;
+    }
+}

@@ -1,0 +1,104 @@
+package dev.seedlog.sim.workload.client;
+
+import dev.seedlog.base.Uuid;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.TreeSet;
+
+/**
+ * The voters of the metadata quorum, and the one that has lost its disk. This is exact, because a single operator
+ * changes the voters. If the result of a change is unknown, the voters are unknown for good. A voter may only lose its
+ * disk if all others are certainly a majority.
+ */
+public final class KnownVoters {
+
+    private static final int FEWEST_TO_LOSE_ONE = 3;
+    private static final int LEADER = -1;
+
+    private final TreeSet<Integer> voters = new TreeSet<>();
+    private final List<Uuid> goneDirectories = new ArrayList<>();
+    private boolean started;
+    private boolean certain = true;
+    private int changes;
+    private int lost = LEADER;
+    private int losses;
+
+    /** The quorum starts with one controller. */
+    public void begin(int first) {
+        voters.add(first);
+        started = true;
+    }
+
+    /** A change was requested. Until the response, it may or may not be in force. */
+    public void asked() {
+        changes++;
+    }
+
+    public void added(int id) {
+        changes--;
+        voters.add(id);
+    }
+
+    public void removed(int id) {
+        changes--;
+        voters.remove(id);
+        replaced(id);
+    }
+
+    /** The voter without its disk was removed, although there was no response. */
+    public void replaced(int id) {
+        lost = lost == id ? LEADER : lost;
+    }
+
+    /** A change was not made, or its result is unknown. */
+    public void failed(boolean known) {
+        changes--;
+        certain &= known;
+    }
+
+    /** Whether no pending request can change the voters. */
+    public boolean isSettled() {
+        return certain && changes == 0;
+    }
+
+    /** Whether a voter may lose its disk now. */
+    public boolean canLose(int id) {
+        return started && isSettled() && lost == LEADER && voters.contains(id) && voters.size() >= FEWEST_TO_LOSE_ONE;
+    }
+
+    /** A voter loses its disk. It must be replaced before any other change. */
+    public void lose(int id) {
+        lost = id;
+        losses++;
+    }
+
+    /** The number of voters that have lost their disk. */
+    public int losses() {
+        return losses;
+    }
+
+    /** Whether a voter without its disk was not removed yet. */
+    public boolean hasLost() {
+        return lost != LEADER;
+    }
+
+    /** The voter that has lost its disk. */
+    public int lost() {
+        return lost;
+    }
+
+    /** A directory is lost. */
+    public void gone(Uuid directory) {
+        goneDirectories.add(directory);
+    }
+
+    /** Whether a directory is known to be lost, even if the leader still has it. */
+    public boolean isGone(Uuid directory) {
+        return goneDirectories.contains(directory);
+    }
+
+    /** Whether a change is pending. */
+    public boolean isChanging() {
+        return changes > 0;
+    }
+}

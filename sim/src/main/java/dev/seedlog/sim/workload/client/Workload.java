@@ -1,0 +1,121 @@
+package dev.seedlog.sim.workload.client;
+
+import dev.seedlog.base.HostPort;
+import dev.seedlog.record.CodecInstances;
+import dev.seedlog.record.Codecs;
+import dev.seedlog.sim.workload.history.Recorder;
+import dev.seedlog.sim.workload.plan.TopicPlan;
+import dev.seedlog.sim.workload.plan.WorkloadPlan;
+import java.util.List;
+
+/** The state that all clients of a run share. It is outside of the simulated world, so clients access it directly. */
+public final class Workload {
+
+    private final List<HostPort> bootstrap;
+    private final WorkloadPlan plan;
+    private final Recorder recorder;
+    private final Codecs codecs;
+    private final ClusterWork clusterWork = new ClusterWork();
+    private boolean staleReads;
+    private boolean topicsCreated;
+    private boolean ending;
+    private boolean loggingIn;
+    private long nextNumber;
+
+    /** Creates a workload for a cluster. The codecs are those of its clients. */
+    public Workload(List<HostPort> bootstrap, WorkloadPlan plan, Recorder recorder, CodecInstances codecs) {
+        this.bootstrap = List.copyOf(bootstrap);
+        this.plan = plan;
+        this.recorder = recorder;
+        this.codecs = new Codecs(codecs);
+        for (TopicPlan topic : plan.topics()) {
+            recorder.cleanup(topic.name(), topic.cleanup());
+            if (topic.transactional()) {
+                recorder.transactional(topic.name());
+            }
+        }
+    }
+
+    /** Declares that a broker may return older metadata than the controller has acknowledged. */
+    public Workload withStaleReads() {
+        staleReads = true;
+        return this;
+    }
+
+    /** Whether a broker may return an outdated configuration. */
+    public boolean staleReads() {
+        return staleReads;
+    }
+
+    /** The bootstrap servers. */
+    public List<HostPort> bootstrap() {
+        return bootstrap;
+    }
+
+    /** The plans of the clients. */
+    public WorkloadPlan plan() {
+        return plan;
+    }
+
+    public List<String> topicNames() {
+        return plan.topics().stream().map(TopicPlan::name).toList();
+    }
+
+    /** A topic's plan. */
+    public TopicPlan topic(String name) {
+        return plan.topics().stream().filter(topic -> topic.name().equals(name)).findFirst().orElseThrow();
+    }
+
+    /** The recorder of the history. */
+    public Recorder recorder() {
+        return recorder;
+    }
+
+    /** The results of the operators. */
+    public ClusterWork clusterWork() {
+        return clusterWork;
+    }
+
+    /** The codecs of the clients. */
+    public Codecs codecs() {
+        return codecs;
+    }
+
+    /** Returns a number that is unique in the run. */
+    public long nextNumber() {
+        return ++nextNumber;
+    }
+
+    /** Whether all topics were created. */
+    public boolean topicsCreated() {
+        return topicsCreated;
+    }
+
+    public void setTopicsCreated() {
+        topicsCreated = true;
+    }
+
+    /** Whether a user has not yet logged in to every broker with its newest password. */
+    public boolean isLoggingIn() {
+        return loggingIn;
+    }
+
+    public void setLoggingIn(boolean isLoggingIn) {
+        loggingIn = isLoggingIn;
+    }
+
+    /** Whether clients may no longer start new operations or leave their groups. */
+    public boolean ending() {
+        return ending;
+    }
+
+    /** Stops new operations. Pending ones continue. */
+    public void end() {
+        ending = true;
+    }
+
+    /** Frees native memory. */
+    public void close() {
+        codecs.close();
+    }
+}

@@ -1,0 +1,2 @@
+/** The base classes of all clients, and the state that they share in a run. Begin with {@code ClientShard}. */
+package dev.seedlog.sim.workload.client;

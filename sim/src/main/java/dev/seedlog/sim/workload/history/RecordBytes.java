@@ -1,0 +1,56 @@
+package dev.seedlog.sim.workload.history;
+
+import dev.seedlog.base.BufferSlice;
+import dev.seedlog.record.RecordReader;
+import java.nio.ByteOrder;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/** Encodes a value in the bytes of a record: the number, then filler that depends on it, to detect corrupt bytes. */
+public final class RecordBytes {
+
+    /** The smallest record. */
+    public static final int MIN_BYTES = Long.BYTES;
+    /** The value of a corrupt record. */
+    public static final long CORRUPT = -1;
+
+    private RecordBytes() {
+    }
+
+    /** Encodes a value in a number of bytes, at least {@link #MIN_BYTES}. */
+    public static BufferSlice encode(long value, int sizeBytes) {
+        UnsafeBuffer buffer = new UnsafeBuffer(new byte[sizeBytes]);
+        buffer.putLong(0, value, ByteOrder.BIG_ENDIAN);
+        for (int i = Long.BYTES; i < sizeBytes; i++) {
+            buffer.putByte(i, filler(value, i));
+        }
+        return new BufferSlice(buffer, 0, sizeBytes);
+    }
+
+    /** Decodes a value without checking the filler. */
+    public static long value(BufferSlice bytes) {
+        return bytes.buffer().getLong(bytes.offset(), ByteOrder.BIG_ENDIAN);
+    }
+
+    /** Decodes and checks the value of a record; {@link #CORRUPT} if any byte is wrong. */
+    public static long decode(RecordReader record) {
+        int length = record.valueLength();
+        if (length < Long.BYTES) {
+            return CORRUPT;
+        }
+        DirectBuffer buffer = record.buffer();
+        int offset = record.valueOffset();
+        long value = buffer.getLong(offset, ByteOrder.BIG_ENDIAN);
+        for (int i = Long.BYTES; i < length; i++) {
+            if (buffer.getByte(offset + i) != filler(value, i)) {
+                return CORRUPT;
+            }
+        }
+        return value;
+    }
+
+    /** Returns a filler byte. The filler compresses to about a half. */
+    private static byte filler(long value, int index) {
+        return (byte) ((index & 1) == 0 ? 'x' : value * 31 + index * 7L);
+    }
+}

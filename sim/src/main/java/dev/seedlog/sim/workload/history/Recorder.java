@@ -1,0 +1,286 @@
+package dev.seedlog.sim.workload.history;
+
+import dev.seedlog.base.TopicPartition;
+import dev.seedlog.base.Uuid;
+import dev.seedlog.client.ProducerSession;
+import dev.seedlog.client.ProducerSettings;
+import dev.seedlog.histories.Extras;
+import dev.seedlog.histories.F;
+import dev.seedlog.histories.HistoryRecorder;
+import dev.seedlog.histories.Invocation;
+import dev.seedlog.histories.KeyProfile;
+import dev.seedlog.histories.LaneGroup;
+import dev.seedlog.histories.Op;
+import dev.seedlog.histories.OpValue;
+import dev.seedlog.histories.ProducerProfile;
+import dev.seedlog.histories.Seen;
+import dev.seedlog.wire.ErrorCode;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+
+/** Records the operations of all clients as one history, and assigns numbers to partitions and producers. */
+public final class Recorder {
+
+    /** A violation that the operations do not show. The nemesis records it, so that the history is complete. */
+    public static final F VIOLATION = F.of("violation");
+
+    /** A partition's topic is about to be deleted. */
+    public static final F DELETE_TOPIC = F.of("delete-topic");
+
+    private static final int MAX_LANES = 10_000;
+
+    /** A partition of one topic. A topic that is created again has the same name, but another id. */
+    private record Partition(Uuid topicId, TopicPartition name) {
+    }
+
+    private final List<Op> ops = new ArrayList<>();
+    private final HistoryRecorder history;
+    private final LaneGroup admins;
+    private final LongSupplier nowNanos;
+    private boolean beyondBudget;
+    private final Map<Partition, Integer> keys = new LinkedHashMap<>();
+    private final Map<TopicPartition, Integer> present = new TreeMap<>();
+    private final Map<String, KeyProfile.Cleanup> cleanups = new TreeMap<>();
+    private final Set<String> transactional = new TreeSet<>();
+    private final Map<Long, Integer> producerIds = new TreeMap<>();
+    private final WorkCounts counts = new WorkCounts();
+    private final Map<Integer, Long> deletedBefore = new HashMap<>();
+    private final Map<TopicPartition, Long> damagedUntilNanos = new TreeMap<>();
+    private Function<String, Uuid> topicIds = name -> Uuid.ZERO;
+    private ReadObserver reads = (partition, topicId, record) -> {};
+    private final TransactionalIds transactionalIds = new TransactionalIds();
+    private LongSupplier timeouts;
+    private int producers;
+    private int replicas = 1;
+
+    /**
+     * Creates an empty history.
+     *
+     * @param nowNanos the clock
+     * @param description describes the run
+     */
+    public Recorder(LongSupplier nowNanos, Extras description) {
+        this.nowNanos = nowNanos;
+        this.timeouts = nowNanos;
+        this.history = new HistoryRecorder(this::take, nowNanos, MAX_LANES);
+        this.admins = history.laneGroup();
+        history.begin(description);
+    }
+
+    private void take(Op op) {
+        ops.add(op);
+        counts.count(op);
+    }
+
+    /** Sets the replication factor of all partitions. */
+    public Recorder withReplicas(int count) {
+        replicas = count;
+        return this;
+    }
+
+    /**
+     * Sets the function that returns the current id of a topic, or zero if there is none or it is unknown. Clients may
+     * have stale metadata of a deleted topic with the same name.
+     */
+    public Recorder withTopicIds(Function<String, Uuid> ids) {
+        topicIds = ids;
+        return this;
+    }
+
+    /**
+     * Sets the function that counts the transactions that coordinators have aborted after their timeout. Without it,
+     * every transaction may have timed out.
+     */
+    public Recorder withTimeouts(LongSupplier count) {
+        timeouts = count;
+        return this;
+    }
+
+    /** A number that changes whenever a transaction may have timed out. */
+    public long timeouts() {
+        return timeouts.getAsLong();
+    }
+
+    public TransactionalIds transactionalIds() {
+        return transactionalIds;
+    }
+
+    /** Reports each record that a client reads to an observer. */
+    public void observeReads(ReadObserver observer) {
+        reads = observer;
+    }
+
+    ReadObserver reads() {
+        return reads;
+    }
+
+    /** The recorder of operations. */
+    public HistoryRecorder history() {
+        return history;
+    }
+
+    /** The lanes of all operations other than sends and polls. */
+    public LaneGroup admins() {
+        return admins;
+    }
+
+    /** The history so far. It is complete after {@link #finish}. */
+    public List<Op> ops() {
+        return ops;
+    }
+
+    /** Ends the history. */
+    public void finish() {
+        history.finish();
+    }
+
+    /** The counts of operations. */
+    public WorkCounts counts() {
+        return counts;
+    }
+
+    /** Sets the cleanup policy of a topic. */
+    public void cleanup(String topic, KeyProfile.Cleanup cleanup) {
+        cleanups.put(topic, cleanup);
+    }
+
+    /** Marks a topic that only transactions write to. All its consumers use {@code read_committed}. */
+    public void transactional(String topic) {
+        transactional.add(topic);
+    }
+
+    /** Whether only transactions write to a topic. */
+    public boolean isTransactional(String topic) {
+        return transactional.contains(topic);
+    }
+
+    /** Returns the number of a partition, and assigns one at the first call. */
+    public int key(TopicPartition partition, Uuid topicId) {
+        Partition whole = new Partition(topicId, partition);
+        Integer known = keys.get(whole);
+        if (known != null) {
+            return known;
+        }
+        int key = keys.size();
+        keys.put(whole, key);
+        Uuid now = topicIds.apply(partition.topic());
+        if (topicId.isZero() || now.isZero() || now.equals(topicId)) {
+            present.put(partition, key);
+        }
+        history.nemesis(F.KEY_PROFILE, new KeyProfile(key, topicId.toString(), partition.toString(), replicas,
+                cleanups.get(partition.topic()), false, transactional.contains(partition.topic()),
+                transactional.contains(partition.topic())));
+        return key;
+    }
+
+    /** The partitions of the current topics. */
+    public List<TopicPartition> partitions() {
+        return List.copyOf(present.keySet());
+    }
+
+    /** The number of a partition of the current topic with this name; null if it was not used yet. */
+    public Integer presentKey(TopicPartition partition) {
+        return present.get(partition);
+    }
+
+    /** Assigns a number to a producer, and records its guarantees. */
+    public int producer(ProducerSettings settings) {
+        int number = ++producers;
+        boolean ordered = settings.idempotent() || settings.maxInFlight() == 1 && settings.acks() != 0;
+        history.nemesis(F.PRODUCER_PROFILE,
+                new ProducerProfile(number, settings.acks(), settings.idempotent(), ordered));
+        return number;
+    }
+
+    /** Records that from now on, records acknowledged with acks=all may be lost. */
+    public void beyondBudget() {
+        if (!beyondBudget) {
+            beyondBudget = true;
+            history.nemesis(F.BEYOND_BUDGET, OpValue.NIL);
+        }
+    }
+
+    /** Whether records acknowledged with acks=all may be lost. */
+    public boolean isBeyondBudget() {
+        return beyondBudget;
+    }
+
+    /** Records a fault. The prefix shows whether it happens, begins or ends. */
+    public void fault(String name, String prefix) {
+        history.nemesis(F.of(prefix + name), OpValue.NIL);
+    }
+
+    /** Records a fault of one node, such as {@code node-2}. */
+    public void fault(String name, String prefix, String node) {
+        history.nemesis(F.of(prefix + name), new OpValue.Free(node));
+    }
+
+    /** Records that all faults are over. */
+    public void healed() {
+        history.nemesis(F.HEAL, OpValue.NIL);
+    }
+
+    /** The largest offset in a DeleteRecords request for this partition; 0 without one. */
+    public long deletedBefore(TopicPartition partition, Uuid topicId) {
+        return deletedBefore.getOrDefault(keys.get(new Partition(topicId, partition)), 0L);
+    }
+
+    /** Records a DeleteRecords request, which removes the records below an offset. */
+    public Invocation deletesRecords(int key, long before) {
+        deletedBefore.merge(key, before, Math::max);
+        return admins.invoke(F.DELETE_RECORDS, new OpValue.Bounds(key, before, -1), Extras.NONE);
+    }
+
+    /** Checks that no other producer has had the same producer id. */
+    public void session(int producer, ProducerSession session) {
+        Integer other = producerIds.putIfAbsent(session.producerId(), producer);
+        if (other != null && other != producer) {
+            broken("producer-id-reused", "producer id " + session.producerId() + " was given to producers " + other
+                    + " and " + producer);
+        }
+    }
+
+    /**
+     * Counts a fenced transactional producer. Any other reason to stop is a violation.
+     *
+     * @param mayBeFenced whether another producer or a timeout explains it
+     */
+    public void stopped(ErrorCode why, boolean mayBeFenced) {
+        Set<ErrorCode> fenced = EnumSet.of(ErrorCode.PRODUCER_FENCED, ErrorCode.INVALID_PRODUCER_EPOCH,
+                ErrorCode.INVALID_TXN_STATE);
+        if (!fenced.contains(why)) {
+            broken("transaction-rejected", "a transactional producer was rejected with " + why);
+        } else if (!mayBeFenced) {
+            broken("fenced-wrongly", "a transactional producer was fenced with " + why + ", but no other one had its "
+                    + "transactional id, and no transaction had timed out");
+        } else {
+            counts.fenced();
+        }
+    }
+
+    /** Sets until when a partition may have damaged records on the disk, so that clients may read corrupt ones. */
+    public void damaged(TopicPartition partition, long untilNanos) {
+        damagedUntilNanos.put(partition, untilNanos);
+    }
+
+    /** Records that a client has read corrupt data. This is a violation unless the partition may be damaged. */
+    public void corrupt(TopicPartition partition, long position, String what) {
+        if (damagedUntilNanos.getOrDefault(partition, Long.MIN_VALUE) < nowNanos.getAsLong()) {
+            broken("corrupt", partition + " at " + position + ": " + what);
+        }
+    }
+
+    /** Records a violation that operations do not show. */
+    public void broken(String kind, String what) {
+        history.nemesis(F.VIOLATION, new Seen(kind, what));
+    }
+}

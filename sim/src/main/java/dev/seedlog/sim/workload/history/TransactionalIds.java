@@ -1,0 +1,41 @@
+package dev.seedlog.sim.workload.history;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** The producers of each transactional id. A new producer fences all others with its id. */
+public final class TransactionalIds {
+
+    /** A producer from its first request on. */
+    public static final class Owner {
+        private boolean hasSession;
+        private boolean hasRival;
+
+        private Owner(boolean hasRival) {
+            this.hasRival = hasRival;
+        }
+
+        /** The producer has got its producer id and epoch, so it will not fence other producers. */
+        public void hasSession() {
+            hasSession = true;
+        }
+
+        /** Whether another producer may have fenced this one. */
+        public boolean hasRival() {
+            return hasRival;
+        }
+    }
+
+    private final Map<String, List<Owner>> owners = new TreeMap<>();
+
+    /** Adds a new producer. An earlier one without a session may still fence it, even if it was killed. */
+    public Owner add(String transactionalId) {
+        List<Owner> others = owners.computeIfAbsent(transactionalId, unseen -> new ArrayList<>());
+        Owner owner = new Owner(others.stream().anyMatch(other -> !other.hasSession));
+        others.forEach(other -> other.hasRival = true);
+        others.add(owner);
+        return owner;
+    }
+}

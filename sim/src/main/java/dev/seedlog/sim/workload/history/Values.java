@@ -1,0 +1,30 @@
+package dev.seedlog.sim.workload.history;
+
+/** Values that are unique in a run. They consist of a producer's number and a counter. */
+public final class Values {
+
+    private static final int COUNTER_BITS = 40;
+    private static final long COUNTER_MASK = (1L << COUNTER_BITS) - 1;
+
+    private Values() {
+    }
+
+    /** The value of a producer's record. */
+    public static long of(int producer, long counter) {
+        return ((long) producer << COUNTER_BITS) | counter;
+    }
+
+    public static int producer(long value) {
+        return (int) (value >>> COUNTER_BITS);
+    }
+
+    /** The counter in a value. */
+    public static long counter(long value) {
+        return value & COUNTER_MASK;
+    }
+
+    /** The text {@code producer:counter}. */
+    public static String text(long value) {
+        return producer(value) + ":" + counter(value);
+    }
+}

@@ -1,0 +1,143 @@
+package dev.seedlog.sim.workload.operator;
+
+import dev.seedlog.base.TopicPartition;
+import dev.seedlog.client.PlacementCalls;
+import dev.seedlog.env.NodeControl;
+import dev.seedlog.env.NodeProgram;
+import dev.seedlog.env.ShardEnv;
+import dev.seedlog.env.ShardProgram;
+import dev.seedlog.sim.workload.client.ActingShard;
+import dev.seedlog.sim.workload.client.Workload;
+import dev.seedlog.sim.workload.plan.ClusterAction;
+import dev.seedlog.sim.workload.plan.ClusterPlan;
+import dev.seedlog.sim.workload.plan.TopicPlan;
+import java.util.List;
+
+/** An operator that runs random actions. At the end, it reassigns all partitions once more. */
+public final class ClusterProgram implements NodeProgram {
+
+    /** The time after which an unanswered request can no longer take effect. */
+    private static final long STRAY_NANOS = 2 * PlacementCalls.TIMEOUT_MS * 1_000_000L;
+
+    private final Workload workload;
+    private final ClusterPlan plan;
+    private Shard shard;
+
+    public ClusterProgram(Workload workload, ClusterPlan plan) {
+        this.workload = workload;
+        this.plan = plan;
+    }
+
+    /** Whether no action is pending and the final one is complete. */
+    public boolean done() {
+        return shard != null && shard.settled && !shard.upgrades()
+                && !workload.clusterWork().voters().hasLost() && shard.admin().pending() == 0
+                && shard.throttle.isLifted();
+    }
+
+    @Override
+    public ShardProgram createShard(ShardEnv env, NodeControl control) {
+        shard = new Shard(workload, plan, env, control);
+        return shard;
+    }
+
+    /** The only shard. */
+    private static final class Shard extends ActingShard<ClusterAction> {
+
+        private final ClusterPlan plan;
+        private final StrayRequests strays = new StrayRequests(STRAY_NANOS);
+        private PlacementActions placement;
+        private ThrottleActions throttle;
+        private QuorumActions quorum;
+        private FeatureActions features;
+        private boolean settled;
+
+        private Shard(Workload workload, ClusterPlan plan, ShardEnv env, NodeControl control) {
+            super(workload, plan.client(), env, control, "operator", plan.actions(), plan.meanPauseNanos());
+            this.plan = plan;
+        }
+
+        @Override
+        protected void prepare() {
+            placement = new PlacementActions(workload(), admin(), random(), plan.shape());
+            throttle = new ThrottleActions(workload(), admin(), random(), plan.shape().brokers());
+            quorum = new QuorumActions(workload(), admin(), random(), plan.shape());
+            if (plan.replacesVoters()) {
+                workload().clusterWork().voters().begin(plan.shape().controllers().keySet().iterator().next());
+            }
+            features = new FeatureActions(workload(), admin(), random(), plan.initialVersion());
+        }
+
+        /**
+         * Reassigns all partitions when no earlier request can take effect anymore. Then it removes all throttles,
+         * because some reassignments might never end with them.
+         */
+        @Override
+        protected void finish() {
+            quorum.removeLost();
+            if (upgrades()) {
+                features.upgradeToLatest();
+            }
+            if (settled) {
+                if (admin().pending() == 0) {
+                    throttle.liftRest();
+                }
+                return;
+            }
+            boolean reassigns = plan.actions().contains(ClusterAction.REASSIGN)
+                    || plan.actions().contains(ClusterAction.REASSIGN_THROTTLED);
+            settled = !reassigns || strays.isOver(admin().pending(), env().clock().nanoTime());
+            if (settled && reassigns) {
+                workload().topicNames().forEach(topic -> placement.settle(topic, cluster().view()));
+                throttle.lift();
+            }
+        }
+
+        /** Whether a later metadata version is left. */
+        private boolean upgrades() {
+            return plan.actions().contains(ClusterAction.UPGRADE) && !features.latest();
+        }
+
+        @Override
+        protected void act(ClusterAction action) {
+            List<TopicPlan> all = workload().plan().topics();
+            TopicPlan topic = all.get(random().nextInt(all.size()));
+            int partitions = cluster().view().partitionCount(topic.name());
+            int drawn = random().nextInt(Math.max(1, partitions));
+            TopicPartition partition = partitions == 0 ? null : new TopicPartition(topic.name(), drawn);
+            switch (action) {
+                case LIST_REASSIGNMENTS -> placement.list();
+                case CHANGE_FEATURES -> features.change();
+                case ADD_VOTER -> quorum.addVoter();
+                case REMOVE_VOTER -> quorum.removeVoter();
+                case UPGRADE -> features.upgrade();
+                default -> {
+                    if (partition != null) {
+                        move(action, partition);
+                    }
+                }
+            }
+        }
+
+        private void electUnclean(String topic) {
+            if (random().nextInt(2) == 0) {
+                placement.allowUnclean(topic);
+                return;
+            }
+            for (int i = 0; i < cluster().view().partitionCount(topic); i++) {
+                placement.electUnclean(new TopicPartition(topic, i));
+            }
+        }
+
+        private void move(ClusterAction action, TopicPartition partition) {
+            switch (action) {
+                case REASSIGN -> placement.reassign(partition);
+                case CANCEL_REASSIGNMENT -> placement.cancel(partition);
+                case REASSIGN_THROTTLED -> throttle.turn(partition.topic(), () -> placement.reassign(partition,
+                        () -> workload().clusterWork().did(ClusterAction.REASSIGN_THROTTLED)));
+                case ELECT_UNCLEAN -> electUnclean(partition.topic());
+                default -> placement.electPreferred(partition);
+            }
+        }
+    }
+}

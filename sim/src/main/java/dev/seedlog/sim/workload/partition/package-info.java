@@ -1,0 +1,2 @@
+/** Producers, consumers without a group, and the auditor that reads every partition at the end of a run. */
+package dev.seedlog.sim.workload.partition;

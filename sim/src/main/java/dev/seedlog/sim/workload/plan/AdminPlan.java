@@ -1,0 +1,19 @@
+package dev.seedlog.sim.workload.plan;
+
+import dev.seedlog.client.ClientSettings;
+import java.util.List;
+
+/**
+ * The plan of an administrator.
+ *
+ * @param client its client settings
+ * @param meanPauseNanos the mean time between two actions
+ * @param actions the possible actions
+ */
+public record AdminPlan(ClientSettings client, long meanPauseNanos, List<AdminAction> actions) {
+
+    /** Copies the list. */
+    public AdminPlan {
+        actions = List.copyOf(actions);
+    }
+}

@@ -1,0 +1,27 @@
+package dev.seedlog.sim.workload.plan;
+
+/** The actions of an operator. */
+public enum ClusterAction {
+    /** Reassigns a partition, perhaps with another replication factor or during another reassignment. */
+    REASSIGN,
+    /** Starts a reassignment and cancels it at once. */
+    CANCEL_REASSIGNMENT,
+    /** Lists the reassignments. */
+    LIST_REASSIGNMENTS,
+    /** Elects preferred leaders. */
+    ELECT_PREFERRED,
+    /** Enables eligible leader replicas, or tries a downgrade that would lose metadata. */
+    CHANGE_FEATURES,
+    /** Adds a voter. */
+    ADD_VOTER,
+    /** Removes a voter. */
+    REMOVE_VOTER,
+    /** Reassigns a partition with a throttle, or removes the throttle. */
+    REASSIGN_THROTTLED,
+    /** Upgrades the metadata version. */
+    UPGRADE,
+    /**
+     * Requests an unclean leader election, or enables or disables them for a topic. Acknowledged records may be lost.
+     */
+    ELECT_UNCLEAN
+}

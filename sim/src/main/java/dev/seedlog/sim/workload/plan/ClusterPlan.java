@@ -1,0 +1,55 @@
+package dev.seedlog.sim.workload.plan;
+
+import dev.seedlog.base.HostPort;
+import dev.seedlog.client.ClientSettings;
+import dev.seedlog.metadata.MetadataVersion;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * The plan of an operator.
+ *
+ * @param client its client settings
+ * @param meanPauseNanos the mean time between two actions
+ * @param actions the possible actions
+ * @param shape the nodes
+ * @param initialVersion the initial metadata version
+ */
+public record ClusterPlan(ClientSettings client, long meanPauseNanos, List<ClusterAction> actions, Shape shape,
+        MetadataVersion initialVersion) {
+
+    /**
+     * The nodes of the cluster.
+     *
+     * @param brokers the brokers for replicas
+     * @param minReplicas the smallest replication factor, at least min.insync.replicas
+     * @param replicas the replication factor at the end
+     * @param controllers the addresses of possible voters; empty with static voters
+     * @param minVoters the smallest number of voters; two removals may be pending at a time
+     */
+    public record Shape(List<Integer> brokers, int minReplicas, int replicas, Map<Integer, HostPort> controllers,
+            int minVoters) {
+
+        /** Copies the collections. */
+        public Shape {
+            brokers = List.copyOf(brokers);
+            controllers = new TreeMap<>(controllers);
+        }
+    }
+
+    /**
+     * Whether a voter that has lost its disk is replaced. It is not if a controller changes its port, because the log
+     * may have a wrong address for that one.
+     */
+    public boolean replacesVoters() {
+        return shape.minVoters() == 1
+                && actions.containsAll(EnumSet.of(ClusterAction.ADD_VOTER, ClusterAction.REMOVE_VOTER));
+    }
+
+    /** Copies the list. */
+    public ClusterPlan {
+        actions = List.copyOf(actions);
+    }
+}

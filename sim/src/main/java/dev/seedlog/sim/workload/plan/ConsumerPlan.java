@@ -1,0 +1,24 @@
+package dev.seedlog.sim.workload.plan;
+
+import dev.seedlog.client.ClientSettings;
+import dev.seedlog.client.FetcherSettings;
+import java.util.List;
+
+/**
+ * The plan of a consumer without a group.
+ *
+ * @param client its client settings
+ * @param settings its fetch settings
+ * @param topics the topics
+ * @param partitionPermille the probability of each partition, in thousandths
+ * @param fromEarliest where it starts
+ * @param meanSeekNanos the mean time between seeks or changes of the assignment; 0 for none
+ */
+public record ConsumerPlan(ClientSettings client, FetcherSettings settings, List<String> topics,
+        int partitionPermille, boolean fromEarliest, long meanSeekNanos) {
+
+    /** Copies the list. */
+    public ConsumerPlan {
+        topics = List.copyOf(topics);
+    }
+}

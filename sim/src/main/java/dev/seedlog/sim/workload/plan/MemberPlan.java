@@ -1,0 +1,25 @@
+package dev.seedlog.sim.workload.plan;
+
+import dev.seedlog.client.ClientSettings;
+import dev.seedlog.client.FetcherSettings;
+import dev.seedlog.client.GroupSettings;
+import java.util.List;
+
+/**
+ * The plan of a group member.
+ *
+ * @param client its client settings
+ * @param settings its fetch settings
+ * @param group its group settings
+ * @param topics its subscription
+ * @param meanLifeNanos the mean time until it leaves or crashes; 0 for never
+ * @param meanCommitNanos the mean time between commits; 0 for none
+ */
+public record MemberPlan(ClientSettings client, FetcherSettings settings, GroupSettings group, List<String> topics,
+        long meanLifeNanos, long meanCommitNanos) {
+
+    /** Copies the list. */
+    public MemberPlan {
+        topics = List.copyOf(topics);
+    }
+}

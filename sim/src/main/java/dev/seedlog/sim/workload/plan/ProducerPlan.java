@@ -1,0 +1,37 @@
+package dev.seedlog.sim.workload.plan;
+
+import dev.seedlog.client.ClientSettings;
+import dev.seedlog.client.ProducerSettings;
+import dev.seedlog.record.Compression;
+import java.util.List;
+
+/**
+ * The plan of a producer.
+ *
+ * @param client its client settings
+ * @param settings its producer settings
+ * @param topics the topics
+ * @param compressions the compression types, selected at random for each batch
+ * @param sizes the sizes of batches and records
+ * @param meanPauseNanos the mean time between batches
+ * @param maxPending the limit of pending batches
+ */
+public record ProducerPlan(ClientSettings client, ProducerSettings settings, List<String> topics,
+        List<Compression> compressions, Sizes sizes, long meanPauseNanos, int maxPending) {
+
+    /**
+     * The sizes of batches.
+     *
+     * @param maxRecords the largest number of records
+     * @param maxValueBytes the largest value
+     * @param keys whether records have keys
+     */
+    public record Sizes(int maxRecords, int maxValueBytes, boolean keys) {
+    }
+
+    /** Copies the lists. */
+    public ProducerPlan {
+        topics = List.copyOf(topics);
+        compressions = List.copyOf(compressions);
+    }
+}

@@ -1,0 +1,82 @@
+package dev.seedlog.sim.workload.plan;
+
+import dev.seedlog.histories.KeyProfile;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * The plan of a topic.
+ *
+ * @param name its name
+ * @param partitions the initial number of partitions
+ * @param configs its configuration
+ * @param kind the way in which it loses records
+ * @param replicas the replication factor, or {@link #BY_DEFAULT}
+ */
+public record TopicPlan(String name, int partitions, Map<String, String> configs, Kind kind,
+        short replicas) {
+
+    /** Selects the default replication factor of the cluster. */
+    public static final short BY_DEFAULT = -1;
+
+    /** The ways in which a topic loses records. */
+    public enum Kind {
+        /** Its records are never removed. */
+        KEPT,
+        /** Retention or DeleteRecords removes its oldest records. */
+        SHRINKING,
+        /** Compaction keeps only the newest record of each key. */
+        COMPACTED,
+        /**
+         * Like {@link #SHRINKING}, and the topic is deleted and created again. Only clients that use topic ids may use
+         * it.
+         */
+        CHURNED,
+        /** Its records are never removed, and only transactions write to it. */
+        TRANSACTIONAL,
+        /** Like {@link #COMPACTED}, and only transactions write to it. */
+        COMPACTED_TRANSACTIONAL
+    }
+
+    /** Creates the plan of a topic with the default replication factor. */
+    public TopicPlan(String name, int partitions, Map<String, String> configs, Kind kind) {
+        this(name, partitions, configs, kind, BY_DEFAULT);
+    }
+
+    /** Copies the configuration. */
+    public TopicPlan {
+        configs = new TreeMap<>(configs);
+    }
+
+    /** Its cleanup policy in the history. */
+    public KeyProfile.Cleanup cleanup() {
+        return switch (kind) {
+            case KEPT, TRANSACTIONAL -> KeyProfile.Cleanup.NONE;
+            case COMPACTED, COMPACTED_TRANSACTIONAL -> KeyProfile.Cleanup.COMPACT;
+            default -> KeyProfile.Cleanup.DELETE;
+        };
+    }
+
+    /** Whether its log contains transaction markers and aborted records. */
+    public boolean transactional() {
+        return kind == Kind.TRANSACTIONAL || kind == Kind.COMPACTED_TRANSACTIONAL;
+    }
+
+    /** Whether compaction removes records from its log. */
+    public boolean compacted() {
+        return cleanup().compacts();
+    }
+
+    /** Whether it is deleted and created again, so that only its id identifies it. */
+    public boolean churned() {
+        return kind == Kind.CHURNED;
+    }
+
+    /**
+     * Whether a controller may respond that a partition is unknown. A former active controller that has not learned of
+     * its successor lacks partitions that were added since.
+     */
+    public boolean mayBeUnknown(int partition) {
+        return churned() || partition >= partitions;
+    }
+}

@@ -1,0 +1,88 @@
+package dev.seedlog.sim.workload.plan;
+
+import dev.seedlog.client.FetcherSettings;
+import dev.seedlog.client.ProducerSettings;
+import dev.seedlog.env.RandomSource;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The plans of all clients.
+ *
+ * @param topics the topics to create
+ * @param producers the producers
+ * @param consumers the consumers without a group
+ * @param members the group members
+ * @param admins the administrators
+ * @param operators the operators of the cluster
+ * @param transactions the transactional clients
+ */
+public record WorkloadPlan(List<TopicPlan> topics, List<ProducerPlan> producers, List<ConsumerPlan> consumers,
+        List<MemberPlan> members, List<AdminPlan> admins, List<ClusterPlan> operators,
+        TransactionPlan transactions) {
+
+    /** Creates a plan without operators and transactions. */
+    public WorkloadPlan(List<TopicPlan> topics, List<ProducerPlan> producers, List<ConsumerPlan> consumers,
+            List<MemberPlan> members, List<AdminPlan> admins) {
+        this(topics, producers, consumers, members, admins, List.of(), TransactionPlan.NONE);
+    }
+
+    /** Adds transactional clients and their topics. */
+    public WorkloadPlan withTransactions(TransactionPlan plan) {
+        List<TopicPlan> allTopics = new ArrayList<>(topics);
+        allTopics.addAll(plan.topics());
+        List<ConsumerPlan> allConsumers = new ArrayList<>(consumers);
+        allConsumers.addAll(plan.consumers());
+        return new WorkloadPlan(allTopics, producers, allConsumers, members, admins, operators, plan);
+    }
+
+    /** Adds an operator of the cluster. */
+    public WorkloadPlan operatedBy(ClusterPlan operator) {
+        return new WorkloadPlan(topics, producers, consumers, members, admins, List.of(operator), transactions);
+    }
+
+    /** Replaces acks=1 by acks=all, because with several replicas, acks=1 does not guarantee durability. */
+    public WorkloadPlan forReplicas() {
+        List<ProducerPlan> safe = new ArrayList<>();
+        for (ProducerPlan producer : producers) {
+            ProducerSettings settings = producer.settings();
+            safe.add(settings.acks() != 1 ? producer : new ProducerPlan(producer.client(),
+                    new ProducerSettings((short) -1, settings.idempotent(), settings.maxInFlight(),
+                            settings.timeoutMs(), settings.retryBackoffNanos(), settings.deliveryTimeoutNanos()),
+                    producer.topics(), producer.compressions(), producer.sizes(), producer.meanPauseNanos(),
+                    producer.maxPending()));
+        }
+        return new WorkloadPlan(topics, safe, consumers, members, admins, operators, transactions);
+    }
+
+    /** Places consumers in racks. Some of them do not send their rack. */
+    public WorkloadPlan inRacks(RandomSource random, int racks) {
+        List<ConsumerPlan> placedConsumers = new ArrayList<>();
+        for (ConsumerPlan each : consumers) {
+            placedConsumers.add(new ConsumerPlan(each.client(), placed(each.settings(), random, racks), each.topics(),
+                    each.partitionPermille(), each.fromEarliest(), each.meanSeekNanos()));
+        }
+        List<MemberPlan> placedMembers = new ArrayList<>();
+        for (MemberPlan each : members) {
+            placedMembers.add(new MemberPlan(each.client(), placed(each.settings(), random, racks), each.group(),
+                    each.topics(), each.meanLifeNanos(), each.meanCommitNanos()));
+        }
+        return new WorkloadPlan(topics, producers, placedConsumers, placedMembers, admins, operators,
+                transactions);
+    }
+
+    private static FetcherSettings placed(FetcherSettings settings, RandomSource random, int racks) {
+        int drawn = random.nextInt(racks + 1);
+        return drawn == racks ? settings : settings.in("rack-" + drawn);
+    }
+
+    /** Copies the lists. */
+    public WorkloadPlan {
+        topics = List.copyOf(topics);
+        producers = List.copyOf(producers);
+        consumers = List.copyOf(consumers);
+        members = List.copyOf(members);
+        admins = List.copyOf(admins);
+        operators = List.copyOf(operators);
+    }
+}

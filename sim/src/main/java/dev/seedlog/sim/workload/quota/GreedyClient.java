@@ -1,0 +1,194 @@
+package dev.seedlog.sim.workload.quota;
+
+import dev.seedlog.base.BufferSlice;
+import dev.seedlog.base.HostPort;
+import dev.seedlog.base.Nanos;
+import dev.seedlog.env.CloseReason;
+import dev.seedlog.env.ShardEnv;
+import dev.seedlog.env.Timer;
+import dev.seedlog.sim.workload.history.Recorder;
+import dev.seedlog.wire.Api;
+import dev.seedlog.wire.Payload;
+import dev.seedlog.wire.WireMessage;
+import dev.seedlog.wire.WireReader;
+import dev.seedlog.wire.frame.ChannelListener;
+import dev.seedlog.wire.frame.FrameBuffers;
+import dev.seedlog.wire.frame.RequestChannel;
+import dev.seedlog.wire.frame.ResponseHandler;
+import dev.seedlog.wire.message.FetchRequest;
+import dev.seedlog.wire.message.FetchResponse;
+import dev.seedlog.wire.message.ProduceRequest;
+import dev.seedlog.wire.message.ProduceResponse;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/**
+ * A client with a quota that ignores throttle times and sends as much as its broker reads. It checks two consequences
+ * of Kafka's algorithm:
+ * <ul>
+ * <li>A throttled client has used all that it had saved. From then on it uses no more than its rate allows, except for
+ * its latest request.</li>
+ * <li>A throttle time is never longer than the time in which the rate allows everything that the client has used.</li>
+ * </ul>
+ *
+ * <p>The client id must be new, so that no earlier connection has used the quota. The topic of the requests does not
+ * exist, because quotas count such requests, too.
+ */
+final class GreedyClient implements ChannelListener {
+
+    private static final String TOPIC = "missing";
+    private static final short LAST_VERSION_BY_NAME = 12;
+    private static final int BYTES_PER_FETCHED_PARTITION = 37;
+    private static final int LARGEST_RESPONSE_BYTES = 1_000_000;
+    private static final long TIMEOUT_NANOS = Nanos.ofSeconds(10);
+    private static final int MAX_REQUESTS = 40;
+    /** The pause between requests until the quota is in force. */
+    private static final long PAUSE_NANOS = Nanos.ofMillis(100);
+    /** The clocks of client and broker may drift apart by half, and the client does not count request headers. */
+    private static final double TOLERANCE = 2;
+
+    private final ShardEnv env;
+    private final Recorder recorder;
+    private final String clientId;
+    private final boolean produces;
+    private final int bytesPerSecond;
+    private final WireMessage request;
+    private final Timer pause;
+    private RequestChannel channel;
+    private int lowestBytesPerSecond;
+    private int requests;
+    private long sentNanos;
+    private long usedBytes;
+    private boolean throttled;
+    /** The time of the first throttled request, and the usage after it. */
+    private long throttledNanos;
+    private long usedSinceBytes;
+    private boolean over;
+
+    /**
+     * Creates a client that produces or fetches.
+     *
+     * @param bytesPerSecond its quota
+     */
+    GreedyClient(ShardEnv env, Recorder recorder, String clientId, boolean produces, int bytesPerSecond) {
+        this.env = env;
+        this.recorder = recorder;
+        this.clientId = clientId;
+        this.produces = produces;
+        this.bytesPerSecond = bytesPerSecond;
+        this.lowestBytesPerSecond = bytesPerSecond;
+        this.request = produces ? produce(bytesPerSecond * 2 / 5) : fetch(bytesPerSecond * 2 / 5);
+        this.pause = env.timers().create(clientId, this::send);
+    }
+
+    private static WireMessage produce(int bytes) {
+        return ProduceRequest.builder().acks((short) -1).timeoutMs(5_000).topicData(List.of(
+                ProduceRequest.TopicProduceData.builder().name(TOPIC).partitionData(List.of(
+                        ProduceRequest.PartitionProduceData.builder().index(0)
+                                .records(Payload.of(BufferSlice.of(new byte[bytes]))).build()))
+                        .build()))
+                .build();
+    }
+
+    private static WireMessage fetch(int responseBytes) {
+        return FetchRequest.builder().replicaId(-1).maxBytes(LARGEST_RESPONSE_BYTES).sessionEpoch(-1).topics(List.of(
+                FetchRequest.FetchTopic.builder().topic(TOPIC).partitions(IntStream.range(0,
+                        responseBytes / BYTES_PER_FETCHED_PARTITION)
+                        .mapToObj(partition -> FetchRequest.FetchPartition.builder().partition(partition).build())
+                        .toList()).build()))
+                .build();
+    }
+
+    /** Connects to a broker and sends the first request. */
+    void start(FrameBuffers buffers, HostPort broker) {
+        channel = new RequestChannel(env, buffers, broker, clientId, LARGEST_RESPONSE_BYTES, this);
+        send();
+    }
+
+    /** The quota may be lower from now on. */
+    void lowered(int newBytesPerSecond) {
+        lowestBytesPerSecond = Math.min(lowestBytesPerSecond, newBytesPerSecond);
+    }
+
+    /** Whether the client has disconnected. */
+    boolean isOver() {
+        return over;
+    }
+
+    /** Disconnects. */
+    void stop() {
+        pause.stop();
+        channel.close(CloseReason.DONE);
+        over = true;
+    }
+
+    private void send() {
+        sentNanos = env.clock().nanoTime();
+        boolean sent = channel.send(produces ? Api.PRODUCE : Api.FETCH, LAST_VERSION_BY_NAME, request, TIMEOUT_NANOS,
+                new ResponseHandler() {
+                    @Override
+                    public void onResponse(WireReader body, short version) {
+                        WireMessage response = produces ? ProduceResponse.read(body, version)
+                                : FetchResponse.read(body, version);
+                        charged((produces ? request : response).sizeBytes(version), response.throttleTimeMs());
+                    }
+
+                    @Override
+                    public void onLost(CloseReason why) {
+                        over = true;
+                    }
+                });
+        if (!sent) {
+            stop();
+        }
+    }
+
+    private void charged(int bytes, int throttleTimeMs) {
+        usedBytes += bytes;
+        checkThrottleTime(throttleTimeMs);
+        if (throttled) {
+            checkRate();
+            usedSinceBytes += bytes;
+        } else if (throttleTimeMs > 0) {
+            throttled = true;
+            throttledNanos = sentNanos;
+            env.probes().hit("client.throttled");
+        }
+        if (++requests == MAX_REQUESTS) {
+            stop();
+        } else if (throttled) {
+            send();
+        } else {
+            pause.startIn(PAUSE_NANOS);
+        }
+    }
+
+    private void checkThrottleTime(int timeMs) {
+        double longestMs = 1 + TOLERANCE * usedBytes * 1_000 / lowestBytesPerSecond;
+        if (timeMs > longestMs) {
+            recorder.broken("throttled-too-long", clientId + " was throttled for " + timeMs + " ms after " + usedBytes
+                    + " bytes, with a quota of at least " + lowestBytesPerSecond + " bytes per second");
+        }
+    }
+
+    /** Called before the latest request is added. */
+    private void checkRate() {
+        long elapsedNanos = env.clock().nanoTime() - throttledNanos;
+        if (usedSinceBytes > TOLERANCE * bytesPerSecond * elapsedNanos / Nanos.ofSeconds(1)) {
+            recorder.broken("quota-exceeded", clientId + " was throttled, and has used " + usedSinceBytes
+                    + " bytes in the next " + Nanos.toMillis(elapsedNanos) + " ms, with a quota of at most "
+                    + bytesPerSecond + " bytes per second");
+        }
+    }
+
+    @Override
+    public void onConnected() {
+        // The first request is already queued.
+    }
+
+    @Override
+    public void onClosed(CloseReason why) {
+        pause.stop();
+        over = true;
+    }
+}

@@ -1,0 +1,175 @@
+package dev.seedlog.sim.workload.quota;
+
+import dev.seedlog.base.HostPort;
+import dev.seedlog.base.Nanos;
+import dev.seedlog.client.AdminClient;
+import dev.seedlog.client.AdminListener;
+import dev.seedlog.client.ClientSettings;
+import dev.seedlog.env.NodeControl;
+import dev.seedlog.env.NodeProgram;
+import dev.seedlog.env.RandomSource;
+import dev.seedlog.env.ShardEnv;
+import dev.seedlog.env.ShardProgram;
+import dev.seedlog.env.Timer;
+import dev.seedlog.sim.workload.client.ClientShard;
+import dev.seedlog.sim.workload.client.Workload;
+import dev.seedlog.sim.workload.plan.WorkloadPlan;
+import dev.seedlog.wire.ErrorCode;
+import dev.seedlog.wire.frame.FrameBuffers;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.TreeMap;
+
+/**
+ * An operator that sets and removes quotas of producers and consumers while they work. In addition, one {@link
+ * GreedyClient} after the other uses up a quota and checks it. All quotas are removed at the end.
+ */
+public final class QuotaProgram implements NodeProgram {
+
+    /** The name of the client. */
+    public static final String NAME = "quotas";
+
+    private static final String PRODUCED = "producer_byte_rate";
+    private static final String FETCHED = "consumer_byte_rate";
+    private static final String REQUESTS = "request_percentage";
+    private static final long TIMEOUT_NANOS = Nanos.ofSeconds(15);
+    private static final long FRAME_BYTES = 1_000_000;
+    private static final int LONGEST_PAUSE_MS = 1_500;
+    private static final int LOWEST_RATE = 2_000;
+    private static final int RATES = 20_000;
+
+    private final Workload workload;
+    private final ClientSettings settings;
+
+    public QuotaProgram(Workload workload, ClientSettings settings) {
+        this.workload = workload;
+        this.settings = settings;
+    }
+
+    @Override
+    public ShardProgram createShard(ShardEnv env, NodeControl control) {
+        return new Shard(workload, settings, env, control);
+    }
+
+    /** The only shard. */
+    private static final class Shard extends ClientShard {
+
+        private final RandomSource random;
+        private final Timer next;
+        private final FrameBuffers buffers;
+        private final List<String> clientIds = new ArrayList<>();
+        /** The changes that remove the quotas in force. */
+        private final TreeMap<String, QuotaChange> removals = new TreeMap<>();
+        private AdminClient admin;
+        private GreedyClient greedy;
+        private QuotaChange quotaOfGreedy;
+        private int greedyClients;
+        private boolean changing;
+
+        private Shard(Workload workload, ClientSettings settings, ShardEnv env, NodeControl control) {
+            super(workload, settings, env, control);
+            this.random = env.random().fork(NAME);
+            this.next = env.timers().create(NAME, this::act);
+            this.buffers = new FrameBuffers(FRAME_BYTES, env.timers());
+            WorkloadPlan plan = workload.plan();
+            plan.producers().forEach(each -> clientIds.add(each.client().clientId()));
+            plan.consumers().forEach(each -> clientIds.add(each.client().clientId()));
+            plan.members().forEach(each -> clientIds.add(each.client().clientId()));
+        }
+
+        @Override
+        protected void begin() {
+            admin = new AdminClient(env(), cluster(), TIMEOUT_NANOS);
+            next.startIn(Nanos.ofMillis(LONGEST_PAUSE_MS));
+        }
+
+        @Override
+        protected void end() {
+            next.stop();
+            admin.stop();
+            if (greedy != null) {
+                greedy.stop();
+            }
+        }
+
+        @Override
+        public void endTurn() {
+            super.endTurn();
+            buffers.endTurn();
+        }
+
+        private void act() {
+            next.startIn(Nanos.ofMillis(random.nextInt(LONGEST_PAUSE_MS)));
+            if (changing) {
+                return;
+            }
+            if (workload().ending()) {
+                removeNext();
+            } else if (greedy == null || greedy.isOver()) {
+                startGreedy();
+            } else if (random.nextInt(4) == 0) {
+                int lower = (int) (quotaOfGreedy.limit() / 2);
+                greedy.lowered(lower);
+                change(new QuotaChange(quotaOfGreedy.clientId(), quotaOfGreedy.key(), (double) lower), () -> {});
+            } else {
+                change(drawn(), () -> {});
+            }
+        }
+
+        private QuotaChange drawn() {
+            String clientId = clientIds.get(random.nextInt(clientIds.size()));
+            String key = List.of(PRODUCED, FETCHED, REQUESTS).get(random.nextInt(3));
+            double limit = key.equals(REQUESTS) ? (1 + random.nextInt(10)) / 10.0 : drawnRate();
+            return new QuotaChange(clientId, key, random.nextInt(3) == 0 ? null : limit);
+        }
+
+        private int drawnRate() {
+            return LOWEST_RATE + random.nextInt(RATES);
+        }
+
+        private void startGreedy() {
+            boolean produces = random.nextInt(2) == 0;
+            int rate = drawnRate();
+            String clientId = "greedy-" + ++greedyClients;
+            HostPort broker = workload().bootstrap().get(random.nextInt(workload().bootstrap().size()));
+            quotaOfGreedy = new QuotaChange(clientId, produces ? PRODUCED : FETCHED, (double) rate);
+            change(quotaOfGreedy, () -> {
+                greedy = new GreedyClient(env(), recorder(), clientId, produces, rate);
+                greedy.start(buffers, broker);
+            });
+        }
+
+        private void removeNext() {
+            if (greedy != null) {
+                greedy.stop();
+            }
+            if (!removals.isEmpty()) {
+                change(removals.firstEntry().getValue(), this::act);
+            }
+        }
+
+        /** Changes a quota. Repeats it until it is acknowledged. */
+        private void change(QuotaChange change, Runnable then) {
+            changing = true;
+            String quota = change.clientId() + " " + change.key();
+            if (change.limit() != null) {
+                removals.put(quota, change.removal());
+            }
+            admin.call(change, new AdminListener<Void>() {
+                @Override
+                public void onDone(Void nothing) {
+                    changing = false;
+                    if (change.limit() == null) {
+                        removals.remove(quota);
+                    }
+                    then.run();
+                }
+
+                @Override
+                public void onFailed(ErrorCode error, String message, boolean certain) {
+                    change(change, then);
+                }
+            });
+        }
+    }
+}

@@ -1,0 +1,2 @@
+/** Clients that change quotas and check that brokers enforce them. */
+package dev.seedlog.sim.workload.quota;

@@ -1,0 +1,109 @@
+package dev.seedlog.sim.workload.security;
+
+import dev.seedlog.base.HostPort;
+import dev.seedlog.client.AdminCall;
+import dev.seedlog.env.ShardEnv;
+import dev.seedlog.metadata.ResourceType;
+import dev.seedlog.sim.workload.acl.AclCalls;
+import dev.seedlog.sim.workload.acl.GuestOperation;
+import dev.seedlog.sim.workload.history.Recorder;
+import dev.seedlog.wire.ErrorCode;
+import dev.seedlog.wire.frame.FrameBuffers;
+import dev.seedlog.wire.message.CreateAclsRequest.AclCreation;
+import dev.seedlog.wire.message.DescribeAclsResponse.DescribeAclsResource;
+import java.util.List;
+
+/**
+ * An operation of the guest between two DescribeAcls requests, and then a request for its result. All requests use one
+ * connection, so one process of a broker answers them. Each grant leaves a mark, so equal ACLs mean that nothing has
+ * changed in between.
+ */
+final class GuestAttempt {
+
+    private final GuestOperation operation;
+    private final long number;
+    private final BrokerCalls calls;
+    private List<DescribeAclsResource> before;
+    private List<DescribeAclsResource> after;
+    /** Null without a response. */
+    private ErrorCode result;
+    private boolean sent;
+    private long found;
+    private boolean over;
+
+    /**
+     * Connects to a broker and starts.
+     *
+     * @param env its connections log in as the guest
+     * @param number what the operation leaves: one more than the last attempt that was not denied
+     */
+    GuestAttempt(ShardEnv env, FrameBuffers buffers, HostPort broker, GuestOperation operation, long number,
+            GuestCalls requests) {
+        this.operation = operation;
+        this.number = number;
+        this.calls = new BrokerCalls(env, buffers, broker, why -> over = true);
+        calls.call(AclCalls.describe(), response -> {
+            before = response.value();
+            sent = true;
+            calls.call(requests.attempt(operation, number), this::onResult);
+        });
+    }
+
+    private void onResult(AdminCall.Response<Void> response) {
+        result = response.error();
+        calls.call(AclCalls.describe(), second -> {
+            after = second.value();
+            AdminCall<Long> resultCall = GuestCalls.resultOf(operation);
+            if (resultCall == null) {
+                calls.close();
+                return;
+            }
+            calls.call(resultCall, seen -> {
+                found = seen.value() == null ? 0 : seen.value();
+                calls.close();
+            });
+        });
+    }
+
+    GuestOperation operation() {
+        return operation;
+    }
+
+    /** Whether no response is missing. */
+    boolean isOver() {
+        return over;
+    }
+
+    private boolean isDenied() {
+        return result == ResourceType.TOPIC.denied() || result == ResourceType.GROUP.denied();
+    }
+
+    /** The highest number that operations of this kind may have left. */
+    long highest() {
+        return sent && !isDenied() ? number : number - 1;
+    }
+
+    /** Reports a decision against the ACLs. */
+    void judge(Recorder recorder) {
+        if (found > highest()) {
+            recorder.broken("acl-ignored", "a denied " + operation + " had an effect: it has left " + found
+                    + ", but those that were not denied only " + highest());
+        }
+        if (result == null || after == null || !after.equals(before)) {
+            return;
+        }
+        boolean allowed = operation.needed().stream().allMatch(this::isGranted);
+        recorder.counts().guestTried(operation, allowed);
+        if (allowed && isDenied()) {
+            recorder.broken("denied-wrongly", operation + " was denied although the broker had the ACLs that allow it");
+        } else if (!allowed && !isDenied()) {
+            recorder.broken("acl-ignored", operation + " without permission was answered with " + result);
+        }
+    }
+
+    private boolean isGranted(AclCreation needed) {
+        return before.stream().filter(resource -> resource.resourceType() == needed.resourceType())
+                .flatMap(resource -> resource.acls().stream())
+                .anyMatch(acl -> acl.operation() == needed.operation() && acl.principal().equals(needed.principal()));
+    }
+}

@@ -1,0 +1,181 @@
+package dev.seedlog.sim.workload.security;
+
+import dev.seedlog.base.HostPort;
+import dev.seedlog.base.Nanos;
+import dev.seedlog.base.Uuid;
+import dev.seedlog.base.config.SaslMechanism;
+import dev.seedlog.client.AdminCall;
+import dev.seedlog.client.AdminClient;
+import dev.seedlog.client.AdminListener;
+import dev.seedlog.client.ClientChannel;
+import dev.seedlog.client.ClientSettings;
+import dev.seedlog.client.TopicCalls;
+import dev.seedlog.env.NodeControl;
+import dev.seedlog.env.NodeProgram;
+import dev.seedlog.env.RandomSource;
+import dev.seedlog.env.ShardEnv;
+import dev.seedlog.env.ShardProgram;
+import dev.seedlog.env.Timer;
+import dev.seedlog.metadata.AclOperation;
+import dev.seedlog.metadata.ResourceType;
+import dev.seedlog.record.BatchBuilder;
+import dev.seedlog.record.CompressionLevels;
+import dev.seedlog.sim.workload.acl.AclCalls;
+import dev.seedlog.sim.workload.acl.GuestOperation;
+import dev.seedlog.sim.workload.acl.GuestUser;
+import dev.seedlog.sim.workload.client.ClientShard;
+import dev.seedlog.sim.workload.client.Workload;
+import dev.seedlog.wire.ErrorCode;
+import dev.seedlog.wire.frame.FrameBuffers;
+import dev.seedlog.wire.message.CreateAclsRequest.AclCreation;
+import dev.seedlog.wire.sasl.SaslCredentials;
+import dev.seedlog.wire.sasl.SaslNetwork;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * A client that changes the permissions of a user on a topic and a group, while that user produces, fetches, commits
+ * offsets and changes configurations. Other clients do not use the topic and the group.
+ *
+ * <p>The user reads the ACLs of a broker before and after each operation. If they are the same, they decide whether the
+ * operation must be denied ({@link GuestAttempt}). Denied operations must not have an effect.
+ */
+public final class GuestProgram implements NodeProgram {
+
+    private static final long TIMEOUT_NANOS = Nanos.ofSeconds(15);
+    private static final long FRAME_BYTES = 1_000_000;
+    private static final int LONGEST_PAUSE_MS = 1_500;
+
+    private final Workload workload;
+    private final ClientSettings settings;
+
+    public GuestProgram(Workload workload, ClientSettings settings) {
+        this.workload = workload;
+        this.settings = settings;
+    }
+
+    @Override
+    public ShardProgram createShard(ShardEnv env, NodeControl control) {
+        return new Shard(workload, settings, env, control);
+    }
+
+    /** The only shard. */
+    private static final class Shard extends ClientShard {
+
+        private final RandomSource random;
+        private final Timer next;
+        private final FrameBuffers buffers;
+        private final GuestCalls calls;
+        /** Its connections log in as the guest. */
+        private final ShardEnv guest;
+        private final List<AclCreation> granted = new ArrayList<>();
+        /** The highest number that each operation may have left. */
+        private final Map<GuestOperation, Long> highest = new EnumMap<>(GuestOperation.class);
+        private AdminClient admin;
+        private GuestAttempt attempt;
+        private boolean changing;
+        private int grants;
+
+        private Shard(Workload workload, ClientSettings settings, ShardEnv env, NodeControl control) {
+            super(workload, settings, env, control);
+            this.random = env.random().fork(GuestUser.NAME);
+            this.next = env.timers().create(GuestUser.NAME, this::act);
+            this.buffers = new FrameBuffers(FRAME_BYTES, env.timers());
+            this.calls = new GuestCalls(new BatchBuilder(workload.codecs(), CompressionLevels.DEFAULT), env.clock());
+            this.guest = SaslNetwork.of(env, new SaslCredentials(SaslMechanism.PLAIN, GuestUser.NAME,
+                    GuestUser.PASSWORD, random));
+        }
+
+        @Override
+        protected void begin() {
+            admin = new AdminClient(env(), cluster(), TIMEOUT_NANOS);
+            createTopic();
+        }
+
+        @Override
+        protected void end() {
+            next.stop();
+            admin.stop();
+        }
+
+        @Override
+        public void endTurn() {
+            super.endTurn();
+            buffers.endTurn();
+        }
+
+        private void createTopic() {
+            short replicas = workload().plan().topics().get(0).replicas();
+            admin.call(TopicCalls.create(GuestUser.NAME, 1, replicas, GuestCalls.configs()), new AdminListener<Uuid>() {
+                @Override
+                public void onDone(Uuid id) {
+                    change(AclCalls.create(List.of(AclCalls.mayReadAcls(),
+                            AclCalls.guest(AclOperation.DESCRIBE, ResourceType.TOPIC),
+                            AclCalls.guest(AclOperation.DESCRIBE, ResourceType.GROUP),
+                            AclCalls.guest(AclOperation.DESCRIBE_CONFIGS, ResourceType.TOPIC))));
+                }
+
+                @Override
+                public void onFailed(ErrorCode error, String message, boolean certain) {
+                    if (error == ErrorCode.TOPIC_ALREADY_EXISTS) {
+                        onDone(null);
+                    } else {
+                        createTopic();
+                    }
+                }
+            });
+        }
+
+        /** Changes ACLs. */
+        private void change(AdminCall<Void> call) {
+            changing = true;
+            admin.call(call, new AdminListener<Void>() {
+                @Override
+                public void onDone(Void nothing) {
+                    changing = false;
+                    cluster().want(List.of(GuestUser.NAME));
+                    next.startIn(Nanos.ofMillis(random.nextInt(LONGEST_PAUSE_MS)));
+                }
+
+                @Override
+                public void onFailed(ErrorCode error, String message, boolean certain) {
+                    change(call);
+                }
+            });
+        }
+
+        private void act() {
+            next.startIn(Nanos.ofMillis(random.nextInt(LONGEST_PAUSE_MS)));
+            if (workload().ending() || attempt != null && !attempt.isOver()) {
+                return;
+            }
+            if (attempt != null) {
+                attempt.judge(recorder());
+                highest.put(attempt.operation(), attempt.highest());
+            }
+            GuestOperation operation = GuestOperation.values()[random.nextInt(GuestOperation.values().length)];
+            ClientChannel leader = cluster().leaderChannel(GuestCalls.PARTITION);
+            attempt = leader == null ? null : new GuestAttempt(guest, buffers,
+                    new HostPort(leader.to().host(), GuestUser.PORT), operation,
+                    highest.getOrDefault(operation, 0L) + 1, calls);
+            if (!changing && random.nextInt(3) == 0) {
+                changePermission();
+            }
+        }
+
+        /** Grants or revokes one of the permissions that operations need. */
+        private void changePermission() {
+            GuestOperation operation = GuestOperation.values()[random.nextInt(GuestOperation.values().length)];
+            AclCreation acl = operation.needed().get(random.nextInt(operation.needed().size()));
+            if (!granted.contains(acl)) {
+                granted.add(acl);
+                change(AclCalls.create(List.of(acl, AclCalls.mark(++grants))));
+            } else if (!operation.isForwarded()) {
+                granted.remove(acl);
+                change(AclCalls.delete(acl));
+            }
+        }
+    }
+}

@@ -1,0 +1,110 @@
+package dev.seedlog.sim.workload.security;
+
+import dev.seedlog.base.HostPort;
+import dev.seedlog.base.config.SaslMechanism;
+import dev.seedlog.client.AdminCall;
+import dev.seedlog.env.RandomSource;
+import dev.seedlog.env.ShardEnv;
+import dev.seedlog.sim.workload.acl.GuestUser;
+import dev.seedlog.sim.workload.history.Recorder;
+import dev.seedlog.wire.ErrorCode;
+import dev.seedlog.wire.frame.FrameBuffers;
+import dev.seedlog.wire.sasl.SaslClient;
+import dev.seedlog.wire.sasl.SaslCredentials;
+import dev.seedlog.wire.sasl.SaslException;
+
+/**
+ * A login with SCRAM between two requests for the broker's credential, which the same process answers. If both
+ * responses are equal, the credential decides whether the login must succeed.
+ */
+final class LoginAttempt {
+
+    private final int password;
+    private final HostPort broker;
+    private final SaslClient client;
+    private final BrokerCalls credentials;
+    private BrokerCalls login;
+    private Integer before;
+    private Integer after;
+    /** Null if the broker has not decided. */
+    private Boolean accepted;
+    private boolean over;
+
+    /**
+     * Starts the login.
+     *
+     * @param broker its address for clients that do not log in
+     * @param password the number of the password, or {@link PasswordCalls#NONE} for one that was never set
+     */
+    LoginAttempt(ShardEnv env, FrameBuffers buffers, RandomSource nonces, HostPort broker, int password) {
+        this.broker = broker;
+        this.password = password;
+        this.client = new SaslCredentials(SaslMechanism.SCRAM_SHA_256, PasswordCalls.USER,
+                PasswordCalls.password(password), nonces).start();
+        this.credentials = new BrokerCalls(env, buffers, broker, why -> over = true);
+        credentials.call(PasswordCalls.current(), first -> {
+            before = first.value();
+            login = new BrokerCalls(env, buffers, new HostPort(broker.host(), GuestUser.PORT),
+                    why -> readCredentialAgain());
+            login.call(PasswordCalls.handshake(), offered -> login.call(PasswordCalls.authenticate(client.next()),
+                    this::prove));
+        });
+    }
+
+    /** Sends the proof. The client does not check that the broker knows the password, too: an attacker would not. */
+    private void prove(AdminCall.Response<byte[]> salt) {
+        try {
+            client.receive(salt.value());
+        } catch (SaslException e) {
+            throw new IllegalStateException("the broker does not follow the protocol", e);
+        }
+        boolean complete;
+        do {
+            complete = client.compute();
+        } while (!complete);
+        login.call(PasswordCalls.authenticate(client.next()), response -> {
+            accepted = response.error() == ErrorCode.NONE;
+            login.close();
+        });
+    }
+
+    private void readCredentialAgain() {
+        credentials.call(PasswordCalls.current(), second -> {
+            after = second.value();
+            credentials.close();
+        });
+    }
+
+    HostPort broker() {
+        return broker;
+    }
+
+    /** Whether no response is missing. */
+    boolean isOver() {
+        return over;
+    }
+
+    /** Whether the broker has accepted this password. */
+    boolean hasAccepted(int number) {
+        return password == number && accepted != null && accepted;
+    }
+
+    /** Whether the broker has rejected this password. */
+    boolean hasRejected(int number) {
+        return password == number && accepted != null && !accepted;
+    }
+
+    /** Reports a wrong decision. */
+    void judge(Recorder recorder) {
+        boolean isKnown = password == PasswordCalls.NONE || before != null && before.equals(after);
+        if (accepted == null || !isKnown) {
+            return;
+        }
+        recorder.counts().loggedIn(accepted);
+        boolean isRight = password != PasswordCalls.NONE && password == before;
+        if (accepted != isRight) {
+            recorder.broken(accepted ? "wrong-password" : "login-rejected", "a broker with password " + before
+                    + (accepted ? " accepted " : " rejected ") + password + "; 0 is one that was never set");
+        }
+    }
+}

@@ -1,0 +1,151 @@
+package dev.seedlog.sim.workload.security;
+
+import dev.seedlog.base.HostPort;
+import dev.seedlog.base.Nanos;
+import dev.seedlog.client.AdminListener;
+import dev.seedlog.client.ClientSettings;
+import dev.seedlog.env.NodeControl;
+import dev.seedlog.env.NodeProgram;
+import dev.seedlog.env.ShardEnv;
+import dev.seedlog.env.ShardProgram;
+import dev.seedlog.sim.workload.client.ActingShard;
+import dev.seedlog.sim.workload.client.Workload;
+import dev.seedlog.wire.ErrorCode;
+import dev.seedlog.wire.frame.FrameBuffers;
+import java.util.ArrayDeque;
+import java.util.List;
+
+/**
+ * A client that changes the SCRAM password of a user while that user logs in with the newest one, an earlier one or one
+ * that was never set ({@link LoginAttempt}). At the end, every broker must accept the newest one.
+ */
+public final class PasswordProgram implements NodeProgram {
+
+    /** The name of the client. */
+    public static final String NAME = "passwords";
+
+    private static final long FRAME_BYTES = 1_000_000;
+    private static final long MEAN_PAUSE_NANOS = Nanos.ofSeconds(2);
+
+    private final Workload workload;
+    private final ClientSettings settings;
+
+    public PasswordProgram(Workload workload, ClientSettings settings) {
+        this.workload = workload;
+        this.settings = settings;
+    }
+
+    @Override
+    public ShardProgram createShard(ShardEnv env, NodeControl control) {
+        return new Shard(workload, settings, env, control);
+    }
+
+    /** The next operation of the client. */
+    private enum Action {
+        CHANGE, LOG_IN_WITH_NEWEST, LOG_IN_WITH_FORMER, LOG_IN_WITH_WRONG
+    }
+
+    /** The only shard. */
+    private static final class Shard extends ActingShard<Action> {
+
+        private final FrameBuffers buffers;
+        /** The brokers that have not accepted the newest password at the end. */
+        private final ArrayDeque<HostPort> left = new ArrayDeque<>();
+        private LoginAttempt attempt;
+        private boolean changing;
+        /** Whether the metadata version is too old for SCRAM. */
+        private boolean unsupported;
+        private int lastSent;
+        /** The last password whose change was acknowledged. */
+        private int newest = PasswordCalls.NONE;
+
+        private Shard(Workload workload, ClientSettings client, ShardEnv env, NodeControl control) {
+            super(workload, client, env, control, NAME, List.of(Action.values()), MEAN_PAUSE_NANOS);
+            this.buffers = new FrameBuffers(FRAME_BYTES, env.timers());
+        }
+
+        @Override
+        protected void prepare() {
+            workload().setLoggingIn(true);
+        }
+
+        @Override
+        public void endTurn() {
+            super.endTurn();
+            buffers.endTurn();
+        }
+
+        @Override
+        protected void act(Action action) {
+            if (action == Action.CHANGE) {
+                change();
+            } else if (isIdle()) {
+                List<HostPort> brokers = workload().bootstrap();
+                logIn(brokers.get(random().nextInt(brokers.size())), switch (action) {
+                    case LOG_IN_WITH_NEWEST -> newest;
+                    case LOG_IN_WITH_FORMER -> Math.max(PasswordCalls.NONE, newest - 1);
+                    default -> PasswordCalls.NONE;
+                });
+            }
+        }
+
+        /** Whether there is no login in progress. The last one is judged. */
+        private boolean isIdle() {
+            if (attempt != null && attempt.isOver()) {
+                attempt.judge(recorder());
+                attempt = null;
+            }
+            return attempt == null;
+        }
+
+        private void logIn(HostPort broker, int password) {
+            attempt = new LoginAttempt(env(), buffers, random(), broker, password);
+        }
+
+        /** Sets the next password. A request that may have been executed is not repeated, so numbers only grow. */
+        private void change() {
+            if (changing) {
+                return;
+            }
+            changing = true;
+            int number = ++lastSent;
+            admin().callOnce(PasswordCalls.set(number), new AdminListener<Void>() {
+                @Override
+                public void onDone(Void nothing) {
+                    changing = false;
+                    unsupported = false;
+                    newest = number;
+                    recorder().counts().passwordChanged();
+                    left.clear();
+                    left.addAll(workload().bootstrap());
+                }
+
+                @Override
+                public void onFailed(ErrorCode error, String message, boolean certain) {
+                    changing = false;
+                    unsupported = error == ErrorCode.UNSUPPORTED_VERSION;
+                }
+            });
+        }
+
+        /** Logs in to each broker with the newest password. */
+        @Override
+        protected void finish() {
+            LoginAttempt last = attempt;
+            if (changing || !isIdle()) {
+                return;
+            }
+            if (last != null && last.hasAccepted(newest)) {
+                left.remove(last.broker());
+            }
+            if (unsupported || newest != PasswordCalls.NONE && left.isEmpty()) {
+                workload().setLoggingIn(false);
+            } else if (newest == PasswordCalls.NONE || last != null && last.hasRejected(newest)) {
+                // A delayed request may have set an earlier password again.
+                change();
+            } else {
+                logIn(left.peek(), newest);
+            }
+        }
+    }
+}

@@ -1,0 +1,52 @@
+package dev.seedlog.sim.workload.txn;
+
+import dev.seedlog.base.TopicPartition;
+import dev.seedlog.sim.workload.client.Workload;
+import dev.seedlog.sim.workload.history.RecordBytes;
+import dev.seedlog.sim.workload.history.Values;
+import dev.seedlog.sim.workload.partition.AuditorProgram;
+import dev.seedlog.sim.workload.plan.TransactionPlan;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * The records that pipelines derive from others. In the end each visible record of the input must have exactly one
+ * derived record in the output.
+ */
+public final class Derivations {
+
+    private final Map<Long, Long> sources = new TreeMap<>();
+
+    /** A pipeline derives a value from another one; if its transaction is aborted, another value follows. */
+    void derived(long value, long source) {
+        sources.put(value, source);
+    }
+
+    /** Compares the output with the input, as the last auditor has read them. */
+    public void compare(Workload workload, AuditorProgram auditor) {
+        for (TransactionPlan.Pipeline pipeline : workload.plan().transactions().pipelines().subList(0, 1)) {
+            Map<Long, Integer> outputs = new TreeMap<>();
+            content(auditor, pipeline.input()).forEach((value, count) -> outputs.put(value, 0));
+            content(auditor, pipeline.output()).forEach((value, count) -> outputs
+                    .merge(sources.getOrDefault(value, RecordBytes.CORRUPT), count, Integer::sum));
+            outputs.forEach((source, count) -> {
+                if (count != 1) {
+                    workload.recorder().broken(count == 0 ? "unprocessed" : "processed-twice", "record "
+                            + Values.text(source) + " of " + pipeline.input() + " was transformed " + count
+                            + " times");
+                }
+            });
+        }
+    }
+
+    /** The values of a topic, and how often each one is there. */
+    private static Map<Long, Integer> content(AuditorProgram auditor, String topic) {
+        Map<Long, Integer> values = new TreeMap<>();
+        for (TopicPartition partition : auditor.ends().keySet()) {
+            if (partition.topic().equals(topic)) {
+                auditor.content(partition).values().forEach(value -> values.merge(value, 1, Integer::sum));
+            }
+        }
+        return values;
+    }
+}

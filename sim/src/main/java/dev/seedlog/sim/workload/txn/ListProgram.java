@@ -1,0 +1,263 @@
+package dev.seedlog.sim.workload.txn;
+
+import dev.seedlog.base.BufferSlice;
+import dev.seedlog.base.TopicPartition;
+import dev.seedlog.client.Fetcher;
+import dev.seedlog.client.ProducerBatch;
+import dev.seedlog.client.TransactionListener;
+import dev.seedlog.client.TransactionState;
+import dev.seedlog.client.TransactionalProducer;
+import dev.seedlog.env.NodeControl;
+import dev.seedlog.env.RandomSource;
+import dev.seedlog.env.ShardEnv;
+import dev.seedlog.env.ShardProgram;
+import dev.seedlog.env.Timer;
+import dev.seedlog.histories.Extras;
+import dev.seedlog.histories.F;
+import dev.seedlog.histories.Invocation;
+import dev.seedlog.histories.Lane;
+import dev.seedlog.histories.Mop;
+import dev.seedlog.histories.OpValue;
+import dev.seedlog.record.BatchBuilder;
+import dev.seedlog.record.Compression;
+import dev.seedlog.record.CompressionLevels;
+import dev.seedlog.record.RecordReader;
+import dev.seedlog.sim.workload.client.ClientShard;
+import dev.seedlog.sim.workload.client.KillableProgram;
+import dev.seedlog.sim.workload.client.Workload;
+import dev.seedlog.sim.workload.history.RecordBytes;
+import dev.seedlog.sim.workload.history.Values;
+import dev.seedlog.sim.workload.plan.TransactionPlan;
+import dev.seedlog.wire.ErrorCode;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Appends to lists and reads them in transactions, as in Elle's list-append workload. Each partition is a list.
+ *
+ * <p>All these clients share a transactional id, so a transaction is only committed if no other one has begun since.
+ * Therefore the committed ones are strictly serializable. A transaction appends to a list before it reads it: its own
+ * record shows where the list ends, even if a former leader answers.
+ */
+public final class ListProgram implements KillableProgram {
+
+    private final Workload workload;
+    private final TransactionPlan.ListClient plan;
+    private Shard shard;
+
+    public ListProgram(Workload workload, TransactionPlan.ListClient plan) {
+        this.workload = workload;
+        this.plan = plan;
+    }
+
+    /** Whether no transaction is pending. */
+    public boolean done() {
+        return shard == null || shard.open == null;
+    }
+
+    @Override
+    public void died() {
+        if (shard != null && shard.open != null) {
+            shard.ended(true);
+        }
+    }
+
+    @Override
+    public ShardProgram createShard(ShardEnv env, NodeControl control) {
+        shard = new Shard(workload, plan, env, control);
+        return shard;
+    }
+
+    /** The only shard. After a fenced producer, it starts a new one. */
+    private static final class Shard extends ClientShard implements TransactionListener {
+
+        private static final long WAIT_FOR_TOPICS_NANOS = 300_000_000;
+        private static final long LOOK_NANOS = 10_000_000;
+        private static final int PERMILLE = 1000;
+        private static final int MAX_LISTS = 2;
+        private static final int ABORT_PERCENT = 10;
+        /** One list in this many is read without an append. */
+        private static final int ONLY_READ_EVERY = 3;
+
+        private final TransactionPlan.ListClient plan;
+        private final RandomSource random;
+        private final RandomSource reads;
+        private final Timer next;
+        private final Timer end;
+        private final Lane lane;
+        private final Lane lists;
+        private TransactionRecorder transactions;
+        private TransactionalProducer producer;
+        private Fetcher fetcher;
+        private ListReader reader;
+        private List<ProducerBatch> batches = List.of();
+        private Invocation open;
+        private long counter;
+        private boolean fenced;
+
+        private Shard(Workload workload, TransactionPlan.ListClient plan, ShardEnv env, NodeControl control) {
+            super(workload, plan.client(), env, control);
+            this.plan = plan;
+            this.random = env.random().fork("lists");
+            this.reads = env.random().fork("lists that are only read");
+            this.next = env.timers().create("next transaction", this::next);
+            this.end = env.timers().create("end of transaction", this::finish);
+            this.lane = workload.recorder().history().lane();
+            this.lists = workload.recorder().history().lane();
+        }
+
+        @Override
+        protected void begin() {
+            next.startIn(0);
+        }
+
+        @Override
+        protected void end() {
+            next.stop();
+            end.stop();
+            stopClients();
+        }
+
+        private void stopClients() {
+            if (producer != null) {
+                producer.stop();
+                fetcher.stop();
+                producer = null;
+            }
+        }
+
+        private void next() {
+            if (workload().ending()) {
+                return;
+            }
+            if (fenced) {
+                // The fenced producer needed the old connections until the end of its last turn.
+                fenced = false;
+                connect();
+            }
+            cluster().want(List.of(plan.topic()));
+            if (!workload().topicsCreated() || !cluster().view().knows(plan.topic())) {
+                next.startIn(WAIT_FOR_TOPICS_NANOS);
+            } else if (producer == null) {
+                startClients();
+            } else if (producer.state() == TransactionState.READY) {
+                write();
+            }
+        }
+
+        private void startClients() {
+            reader = new ListReader(recorder());
+            fetcher = new Fetcher(env(), cluster(), plan.fetching(),
+                    new RecordReader(workload().codecs(), RecordReader.DEFAULT_MAX_DECOMPRESSED_BYTES), reader);
+            counter = 0;
+            transactions = new TransactionRecorder(recorder(), lane, plan.sending(),
+                    plan.transaction().transactionalId(), cluster());
+            producer = new TransactionalProducer(env(), cluster(), plan.sending(), plan.transaction(),
+                    new BatchBuilder(workload().codecs(), CompressionLevels.DEFAULT), transactions, this);
+        }
+
+        private void write() {
+            int partitions = cluster().view().partitionCount(plan.topic());
+            int first = random.nextInt(partitions);
+            int count = 1 + random.nextInt(Math.min(MAX_LISTS, partitions));
+            batches = new ArrayList<>();
+            for (int i = 0; i < count; i++) {
+                boolean onlyReads = reads.nextInt(ONLY_READ_EVERY) == 0;
+                List<BufferSlice> values = new ArrayList<>();
+                for (int j = onlyReads ? 0 : random.nextInt(2); j >= 0; j--) {
+                    values.add(RecordBytes.encode(Values.of(transactions.producer(), counter++),
+                            onlyReads ? ListReader.PROBE_BYTES : RecordBytes.MIN_BYTES));
+                }
+                TopicPartition list = new TopicPartition(plan.topic(), (first + i) % partitions);
+                if (!fetcher.assigned().contains(list)) {
+                    fetcher.assignAt(list, 0);
+                }
+                batches.add(new ProducerBatch(list, Compression.NONE, env().clock().epochMillis(), values));
+            }
+            fetcher.advance();
+            transactions.begin(batches);
+            open = lists.invoke(F.TXN, steps(false));
+            producer.begin();
+            batches.forEach(producer::add);
+            producer.advance();
+            end.startIn(LOOK_NANOS);
+        }
+
+        /** The appends to each list, if any, and then the list with them. */
+        private OpValue steps(boolean hasRead) {
+            List<Mop> steps = new ArrayList<>();
+            for (ProducerBatch batch : batches) {
+                long list = batch.partition().partition();
+                List<Long> values = new ArrayList<>();
+                if (hasRead) {
+                    values.addAll(reader.read(batch.partition(), transactions.offset(batch)));
+                }
+                for (BufferSlice value : batch.values()) {
+                    if (ListReader.isElement(value.lengthBytes())) {
+                        values.add(RecordBytes.value(value));
+                        steps.add(new Mop.Append(list, RecordBytes.value(value)));
+                    }
+                }
+                steps.add(new Mop.ReadList(list, hasRead ? values : null));
+            }
+            return new OpValue.Mops(steps);
+        }
+
+        private void finish() {
+            if (producer == null || producer.state() != TransactionState.IN_TRANSACTION) {
+                return;
+            }
+            boolean hasRead = batches.stream().allMatch(batch -> transactions.offset(batch) >= 0
+                    && reader.knows(batch.partition(), transactions.offset(batch)));
+            if (!hasRead) {
+                end.startIn(LOOK_NANOS);
+            } else if (random.nextInt(100) < ABORT_PERCENT) {
+                producer.abort();
+            } else {
+                transactions.committing();
+                producer.commit();
+            }
+        }
+
+        @Override
+        public void onReady() {
+            next.startIn(plan.meanPauseNanos() / PERMILLE * (100 + random.nextInt(1_800)));
+        }
+
+        @Override
+        public void onCommitted() {
+            transactions.committed();
+            open.ok(steps(true));
+            open = null;
+        }
+
+        @Override
+        public void onAborted() {
+            ended(false);
+        }
+
+        @Override
+        public void onAbortable(ErrorCode why) {
+            producer.abort();
+        }
+
+        @Override
+        public void onStopped(ErrorCode why, boolean mayBeCommitted) {
+            transactions.stopped(why);
+            ended(mayBeCommitted);
+            stopClients();
+            fenced = true;
+            next.startIn(plan.meanPauseNanos() * (1 + random.nextInt(4)));
+        }
+
+        private void ended(boolean mayBeCommitted) {
+            boolean isUnknown = transactions.ended(mayBeCommitted);
+            if (open != null && isUnknown) {
+                open.info(Extras.NONE);
+            } else if (open != null) {
+                open.fail(Extras.NONE);
+            }
+            open = null;
+        }
+    }
+}

@@ -1,0 +1,314 @@
+package dev.seedlog.sim.workload.txn;
+
+import dev.seedlog.base.TopicPartition;
+import dev.seedlog.client.ClientChannel;
+import dev.seedlog.client.CommitListener;
+import dev.seedlog.client.ConsumeTransformProduce;
+import dev.seedlog.client.ConsumeTransformProduce.Consumed;
+import dev.seedlog.client.ConsumeTransformProduce.Output;
+import dev.seedlog.client.GroupGeneration;
+import dev.seedlog.client.MemberState;
+import dev.seedlog.client.ProducerBatch;
+import dev.seedlog.client.ProducerSession;
+import dev.seedlog.client.TransactionState;
+import dev.seedlog.env.NodeControl;
+import dev.seedlog.env.RandomSource;
+import dev.seedlog.env.ShardEnv;
+import dev.seedlog.env.ShardProgram;
+import dev.seedlog.env.Timer;
+import dev.seedlog.histories.Lane;
+import dev.seedlog.record.BatchBuilder;
+import dev.seedlog.record.CompressionLevels;
+import dev.seedlog.record.RecordReader;
+import dev.seedlog.sim.workload.client.ClientShard;
+import dev.seedlog.sim.workload.client.KillableProgram;
+import dev.seedlog.sim.workload.client.Workload;
+import dev.seedlog.sim.workload.history.PollBuffer;
+import dev.seedlog.sim.workload.history.PollRecorder;
+import dev.seedlog.sim.workload.history.RecordBytes;
+import dev.seedlog.sim.workload.history.Values;
+import dev.seedlog.sim.workload.plan.TransactionPlan;
+import dev.seedlog.wire.ErrorCode;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+
+/** A member of a group that derives one record from each record of its input, exactly once. */
+public final class PipelineProgram implements KillableProgram {
+
+    private final Workload workload;
+    private final TransactionPlan.Pipeline plan;
+    private final Derivations derivations;
+    private Shard shard;
+
+    /** Creates the member. {@code derivations} has the derived records of all members. */
+    public PipelineProgram(Workload workload, TransactionPlan.Pipeline plan, Derivations derivations) {
+        this.workload = workload;
+        this.plan = plan;
+        this.derivations = derivations;
+    }
+
+    /** Describes the pending work, or returns null. */
+    public String unfinished() {
+        return shard == null || shard.pipeline == null ? plan.client().clientId() + " does not run"
+                : shard.unfinished();
+    }
+
+    @Override
+    public void died() {
+        if (shard != null && shard.transactions != null) {
+            shard.transactions.ended(true);
+            shard.polls.crashed();
+        }
+    }
+
+    @Override
+    public ShardProgram createShard(ShardEnv env, NodeControl control) {
+        shard = new Shard(workload, plan, derivations, env, control);
+        return shard;
+    }
+
+    /** The only shard. After a fenced pipeline, it starts a new one. */
+    private static final class Shard extends ClientShard implements ConsumeTransformProduce.Application {
+
+        private static final long WAIT_NANOS = 300_000_000;
+        private static final int MAX_REST_MS = 6_000;
+
+        private final TransactionPlan.Pipeline plan;
+        private final Derivations derivations;
+        private final RandomSource random;
+        private final Timer begin;
+        private final Lane lane;
+        private final PollBuffer records = new PollBuffer(recorder());
+        /** The number of consecutive fetches that found no more records. */
+        private final Map<TopicPartition, Integer> fetchesAtEnd = new TreeMap<>();
+        private boolean inputComplete;
+        private PollRecorder polls;
+        private TransactionRecorder transactions;
+        private ConsumeTransformProduce pipeline;
+        private long counter;
+        private boolean fenced;
+
+        private Shard(Workload workload, TransactionPlan.Pipeline plan, Derivations derivations, ShardEnv env,
+                NodeControl control) {
+            super(workload, plan.client(), env, control);
+            this.plan = plan;
+            this.derivations = derivations;
+            this.random = env.random().fork("pipeline");
+            this.begin = env.timers().create("begin", this::live);
+            this.lane = workload.recorder().history().lane();
+        }
+
+        @Override
+        protected void begin() {
+            polls = new PollRecorder(recorder());
+            begin.startIn(0);
+        }
+
+        @Override
+        protected void end() {
+            begin.stop();
+            if (pipeline != null) {
+                pipeline.stop();
+            }
+        }
+
+        private void live() {
+            if (fenced) {
+                // The fenced producer needed the old connections until the end of its last turn.
+                fenced = false;
+                connect();
+            }
+            cluster().want(List.of(plan.input(), plan.output()));
+            if (!workload().topicsCreated() || !cluster().view().knows(plan.output())) {
+                begin.startIn(WAIT_NANOS);
+                return;
+            }
+            transactions = new TransactionRecorder(recorder(), lane, plan.settings().sending(),
+                    plan.settings().transaction().transactionalId(), cluster());
+            counter = 0;
+            fetchesAtEnd.clear();
+            pipeline = new ConsumeTransformProduce(env(), cluster(), plan.settings(),
+                    new BatchBuilder(workload().codecs(), CompressionLevels.DEFAULT),
+                    new RecordReader(workload().codecs(), RecordReader.DEFAULT_MAX_DECOMPRESSED_BYTES), this);
+            pipeline.subscribe(List.of(plan.input()));
+        }
+
+        /**
+         * Describes the pending work, or returns null. The first call marks the input as complete. Two fetches must
+         * find its end after that, because the first one may have been sent before.
+         */
+        private String unfinished() {
+            if (!inputComplete) {
+                inputComplete = true;
+                fetchesAtEnd.clear();
+            }
+            SortedSet<TopicPartition> behind = pipeline.consumer().owned();
+            behind.removeIf(partition -> fetchesAtEnd.getOrDefault(partition, 0) >= 2);
+            // A new partition is only consumed after the next refresh of the metadata.
+            recorder().partitions().stream().filter(partition -> partition.topic().equals(plan.input())
+                    && partition.partition() >= cluster().view().partitionCount(plan.input())).forEach(behind::add);
+            boolean done = pipeline.state() == TransactionState.READY && !pipeline.hasInput()
+                    && pipeline.consumer().state() == MemberState.STABLE && behind.isEmpty();
+            return done ? null : plan.client().clientId() + " is a member in state " + pipeline.consumer().state()
+                    + " and a producer in state " + pipeline.state() + ", and has not consumed " + behind;
+        }
+
+        private int key(TopicPartition partition) {
+            return recorder().key(partition, cluster().view().topicId(partition.topic()));
+        }
+
+        @Override
+        public List<Output> transform(TopicPartition partition, RecordReader record) {
+            long value = Values.of(transactions.producer(), counter++);
+            long source = RecordBytes.decode(record);
+            derivations.derived(value, source);
+            int partitions = cluster().view().partitionCount(plan.output());
+            TopicPartition to = new TopicPartition(plan.output(), (int) Math.floorMod(source, (long) partitions));
+            return List.of(new Output(to, null, RecordBytes.encode(value, RecordBytes.MIN_BYTES)));
+        }
+
+        @Override
+        public void onBegin(SortedMap<TopicPartition, Consumed> consumed, List<ProducerBatch> batches) {
+            transactions.begin(batches);
+            Map<Long, List<Long>> ranges = new TreeMap<>();
+            consumed.forEach(
+                    (partition, range) -> ranges.put((long) key(partition), List.of(range.first(), range.next())));
+            transactions.consuming(plan.settings().group().groupId(), ranges);
+            transactions.committing();
+        }
+
+        @Override
+        public void onReady() {
+            // The pipeline continues by itself.
+        }
+
+        @Override
+        public void onCommitted() {
+            transactions.committed();
+        }
+
+        @Override
+        public void onAborted() {
+            fetchesAtEnd.clear();
+            transactions.aborted();
+        }
+
+        @Override
+        public void onAbortable(ErrorCode why) {
+            // The pipeline aborts by itself.
+        }
+
+        @Override
+        public void onStopped(ErrorCode why, boolean mayBeCommitted) {
+            transactions.stopped(why);
+            transactions.ended(mayBeCommitted);
+            again();
+        }
+
+        @Override
+        public void onStopped(ErrorCode why) {
+            if (!begin.armed()) {
+                recorder().broken("group-rejected", "a member of " + plan.settings().group().groupId()
+                        + " is rejected with " + why);
+            }
+        }
+
+        private void again() {
+            polls.crashed();
+            pipeline = null;
+            fenced = true;
+            begin.startIn(1_000_000L * random.nextInt(MAX_REST_MS));
+        }
+
+        @Override
+        public void onAssigned(GroupGeneration generation, SortedSet<TopicPartition> owned,
+                SortedSet<TopicPartition> added) {
+            added.forEach(fetchesAtEnd::remove);
+        }
+
+        @Override
+        public void onRevoked(GroupGeneration generation, SortedSet<TopicPartition> revoked) {
+            revoked.forEach(partition -> polls.ends(key(partition)));
+        }
+
+        @Override
+        public void onLost(GroupGeneration generation, SortedSet<TopicPartition> lost) {
+            onRevoked(generation, lost);
+        }
+
+        @Override
+        public void onResumed(GroupGeneration generation, TopicPartition partition, long committed) {
+            polls.begins(key(partition));
+            fetchesAtEnd.remove(partition);
+        }
+
+        @Override
+        public CommitListener onCommitting(GroupGeneration generation, SortedMap<TopicPartition, Long> offsets) {
+            throw new IllegalStateException("offsets are committed by transactions alone");
+        }
+
+        @Override
+        public void onRecord(TopicPartition partition, RecordReader record) {
+            records.add(partition, cluster().view().topicId(partition.topic()), record);
+        }
+
+        @Override
+        public void onFetched(TopicPartition partition, ClientChannel channel, long position, long nextPosition,
+                long highWatermark) {
+            polls.polled(records.take(key(partition)), position, nextPosition, false);
+            if (nextPosition >= highWatermark) {
+                fetchesAtEnd.merge(partition, 1, Integer::sum);
+            } else {
+                fetchesAtEnd.remove(partition);
+            }
+        }
+
+        @Override
+        public void onPosition(TopicPartition partition, ClientChannel channel, long position) {
+            polls.begins(key(partition));
+        }
+
+        @Override
+        public void onOutOfRange(TopicPartition partition, ClientChannel channel, long position) {
+            polls.outOfRange(key(partition), position, surelyLeads(channel));
+        }
+
+        @Override
+        public void onTruncated(TopicPartition partition, ClientChannel channel, long position, long next) {
+            polls.begins(key(partition));
+        }
+
+        @Override
+        public void onCorrupt(TopicPartition partition, long position, String what) {
+            recorder().corrupt(partition, position, what);
+        }
+
+        @Override
+        public void onSession(ProducerSession session) {
+            transactions.onSession(session);
+        }
+
+        @Override
+        public void onSending(ProducerBatch batch, ClientChannel channel) {
+            transactions.onSending(batch, channel);
+        }
+
+        @Override
+        public void onAcked(ProducerBatch batch, ClientChannel channel, long baseOffset) {
+            transactions.onAcked(batch, channel, baseOffset);
+        }
+
+        @Override
+        public void onUnknown(ProducerBatch batch) {
+            transactions.onUnknown(batch);
+        }
+
+        @Override
+        public void onRejected(ProducerBatch batch, ErrorCode why) {
+            transactions.onRejected(batch, why);
+        }
+    }
+}

@@ -1,0 +1,221 @@
+package dev.seedlog.sim.workload.txn;
+
+import dev.seedlog.base.BufferSlice;
+import dev.seedlog.base.TopicPartition;
+import dev.seedlog.client.ProducerBatch;
+import dev.seedlog.client.TransactionListener;
+import dev.seedlog.client.TransactionState;
+import dev.seedlog.client.TransactionalProducer;
+import dev.seedlog.env.NodeControl;
+import dev.seedlog.env.RandomSource;
+import dev.seedlog.env.ShardEnv;
+import dev.seedlog.env.ShardProgram;
+import dev.seedlog.env.Timer;
+import dev.seedlog.histories.Lane;
+import dev.seedlog.record.BatchBuilder;
+import dev.seedlog.record.Compression;
+import dev.seedlog.record.CompressionLevels;
+import dev.seedlog.sim.workload.client.ClientShard;
+import dev.seedlog.sim.workload.client.KillableProgram;
+import dev.seedlog.sim.workload.client.Workload;
+import dev.seedlog.sim.workload.history.RecordBytes;
+import dev.seedlog.sim.workload.history.Values;
+import dev.seedlog.sim.workload.plan.TransactionPlan;
+import dev.seedlog.wire.ErrorCode;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * A producer that writes to several partitions in each transaction, and commits or aborts it. A fenced producer
+ * restarts after a while, and fences the one that has taken over its transactional id.
+ */
+public final class TransactionProgram implements KillableProgram {
+
+    private final Workload workload;
+    private final TransactionPlan.Writer plan;
+    private Shard shard;
+
+    public TransactionProgram(Workload workload, TransactionPlan.Writer plan) {
+        this.workload = workload;
+        this.plan = plan;
+    }
+
+    /** Whether no transaction is pending. */
+    public boolean done() {
+        return shard == null || shard.transactions == null || !shard.transactions.isOpen();
+    }
+
+    @Override
+    public void died() {
+        if (shard != null && shard.transactions != null) {
+            shard.transactions.ended(true);
+        }
+    }
+
+    @Override
+    public ShardProgram createShard(ShardEnv env, NodeControl control) {
+        shard = new Shard(workload, plan, env, control);
+        return shard;
+    }
+
+    /** The only shard. After a fenced producer, it starts a new one. */
+    private static final class Shard extends ClientShard implements TransactionListener {
+
+        private static final long WAIT_FOR_TOPICS_NANOS = 300_000_000;
+        private static final int PERMILLE = 1000;
+        private static final int MAX_BATCHES = 4;
+        private static final int MAX_RECORDS = 3;
+        private static final int MAX_VALUE_BYTES = 60;
+        private static final int KEYS = 100;
+        /** One transaction in this many may stay open for up to twice its timeout. */
+        private static final int SLOW_EVERY = 12;
+        /** One commit in this many is abandoned before its response, so its outcome is unknown. */
+        private static final int ABANDONED_EVERY = 10;
+        private static final int MAX_ABANDONED_NANOS = 10_000_000;
+
+        private final TransactionPlan.Writer plan;
+        private final RandomSource random;
+        private final RandomSource abandoned;
+        private final Timer next;
+        private final Timer end;
+        private final Lane lane;
+        private TransactionRecorder transactions;
+        private TransactionalProducer producer;
+        private long counter;
+        private boolean fenced;
+
+        private Shard(Workload workload, TransactionPlan.Writer plan, ShardEnv env, NodeControl control) {
+            super(workload, plan.client(), env, control);
+            this.plan = plan;
+            this.random = env.random().fork("transactions");
+            this.abandoned = env.random().fork("abandoned commits");
+            this.next = env.timers().create("next transaction", this::next);
+            this.end = env.timers().create("end of transaction", this::finish);
+            this.lane = workload.recorder().history().lane();
+        }
+
+        @Override
+        protected void begin() {
+            next.startIn(0);
+        }
+
+        @Override
+        protected void end() {
+            next.stop();
+            end.stop();
+            if (producer != null) {
+                producer.stop();
+            }
+        }
+
+        private void next() {
+            if (workload().ending()) {
+                return;
+            }
+            if (fenced) {
+                // The fenced producer needed the old connections until the end of its last turn.
+                fenced = false;
+                connect();
+            }
+            cluster().want(List.of(plan.topic()));
+            if (!workload().topicsCreated() || !cluster().view().knows(plan.topic())) {
+                next.startIn(WAIT_FOR_TOPICS_NANOS);
+            } else if (producer == null) {
+                transactions = new TransactionRecorder(recorder(), lane, plan.sending(),
+                        plan.transaction().transactionalId(), cluster());
+                counter = 0;
+                producer = new TransactionalProducer(env(), cluster(), plan.sending(), plan.transaction(),
+                        new BatchBuilder(workload().codecs(), CompressionLevels.DEFAULT), transactions, this);
+            } else if (producer.state() == TransactionState.READY) {
+                write();
+            }
+        }
+
+        private void write() {
+            List<ProducerBatch> batches = new ArrayList<>();
+            int partitions = cluster().view().partitionCount(plan.topic());
+            boolean compacted = workload().topic(plan.topic()).compacted();
+            int count = 1 + random.nextInt(MAX_BATCHES);
+            for (int i = 0; i < count; i++) {
+                List<BufferSlice> keys = new ArrayList<>();
+                List<BufferSlice> values = new ArrayList<>();
+                for (int j = random.nextInt(MAX_RECORDS); j >= 0; j--) {
+                    values.add(RecordBytes.encode(Values.of(transactions.producer(), counter++),
+                            RecordBytes.MIN_BYTES + random.nextInt(MAX_VALUE_BYTES)));
+                    if (compacted) {
+                        // Most keys are rare, so their newest record may be followed by an aborted one only.
+                        keys.add(RecordBytes.encode(random.nextInt(1 + random.nextInt(KEYS)), RecordBytes.MIN_BYTES));
+                    }
+                }
+                batches.add(new ProducerBatch(new TopicPartition(plan.topic(), random.nextInt(partitions)),
+                        Compression.NONE, env().clock().epochMillis(), keys, values));
+            }
+            transactions.begin(batches);
+            producer.begin();
+            batches.forEach(producer::add);
+            producer.advance();
+            long maxNanos = random.nextInt(SLOW_EVERY) == 0 ? 2_000_000L * plan.transaction().timeoutMs()
+                    : plan.meanPauseNanos() / 4;
+            end.startIn(random.nextInt(4) == 0 ? maxNanos / PERMILLE * random.nextInt(PERMILLE) : 0);
+        }
+
+        private void finish() {
+            if (producer.state() == TransactionState.COMMITTING) {
+                producer.stop();
+                beginAgain(true);
+                return;
+            }
+            if (producer.state() != TransactionState.IN_TRANSACTION) {
+                return;
+            }
+            if (random.nextInt(100) < plan.abortPercent()) {
+                producer.abort();
+            } else {
+                transactions.committing();
+                producer.commit();
+                if (abandoned.nextInt(ABANDONED_EVERY) == 0) {
+                    end.startIn(abandoned.nextInt(MAX_ABANDONED_NANOS));
+                }
+            }
+        }
+
+        private void pause(long meanNanos) {
+            next.startIn(meanNanos / PERMILLE * (100 + random.nextInt(1_800)));
+        }
+
+        @Override
+        public void onReady() {
+            pause(plan.meanPauseNanos());
+        }
+
+        @Override
+        public void onCommitted() {
+            transactions.committed();
+        }
+
+        @Override
+        public void onAborted() {
+            transactions.aborted();
+        }
+
+        @Override
+        public void onAbortable(ErrorCode why) {
+            producer.abort();
+        }
+
+        @Override
+        public void onStopped(ErrorCode why, boolean mayBeCommitted) {
+            transactions.stopped(why);
+            beginAgain(mayBeCommitted);
+        }
+
+        /** Continues with a new producer. */
+        private void beginAgain(boolean mayBeCommitted) {
+            transactions.ended(mayBeCommitted);
+            end.stop();
+            producer = null;
+            fenced = true;
+            pause(2 * plan.meanPauseNanos());
+        }
+    }
+}

@@ -1,0 +1,173 @@
+package dev.seedlog.sim.workload.txn;
+
+import dev.seedlog.client.ClientChannel;
+import dev.seedlog.client.ClusterClient;
+import dev.seedlog.client.ProducerBatch;
+import dev.seedlog.client.ProducerListener;
+import dev.seedlog.client.ProducerSession;
+import dev.seedlog.client.ProducerSettings;
+import dev.seedlog.histories.Extras;
+import dev.seedlog.histories.F;
+import dev.seedlog.histories.Invocation;
+import dev.seedlog.histories.Lane;
+import dev.seedlog.histories.Mop;
+import dev.seedlog.histories.OpValue;
+import dev.seedlog.sim.workload.history.RecordBytes;
+import dev.seedlog.sim.workload.history.Recorder;
+import dev.seedlog.sim.workload.history.TransactionalIds;
+import dev.seedlog.wire.ErrorCode;
+import java.util.ArrayList;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Records the transactions of one producer, and the offsets of their records. */
+final class TransactionRecorder implements ProducerListener {
+
+    private final Recorder recorder;
+    private final Lane lane;
+    private final ClusterClient cluster;
+    private final int producer;
+    private final TransactionalIds.Owner owner;
+    private final Map<ProducerBatch, Long> offsets = new IdentityHashMap<>();
+    private List<ProducerBatch> batches = List.of();
+    private Extras extras = Extras.NONE;
+    private Invocation open;
+    private boolean committing;
+    /**
+     * The timeouts before the open transaction. Before the first one, it is unknown: a repeated InitProducerId request
+     * may arrive late and fence the producer.
+     */
+    private long timeoutsBefore = -1;
+
+    TransactionRecorder(Recorder recorder, Lane lane, ProducerSettings settings, String transactionalId,
+            ClusterClient cluster) {
+        this.recorder = recorder;
+        this.lane = lane;
+        this.cluster = cluster;
+        this.producer = recorder.producer(settings);
+        this.owner = recorder.transactionalIds().add(transactionalId);
+    }
+
+    /** The number of the producer. */
+    int producer() {
+        return producer;
+    }
+
+    /** Whether a transaction is pending. */
+    boolean isOpen() {
+        return open != null;
+    }
+
+    /** Records the start of a transaction with all its batches. */
+    void begin(List<ProducerBatch> all) {
+        batches = List.copyOf(all);
+        offsets.clear();
+        committing = false;
+        extras = Extras.of(Extras.PRODUCER, producer);
+        List<Long> recordKeys = recordKeys();
+        open = lane.invoke(F.SEND, steps(Mop.Send.NO_RESPONSE),
+                recordKeys.isEmpty() ? extras : extras.with(Extras.RECORD_KEYS, recordKeys));
+    }
+
+    /** The record keys of all records; empty without keys. */
+    private List<Long> recordKeys() {
+        List<Long> keys = new ArrayList<>();
+        for (ProducerBatch batch : batches) {
+            for (int i = 0; i < batch.values().size() && batch.key(i) != null; i++) {
+                keys.add(RecordBytes.value(batch.key(i)));
+            }
+        }
+        return keys;
+    }
+
+    /** Records that a commit is about to be requested. From now on, the records may be visible. */
+    void committing() {
+        committing = true;
+        extras = extras.with(Extras.COMMIT_FROM, recorder.history().size());
+    }
+
+    /** Records the offsets that the transaction commits for a group. */
+    void consuming(String group, Map<Long, List<Long>> ranges) {
+        extras = extras.with(Extras.GROUP, group).with(Extras.CONSUMED, ranges);
+    }
+
+    void committed() {
+        open.ok(steps(Mop.Send.UNKNOWN), extras);
+        open = null;
+        timeoutsBefore = recorder.timeouts();
+    }
+
+    void aborted() {
+        open.fail(Extras.of(Extras.PRODUCER, producer).with(Extras.ABORTED, true));
+        open = null;
+        timeoutsBefore = recorder.timeouts();
+    }
+
+    /**
+     * The producer has stopped because of an error. If no transaction is open, it has asked for a new epoch. After a
+     * failover, the coordinator rejects a repetition of that request (KIP-360).
+     */
+    void stopped(ErrorCode why) {
+        recorder.stopped(why, owner.hasRival() || open == null || recorder.timeouts() != timeoutsBefore);
+    }
+
+    /**
+     * The producer was fenced or killed. The transaction may be committed only if a commit was requested.
+     *
+     * @return whether it may be committed
+     */
+    boolean ended(boolean mayBeCommitted) {
+        boolean isUnknown = open != null && committing && mayBeCommitted;
+        if (isUnknown) {
+            open.info(steps(Mop.Send.NO_RESPONSE), extras);
+            open = null;
+        } else if (open != null) {
+            aborted();
+        }
+        return isUnknown;
+    }
+
+    /** The offset of a batch of the transaction, or -1 if it is unknown. */
+    long offset(ProducerBatch batch) {
+        return offsets.getOrDefault(batch, Mop.Send.UNKNOWN);
+    }
+
+    /** The records with their offsets; {@code missing} stands for an unknown offset. */
+    private OpValue steps(long missing) {
+        List<Mop> steps = new ArrayList<>();
+        for (ProducerBatch batch : batches) {
+            int key = recorder.key(batch.partition(), cluster.view().topicId(batch.partition().topic()));
+            long base = offsets.getOrDefault(batch, missing);
+            for (int i = 0; i < batch.values().size(); i++) {
+                steps.add(new Mop.Send(key, RecordBytes.value(batch.values().get(i)), base < 0 ? missing : base + i));
+            }
+        }
+        return new OpValue.Mops(steps);
+    }
+
+    @Override
+    public void onSession(ProducerSession session) {
+        owner.hasSession();
+    }
+
+    @Override
+    public void onSending(ProducerBatch batch, ClientChannel channel) {
+        // The transaction was recorded when it began.
+    }
+
+    @Override
+    public void onAcked(ProducerBatch batch, ClientChannel channel, long baseOffset) {
+        offsets.put(batch, baseOffset);
+    }
+
+    @Override
+    public void onUnknown(ProducerBatch batch) {
+        // The transaction is aborted.
+    }
+
+    @Override
+    public void onRejected(ProducerBatch batch, ErrorCode why) {
+        // The transaction is aborted.
+    }
+}

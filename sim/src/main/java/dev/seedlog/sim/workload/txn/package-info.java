@@ -1,0 +1,2 @@
+/** Transactional clients: writers, consume-transform-produce pipelines, and the list-append workload. */
+package dev.seedlog.sim.workload.txn;
