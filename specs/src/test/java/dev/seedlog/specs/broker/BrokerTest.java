@@ -37,16 +37,23 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.agrona.ExpandableArrayBuffer;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.params.Parameter;
 
 /** A complete node in a simulated or real world, and clients that can send it any bytes. */
-abstract class BrokerTest extends WorldTest {
+public abstract class BrokerTest extends WorldTest {
 
+    private static final int SHARDS = Integer.getInteger("seedlog.test.shards", 1);
     private static final short CREATE_TOPICS_VERSION = 7;
     private static final short DESCRIBE_CONFIGS_VERSION = 4;
 
     private final Map<String, String> changed = new LinkedHashMap<>();
+
+    @Parameter
+    private int shards = SHARDS;
+
     private TestNode node;
     private ObservedProgram running;
     private Script clients;
@@ -65,7 +72,12 @@ abstract class BrokerTest extends WorldTest {
 
     /** The number of shards of the node. {@code -Dseedlog.test.shards} runs all tests with another number. */
     protected int shards() {
-        return Integer.getInteger("seedlog.test.shards", 1);
+        return shards;
+    }
+
+    /** The numbers of shards for {@link OnOneAndThreeShards}. */
+    static IntStream shardCounts() {
+        return IntStream.of(SHARDS, 3).distinct();
     }
 
     @BeforeEach
@@ -187,7 +199,7 @@ abstract class BrokerTest extends WorldTest {
     }
 
     /** A client's connection. */
-    protected final class TestClient {
+    public final class TestClient {
         private final Peer peer = new Peer();
         private int read;
         private int nextCorrelationId = 100;
@@ -198,22 +210,22 @@ abstract class BrokerTest extends WorldTest {
         }
 
         /** Sends bytes as they are. */
-        void sendRaw(byte[] bytes) {
+        public void sendRaw(byte[] bytes) {
             BrokerTest.this.send(clients, peer.connection(), bytes);
         }
 
         /** Sends a request without waiting for the response. */
-        void send(Api api, int version, WireMessage request) {
+        public void send(Api api, int version, WireMessage request) {
             sendRaw(frame(api, version, nextCorrelationId++, request));
         }
 
         /** Sends a request with this client id. */
-        void sendAs(String clientId, Api api, int version, WireMessage request) {
+        public void sendAs(String clientId, Api api, int version, WireMessage request) {
             sendRaw(frame(api, version, nextCorrelationId++, clientId, request));
         }
 
         /** Waits for the next response, which must be one of this API. */
-        <T extends WireMessage> T response(Api api, int version, RequestReader<T> reader) {
+        public <T extends WireMessage> T response(Api api, int version, RequestReader<T> reader) {
             byte[] frame = nextFrame();
             WireReader body = new WireReader().wrap(BufferSlice.of(frame));
             ResponseHeader.read(body, api.responseHeaderVersion((short) version));
@@ -223,13 +235,13 @@ abstract class BrokerTest extends WorldTest {
         }
 
         /** Sends a request and waits for the response. */
-        <T extends WireMessage> T call(Api api, int version, WireMessage request, RequestReader<T> reader) {
+        public <T extends WireMessage> T call(Api api, int version, WireMessage request, RequestReader<T> reader) {
             send(api, version, request);
             return response(api, version, reader);
         }
 
         /** Waits for the next frame and returns its content. */
-        byte[] nextFrame() {
+        public byte[] nextFrame() {
             world().runUntil("a response", () -> peer.closed() || hasFrame());
             if (!hasFrame()) {
                 throw new AssertionError("the node closed the connection: " + peer.closings());
@@ -242,36 +254,36 @@ abstract class BrokerTest extends WorldTest {
         }
 
         /** Whether a response has arrived that was not taken yet. */
-        boolean hasFrame() {
+        public boolean hasFrame() {
             int unread = peer.receivedBytes() - read;
             return unread >= Integer.BYTES
                     && unread >= Integer.BYTES + ByteBuffer.wrap(peer.received()).getInt(read);
         }
 
         /** Waits until the node closes the connection. */
-        void awaitClosed() {
+        public void awaitClosed() {
             world().runUntil("the node closes the connection", peer::closed);
         }
 
-        void pauseReads() {
+        public void pauseReads() {
             run(clients, env -> peer.connection().pauseReads());
         }
 
-        void resumeReads() {
+        public void resumeReads() {
             run(clients, env -> peer.connection().resumeReads());
         }
 
-        boolean closed() {
+        public boolean closed() {
             return peer.closed();
         }
 
-        void close() {
+        public void close() {
             run(clients, env -> peer.connection().close(dev.seedlog.env.CloseReason.DONE));
         }
     }
 
     /** The frame of a request. */
-    static byte[] frame(Api api, int version, int correlationId, WireMessage request) {
+    public static byte[] frame(Api api, int version, int correlationId, WireMessage request) {
         return frame(api, version, correlationId, "test", request);
     }
 

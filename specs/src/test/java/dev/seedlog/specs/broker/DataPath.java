@@ -17,28 +17,28 @@ import java.util.List;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** Produces and fetches in tests. */
-final class DataPath {
+public final class DataPath {
 
-    static final short ALL = -1;
-    static final int PRODUCE_VERSION = 12;
-    static final int FETCH_VERSION = 12;
-    static final long NOW = 1_000_000;
+    public static final short ALL = -1;
+    public static final int PRODUCE_VERSION = 12;
+    public static final int FETCH_VERSION = 12;
+    public static final long NOW = 1_000_000;
 
     private DataPath() {
     }
 
     /** A batch of records with one byte each. */
-    static byte[] batch(int records) {
+    public static byte[] batch(int records) {
         return bytes(Batches.at(NOW).records(records, 1));
     }
 
-    static byte[] bytes(UnsafeBuffer batch) {
+    public static byte[] bytes(UnsafeBuffer batch) {
         byte[] bytes = new byte[batch.capacity()];
         batch.getBytes(0, bytes);
         return bytes;
     }
 
-    static ProduceRequest produceRequest(String topic, Uuid topicId, int partition, short acks, byte[] records) {
+    public static ProduceRequest produceRequest(String topic, Uuid topicId, int partition, short acks, byte[] records) {
         return ProduceRequest.builder().acks(acks).timeoutMs(10_000).topicData(List.of(
                 ProduceRequest.TopicProduceData.builder().name(topic).topicId(topicId).partitionData(List.of(
                         ProduceRequest.PartitionProduceData.builder().index(partition)
@@ -47,44 +47,46 @@ final class DataPath {
                 .build();
     }
 
-    static ProduceResponse.PartitionProduceResponse produce(BrokerTest.TestClient client, String topic, int partition,
+    public static ProduceResponse.PartitionProduceResponse produce(BrokerTest.TestClient client, String topic,
+            int partition,
             byte[] records) {
         return only(client.call(Api.PRODUCE, PRODUCE_VERSION,
                 produceRequest(topic, Uuid.ZERO, partition, ALL, records), ProduceResponse::read));
     }
 
-    static ProduceResponse.PartitionProduceResponse only(ProduceResponse response) {
+    public static ProduceResponse.PartitionProduceResponse only(ProduceResponse response) {
         return response.responses().get(0).partitionResponses().get(0);
     }
 
-    static FetchRequest.FetchPartition from(int partition, long offset) {
+    public static FetchRequest.FetchPartition from(int partition, long offset) {
         return FetchRequest.FetchPartition.builder().partition(partition).fetchOffset(offset).currentLeaderEpoch(-1)
                 .lastFetchedEpoch(-1).partitionMaxBytes(1 << 20).build();
     }
 
     /** A fetch without a session and without a wait. */
-    static FetchRequest.Builder fetchRequest(String topic, FetchRequest.FetchPartition... partitions) {
+    public static FetchRequest.Builder fetchRequest(String topic, FetchRequest.FetchPartition... partitions) {
         return FetchRequest.builder().maxBytes(1 << 20).topics(List.of(FetchRequest.FetchTopic.builder().topic(topic)
                 .partitions(List.of(partitions)).build()));
     }
 
-    static FetchResponse fetch(BrokerTest.TestClient client, FetchRequest.Builder request) {
+    public static FetchResponse fetch(BrokerTest.TestClient client, FetchRequest.Builder request) {
         return client.call(Api.FETCH, FETCH_VERSION, request.build(), FetchResponse::read);
     }
 
-    static FetchResponse.PartitionData fetch(BrokerTest.TestClient client, String topic, int partition, long offset) {
+    public static FetchResponse.PartitionData fetch(BrokerTest.TestClient client, String topic, int partition,
+            long offset) {
         return fetch(client, fetchRequest(topic, from(partition, offset))).responses().get(0).partitions().get(0);
     }
 
     /** The partitions of all topics of a response. */
-    static List<FetchResponse.PartitionData> partitions(FetchResponse response) {
+    public static List<FetchResponse.PartitionData> partitions(FetchResponse response) {
         List<FetchResponse.PartitionData> all = new ArrayList<>();
         response.responses().forEach(topic -> all.addAll(topic.partitions()));
         return all;
     }
 
     /** The base offsets of the whole batches that were fetched. */
-    static List<Long> baseOffsets(FetchResponse.PartitionData partition) {
+    public static List<Long> baseOffsets(FetchResponse.PartitionData partition) {
         List<Long> offsets = new ArrayList<>();
         if (partition.records() instanceof Payload.Bytes records) {
             BatchCursor cursor = new BatchCursor();
@@ -97,7 +99,7 @@ final class DataPath {
         return offsets;
     }
 
-    static ListOffsetsResponse.ListOffsetsPartitionResponse listOffset(BrokerTest.TestClient client, int version,
+    public static ListOffsetsResponse.ListOffsetsPartitionResponse listOffset(BrokerTest.TestClient client, int version,
             String topic, long timestamp) {
         return client.call(Api.LIST_OFFSETS, version, ListOffsetsRequest.builder().replicaId(-1).topics(List.of(
                 ListOffsetsRequest.ListOffsetsTopic.builder().name(topic).partitions(List.of(

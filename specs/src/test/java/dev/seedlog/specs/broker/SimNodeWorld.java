@@ -13,21 +13,21 @@ import dev.seedlog.simworld.SimWorld;
 import java.util.function.BooleanSupplier;
 
 /** A simulated world for whole nodes. */
-final class SimNodeWorld implements TestWorld {
+public final class SimNodeWorld implements TestWorld {
 
     private static final long DEADLINE_NANOS = 60_000_000_000L;
     /** The second log directory of each machine. */
-    static final String OTHER_DIRECTORY = "/other";
+    public static final String OTHER_DIRECTORY = "/other";
     private static final String DIRECTORY = "/data";
 
     private final SimWorld world;
     private int names;
 
-    SimNodeWorld(long seed) {
+    public SimNodeWorld(long seed) {
         this(seed, SimOptions.calm());
     }
 
-    SimNodeWorld(long seed, SimOptions options) {
+    public SimNodeWorld(long seed, SimOptions options) {
         this.world = new SimWorld(seed, options);
     }
 
@@ -50,12 +50,12 @@ final class SimNodeWorld implements TestWorld {
     }
 
     /** The rare paths of the node. */
-    SimFaults faults() {
+    public SimFaults faults() {
         return world.faults();
     }
 
     /** The world's time. */
-    long nowNanos() {
+    public long nowNanos() {
         return world.nowNanos();
     }
 
@@ -65,7 +65,7 @@ final class SimNodeWorld implements TestWorld {
     }
 
     /** A simulated process. */
-    record Node(SimNode process) implements TestNode {
+    public record Node(SimNode process) implements TestNode {
 
         @Override
         public String host() {

@@ -11,13 +11,13 @@ import dev.seedlog.wire.Payload;
 import java.nio.charset.StandardCharsets;
 
 /** Batches of text records. */
-final class Texts {
+public final class Texts {
 
     private Texts() {
     }
 
     /** A batch that is not compressed, of records without keys. */
-    static byte[] batch(long timestampMs, String... values) {
+    public static byte[] batch(long timestampMs, String... values) {
         BatchBuilder builder = new BatchBuilder(new Codecs(CodecInstances.pureJava()), CompressionLevels.DEFAULT)
                 .begin(0, Compression.NONE);
         for (String value : values) {
@@ -27,7 +27,7 @@ final class Texts {
     }
 
     /** A batch of records whose values are their keys. */
-    static byte[] ofKeys(long timestampMs, String... keys) {
+    public static byte[] ofKeys(long timestampMs, String... keys) {
         BatchBuilder builder = new BatchBuilder(new Codecs(CodecInstances.pureJava()), CompressionLevels.DEFAULT)
                 .begin(0, Compression.NONE);
         for (String key : keys) {
@@ -37,7 +37,7 @@ final class Texts {
     }
 
     /** A batch of one record with a key; a value of null is a tombstone. */
-    static byte[] keyed(long timestampMs, String key, String value) {
+    public static byte[] keyed(long timestampMs, String key, String value) {
         BatchBuilder builder = new BatchBuilder(new Codecs(CodecInstances.pureJava()), CompressionLevels.DEFAULT)
                 .begin(0, Compression.NONE);
         builder.append(timestampMs, slice(key), value == null ? null : slice(value));
@@ -45,7 +45,7 @@ final class Texts {
     }
 
     /** The number of records in a partition. */
-    static int count(BrokerTest.TestClient client, String topic) {
+    public static int count(BrokerTest.TestClient client, String topic) {
         int records = 0;
         long offset = 0;
         while (true) {

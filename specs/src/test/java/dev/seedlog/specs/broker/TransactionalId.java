@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /** Sends requests for a transactional id in the first protocol, with the latest producer id and epoch. */
-final class TransactionalId {
+public final class TransactionalId {
 
     private final Supplier<BrokerTest.TestClient> client;
     private final TestWorld world;
@@ -27,19 +27,19 @@ final class TransactionalId {
     private InitProducerIdResponse producer = InitProducerIdResponse.builder().build();
 
     /** Uses the current connection of {@code client} for each request. */
-    TransactionalId(Supplier<BrokerTest.TestClient> client, TestWorld world, String id) {
+    public TransactionalId(Supplier<BrokerTest.TestClient> client, TestWorld world, String id) {
         this.client = client;
         this.world = world;
         this.id = id;
     }
 
-    ErrorCode findCoordinator() {
+    public ErrorCode findCoordinator() {
         return ErrorCode.forCode(client.get().call(Api.FIND_COORDINATOR, 4, FindCoordinatorRequest.builder()
                 .keyType((byte) 1).coordinatorKeys(List.of(id)).build(), FindCoordinatorResponse::read).coordinators()
                 .get(0).errorCode());
     }
 
-    ErrorCode init(int timeoutMs) {
+    public ErrorCode init(int timeoutMs) {
         InitProducerIdResponse response = client.get().call(Api.INIT_PRODUCER_ID, 5, InitProducerIdRequest.builder()
                 .transactionalId(id).transactionTimeoutMs(timeoutMs).build(), InitProducerIdResponse::read);
         if (response.errorCode() == 0) {
@@ -49,7 +49,7 @@ final class TransactionalId {
     }
 
     /** Retries until the coordinator is available. */
-    ErrorCode awaitInit(int timeoutMs) {
+    public ErrorCode awaitInit(int timeoutMs) {
         ErrorCode error;
         while (findCoordinator() != ErrorCode.NONE || (error = init(timeoutMs)).isRetriable()) {
             world.runFor(Nanos.ofMillis(10));
@@ -57,12 +57,12 @@ final class TransactionalId {
         return error;
     }
 
-    short epoch() {
+    public short epoch() {
         return producer.producerEpoch();
     }
 
     /** Adds partitions to the transaction. Returns the error of the first one. */
-    ErrorCode add(String topic, Integer... partitions) {
+    public ErrorCode add(String topic, Integer... partitions) {
         return ErrorCode.forCode(client.get().call(Api.ADD_PARTITIONS_TO_TXN, 3, AddPartitionsToTxnRequest.builder()
                 .v3AndBelowTransactionalId(id).v3AndBelowProducerId(producer.producerId())
                 .v3AndBelowProducerEpoch(producer.producerEpoch()).v3AndBelowTopics(List.of(
@@ -73,13 +73,13 @@ final class TransactionalId {
                 .partitionErrorCode());
     }
 
-    ErrorCode end(boolean isCommitted) {
+    public ErrorCode end(boolean isCommitted) {
         return ErrorCode.forCode(client.get().call(Api.END_TXN, 4, EndTxnRequest.builder().transactionalId(id)
                 .producerId(producer.producerId()).producerEpoch(producer.producerEpoch()).committed(isCommitted)
                 .build(), EndTxnResponse::read).errorCode());
     }
 
-    DescribeTransactionsResponse.TransactionState describe() {
+    public DescribeTransactionsResponse.TransactionState describe() {
         return client.get().call(Api.DESCRIBE_TRANSACTIONS, 0, DescribeTransactionsRequest.builder()
                 .transactionalIds(List.of(id)).build(), DescribeTransactionsResponse::read).transactionStates().get(0);
     }

@@ -1,0 +1,305 @@
+package dev.seedlog.specs.broker.limits;
+
+import static dev.seedlog.wire.ErrorCode.NONE;
+import static dev.seedlog.wire.ErrorCode.POLICY_VIOLATION;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.seedlog.base.BufferSlice;
+import dev.seedlog.base.Nanos;
+import dev.seedlog.log.Batches;
+import dev.seedlog.metadata.ConfigResource;
+import dev.seedlog.specs.broker.BrokerTest;
+import dev.seedlog.specs.broker.DataPath;
+import dev.seedlog.specs.broker.TransactionalId;
+import dev.seedlog.wire.Api;
+import dev.seedlog.wire.ErrorCode;
+import dev.seedlog.wire.Payload;
+import dev.seedlog.wire.message.AlterConfigsRequest;
+import dev.seedlog.wire.message.AlterConfigsResponse;
+import dev.seedlog.wire.message.CreateAclsRequest;
+import dev.seedlog.wire.message.CreateAclsResponse;
+import dev.seedlog.wire.message.CreateTopicsRequest;
+import dev.seedlog.wire.message.CreateTopicsResponse;
+import dev.seedlog.wire.message.DeleteTopicsRequest;
+import dev.seedlog.wire.message.DeleteTopicsResponse;
+import dev.seedlog.wire.message.FindCoordinatorRequest;
+import dev.seedlog.wire.message.FindCoordinatorResponse;
+import dev.seedlog.wire.message.JoinGroupRequest;
+import dev.seedlog.wire.message.JoinGroupResponse;
+import dev.seedlog.wire.message.OffsetCommitRequest;
+import dev.seedlog.wire.message.OffsetCommitResponse;
+import dev.seedlog.wire.message.OffsetDeleteRequest;
+import dev.seedlog.wire.message.OffsetDeleteResponse;
+import dev.seedlog.wire.message.ProduceRequest;
+import dev.seedlog.wire.message.ProduceResponse;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.function.IntFunction;
+import org.junit.jupiter.api.Test;
+
+/** Clients cannot make a node keep more than its budgets, and a node starts with whatever it has. */
+class StoredStateBudgetsTest extends BrokerTest {
+    private static final int MAX_ATTEMPTS = 500;
+    private static final int TIMEOUT_MS = 60_000;
+
+    @Override
+    protected Map<String, String> config() {
+        return Map.of("offsets.topic.num.partitions", "2", "transaction.state.log.num.partitions", "2",
+                "seedlog.metadata.max.bytes", "64000", "seedlog.group.state.max.bytes", "20000",
+                "seedlog.transaction.state.max.bytes", "10000", "seedlog.producer.state.max.bytes", "10240",
+                "seedlog.broker.max.replicas", "20", "seedlog.max.open.files", "256",
+                "authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer",
+                "super.users", "User:ANONYMOUS");
+    }
+
+    @Override
+    protected int shards() {
+        return 1;
+    }
+
+    /** Repeats a request with rising numbers until it fails with the error. Returns how many succeeded. */
+    private static int fill(ErrorCode expected, IntFunction<ErrorCode> request) {
+        for (int i = 0; i < MAX_ATTEMPTS; i++) {
+            ErrorCode error = request.apply(i);
+            if (error != NONE) {
+                assertEquals(expected, error);
+                assertTrue(i > 0, "the first request is rejected");
+                return i;
+            }
+        }
+        throw new AssertionError("no request is rejected");
+    }
+
+    private double metric(String name, String resource) {
+        return metrics().get("kafka.server:type=Budget,name=" + name + ",resource=" + resource);
+    }
+
+    private void assertFull(String resource) {
+        assertTrue(metric("Used", resource) > metric("Max", resource) / 2, resource);
+        assertTrue(metric("Used", resource) <= metric("Max", resource), resource);
+        assertTrue(metric("Rejections", resource) > 0, resource);
+    }
+
+    private ErrorCode create(String topic, int partitions) {
+        return ErrorCode.forCode(client().call(Api.CREATE_TOPICS, 7, CreateTopicsRequest.builder().timeoutMs(TIMEOUT_MS)
+                .topics(List.of(CreateTopicsRequest.CreatableTopic.builder().name(topic).numPartitions(partitions)
+                        .replicationFactor((short) 1).build()))
+                .build(), CreateTopicsResponse::read)
+                .topics().get(0).errorCode());
+    }
+
+    private void delete(String topic) {
+        assertEquals(0, client().call(Api.DELETE_TOPICS, 5, DeleteTopicsRequest.builder().timeoutMs(TIMEOUT_MS)
+                .topicNames(List.of(topic)).build(), DeleteTopicsResponse::read).responses().get(0).errorCode());
+    }
+
+    private ErrorCode configure(byte type, String name, String key, String value) {
+        return ErrorCode.forCode(client().call(Api.ALTER_CONFIGS, 2, AlterConfigsRequest.builder().resources(List.of(
+                AlterConfigsRequest.AlterConfigsResource.builder().resourceType(type).resourceName(name)
+                        .configs(value == null ? List.of() : List.of(
+                                AlterConfigsRequest.AlterableConfig.builder().name(key).value(value).build()))
+                        .build()))
+                .build(), AlterConfigsResponse::read).responses().get(0).errorCode());
+    }
+
+    private ErrorCode configureGroup(int number, String value) {
+        return configure(ConfigResource.GROUP, "group-" + number, "consumer.session.timeout.ms", value);
+    }
+
+    private ErrorCode allow(int user) {
+        return ErrorCode.forCode(client().call(Api.CREATE_ACLS, 3, CreateAclsRequest.builder().creations(List.of(
+                CreateAclsRequest.AclCreation.builder().resourceType((byte) 2).resourceName("t").host("*")
+                        .resourcePatternType((byte) 3).principal("User:" + user).operation((byte) 3)
+                        .permissionType((byte) 3).build()))
+                .build(), CreateAclsResponse::read)
+                .results().get(0).errorCode());
+    }
+
+    private ErrorCode commit(String group, int partition, String metadata) {
+        return ErrorCode.forCode(client().call(Api.OFFSET_COMMIT, 8, OffsetCommitRequest.builder().groupId(group)
+                .generationIdOrMemberEpoch(-1).memberId("").topics(List.of(
+                        OffsetCommitRequest.OffsetCommitRequestTopic.builder().name("t").partitions(List.of(
+                                OffsetCommitRequest.OffsetCommitRequestPartition.builder().partitionIndex(partition)
+                                        .committedMetadata(metadata).build()))
+                                .build()))
+                .build(),
+                OffsetCommitResponse::read).topics().get(0).partitions().get(0).errorCode());
+    }
+
+    private ErrorCode join(String group, int protocols, int metadataBytes) {
+        return ErrorCode.forCode(client().call(Api.JOIN_GROUP, 3, JoinGroupRequest.builder().groupId(group)
+                .sessionTimeoutMs(10_000).rebalanceTimeoutMs(TIMEOUT_MS).memberId("").protocolType("any")
+                .protocols(Collections.nCopies(protocols, JoinGroupRequest.JoinGroupRequestProtocol.builder()
+                        .name("range").metadata(BufferSlice.of(new byte[metadataBytes])).build()))
+                .build(),
+                JoinGroupResponse::read).errorCode());
+    }
+
+    private void awaitGroupCoordinators() {
+        client().call(Api.FIND_COORDINATOR, 2, FindCoordinatorRequest.builder().key("any").build(),
+                FindCoordinatorResponse::read);
+        world().runFor(Nanos.ofSeconds(2));
+    }
+
+    private ErrorCode produce(String topic, int producerId, int sequence) {
+        return ErrorCode.forCode(DataPath.produce(client(), topic, 0, DataPath.bytes(
+                Batches.at(DataPath.NOW).producer(producerId, 0, sequence).records(1, 1))).errorCode());
+    }
+
+    @Test
+    void usersCannotUseUpTheMetadataOfAdministrators() {
+        createTopic("t", 1);
+        fill(POLICY_VIOLATION, number -> configureGroup(number, "50000"));
+        assertFull("topic-bytes");
+        assertEquals(POLICY_VIOLATION, create("another", 1));
+        fill(POLICY_VIOLATION, this::allow);
+        assertFull("admin-bytes");
+
+        awaitGroupCoordinators();
+        assertEquals(NONE, commit("readers", 0, ""), "internal topics are created in a full cluster");
+    }
+
+    @Test
+    void aNodeStartsAboveItsLimitAndItsStateCanShrink() {
+        createTopic("t", 1, "retention.ms", "100000");
+        int groups = fill(POLICY_VIOLATION, number -> configureGroup(number, "50000"));
+        double used = metric("Used", "topic-bytes");
+        restartWith("seedlog.metadata.max.bytes", "64");
+
+        assertEquals(used, metric("Used", "topic-bytes"));
+        assertEquals(NONE, produce("t", 1, 0));
+        assertEquals(NONE, configureGroup(0, "55000"), "a value of the same size");
+        for (int number = 0; number < groups; number++) {
+            assertEquals(NONE, configureGroup(number, null));
+        }
+        delete("t");
+        assertEquals(0, metric("Used", "topic-bytes"));
+        assertEquals(0, metric("Used", "broker-replicas"));
+    }
+
+    @Test
+    void aTopicWhosePartitionsDoNotFitIsRejected() {
+        assertEquals(NONE, create("first", 15));
+        assertEquals(POLICY_VIOLATION, create("second", 6));
+        assertFull("broker-replicas");
+        assertEquals(NONE, produce("first", 1, 0));
+        delete("first");
+        assertEquals(NONE, create("second", 20));
+    }
+
+    @Test
+    void existingGroupsContinueWhenNewOnesAreRejected() {
+        createTopic("t", 2);
+        awaitGroupCoordinators();
+        // Names with the same even hash belong to the same partition.
+        IntFunction<String> name = number -> "b".repeat(number + 1);
+        int groups = fill(POLICY_VIOLATION, number -> commit(name.apply(number), 0, ""));
+        assertFull("group-bytes");
+        assertEquals(NONE, commit("a", 0, ""), "another partition");
+        double used = metric("Used", "group-bytes");
+        assertEquals(POLICY_VIOLATION, join("b", 1, 5_000));
+        assertEquals(ErrorCode.INCONSISTENT_GROUP_PROTOCOL, join("b", 33, 0));
+        assertEquals(POLICY_VIOLATION, commit("b", 0, "x".repeat(4_000)));
+        assertEquals(NONE, join("b", 1, 10));
+
+        restartWith("seedlog.group.state.max.bytes", "2");
+        awaitGroupCoordinators();
+        assertEquals(used, metric("Used", "group-bytes"));
+        assertEquals(NONE, commit(name.apply(groups - 1), 0, "other metadata"));
+        assertEquals(POLICY_VIOLATION, commit("b", 1, ""));
+    }
+
+    @Test
+    void transactionsEndWhenNewIdsAreRejected() {
+        createTopic("t", 1);
+        TransactionalId first = new TransactionalId(this::client, world(), "first");
+        assertEquals(NONE, first.awaitInit(TIMEOUT_MS));
+        fill(POLICY_VIOLATION,
+                number -> new TransactionalId(this::client, world(), "b".repeat(number + 1)).awaitInit(TIMEOUT_MS));
+        assertFull("transaction-bytes");
+        assertEquals(NONE, first.add("t", 0));
+
+        restartWith("seedlog.transaction.state.max.bytes", "2");
+        world().runFor(Nanos.ofSeconds(2));
+        assertEquals(NONE, first.end(true));
+        assertEquals(NONE, first.awaitInit(TIMEOUT_MS));
+    }
+
+    @Test
+    void aFloodOfProducerIdsOnlyAffectsItsPartition() {
+        createTopic("flooded", 1);
+        createTopic("other", 1);
+        int producers = fill(ErrorCode.THROTTLING_QUOTA_EXCEEDED, number -> produce("flooded", number, 0));
+        assertFull("producer-bytes");
+        assertEquals(NONE, produce("flooded", 0, 1), "a known producer");
+        assertEquals(NONE, produce("other", producers, 0));
+    }
+
+    /** Appends a batch to each partition in one request, and returns the number of all segments. */
+    private double segmentsAfterProduce(int partitions, long timestampMs) {
+        List<ProduceRequest.PartitionProduceData> batches = new ArrayList<>();
+        for (int i = 0; i < partitions; i++) {
+            batches.add(ProduceRequest.PartitionProduceData.builder().index(i).records(
+                    Payload.of(BufferSlice.of(DataPath.bytes(Batches.at(timestampMs).records(1, 1))))).build());
+        }
+        client().call(Api.PRODUCE, DataPath.PRODUCE_VERSION, ProduceRequest.builder().acks(DataPath.ALL)
+                .timeoutMs(TIMEOUT_MS).topicData(List.of(ProduceRequest.TopicProduceData.builder().name("t")
+                        .partitionData(batches).build()))
+                .build(), ProduceResponse::read);
+        world().runFor(Nanos.ofSeconds(1));
+        return metrics().entrySet().stream().filter(metric -> metric.getKey().contains("NumLogSegments,topic=t,"))
+                .mapToDouble(Map.Entry::getValue).sum();
+    }
+
+    @Test
+    void oneRequestCannotRollAllSegmentsAtOnce() {
+        createTopic("t", 20, "segment.ms", "1");
+        assertEquals(20, segmentsAfterProduce(20, DataPath.NOW));
+        assertEquals(36, segmentsAfterProduce(20, DataPath.NOW + 10));
+        assertEquals(40, segmentsAfterProduce(20, DataPath.NOW + 10), "the others roll with their next batch");
+    }
+
+    @Test
+    void connectionsLeaveTheDescriptorsOfLogs() {
+        createTopic("t", 1);
+        for (int i = 0; i < 100; i++) {
+            connect();
+        }
+        world().runFor(Nanos.ofSeconds(1));
+        assertFull("broker-connections");
+        assertEquals(metric("Max", "broker-connections"), metric("Used", "broker-connections"));
+        assertEquals(NONE, produce("t", 1, 0));
+    }
+
+    @Test
+    void aLongGroupIdCountsForEachOffset() {
+        assertEquals(NONE, create("t", 10));
+        awaitGroupCoordinators();
+        String group = "g".repeat(1_000);
+        assertTrue(fill(ErrorCode.POLICY_VIOLATION, partition -> commit(group, partition, "")) < 3);
+    }
+
+    @Test
+    void aRepeatedPartitionIsCommittedAndDeletedOnce() {
+        assertEquals(NONE, create("t", 1));
+        awaitGroupCoordinators();
+        assertEquals(NONE, commit("g", 0, ""));
+        client().call(Api.OFFSET_COMMIT, 8, OffsetCommitRequest.builder().groupId("g").generationIdOrMemberEpoch(-1)
+                .memberId("").topics(List.of(OffsetCommitRequest.OffsetCommitRequestTopic.builder().name("t")
+                        .partitions(Collections.nCopies(100,
+                                OffsetCommitRequest.OffsetCommitRequestPartition.builder().build()))
+                        .build()))
+                .build(),
+                OffsetCommitResponse::read);
+        client().call(Api.OFFSET_DELETE, 0, OffsetDeleteRequest.builder().groupId("g").topics(List.of(
+                OffsetDeleteRequest.OffsetDeleteRequestTopic.builder().name("t").partitions(Collections.nCopies(100,
+                        OffsetDeleteRequest.OffsetDeleteRequestPartition.builder().build())).build()))
+                .build(),
+                OffsetDeleteResponse::read);
+        assertEquals(2, metrics().get("kafka.server:type=group-coordinator-metrics.offset-commit-count"));
+        assertEquals(1, metrics().get("kafka.server:type=group-coordinator-metrics.offset-deletion-count"));
+    }
+}

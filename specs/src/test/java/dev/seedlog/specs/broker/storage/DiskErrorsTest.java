@@ -1,0 +1,309 @@
+package dev.seedlog.specs.broker.storage;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.seedlog.base.Uuid;
+import dev.seedlog.coordinator.CoordinatorRuntime;
+import dev.seedlog.simworld.DiskFaults;
+import dev.seedlog.simworld.SimDisk;
+import dev.seedlog.specs.broker.BrokerTest;
+import dev.seedlog.specs.broker.DataPath;
+import dev.seedlog.specs.broker.OnOneAndThreeShards;
+import dev.seedlog.specs.broker.SimNodeWorld;
+import dev.seedlog.specs.broker.TransactionalId;
+import dev.seedlog.wire.Api;
+import dev.seedlog.wire.ErrorCode;
+import dev.seedlog.wire.IntList;
+import dev.seedlog.wire.message.CreateTopicsRequest;
+import dev.seedlog.wire.message.CreateTopicsResponse;
+import dev.seedlog.wire.message.DescribeTopicPartitionsRequest;
+import dev.seedlog.wire.message.DescribeTopicPartitionsResponse;
+import dev.seedlog.wire.message.FetchResponse;
+import dev.seedlog.wire.message.MetadataRequest;
+import dev.seedlog.wire.message.MetadataResponse;
+import dev.seedlog.wire.message.ProduceResponse;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** A node with failing disks reports the errors, still serves other partitions, and loses no acknowledged records. */
+@OnOneAndThreeShards
+class DiskErrorsTest extends BrokerTest {
+
+    private static final int PARTITIONS = 6;
+    private static final short STORAGE_ERROR = ErrorCode.KAFKA_STORAGE_ERROR.code();
+    private static final long SECOND_NANOS = 1_000_000_000L;
+
+    private final Map<Integer, Integer> acknowledged = new TreeMap<>();
+
+    /** A kind of disk failure. */
+    enum Trouble {
+        WRITES(faults -> faults.failWrites(1000)),
+        FLUSHES(faults -> faults.failFlushes(1000));
+
+        private final Consumer<DiskFaults> begin;
+
+        Trouble(Consumer<DiskFaults> begin) {
+            this.begin = begin;
+        }
+    }
+
+    @Override
+    protected Map<String, String> config() {
+        return Map.of("log.dirs", "/data," + SimNodeWorld.OTHER_DIRECTORY, "seedlog.fsync.acks", "true");
+    }
+
+    private SimDisk disk() {
+        return ((SimNodeWorld.Node) node()).process().disk();
+    }
+
+    private ProduceResponse.PartitionProduceResponse produce(int partition) {
+        ProduceResponse.PartitionProduceResponse response =
+                DataPath.produce(client(), "t", partition, DataPath.batch(3));
+        if (response.errorCode() == 0) {
+            acknowledged.merge(partition, 3, Integer::sum);
+        }
+        return response;
+    }
+
+    private void produceToAll() {
+        for (int partition = 0; partition < PARTITIONS; partition++) {
+            assertEquals(0, produce(partition).errorCode());
+        }
+        // Waits until the checkpoints are durable, so that only the next request meets the failing disk.
+        world().runFor(SECOND_NANOS);
+    }
+
+    private boolean isOnOther(int partition) {
+        return disk().names(SimNodeWorld.OTHER_DIRECTORY, true).contains("t-" + partition);
+    }
+
+    private void assertNothingAcknowledgedIsLost() {
+        acknowledged.forEach((partition, count) -> {
+            var found = fetchWhenShown(partition, count);
+            assertEquals(0, found.errorCode(), "partition " + partition);
+            assertTrue(found.highWatermark() >= count, "partition " + partition + " ends at " + found.highWatermark());
+            assertEquals(count / 3, DataPath.baseOffsets(found).stream().filter(offset -> offset < count).count());
+        });
+    }
+
+    /** Consumers read flushed records only. Recovered records are flushed again when the partition gets a leader. */
+    private FetchResponse.PartitionData fetchWhenShown(int partition, int count) {
+        FetchResponse.PartitionData found = DataPath.fetch(client(), "t", partition, 0);
+        for (int i = 0; i < 100 && found.highWatermark() < count; i++) {
+            world().runFor(SECOND_NANOS / 100);
+            found = DataPath.fetch(client(), "t", partition, 0);
+        }
+        return found;
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aFailedDirectoryDoesNotAffectTheOther(Trouble trouble) {
+        createTopic("t", PARTITIONS);
+        produceToAll();
+        trouble.begin.accept(disk().faults().where(path -> path.startsWith(SimNodeWorld.OTHER_DIRECTORY)));
+        int offline = 0;
+        for (int partition = 0; partition < PARTITIONS; partition++) {
+            boolean fails = isOnOther(partition);
+            offline += fails ? 1 : 0;
+            assertEquals(fails ? STORAGE_ERROR : 0, produce(partition).errorCode(), "partition " + partition);
+        }
+        assertTrue(offline > 0 && offline < PARTITIONS, offline + " partitions are offline");
+        String logManager = "kafka.log:type=LogManager,name=";
+        assertEquals(1, metrics().get(logManager + "OfflineLogDirectoryCount"));
+        assertEquals(1, metrics().get(
+                logManager + "LogDirectoryOffline,logDirectory=" + SimNodeWorld.OTHER_DIRECTORY));
+        assertEquals(offline, metrics().get("kafka.server:type=ReplicaManager,name=OfflineReplicaCount"));
+        world().runFor(5 * SECOND_NANOS);
+        for (int partition = 0; partition < PARTITIONS; partition++) {
+            short expected = isOnOther(partition) ? STORAGE_ERROR : 0;
+            assertEquals(expected, produce(partition).errorCode(), "partition " + partition);
+            assertEquals(expected, DataPath.fetch(client(), "t", partition, 0).errorCode(), "partition " + partition);
+        }
+        assertTrue(node().running());
+        disk().faults().clear();
+        node().stop();
+        world().runUntil("the node ends", () -> !node().running());
+        startAgain();
+        assertNothingAcknowledgedIsLost();
+        produceToAll();
+    }
+
+    @Test
+    void replicasInAFailedDirectoryAreOffline() {
+        createTopic("t", PARTITIONS);
+        disk().faults().where(path -> path.startsWith(SimNodeWorld.OTHER_DIRECTORY)).failWrites(1000);
+        for (int partition = 0; partition < PARTITIONS; partition++) {
+            produce(partition);
+        }
+        world().runFor(5 * SECOND_NANOS);
+        var topic = client().call(Api.METADATA, 12, MetadataRequest.builder().topics(null).build(),
+                MetadataResponse::read).topics().get(0);
+        var described = client().call(Api.DESCRIBE_TOPIC_PARTITIONS, 0, DescribeTopicPartitionsRequest.builder()
+                .build(), DescribeTopicPartitionsResponse::read).topics().get(0);
+        for (int partition = 0; partition < PARTITIONS; partition++) {
+            IntList expected = isOnOther(partition) ? IntList.of(1) : IntList.empty();
+            assertEquals(expected, topic.partitions().get(partition).offlineReplicas(), "partition " + partition);
+            assertEquals(expected, described.partitions().get(partition).offlineReplicas(), "partition " + partition);
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aFailedMetadataDirectoryStopsTheNodeAfterItsResponses(Trouble trouble) {
+        createTopic("t", PARTITIONS);
+        produceToAll();
+        trouble.begin.accept(disk().faults().where(path -> path.startsWith("/data")));
+        int onFirst = 0;
+        while (isOnOther(onFirst)) {
+            onFirst++;
+        }
+        client().send(Api.PRODUCE, DataPath.PRODUCE_VERSION, DataPath.produceRequest("t", Uuid.ZERO, onFirst,
+                DataPath.ALL, DataPath.batch(3)));
+        ProduceResponse.PartitionProduceResponse response =
+                DataPath.only(client().response(Api.PRODUCE, DataPath.PRODUCE_VERSION, ProduceResponse::read));
+        assertEquals(STORAGE_ERROR, response.errorCode());
+        world().runUntil("the node ends", () -> !node().running());
+        assertNotEquals(0, node().exitStatus());
+        assertTrue(node().fatalReason().contains("/data"), node().fatalReason());
+        disk().faults().clear();
+        startAgain();
+        assertNothingAcknowledgedIsLost();
+        produceToAll();
+    }
+
+    @Test
+    void aTopicThatWaitsForItsCommitIsAnsweredWhenTheMetadataLogFails() {
+        disk().faults().where(path -> path.contains("__cluster_metadata")).failFlushes(1000);
+        client().send(Api.CREATE_TOPICS, 7, CreateTopicsRequest.builder().timeoutMs(30_000)
+                .topics(List.of(CreateTopicsRequest.CreatableTopic.builder().name("u")
+                        .numPartitions(1).replicationFactor((short) 1).build()))
+                .build());
+        var response = client().response(Api.CREATE_TOPICS, 7, CreateTopicsResponse::read);
+        assertNotEquals(0, response.topics().get(0).errorCode());
+        world().runUntil("the node ends", () -> !node().running());
+        assertNotEquals(0, node().exitStatus());
+        assertTrue(node().fatalReason().contains("/data"), node().fatalReason());
+    }
+
+    @Test
+    void aFullDiskRejectsAndLosesNothing() {
+        createTopic("t", PARTITIONS);
+        produceToAll();
+        disk().setCapacity(disk().usedBytes() + 10);
+        assertEquals(STORAGE_ERROR, produce(0).errorCode());
+        world().runUntil("the node ends, or says so", () -> !node().running()
+                || produceNowFails());
+        disk().setCapacity(1L << 33);
+        if (node().running()) {
+            node().stop();
+            world().runUntil("the node ends", () -> !node().running());
+        }
+        startAgain();
+        assertNothingAcknowledgedIsLost();
+        produceToAll();
+    }
+
+    private boolean produceNowFails() {
+        return produce(0).errorCode() == STORAGE_ERROR;
+    }
+
+    @Test
+    void aDirectoryThatCannotBeReadAtStartLeavesTheOtherToServe() {
+        createTopic("t", PARTITIONS);
+        produceToAll();
+        node().stop();
+        world().runUntil("the node ends", () -> !node().running());
+        disk().faults().where(path -> path.startsWith(SimNodeWorld.OTHER_DIRECTORY)).failReads(1000);
+        startAgain();
+        for (int partition = 0; partition < PARTITIONS; partition++) {
+            assertEquals(isOnOther(partition) ? STORAGE_ERROR : 0,
+                    DataPath.fetch(client(), "t", partition, 0).errorCode(), "partition " + partition);
+        }
+        disk().faults().clear();
+        node().stop();
+        world().runUntil("the node ends", () -> !node().running());
+        startAgain();
+        assertNothingAcknowledgedIsLost();
+        assertFalse(acknowledged.isEmpty());
+    }
+
+    @Test
+    void aFetchThatMeetsAFailingReadWhileItWaitsIsAnsweredOnce() {
+        createTopic("t", PARTITIONS);
+        produceToAll();
+        int partition = 0;
+        while (!isOnOther(partition)) {
+            partition++;
+        }
+        TestClient reader = connect();
+        reader.send(Api.FETCH, DataPath.FETCH_VERSION, DataPath.fetchRequest("t", DataPath.from(partition, 3))
+                .minBytes(1).maxWaitMs(60_000).build());
+        world().runFor(SECOND_NANOS);
+        assertFalse(reader.hasFrame(), "the fetch waits");
+        disk().faults().where(path -> path.startsWith(SimNodeWorld.OTHER_DIRECTORY)).failReads(1000);
+        client().send(Api.PRODUCE, DataPath.PRODUCE_VERSION, DataPath.produceRequest("t", Uuid.ZERO, partition,
+                DataPath.ALL, DataPath.batch(3)));
+        FetchResponse response = reader.response(Api.FETCH, DataPath.FETCH_VERSION, FetchResponse::read);
+        assertEquals(STORAGE_ERROR, DataPath.partitions(response).get(0).errorCode());
+        world().runFor(SECOND_NANOS);
+        assertFalse(reader.hasFrame(), "there was one response");
+        assertTrue(node().running());
+    }
+
+    @Test
+    void anUnreadableIdentityPreventsTheStart() {
+        node().stop();
+        world().runUntil("the node ends", () -> !node().running());
+        disk().faults().where(path -> path.endsWith("meta.properties")).failReads(1000).atMost(2);
+        assertFalse(mayStartAgain());
+        assertEquals(5, node().exitStatus(), node().fatalReason());
+        disk().faults().clear();
+        startAgain();
+    }
+
+    /** All other partitions get their markers. The transaction completes when the directory is back. */
+    @Test
+    void aTransactionWaitsForThePartitionsOfAFailedDirectory() {
+        createTopic("t", PARTITIONS);
+        TransactionalId transaction = idWithCoordinatorOnFirst();
+        assertEquals(ErrorCode.NONE, transaction.awaitInit(60_000));
+        assertEquals(ErrorCode.NONE, transaction.add("t", 0, 1, 2, 3, 4, 5));
+        disk().faults().where(path -> path.startsWith(SimNodeWorld.OTHER_DIRECTORY)).failWrites(1000);
+        assertEquals(ErrorCode.NONE, transaction.end(true));
+        world().runFor(5 * SECOND_NANOS);
+        for (int partition = 0; partition < PARTITIONS; partition++) {
+            var found = DataPath.fetch(client(), "t", partition, 0);
+            assertEquals(isOnOther(partition) ? STORAGE_ERROR : 0, found.errorCode(), "partition " + partition);
+            assertEquals(isOnOther(partition) ? -1 : 1, found.highWatermark(), "partition " + partition);
+        }
+        assertEquals("PrepareCommit", transaction.describe().transactionState());
+        assertEquals(ErrorCode.CONCURRENT_TRANSACTIONS, transaction.add("t", 0));
+        disk().faults().clear();
+        node().stop();
+        world().runUntil("the node ends", () -> !node().running());
+        startAgain();
+        assertEquals(ErrorCode.NONE, transaction.awaitInit(60_000));
+        for (int partition = 0; partition < PARTITIONS; partition++) {
+            assertTrue(DataPath.fetch(client(), "t", partition, 0).highWatermark() > 0, "partition " + partition);
+        }
+    }
+
+    private TransactionalId idWithCoordinatorOnFirst() {
+        assertEquals(ErrorCode.NONE, new TransactionalId(this::client, world(), "any").awaitInit(60_000));
+        int i = 0;
+        while (!disk().names("/data", true).contains("__transaction_state-"
+                + CoordinatorRuntime.partitionFor("id" + i, 50))) {
+            i++;
+        }
+        return new TransactionalId(this::client, world(), "id" + i);
+    }
+}
