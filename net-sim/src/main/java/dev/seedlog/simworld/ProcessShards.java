@@ -35,6 +35,10 @@ final class ProcessShards {
         shards.forEach(SimShard::askToStop);
     }
 
+    void wake() {
+        shards.forEach(SimShard::requestTurn);
+    }
+
     void resume() {
         if (process.paused()) {
             process.resume();

@@ -148,6 +148,13 @@ public final class SimNode {
         }
     }
 
+    /** Gives each shard a turn as soon as possible, for a program that takes its input from outside of the world. */
+    public void wake() {
+        if (running()) {
+            shards.wake();
+        }
+    }
+
     /** Pauses the process, as a garbage collection does. Input is queued and timers are late. */
     public void pause() {
         if (running()) {

@@ -77,6 +77,11 @@ final class SimShard implements NodeControl {
         return mail;
     }
 
+    /** Schedules another turn, also if one is running. */
+    void requestTurn() {
+        networkInput.add(() -> {});
+    }
+
     void askToStop() {
         stopAsked = true;
         wake();
