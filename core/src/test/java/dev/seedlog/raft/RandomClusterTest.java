@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class RandomClusterTest {
@@ -17,6 +18,7 @@ class RandomClusterTest {
         runSeeds(3, 0);
     }
 
+    @Tag("slow")
     @Test
     void fiveVotersKeepTheRaftInvariants() {
         runSeeds(5, 1_000_000);

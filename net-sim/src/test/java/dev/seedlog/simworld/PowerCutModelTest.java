@@ -10,9 +10,11 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Compares a file after random operations and a power cut with all of its states since its last flush. */
+@Tag("slow")
 class PowerCutModelTest {
 
     private static final int RUNS = 3000;

@@ -7,6 +7,7 @@ import dev.seedlog.log.PartitionLog;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.ShrinkingMode;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Compaction keeps its guarantees over random histories, configurations and crashes. */
@@ -38,6 +39,7 @@ class LogCleanerPropertyTest {
     }
 
     /** The first process of each history is killed at each disk operation in turn. */
+    @Tag("slow")
     @Test
     void aCrashAtAnyDiskOperationLeavesTheOldOrTheNewSegments() {
         CleaningRun.Totals totals = new CleaningRun.Totals();

@@ -5,8 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.seedlog.env.RandomSource;
 import dev.seedlog.log.LogWorld;
 import dev.seedlog.log.MemoryDisk;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class LogCrashTest {
 
     private static final int SEEDS = 3_000;

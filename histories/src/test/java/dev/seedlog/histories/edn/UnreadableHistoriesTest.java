@@ -11,6 +11,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
@@ -126,6 +127,7 @@ class UnreadableHistoriesTest {
         assertEquals(GoldenFilesTest.read(whole), GoldenFilesTest.read(whole.trim()));
     }
 
+    @Tag("slow")
     @Test
     void aMillionOperationsAreReadOneAfterTheOther() throws IOException {
         long[] sum = {0};

@@ -43,6 +43,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** For random ACLs, Seedlog's authorizer and Kafka's StandardAuthorizer make the same decisions. */
 @Tag("apache-kafka")
+@Tag("slow")
 class AuthorizerMatchesKafkaTest {
 
     private static final int WORLDS = 400;

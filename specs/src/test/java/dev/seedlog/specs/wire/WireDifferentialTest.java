@@ -18,6 +18,7 @@ import net.jqwik.api.sessions.JqwikSession;
 import org.apache.kafka.common.protocol.Message;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -51,6 +52,7 @@ class WireDifferentialTest {
         assertEquals(727, ALL.stream().mapToInt(each -> each.versions().to() - each.versions().from() + 1).sum());
     }
 
+    @Tag("slow")
     @ParameterizedTest
     @MethodSource("messages")
     void encodesToTheSameBytesAndDecodesToEqualValues(MessageSchema message) {

@@ -21,6 +21,7 @@ import net.jqwik.api.RandomGenerator;
 import net.jqwik.api.sessions.JqwikSession;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -52,6 +53,7 @@ class WireHostileBytesTest {
         return Schemas.all().stream();
     }
 
+    @Tag("slow")
     @ParameterizedTest
     @MethodSource("messages")
     void everyTruncationIsAnErrorThatNamesTheMessage(MessageSchema message) {
@@ -66,6 +68,7 @@ class WireHostileBytesTest {
         });
     }
 
+    @Tag("slow")
     @ParameterizedTest
     @MethodSource("messages")
     void damagedBytesAreReadOrRejectedWithinBoundedMemory(MessageSchema message) {
@@ -79,6 +82,7 @@ class WireHostileBytesTest {
         });
     }
 
+    @Tag("slow")
     @ParameterizedTest
     @MethodSource("messages")
     void theSmallestElementsCostNoMoreThanASmallMultipleOfTheirBytes(MessageSchema message) {

@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -89,6 +90,7 @@ abstract class BadInputTest extends BrokerTest {
         }
     }
 
+    @Tag("slow")
     @Test
     void decompressionBombsAreRejected() {
         for (BadBatch bad : BadBatch.bombs()) {

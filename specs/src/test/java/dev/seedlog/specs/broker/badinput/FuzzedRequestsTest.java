@@ -37,6 +37,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -45,6 +46,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Requests of all APIs and versions with changed bytes. Some clients may do everything, some nothing, and some have not
  * logged in. {@code -Dseedlog.test.frames} and {@code -Dseedlog.test.worlds} set how many there are.
  */
+@Tag("slow")
 class FuzzedRequestsTest extends BrokerTest {
 
     private static final int FRAMES = Integer.getInteger("seedlog.test.frames", 10_000);

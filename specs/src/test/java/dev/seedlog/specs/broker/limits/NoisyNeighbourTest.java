@@ -16,11 +16,13 @@ import dev.seedlog.wire.message.ProduceResponse;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * A quota keeps a client with a high load from delaying the others. The node needs some time for each received byte.
  */
+@Tag("slow")
 class NoisyNeighbourTest extends BrokerTest {
 
     private static final long SECOND = 1_000_000_000L;
