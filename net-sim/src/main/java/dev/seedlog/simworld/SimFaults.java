@@ -43,6 +43,11 @@ public final class SimFaults implements Faults {
         return take;
     }
 
+    /** Draws how often a path is forced, in thousandths. It is forced at all with the probability {@code permille}. */
+    public static int drawPermille(RandomSource random, int permille) {
+        return Draws.chance(random, permille) ? (int) Draws.between(random, 1, MAX_OFTEN_PERMILLE) : 0;
+    }
+
     /** Forces a path with this probability, in thousandths, whatever the seed has decided. */
     public void force(String id, int permille) {
         path(id).permille = permille;
@@ -64,8 +69,7 @@ public final class SimFaults implements Faults {
         Path path = paths.get(id);
         if (path == null) {
             path = new Path(random.fork(id));
-            path.permille = Draws.chance(path.random, existsPermille)
-                    ? (int) Draws.between(path.random, 1, MAX_OFTEN_PERMILLE) : 0;
+            path.permille = drawPermille(path.random, existsPermille);
             paths.put(id, path);
         }
         return path;

@@ -83,6 +83,12 @@ public record SimOptions(NetworkOptions network, DiskOptions disk, TurnOptions t
         return new SimOptions(other, disk, turns, buggifyPermille, serviceNanosPerByte);
     }
 
+    /** These options with other probabilities of slow periods and of chunked connections, in thousandths. */
+    public SimOptions withLinkConditions(int slowLinkPermille, int chunkedPermille) {
+        return withNetwork(new NetworkOptions(network.minLatencyNanos(), network.maxLatencyNanos(), slowLinkPermille,
+                chunkedPermille, network.bytesPerMilli(), network.windowBytes(), network.queueLimitBytes()));
+    }
+
     /** These options with other disks. */
     public SimOptions withDisk(DiskOptions other) {
         return new SimOptions(network, other, turns, buggifyPermille, serviceNanosPerByte);

@@ -1,6 +1,6 @@
 /**
- * Runs whole clusters in the simulated world. {@code run.SeedRun} is one seed from its draw to its verdict: {@code
- * draw} decides everything, {@code cluster} has the nodes, {@code workload} the clients, {@code fault} injects faults
+ * Runs whole clusters in the simulated world. {@code run.SeedRun} runs a plan to its verdict: {@code draw}
+ * has plans and draws them, {@code cluster} has the nodes, {@code workload} the clients, {@code fault} injects faults
  * into both, {@code oracle} checks the run, {@code report} explains it.
  *
  * <p>Each package uses only those to its left: {@code workload, draw, report, cluster, oracle, fault, run}.

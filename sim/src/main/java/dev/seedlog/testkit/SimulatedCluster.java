@@ -9,14 +9,13 @@ import dev.seedlog.sim.cluster.CommittedMetadata;
 import dev.seedlog.sim.cluster.SeedlogNodes;
 import dev.seedlog.sim.cluster.ServerCluster;
 import dev.seedlog.sim.cluster.ServerNode;
-import dev.seedlog.sim.draw.FaultMix;
+import dev.seedlog.sim.draw.Plan;
+import dev.seedlog.sim.draw.RunSettings;
 import dev.seedlog.sim.draw.SimTopology;
-import dev.seedlog.sim.draw.SwarmConfig;
 import dev.seedlog.sim.fault.FaultBudget;
 import dev.seedlog.sim.report.Totals;
 import dev.seedlog.sim.report.Violation;
 import dev.seedlog.sim.run.ClusterOracle;
-import dev.seedlog.sim.workload.plan.WorkloadPlan;
 import dev.seedlog.simworld.SimFailure;
 import dev.seedlog.simworld.SimNode;
 import dev.seedlog.simworld.SimOptions;
@@ -100,9 +99,9 @@ public final class SimulatedCluster extends AbstractCluster<SimulatedNode> {
         seed = builder.seed;
         world = new SimWorld(seed, builder.options);
         initialTopics = builder.topics();
-        SwarmConfig config = idleRun(builder);
-        servers = new ServerCluster(world, new SeedlogNodes(), config, new Totals());
-        oracle = new ClusterOracle(world, servers, new FaultBudget(servers, config), seed);
+        Plan plan = idleRun(builder);
+        servers = new ServerCluster(world, new SeedlogNodes(), plan, new Totals());
+        oracle = new ClusterOracle(world, servers, new FaultBudget(servers, plan), seed);
         events = new RecentEvents(world::nowNanos);
         servers.metadata().observe(events);
         servers.metadata().whenNewer((before, after) -> ClusterChanges.forEachChange(before, after, events));
@@ -117,16 +116,11 @@ public final class SimulatedCluster extends AbstractCluster<SimulatedNode> {
     }
 
     /** A run without workload and faults. It only has the settings that the fault budget depends on. */
-    private static SwarmConfig idleRun(Builder builder) {
-        return new SwarmConfig(
-                builder.options,
-                new SimTopology(builder.topology(), 1, Map.of()),
-                Map.of(SwarmConfig.FLUSHED_ACKS, commonSetting(builder, SwarmConfig.FLUSHED_ACKS, "false")),
-                new WorkloadPlan(List.of(), List.of(), List.of(), List.of(), List.of()),
-                new FaultMix(Map.of(), 0, 0),
-                0,
-                builder.features(),
-                false);
+    private static Plan idleRun(Builder builder) {
+        RunSettings settings = RunSettings
+                .of(Map.of(RunSettings.FLUSHED_ACKS, commonSetting(builder, RunSettings.FLUSHED_ACKS, "false")));
+        return Plan.idle(new SimTopology(builder.topology(), 1, Map.of()), settings.withFeatures(builder.features()),
+                builder.seed);
     }
 
     /** The value of a setting if all brokers have the same one, otherwise the default. */

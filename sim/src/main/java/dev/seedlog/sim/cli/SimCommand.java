@@ -4,13 +4,13 @@ import dev.seedlog.base.AgronaAccess;
 import dev.seedlog.cli.BuildVersion;
 import dev.seedlog.cli.ExitStatus;
 import dev.seedlog.sim.draw.FaultKind;
+import dev.seedlog.sim.draw.RarePaths;
 import dev.seedlog.sim.draw.SwarmDraw;
 import dev.seedlog.sim.report.Report;
 import dev.seedlog.sim.report.ReportJson;
 import dev.seedlog.sim.report.SeedResult;
 import dev.seedlog.sim.report.Totals;
 import dev.seedlog.sim.report.Verdict;
-import dev.seedlog.sim.run.RarePaths;
 import dev.seedlog.sim.run.RunOptions;
 import dev.seedlog.sim.run.SeedRange;
 import dev.seedlog.sim.run.SeedRun;
@@ -198,7 +198,7 @@ final class SimCommand implements Callable<Integer> {
             List<String> zeros = new ArrayList<>(all.totals().zeros());
             zeros.removeAll(withoutIds);
             if (withoutIds.isEmpty()) {
-                zeros.addAll(RarePaths.ofThisBuild().neverThoughExpected(all.totals()));
+                zeros.addAll(RarePaths.ofThisBuild().neverThoughExpected(all.totals().paths(), all.totals().probes()));
             }
             if (all.seeds() >= SEEDS_THAT_MUST_TRY_ALL && !zeros.isEmpty()) {
                 err.println("never tried in all of these seeds: " + String.join(", ", zeros));
@@ -257,7 +257,7 @@ final class SimCommand implements Callable<Integer> {
         }
         all.totals().paths().forEach((id, times) -> out.println("  forced " + id + ": " + times));
         all.totals().probes().forEach((id, times) -> out.println("  probe " + id + ": " + times));
-        List<String> never = RarePaths.ofThisBuild().never(all.totals());
+        List<String> never = RarePaths.ofThisBuild().never(all.totals().paths(), all.totals().probes());
         out.println("rare paths that never ran: " + (never.isEmpty() ? "none" : String.join(", ", never)));
     }
 

@@ -3,7 +3,7 @@ package dev.seedlog.sim.cluster;
 import dev.seedlog.base.HostPort;
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.node.Topology;
-import dev.seedlog.sim.draw.SwarmConfig;
+import dev.seedlog.sim.draw.Plan;
 import dev.seedlog.sim.report.Totals;
 import dev.seedlog.sim.workload.client.KnownVoters;
 import dev.seedlog.simworld.SimNode;
@@ -21,15 +21,15 @@ public final class ServerCluster {
     private final CommittedMetadata metadata = new CommittedMetadata();
     private final List<ServerNode> nodes = new ArrayList<>();
     private final SimWorld world;
-    private final SwarmConfig config;
+    private final Plan plan;
     private KnownVoters voters = new KnownVoters();
 
     /** Creates the nodes of a seed without starting them. */
-    public ServerCluster(SimWorld world, NodeFactory factory, SwarmConfig config, Totals totals) {
+    public ServerCluster(SimWorld world, NodeFactory factory, Plan plan, Totals totals) {
         this.world = world;
-        this.config = config;
-        for (Topology.Member member : config.topology().members()) {
-            nodes.add(new ServerNode(world, factory, config, member, metadata, totals));
+        this.plan = plan;
+        for (Topology.Member member : plan.topology().members()) {
+            nodes.add(new ServerNode(world, factory, plan, member, metadata, totals));
         }
     }
 
@@ -57,7 +57,7 @@ public final class ServerCluster {
     public void format() {
         for (int i = 0; i < nodes.size(); i++) {
             ServerNode server = nodes.get(i);
-            if (config.wantsFormat(config.topology().members().get(i))) {
+            if (plan.wantsFormat(plan.topology().members().get(i))) {
                 server.format();
                 if (!world.runUntil(() -> !server.node().running(), FORMAT_NANOS)
                         || server.node().fatalReason() != null) {

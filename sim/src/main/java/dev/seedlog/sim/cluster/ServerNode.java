@@ -15,8 +15,9 @@ import dev.seedlog.node.RecoverOptions;
 import dev.seedlog.node.RecoverProgram;
 import dev.seedlog.node.Topology;
 import dev.seedlog.record.CodecInstances;
+import dev.seedlog.sim.draw.Plan;
+import dev.seedlog.sim.draw.RunSettings;
 import dev.seedlog.sim.draw.SimTopology;
-import dev.seedlog.sim.draw.SwarmConfig;
 import dev.seedlog.sim.report.Totals;
 import dev.seedlog.sim.workload.acl.GuestUser;
 import dev.seedlog.sim.workload.hostile.HostileUser;
@@ -59,21 +60,21 @@ public final class ServerNode {
     private int formerRegistrations;
     private int controllerPort = SimTopology.controllerPort();
 
-    ServerNode(SimWorld world, NodeFactory factory, SwarmConfig config, Topology.Member member,
+    ServerNode(SimWorld world, NodeFactory factory, Plan plan, Topology.Member member,
             CommittedMetadata metadata, Totals totals) {
         this.factory = factory;
         this.metadata = metadata;
         this.member = member;
         this.totals = totals;
-        this.features = config.features();
-        this.settings = new TreeMap<>(config.node());
-        topology = config.topology();
+        this.features = plan.settings().features();
+        this.settings = new TreeMap<>(plan.settings().node());
+        topology = plan.topology();
         settings.putAll(topology.settings(member, controllerPort));
         addListenerForUsers();
-        node = world.node(config.topology().host(member));
-        directories = config.logDirs();
-        settings.put(SwarmConfig.LOG_DIRS, String.join(",", directories));
-        provideDirectories(SwarmConfig.LOG_DIRS, String.join(",", directories));
+        node = world.node(plan.topology().host(member));
+        directories = plan.settings().logDirs();
+        settings.put(RunSettings.LOG_DIRS, String.join(",", directories));
+        provideDirectories(RunSettings.LOG_DIRS, String.join(",", directories));
     }
 
     /** The address for clients. */
@@ -115,7 +116,7 @@ public final class ServerNode {
 
     /** With an authorizer, brokers have another listener, where users log in. */
     private void addListenerForUsers() {
-        if (settings.containsKey(SwarmConfig.AUTHORIZER) && isBroker()) {
+        if (settings.containsKey(RunSettings.AUTHORIZER) && isBroker()) {
             settings.merge("listeners", "GUESTS://" + topology.host(member) + ":" + GuestUser.PORT,
                     (known, guests) -> known + "," + guests);
             String others = topology.settings(member, controllerPort).getOrDefault(PROTOCOLS,
@@ -132,7 +133,7 @@ public final class ServerNode {
 
     /** Creates the directories that a setting names, unless they were created before. */
     public void provideDirectories(String name, String value) {
-        if (name.equals(SwarmConfig.LOG_DIRS) || name.equals(METADATA_LOG_DIR)) {
+        if (name.equals(RunSettings.LOG_DIRS) || name.equals(METADATA_LOG_DIR)) {
             Stream.of(value.split(",")).filter(providedDirectories::add).forEach(node.disk()::provide);
         }
     }
@@ -150,7 +151,7 @@ public final class ServerNode {
     /** Sets a test's own settings, which win over those of the run. A null value removes a setting. */
     public void override(Map<String, @Nullable String> own) {
         overrides = new TreeMap<>(own);
-        directories = List.of(settings().getOrDefault(SwarmConfig.LOG_DIRS, SwarmConfig.FIRST_LOG_DIR).split(","));
+        directories = List.of(settings().getOrDefault(RunSettings.LOG_DIRS, RunSettings.FIRST_LOG_DIR).split(","));
     }
 
     /** The settings of its configuration file. */
@@ -202,7 +203,7 @@ public final class ServerNode {
             Map<String, String> current = settings();
             NodeProgram program = factory.create(current, metadata);
             shards.clear();
-            node.start(Integer.parseInt(current.getOrDefault(SwarmConfig.SHARDS, "1")), (env, control) -> {
+            node.start(Integer.parseInt(current.getOrDefault(RunSettings.SHARDS, "1")), (env, control) -> {
                 ShardProgram shard = program.createShard(env, control);
                 shards.add(shard);
                 return shard;

@@ -4,6 +4,7 @@ import dev.seedlog.env.RandomSource;
 import dev.seedlog.metadata.ClusterFeatures;
 import dev.seedlog.metadata.SupportedFeatures;
 import java.util.List;
+import java.util.Map;
 
 /**
  * Draws whether a seed stays within the fault budget: then acknowledged records with acks=all survive. The
@@ -17,22 +18,24 @@ final class BudgetDraw {
     private BudgetDraw() {
     }
 
-    static SwarmConfig draw(RandomSource random, SwarmConfig drawn) {
+    static Plan draw(RandomSource random, Plan plan, FaultMix mix) {
+        RunSettings settings = plan.settings();
         if (random.nextInt(100) < BEYOND_PERCENT) {
-            return drawn.beyondBudget(true);
+            return plan.withSettings(settings.withBeyondBudget(true));
         }
-        boolean mayLoseOne = drawn.topology().replicas() > 1 && isEligibleKept(ClusterFeatures.byDefault(
-                drawn.features().version())) && (!drawn.flushedAcks() || drawn.faults().mean(FaultKind.LOST_DISK) > 0
-                        || drawn.faults().mean(FaultKind.CARELESS_OPERATOR) > 0);
-        if (mayLoseOne) {
-            drawn.topology().replication().put(MIN_ISR, "2");
-            return isEligibleKept(drawn.features()) ? drawn : drawn.beginningWith(
-                    drawn.features().with(List.of(SupportedFeatures.ELIGIBLE_LEADER_REPLICAS + "=1")));
+        ClusterFeatures features = settings.features();
+        boolean losesDisks = mix.mean(FaultKind.LOST_DISK) > 0 || mix.mean(FaultKind.CARELESS_OPERATOR) > 0;
+        if (plan.topology().replicas() > 1 && isEligibleKept(ClusterFeatures.byDefault(features.version()))
+                && (!settings.flushedAcks() || losesDisks)) {
+            ClusterFeatures eligible = isEligibleKept(features) ? features
+                    : features.with(List.of(SupportedFeatures.ELIGIBLE_LEADER_REPLICAS + "=1"));
+            return new Plan(plan.topology().withReplication(MIN_ISR, "2"), settings.withFeatures(eligible),
+                    plan.workload(), plan.faults(), plan.noiseSeed());
         }
-        if (drawn.faults().mean(FaultKind.POWER_CUT) > 0 || drawn.faults().mean(FaultKind.RELAPSE) > 0) {
-            drawn.node().put(SwarmConfig.FLUSHED_ACKS, "true");
+        if (mix.mean(FaultKind.POWER_CUT) > 0 || mix.mean(FaultKind.RELAPSE) > 0) {
+            return plan.withSettings(settings.with(Map.of(RunSettings.FLUSHED_ACKS, "true")));
         }
-        return drawn;
+        return plan;
     }
 
     private static boolean isEligibleKept(ClusterFeatures features) {

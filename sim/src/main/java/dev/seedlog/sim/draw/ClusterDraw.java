@@ -27,15 +27,14 @@ final class ClusterDraw {
     }
 
     /** The operator's actions, or null. */
-    static ClusterPlan draw(RandomSource random, SwarmConfig config) {
-        SimTopology topology = config.topology();
-        MetadataVersion initialVersion = config.features().version();
+    static ClusterPlan draw(RandomSource random, SimTopology topology, RunSettings settings) {
+        MetadataVersion initialVersion = settings.features().version();
         boolean operated = random.nextInt(100) < OPERATED_PERCENT;
         long meanPauseNanos = MILLI * List.of(300, 1_000, 3_000).get(random.nextInt(3));
         EnumSet<ClusterAction> possible = possible(topology, initialVersion);
         List<ClusterAction> drawn = new ArrayList<>();
         boolean unclean = random.nextInt(100) < UNCLEAN_PERCENT;
-        if (unclean && topology.replicas() > 1 && config.beyondBudget()) {
+        if (unclean && topology.replicas() > 1 && settings.beyondBudget()) {
             // Unclean elections are only allowed beyond the fault budget.
             drawn.add(ClusterAction.ELECT_UNCLEAN);
         }

@@ -8,82 +8,91 @@ import dev.seedlog.simworld.Hits;
  */
 public enum FaultKind {
     /** A node is killed, between turns or within one. */
-    KILL("kill", null),
+    KILL("kill", null, Scope.NODE, 3_000),
     /** A machine loses its power, between turns or within one. */
-    POWER_CUT("power-cut", null),
+    POWER_CUT("power-cut", null, Scope.NODE, 3_000),
     /** A node is shut down and started again. */
-    CLEAN_RESTART("clean-restart", null),
+    CLEAN_RESTART("clean-restart", null, Scope.NODE, 3_000),
     /** A node is paused. */
-    PAUSE("pause", Hits.Kind.LATE_AFTER_PAUSE),
+    PAUSE("pause", Hits.Kind.LATE_AFTER_PAUSE, Scope.NODE, 15_000),
     /** A client is paused. */
-    CLIENT_PAUSE("client-pause", Hits.Kind.LATE_AFTER_PAUSE),
+    CLIENT_PAUSE("client-pause", Hits.Kind.LATE_AFTER_PAUSE, Scope.CLIENT, 15_000),
     /** Clocks run fast or slow. */
-    CLOCK_DRIFT("clock-drift", Hits.Kind.DRIFTED),
+    CLOCK_DRIFT("clock-drift", Hits.Kind.DRIFTED, Scope.MACHINE, 0),
     /** A wall clock is set forward, by up to some hours. */
-    CLOCK_FORTH("clock-forth", Hits.Kind.WALL_FORTH),
+    CLOCK_FORTH("clock-forth", Hits.Kind.WALL_FORTH, Scope.MACHINE, 0),
     /** A wall clock is set back, by up to some hours. */
-    CLOCK_BACK("clock-back", Hits.Kind.WALL_BACK),
+    CLOCK_BACK("clock-back", Hits.Kind.WALL_BACK, Scope.MACHINE, 0),
     /** One direction between a node and a client is blocked briefly. */
-    CLOG("clog", Hits.Kind.CLOGGED),
+    CLOG("clog", Hits.Kind.CLOGGED, Scope.NODE, 4_000),
     /** A node is partitioned from one client, some or all. */
-    PARTITION("partition", Hits.Kind.PARTITIONED),
+    PARTITION("partition", Hits.Kind.PARTITIONED, Scope.NODE, 20_000),
     /** The same in one direction. */
-    ONE_WAY_PARTITION("one-way-partition", Hits.Kind.ONE_WAY),
+    ONE_WAY_PARTITION("one-way-partition", Hits.Kind.ONE_WAY, Scope.NODE, 20_000),
     /** Connections are reset. */
-    RESET("reset", Hits.Kind.RESET),
+    RESET("reset", Hits.Kind.RESET, Scope.NODE, 0),
     /** Connections become half-open. */
-    HALF_OPEN("half-open", Hits.Kind.HALF_OPEN),
+    HALF_OPEN("half-open", Hits.Kind.HALF_OPEN, Scope.NODE, 0),
     /** A machine refuses new connections for a while. */
-    REFUSE("refuse", Hits.Kind.REFUSED),
+    REFUSE("refuse", Hits.Kind.REFUSED, Scope.NODE, 5_000),
     /** Links are slow for a while. */
-    SLOW_LINK("slow-link", Hits.Kind.DEGRADED),
+    SLOW_LINK("slow-link", Hits.Kind.DEGRADED, Scope.NODE, 10_000),
     /** Links have random slow periods during the whole run. */
-    SLOW_PERIODS("slow-periods", Hits.Kind.SLOW_PERIOD),
+    SLOW_PERIODS("slow-periods", Hits.Kind.SLOW_PERIOD, Scope.WHOLE_RUN, 0),
     /** Some connections deliver bytes in small pieces. */
-    CHUNKS("chunks", Hits.Kind.CHUNKED),
+    CHUNKS("chunks", Hits.Kind.CHUNKED, Scope.WHOLE_RUN, 0),
     /** Flushes are slow for a while. */
-    SLOW_DISK("slow-disk", Hits.Kind.SLOW_FLUSH),
+    SLOW_DISK("slow-disk", Hits.Kind.SLOW_FLUSH, Scope.NODE, 5_000),
     /** Flushes are blocked for a while. */
-    STUCK_DISK("stuck-disk", Hits.Kind.STUCK_FLUSH),
+    STUCK_DISK("stuck-disk", Hits.Kind.STUCK_FLUSH, Scope.NODE, 8_000),
     /** Reads of a log directory fail. */
-    READ_ERROR("read-error", Hits.Kind.FAILED_READ),
+    READ_ERROR("read-error", Hits.Kind.FAILED_READ, Scope.NODE, 15_000),
     /** Writes to a log directory fail. */
-    WRITE_ERROR("write-error", Hits.Kind.FAILED_WRITE),
+    WRITE_ERROR("write-error", Hits.Kind.FAILED_WRITE, Scope.NODE, 15_000),
     /** Flushes of a log directory fail. */
-    FLUSH_ERROR("flush-error", Hits.Kind.FAILED_FLUSH),
+    FLUSH_ERROR("flush-error", Hits.Kind.FAILED_FLUSH, Scope.NODE, 15_000),
     /** The disk is full for a while. */
-    FULL_DISK("full-disk", Hits.Kind.DISK_FULL),
+    FULL_DISK("full-disk", Hits.Kind.DISK_FULL, Scope.NODE, 15_000),
     /** Production code takes rare paths ({@code Faults.at}). */
-    RARE_PATHS("rare-paths", null),
+    RARE_PATHS("rare-paths", null, Scope.WHOLE_RUN, 0),
     /** A client is killed and started again without its state. */
-    CLIENT_KILL("client-kill", null),
+    CLIENT_KILL("client-kill", null, Scope.KILLABLE_CLIENT, 12_000),
     /** A bit of a log flips, until it is repaired. */
-    BIT_ROT("bit-rot", Hits.Kind.BIT_ROT),
+    BIT_ROT("bit-rot", Hits.Kind.BIT_ROT, Scope.NODE, 12_000),
     /** A part of a log was written to another place, until both places are repaired. */
-    MISDIRECTED_WRITE("misdirected-write", Hits.Kind.MISDIRECTED),
+    MISDIRECTED_WRITE("misdirected-write", Hits.Kind.MISDIRECTED, Scope.NODE, 12_000),
     /** A node loses one or all of its log directories. */
-    LOST_DISK("lost-disk", null),
+    LOST_DISK("lost-disk", null, Scope.NODE, 3_000),
     /** The leader of a partition fails, then the next one. */
-    FAILOVER_CHAIN("failover-chain", null),
+    FAILOVER_CHAIN("failover-chain", null, Scope.PARTITION_LEADER, 0),
     /** A leader is partitioned from other nodes but not from clients. Another one is elected, and fails later. */
-    ISOLATED_LEADER("isolated-leader", null),
+    ISOLATED_LEADER("isolated-leader", null, Scope.PARTITION_LEADER, 0),
     /** The active controller fails, then the next one or a node that has elected it. */
-    CONTROLLER_CHAIN("controller-chain", null),
+    CONTROLLER_CHAIN("controller-chain", null, Scope.ACTIVE_CONTROLLER, 0),
     /** All controllers lose their power during a commit. */
-    BLACKOUT("blackout", null),
+    BLACKOUT("blackout", null, Scope.ALL_CONTROLLERS, 0),
     /** A node is killed, and its machine loses its power soon after the restart. */
-    RELAPSE("relapse", null),
+    RELAPSE("relapse", null, Scope.NODE, 0),
     /** A node is killed, and checkpoints, indexes and leader epochs are deleted before the restart. */
-    LOST_CHECKPOINTS("lost-checkpoints", null),
+    LOST_CHECKPOINTS("lost-checkpoints", null, Scope.NODE, 0),
     /** An operator empties, deletes or restores a log, a segment or a log directory of a stopped broker. */
-    CARELESS_OPERATOR("careless-operator", null);
+    CARELESS_OPERATOR("careless-operator", null, Scope.BROKER, 3_000);
+
+    /** The targets among which the faults of a kind are drawn. */
+    enum Scope {
+        NODE, BROKER, PARTITION_LEADER, ACTIVE_CONTROLLER, ALL_CONTROLLERS, CLIENT, KILLABLE_CLIENT, MACHINE, WHOLE_RUN
+    }
 
     private final String id;
     private final Hits.Kind hit;
+    private final Scope scope;
+    private final int maxDurationMs;
 
-    FaultKind(String id, Hits.Kind hit) {
+    FaultKind(String id, Hits.Kind hit, Scope scope, int maxDurationMs) {
         this.id = id;
         this.hit = hit;
+        this.scope = scope;
+        this.maxDurationMs = maxDurationMs;
     }
 
     /** The name on the command line. */
@@ -98,7 +107,48 @@ public enum FaultKind {
 
     /** Whether it is a property of the whole run. */
     public boolean lasting() {
-        return this == SLOW_PERIODS || this == CHUNKS || this == RARE_PATHS;
+        return scope == Scope.WHOLE_RUN;
+    }
+
+    Scope scope() {
+        return scope;
+    }
+
+    /** The longest duration that is drawn. */
+    int maxDurationMs() {
+        return maxDurationMs;
+    }
+
+    boolean hasDuration() {
+        return maxDurationMs > 0;
+    }
+
+    /** Whether it may wait for a write or a rare path. */
+    boolean hasTiming() {
+        return this == KILL || this == POWER_CUT;
+    }
+
+    /** Whether it has random details besides its target, time and duration. */
+    boolean hasVariants() {
+        return switch (this) {
+            case KILL, POWER_CUT, CLEAN_RESTART, PAUSE, CLIENT_PAUSE, CLIENT_KILL, STUCK_DISK -> false;
+            default -> true;
+        };
+    }
+
+    /** Whether a fault of this kind can have a target. */
+    boolean accepts(Target target) {
+        boolean isNode = target instanceof Target.Node || target instanceof Target.Leader
+                || target instanceof Target.ActiveController;
+        return switch (scope) {
+            case NODE, BROKER -> isNode || this == BIT_ROT && target instanceof Target.MetadataLog;
+            case PARTITION_LEADER -> target instanceof Target.Leader;
+            case ACTIVE_CONTROLLER -> target instanceof Target.ActiveController;
+            case ALL_CONTROLLERS -> target instanceof Target.AllControllers;
+            case CLIENT, KILLABLE_CLIENT -> target instanceof Target.Client;
+            case MACHINE -> isNode || target instanceof Target.Client;
+            case WHOLE_RUN -> false;
+        };
     }
 
     /** Whether it often has no effect, because no client reads the damage or the fault budget forbids it. */

@@ -1,43 +1,45 @@
 package dev.seedlog.sim.draw;
 
+import java.util.Collections;
 import java.util.EnumMap;
 import java.util.Map;
-import java.util.Set;
 
 /**
- * The faults of a run with their frequencies.
+ * The rates from which a {@link FaultDraw} draws faults. A kind that is in neither map never happens.
  *
- * @param meanNanos the mean time between two faults of a kind; missing kinds never happen
- * @param inTurnPermille the share of kills and power failures that happen during a turn that writes, in thousandths
+ * @param meanNanos the mean time between two faults of a kind
+ * @param lastingPermille the probability of each lasting kind, in thousandths; for rare paths, the share that is forced
+ * @param inTurnPermille the share of kills and power cuts that wait for a write or a rare path, in thousandths
  * @param maxDownNanos the longest downtime of a node
  */
-public record FaultMix(Map<FaultKind, Long> meanNanos, int inTurnPermille, long maxDownNanos) {
-
-    /** Copies the map. */
+public record FaultMix(
+        Map<FaultKind, Long> meanNanos, Map<FaultKind, Integer> lastingPermille, int inTurnPermille,
+        long maxDownNanos) {
+    /** Copies the maps. */
     public FaultMix {
-        EnumMap<FaultKind, Long> copy = new EnumMap<>(FaultKind.class);
-        copy.putAll(meanNanos);
-        meanNanos = copy;
+        meanNanos = Collections.unmodifiableMap(copy(meanNanos));
+        lastingPermille = Collections.unmodifiableMap(copy(lastingPermille));
     }
 
-    /** The mean time between two faults of a kind; 0 if it never happens. */
-    public long mean(FaultKind kind) {
+    /** The mean time between two faults of a kind, in nanoseconds; 0 if it never happens. */
+    long mean(FaultKind kind) {
         return meanNanos.getOrDefault(kind, 0L);
     }
 
-    /** This mix with another frequency of a kind. */
-    FaultMix with(FaultKind kind, long mean) {
-        EnumMap<FaultKind, Long> more = new EnumMap<>(FaultKind.class);
-        more.putAll(meanNanos);
-        more.put(kind, mean);
-        return new FaultMix(more, inTurnPermille, maxDownNanos);
+    int permille(FaultKind kind) {
+        return lastingPermille.getOrDefault(kind, 0);
     }
 
-    /** This mix without some kinds. */
-    FaultMix without(Set<FaultKind> kinds) {
-        EnumMap<FaultKind, Long> rest = new EnumMap<>(FaultKind.class);
-        rest.putAll(meanNanos);
-        rest.keySet().removeAll(kinds);
-        return new FaultMix(rest, inTurnPermille, maxDownNanos);
+    /** This mix with another mean time between the faults of a kind. */
+    FaultMix with(FaultKind kind, long nanos) {
+        Map<FaultKind, Long> more = copy(meanNanos);
+        more.put(kind, nanos);
+        return new FaultMix(more, lastingPermille, inTurnPermille, maxDownNanos);
+    }
+
+    private static <V> Map<FaultKind, V> copy(Map<FaultKind, V> values) {
+        Map<FaultKind, V> copy = new EnumMap<>(FaultKind.class);
+        copy.putAll(values);
+        return copy;
     }
 }

@@ -24,8 +24,9 @@ final class FeatureDraw {
      * @param eligible a stream that decides on eligible leader replicas
      * @param versions a stream that decides on the metadata version
      */
-    static ClusterFeatures draw(RandomSource eligible, RandomSource versions, SwarmConfig config) {
-        ClusterFeatures features = ClusterFeatures.byDefault(version(versions, lowest(config)));
+    static ClusterFeatures draw(RandomSource eligible, RandomSource versions, SimTopology topology,
+            RunSettings settings) {
+        ClusterFeatures features = ClusterFeatures.byDefault(version(versions, lowest(topology, settings)));
         return eligible.nextInt(100) < WITHOUT_ELIGIBLE_PERCENT
                 ? features.with(List.of(SupportedFeatures.ELIGIBLE_LEADER_REPLICAS + "=0")) : features;
     }
@@ -38,10 +39,10 @@ final class FeatureDraw {
     }
 
     /** The lowest metadata version with dynamic voters or several log directories, if the cluster has them. */
-    private static MetadataVersion lowest(SwarmConfig config) {
-        if (config.topology().changingVoters()) {
+    private static MetadataVersion lowest(SimTopology topology, RunSettings settings) {
+        if (topology.changingVoters()) {
             return MetadataVersion.V3_9_IV0;
         }
-        return config.logDirs().size() > 1 ? MetadataVersion.V3_7_IV2 : MetadataVersion.LOWEST;
+        return settings.logDirs().size() > 1 ? MetadataVersion.V3_7_IV2 : MetadataVersion.LOWEST;
     }
 }

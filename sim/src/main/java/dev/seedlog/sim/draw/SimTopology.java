@@ -7,6 +7,7 @@ import dev.seedlog.node.Topology;
 import dev.seedlog.node.Topology.Listener;
 import dev.seedlog.node.Topology.Member;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -45,7 +46,14 @@ public record SimTopology(Topology nodes, int replicas, Map<String, String> repl
 
     /** Copies the settings. */
     public SimTopology {
-        replication = new TreeMap<>(replication);
+        replication = Collections.unmodifiableMap(new TreeMap<>(replication));
+    }
+
+    /** This topology with another configuration for replication. */
+    SimTopology withReplication(String key, String value) {
+        Map<String, String> more = new TreeMap<>(replication);
+        more.put(key, value);
+        return new SimTopology(nodes, replicas, more, movingController, racks, roles);
     }
 
     /** The nodes. */

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Draws the configuration of a seed. */
+/** Draws the plan of a seed. Each seed leaves some things out, so that others have more effect (swarm testing). */
 public final class SwarmDraw {
 
     private static final long MILLI = 1_000_000;
@@ -29,11 +29,9 @@ public final class SwarmDraw {
     private static final int QUOTA_RUNS = 4;
 
     private final RandomSource random;
-    private final RandomSource workStream;
 
-    private SwarmDraw(RandomSource random, RandomSource workStream) {
+    private SwarmDraw(RandomSource random) {
         this.random = random;
-        this.workStream = workStream;
     }
 
     /** Half of the runs with a hostile client have a memory budget and deadlines that it reaches. */
@@ -47,50 +45,71 @@ public final class SwarmDraw {
         }
     }
 
-    /** Draws everything that the seed decides before its run begins. */
-    public static SwarmConfig draw(long seed) {
+    /** Draws the plan of a seed, which is also the seed of its noise. */
+    public static Plan draw(long seed) {
         SeededRandom root = new SeededRandom(seed);
-        SwarmDraw draw = new SwarmDraw(root.fork("swarm"), root.fork("work"));
+        SwarmDraw draw = new SwarmDraw(root.fork("swarm"));
         SimOptions world = SimOptions.drawn(root.fork("world"));
         int shards = 1 + root.fork("shards").nextInt(MAX_SHARDS);
         SimTopology topology = SimTopology.draw(root.fork("topology")).drawVoters(root.fork("voters"))
                 .drawRacks(root.fork("racks")).drawRoles(root.fork("roles"));
-        SwarmConfig config = draw.config(world, topology, shards, openFiles(root.fork("open files")));
-        config = config.beginningWith(FeatureDraw.draw(root.fork("features"), root.fork("versions"), config))
-                .withFaults(ClusterDraw.faults(root.fork("disks of voters"), config.faults(), topology));
-        config = BudgetDraw.draw(root.fork("budget"), config);
+        long durationNanos = SECOND * draw.between(60, 85);
+        RunSettings settings = new RunSettings(draw.nodeSettings(shards, openFiles(root.fork("open files"))),
+                ClusterFeatures.LATEST, world, durationNanos, false);
+        settings = settings.withFeatures(
+                FeatureDraw.draw(root.fork("features"), root.fork("versions"), topology, settings));
+        FaultMix mix = ClusterDraw.faults(root.fork("disks of voters"), draw.faults(world), topology);
+        Plan plan = BudgetDraw.draw(root.fork("budget"), Plan.idle(topology, settings, seed), mix);
+        plan = plan.withSettings(drawTuning(root, plan, mix, shards));
+        plan = plan.withWorkload(drawWorkload(root, plan));
+        return plan.withFaults(new FaultDraw(root.fork("faults"), mix, FaultTargets.of(plan)).draw(durationNanos));
+    }
+
+    /** Adds the configurations that the fault budget does not depend on. */
+    private static RunSettings drawTuning(RandomSource root, Plan plan, FaultMix mix, int shards) {
+        Map<String, String> node = new TreeMap<>(plan.settings().node());
         RandomSource quorum = root.fork("quorum");
-        config.node().put("controller.quorum.retry.backoff.ms", String.valueOf(20 * (1 + 4 * quorum.nextInt(3))));
+        node.put("controller.quorum.retry.backoff.ms", String.valueOf(20 * (1 + 4 * quorum.nextInt(3))));
         if (quorum.nextInt(3) == 0) {
             // With one batch per fetch, the logs of the voters differ more often.
-            config.node().put("controller.quorum.fetch.max.bytes", "1");
+            node.put("controller.quorum.fetch.max.bytes", "1");
         }
-        if (topology.replicas() > 1 && config.faults().mean(FaultKind.BIT_ROT) > 0) {
+        if (plan.topology().replicas() > 1 && mix.mean(FaultKind.BIT_ROT) > 0) {
             // Only batches below the checkpointed recovery point are damaged.
-            config.node().put("log.flush.offset.checkpoint.interval.ms", "2000");
+            node.put("log.flush.offset.checkpoint.interval.ms", "2000");
         }
-        drawRareSettings(root.fork("rare settings"), config.node());
+        drawRareSettings(root.fork("rare settings"), node);
         if (root.fork("authorizer").nextInt(AUTHORIZED_RUNS) == 0) {
             // Nodes and other clients do not log in, and may do everything.
-            config.node().put(SwarmConfig.AUTHORIZER, "org.apache.kafka.metadata.authorizer.StandardAuthorizer");
-            config.node().put("super.users", "User:ANONYMOUS;User:node");
-            drawMemory(root.fork("memory"), shards, config.node());
-            StateFlood.configure(config.node());
+            node.put(RunSettings.AUTHORIZER, "org.apache.kafka.metadata.authorizer.StandardAuthorizer");
+            node.put("super.users", "User:ANONYMOUS;User:node");
+            drawMemory(root.fork("memory"), shards, node);
+            StateFlood.configure(node);
         }
-        drawTurnBudget(root.fork("turn budget"), config.node());
+        drawTurnBudget(root.fork("turn budget"), node);
         if (root.fork("quotas").nextInt(QUOTA_RUNS) == 0) {
             // With two windows, clients accumulate the unused quota of a second.
-            config.node().put(SwarmConfig.QUOTA_WINDOWS, "2");
+            node.put(RunSettings.QUOTA_WINDOWS, "2");
         }
-        ClusterPlan operator = ClusterDraw.draw(root.fork("cluster"), config);
-        config = operator == null ? config : config.withWork(config.work().operatedBy(operator));
+        return plan.settings().with(node);
+    }
+
+    private static WorkloadPlan drawWorkload(RandomSource root, Plan plan) {
+        SimTopology topology = plan.topology();
+        long durationNanos = plan.settings().durationNanos();
+        WorkloadPlan work = new WorkloadDraw(root.fork("work"), durationNanos, SENDS_PER_RUN, "").draw();
+        if (topology.replicas() > 1) {
+            work = work.forReplicas();
+        }
+        ClusterPlan operator = ClusterDraw.draw(root.fork("cluster"), topology, plan.settings());
+        if (operator != null) {
+            work = work.operatedBy(operator);
+        }
         RandomSource transactions = root.fork("transactions");
-        if (!config.beyondBudget() && transactions.nextInt(100) < TRANSACTIONS_PERCENT) {
-            config = config.withWork(config.work().withTransactions(
-                    new TransactionDraw(transactions, config.faultNanos(), "").draw()));
+        if (!plan.settings().beyondBudget() && transactions.nextInt(100) < TRANSACTIONS_PERCENT) {
+            work = work.withTransactions(new TransactionDraw(transactions, durationNanos, "").draw());
         }
-        return topology.racks() > 0
-                ? config.withWork(config.work().inRacks(root.fork("racks of clients"), topology.racks())) : config;
+        return topology.racks() > 0 ? work.inRacks(root.fork("racks of clients"), topology.racks()) : work;
     }
 
     /** In a quarter of the runs, a turn does so little work that ordinary batches continue in later turns. */
@@ -131,16 +150,15 @@ public final class SwarmDraw {
         return random.nextInt(2) == 0 ? DEFAULT_OPEN_FILES : 1 + random.nextInt(MAX_FEW_FILES);
     }
 
-    private SwarmConfig config(SimOptions world, SimTopology topology, int shards, int openFiles) {
-        long faultNanos = SECOND * between(60, 85);
+    private Map<String, String> nodeSettings(int shards, int openFiles) {
         Map<String, String> node = new TreeMap<>();
-        node.put(SwarmConfig.SHARDS, String.valueOf(shards));
+        node.put(RunSettings.SHARDS, String.valueOf(shards));
         node.put("seedlog.log.open.files", String.valueOf(openFiles));
-        node.put(SwarmConfig.FLUSHED_ACKS, String.valueOf(chance(50)));
+        node.put(RunSettings.FLUSHED_ACKS, String.valueOf(chance(50)));
         // Records of a client whose clock is ahead by hours must be accepted.
         node.put("log.message.timestamp.after.max.ms", String.valueOf(Long.MAX_VALUE));
         if (chance(30)) {
-            node.put(SwarmConfig.LOG_DIRS, SwarmConfig.FIRST_LOG_DIR + ",/more");
+            node.put(RunSettings.LOG_DIRS, RunSettings.FIRST_LOG_DIR + ",/more");
         }
         // Retention must run often enough to have an effect within a run.
         node.put("log.retention.check.interval.ms", String.valueOf(pick(500, 3_000, 15_000)));
@@ -154,14 +172,10 @@ public final class SwarmDraw {
         node.put("log.segment.delete.delay.ms", String.valueOf(pick(0, 1_000, 60_000)));
         node.put("offsets.topic.num.partitions", String.valueOf(between(1, 5)));
         node.put("group.initial.rebalance.delay.ms", String.valueOf(pick(0, 500, 3_000)));
-        WorkloadPlan work = new WorkloadDraw(workStream, faultNanos, SENDS_PER_RUN, "").draw();
-        if (topology.replicas() > 1) {
-            work = work.forReplicas();
-        }
-        return new SwarmConfig(world, topology, node, work, faults(), faultNanos, ClusterFeatures.LATEST, false);
+        return node;
     }
 
-    private FaultMix faults() {
+    private FaultMix faults(SimOptions world) {
         int kind = draw(20);
         boolean kills = kind < 13;
         boolean cuts = kind >= 7 && kind < 19;
@@ -182,7 +196,10 @@ public final class SwarmDraw {
                 means.put(each, each.hitsRarely() ? other / RARE_HITS_SPEEDUP : other);
             }
         }
-        return new FaultMix(means, pick(0, 300, 700), MILLI * pick(20, 500, 3_000));
+        Map<FaultKind, Integer> lasting = Map.of(FaultKind.RARE_PATHS, world.buggifyPermille(),
+                FaultKind.SLOW_PERIODS, world.network().slowLinkPermille(),
+                FaultKind.CHUNKS, world.network().chunkedPermille());
+        return new FaultMix(means, lasting, pick(0, 300, 700), MILLI * pick(20, 500, 3_000));
     }
 
     private int between(int lowest, int highest) {

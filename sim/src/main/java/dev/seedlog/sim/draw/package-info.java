@@ -1,2 +1,5 @@
-/** Everything that a seed decides before its run begins: nodes, settings, workload and faults (swarm testing). */
+/**
+ * The plan of a run, and how a seed draws it: nodes, settings, workload and faults. Begin with {@code Plan}, {@code
+ * Fault} and {@code SwarmDraw}.
+ */
 package dev.seedlog.sim.draw;

@@ -4,7 +4,6 @@ import dev.seedlog.env.RandomSource;
 import dev.seedlog.sim.cluster.ServerCluster;
 import dev.seedlog.sim.cluster.ServerNode;
 import dev.seedlog.sim.draw.FaultKind;
-import dev.seedlog.sim.draw.FaultMix;
 import dev.seedlog.simworld.SimNode;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,7 +19,6 @@ final class CarelessOperator {
     private static final int MAX_LOOKS = 50;
 
     private final FaultSite site;
-    private final FaultMix mix;
     private final MachineFaults machines;
     private final List<Broker> brokers = new ArrayList<>();
     /** The node whose clean shutdown is awaited, or null. */
@@ -32,10 +30,9 @@ final class CarelessOperator {
     }
 
     /** Creates the operator. {@code nodes} has the faults of the cluster's nodes, in their order. */
-    CarelessOperator(FaultSite site, FaultMix mix, ServerCluster cluster, List<NodeFaults> nodes,
+    CarelessOperator(FaultSite site, ServerCluster cluster, List<NodeFaults> nodes,
             MachineFaults machines) {
         this.site = site;
-        this.mix = mix;
         this.machines = machines;
         for (int i = 0; i < nodes.size(); i++) {
             ServerNode server = cluster.nodes().get(i);
@@ -46,9 +43,10 @@ final class CarelessOperator {
         }
     }
 
-    void act(RandomSource random) {
-        Broker victim = FaultSite.one(brokers, random);
-        if (busy || !victim.server.isRegistered() || victim.operator.diskFailed()
+    /** Stops a broker for a mistake. The stopped brokers start again within {@code maxDownMs}. */
+    void act(ServerNode server, int maxDownMs, RandomSource random) {
+        Broker victim = brokers.stream().filter(broker -> broker.server == server).findFirst().orElse(null);
+        if (victim == null || busy || !victim.server.isRegistered() || victim.operator.diskFailed()
                 || !machines.budget().allowsLostDisk(victim.server)) {
             return;
         }
@@ -61,8 +59,7 @@ final class CarelessOperator {
         stop(stopped, 0, kills, () -> {
             makeMistake(victim, random);
             brokers.forEach(broker -> broker.mistakes.backUp(random));
-            int maxMs = (int) (mix.maxDownNanos() / FaultSite.MILLI);
-            stopped.forEach(broker -> broker.operator.startLater(FaultSite.MILLI * (1 + random.nextInt(maxMs))));
+            stopped.forEach(broker -> broker.operator.startLater(FaultSite.MILLI * (1 + random.nextInt(maxDownMs))));
             busy = false;
         });
     }

@@ -1,17 +1,12 @@
 package dev.seedlog.sim.fault;
 
-import dev.seedlog.env.RandomSource;
 import dev.seedlog.sim.draw.FaultKind;
 import dev.seedlog.sim.workload.client.KillableProgram;
 import dev.seedlog.simworld.SimNode;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 
 /** Kills clients and starts them again without their state. */
 final class ClientKills {
-
-    private static final int LONGEST_DOWN_MS = 12_000;
 
     private final FaultSite site;
     private final Map<SimNode, KillableProgram> killable;
@@ -21,11 +16,8 @@ final class ClientKills {
         this.killable = killable;
     }
 
-    void kill(RandomSource random) {
-        List<SimNode> all = new ArrayList<>(killable.keySet());
-        SimNode victim = all.get(random.nextInt(all.size()));
-        long downNanos = FaultSite.duration(random, LONGEST_DOWN_MS);
-        if (victim.running()) {
+    void kill(SimNode victim, long downNanos) {
+        if (victim.running() && killable.containsKey(victim)) {
             victim.resume();
             victim.kill();
             killable.get(victim).died();

@@ -22,21 +22,20 @@ final class ClockFaults {
         this.site = site;
     }
 
-    void drift(RandomSource random) {
+    void drift(SimNode machine, RandomSource random) {
         int max = DRIFTS_PPM[random.nextInt(DRIFTS_PPM.length)];
-        SimNode machine = machine(random);
         machine.clock().setDrift(random.nextInt(2 * max + 1) - max);
         drifting.add(machine);
         seenSoon(FaultKind.CLOCK_DRIFT);
     }
 
-    void forth(RandomSource random) {
-        machine(random).clock().jumpWall(jump(random));
+    void forth(SimNode machine, RandomSource random) {
+        machine.clock().jumpWall(jump(random));
         seenSoon(FaultKind.CLOCK_FORTH);
     }
 
-    void back(RandomSource random) {
-        machine(random).clock().jumpWall(-jump(random));
+    void back(SimNode machine, RandomSource random) {
+        machine.clock().jumpWall(-jump(random));
         seenSoon(FaultKind.CLOCK_BACK);
     }
 
@@ -52,10 +51,5 @@ final class ClockFaults {
     private long jump(RandomSource random) {
         long max = JUMPS_NANOS[random.nextInt(JUMPS_NANOS.length)];
         return Math.min(MAX_NANOS, max / FaultSite.PERMILLE * (1 + random.nextInt(2 * FaultSite.PERMILLE)));
-    }
-
-    /** The machine of a random node or client. */
-    private SimNode machine(RandomSource random) {
-        return random.nextInt(2) == 0 ? site.node(random) : site.client(random);
     }
 }

@@ -3,7 +3,6 @@ package dev.seedlog.sim.fault;
 import dev.seedlog.env.RandomSource;
 import dev.seedlog.sim.cluster.ServerNode;
 import dev.seedlog.sim.draw.FaultKind;
-import dev.seedlog.sim.draw.FaultMix;
 import dev.seedlog.sim.workload.client.KnownVoters;
 import dev.seedlog.simworld.SimNode;
 import java.util.ArrayList;
@@ -20,23 +19,19 @@ final class DiskLoss {
 
     private final FaultSite site;
     private final ServerNode server;
-    private final FaultMix mix;
     private final Operator operator;
     private final MachineFaults machines;
 
-    DiskLoss(FaultSite site, ServerNode server, FaultMix mix, Operator operator, MachineFaults machines) {
+    DiskLoss(FaultSite site, ServerNode server, Operator operator, MachineFaults machines) {
         this.site = site;
         this.server = server;
-        this.mix = mix;
         this.operator = operator;
         this.machines = machines;
     }
 
-    void lose(RandomSource random) {
+    void lose(long downNanos, RandomSource random) {
         List<String> directories = directories(random);
         boolean powerToo = random.nextInt(2) == 0;
-        int maxMs = (int) (mix.maxDownNanos() / FaultSite.MILLI);
-        long downNanos = FaultSite.MILLI * (1 + random.nextInt(maxMs));
         if (directories.isEmpty() || !machines.budget().allowsLostDisk(server)) {
             return;
         }

@@ -12,7 +12,7 @@ import dev.seedlog.sim.cluster.DamagedFiles;
 import dev.seedlog.sim.cluster.ReplicaLog;
 import dev.seedlog.sim.cluster.ServerCluster;
 import dev.seedlog.sim.cluster.ServerNode;
-import dev.seedlog.sim.draw.SwarmConfig;
+import dev.seedlog.sim.draw.Plan;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -50,12 +50,12 @@ public final class FaultBudget {
     private final Set<Integer> damaged = new TreeSet<>();
 
     /** The budget of a run. It allows everything if the seed is beyond the budget. */
-    public FaultBudget(ServerCluster cluster, SwarmConfig config) {
+    public FaultBudget(ServerCluster cluster, Plan plan) {
         this.cluster = cluster;
         this.metadata = cluster.metadata();
-        this.exceeded = config.beyondBudget();
-        this.flushedAcks = config.flushedAcks();
-        this.defaultMinIsr = Integer.parseInt(config.topology().replication().getOrDefault(MIN_ISR, "1"));
+        this.exceeded = plan.settings().beyondBudget();
+        this.flushedAcks = plan.settings().flushedAcks();
+        this.defaultMinIsr = Integer.parseInt(plan.topology().replication().getOrDefault(MIN_ISR, "1"));
         metadata.whenNewer((before, after) -> unreported.removeIf(replica -> {
             PartitionImage partition = partition(after, replica.getValue());
             return partition == null || !partition.isInSyncOrEligible(replica.getKey());

@@ -1,7 +1,7 @@
 package dev.seedlog.sim.fault;
 
 import dev.seedlog.env.RandomSource;
-import dev.seedlog.sim.draw.FaultKind;
+import dev.seedlog.sim.draw.FaultDraw;
 import dev.seedlog.simworld.SimNode;
 import dev.seedlog.simworld.SimWorld;
 import java.util.ArrayList;
@@ -19,16 +19,6 @@ public record FaultSite(SimWorld world, List<SimNode> nodes, List<SimNode> clien
 
     public static final long MILLI = 1_000_000;
     static final int PERMILLE = 1000;
-
-    /** The random stream of a kind. Each has its own, so that disabling one does not change the others. */
-    RandomSource random(FaultKind kind) {
-        return world.random("faults/" + kind.id());
-    }
-
-    /** A random node. */
-    SimNode node(RandomSource random) {
-        return one(nodes, random);
-    }
 
     /** A random element; draws nothing if there is only one. */
     static <T> T one(List<T> several, RandomSource random) {
@@ -50,11 +40,6 @@ public record FaultSite(SimWorld world, List<SimNode> nodes, List<SimNode> clien
         peers.remove(node);
         peers.addAll(clients);
         return peers;
-    }
-
-    /** A random client. */
-    SimNode client(RandomSource random) {
-        return clients.get(random.nextInt(clients.size()));
     }
 
     /** One, some or all of the clients and other nodes. */
@@ -80,11 +65,6 @@ public record FaultSite(SimWorld world, List<SimNode> nodes, List<SimNode> clien
 
     /** A random duration between 1 ms and {@code maxMs}, mostly short. */
     static long duration(RandomSource random, int maxMs) {
-        int bound = switch (random.nextInt(4)) {
-            case 0 -> maxMs;
-            case 1 -> Math.max(1, maxMs / 4);
-            default -> Math.max(1, maxMs / 20);
-        };
-        return MILLI * (1 + random.nextInt(bound));
+        return MILLI * FaultDraw.mostlyShortMs(random, maxMs);
     }
 }

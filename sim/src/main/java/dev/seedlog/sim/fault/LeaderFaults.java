@@ -8,6 +8,7 @@ import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.PartitionImage;
 import dev.seedlog.sim.cluster.CommittedMetadata;
 import dev.seedlog.sim.draw.FaultKind;
+import dev.seedlog.sim.draw.Target;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -35,21 +36,18 @@ final class LeaderFaults {
     }
 
     /** A replicated partition. */
-    private record Target(Uuid topic, int partition) {
+    private record PartitionId(Uuid topic, int partition) {
     }
 
     /** Kills the leader, then the next one after its election or after the first one has restarted. */
-    void chain(RandomSource random) {
-        Target target = target(random);
-        if (target != null) {
-            if (random.nextInt(2) == 0) {
-                faults.slowLinks(ProcessRole.BROKER, 10 * SECOND, random);
-            }
-            hit(target, 1, 2 + random.nextInt(3), random);
+    void chain(Target.Leader role, RandomSource random) {
+        if (random.nextInt(2) == 0) {
+            faults.slowLinks(ProcessRole.BROKER, 10 * SECOND, random);
         }
+        hit(idOf(role), 1, 2 + random.nextInt(3), random);
     }
 
-    private void hit(Target target, int number, int max, RandomSource random) {
+    private void hit(PartitionId target, int number, int max, RandomSource random) {
         PartitionImage partition = partition(target);
         if (partition == null || !partition.hasLeader()) {
             return;
@@ -75,9 +73,9 @@ final class LeaderFaults {
      * Partitions a leader from its followers, and later from the controller, but not from clients: it continues to
      * accept records while another leader is elected. When it is back in the ISR, its successor fails.
      */
-    void isolate(RandomSource random) {
-        Target target = target(random);
-        if (target == null || site.world().nowNanos() < freeAtNanos) {
+    void isolate(Target.Leader role, RandomSource random) {
+        PartitionId target = idOf(role);
+        if (site.world().nowNanos() < freeAtNanos) {
             return;
         }
         // Two of these faults at once could leave no available leader.
@@ -92,7 +90,7 @@ final class LeaderFaults {
         }
     }
 
-    private void isolateLeader(Target target, RandomSource random) {
+    private void isolateLeader(PartitionId target, RandomSource random) {
         PartitionImage partition = partition(target);
         if (partition == null || !partition.hasLeader()) {
             return;
@@ -125,31 +123,26 @@ final class LeaderFaults {
         });
     }
 
-    private void hitNext(Target target, RandomSource random) {
+    private void hitNext(PartitionId target, RandomSource random) {
         hit(target, 1, 1, random);
         freeAtNanos = site.world().nowNanos();
     }
 
-    private Target target(RandomSource random) {
-        List<Target> targets = new ArrayList<>();
-        metadata.newest().topics().byId().forEach((id, topic) -> topic.partitions().forEach((number, partition) -> {
-            if (partition.replicas().size() > 1 && partition.hasLeader()) {
-                targets.add(new Target(id, number));
-            }
-        }));
-        return targets.isEmpty() ? null : FaultSite.one(targets, random);
+    /** The topic must exist. Its id tells it from a later topic of the same name. */
+    private PartitionId idOf(Target.Leader role) {
+        return new PartitionId(metadata.topicId(role.topic()), role.partition());
     }
 
-    private PartitionImage partition(Target target) {
+    private PartitionImage partition(PartitionId target) {
         return metadata.newest().topics().partition(target.topic(), target.partition());
     }
 
-    private boolean anotherLeads(Target target, int leader) {
+    private boolean anotherLeads(PartitionId target, int leader) {
         PartitionImage partition = partition(target);
         return partition != null && partition.hasLeader() && partition.leader() != leader;
     }
 
-    private boolean isAlone(Target target, int leader) {
+    private boolean isAlone(PartitionId target, int leader) {
         PartitionImage partition = partition(target);
         return partition != null && partition.isr().equals(List.of(leader));
     }

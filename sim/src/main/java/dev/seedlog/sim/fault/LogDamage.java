@@ -35,7 +35,6 @@ import org.agrona.concurrent.UnsafeBuffer;
  */
 public final class LogDamage {
 
-    private static final int LONGEST_MS = 12_000;
     /** The maximum time that damaged bytes are in flight after the repair. */
     private static final long ON_THE_WAY_NANOS = 30_000 * FaultSite.MILLI;
     private static final String SEGMENT_SUFFIX = ".log";
@@ -88,9 +87,9 @@ public final class LogDamage {
     }
 
     /** Flips a bit of a segment or of a file that can be rebuilt from the segments. */
-    public void flip(RandomSource random) {
+    public void flip(long nanos, RandomSource random) {
         if (random.nextInt(DERIVED_ONE_IN) == 0) {
-            flipDerived(random);
+            flipDerived(nanos, random);
             return;
         }
         Segment segment = drawSegment(random);
@@ -105,7 +104,7 @@ public final class LogDamage {
                     begin(FaultKind.BIT_ROT, batches, true);
                     watch(damage);
                 } else {
-                    begin(FaultKind.BIT_ROT, random, batches);
+                    begin(FaultKind.BIT_ROT, nanos, batches);
                 }
             }
         }
@@ -150,7 +149,7 @@ public final class LogDamage {
     }
 
     /** Flips a bit of a rebuildable file. Without a checksum, only a bit that never turns a digit into another one. */
-    private void flipDerived(RandomSource random) {
+    private void flipDerived(long nanos, RandomSource random) {
         List<TopicPartition> partitions = recorder.partitions();
         if (damage != null || partitions.isEmpty()) {
             return;
@@ -165,7 +164,7 @@ public final class LogDamage {
         if (sizeBytes > 0) {
             int bit = name.endsWith(LogFileNames.SNAPSHOT) ? random.nextInt(Byte.SIZE) : NO_ASCII_BIT;
             Runnable repair = disk().rot(directory + "/" + name, random.nextInt(sizeBytes), 1 << bit);
-            begin(FaultKind.BIT_ROT, random, new DamagedBatches(List.of(), repair));
+            begin(FaultKind.BIT_ROT, nanos, new DamagedBatches(List.of(), repair));
         }
     }
 
@@ -180,16 +179,16 @@ public final class LogDamage {
     }
 
     /** Writes the start of a batch, up to one sector, over the records of another batch. */
-    public void misdirect(RandomSource random) {
+    public void misdirect(long nanos, RandomSource random) {
         Segment from = drawSegment(random);
         for (int i = 0; from != null && i < MAX_DRAWS && damage == null; i++) {
             Segment other = drawSegment(random);
             Segment to = other == null || random.nextInt(2) == 0 ? from : other;
-            misdirect(random, from, to);
+            misdirect(nanos, random, from, to);
         }
     }
 
-    private void misdirect(RandomSource random, Segment from, Segment to) {
+    private void misdirect(long nanos, RandomSource random, Segment from, Segment to) {
         Batch missing = from.batches.get(random.nextInt(from.batches.size()));
         Batch hit = to.batches.get(random.nextInt(to.batches.size()));
         int room = hit.sizeBytes - RecordBatch.HEADER_SIZE_BYTES;
@@ -198,7 +197,7 @@ public final class LogDamage {
         if (!same && length > MAGIC_AT) {
             int position = hit.position + RecordBatch.HEADER_SIZE_BYTES + random.nextInt(room - length + 1);
             Runnable repair = disk().misdirect(from.path, missing.position, to.path, position, length);
-            begin(FaultKind.MISDIRECTED_WRITE, random, new DamagedBatches(
+            begin(FaultKind.MISDIRECTED_WRITE, nanos, new DamagedBatches(
                     List.of(from.place(missing), to.place(hit)), repair));
         }
     }
@@ -237,10 +236,9 @@ public final class LogDamage {
         return batches;
     }
 
-    private void begin(FaultKind kind, RandomSource random, DamagedBatches batches) {
+    private void begin(FaultKind kind, long nanos, DamagedBatches batches) {
         begin(kind, batches, false);
-        // Long durations are as likely as short ones, because clients rarely read old records.
-        site.world().in(FaultSite.MILLI * (1 + random.nextInt(LONGEST_MS)), damage.episode::end);
+        site.world().in(nanos, damage.episode::end);
     }
 
     private void begin(FaultKind kind, DamagedBatches batches, boolean lasting) {

@@ -1,11 +1,9 @@
 package dev.seedlog.sim.fault;
 
 import dev.seedlog.env.RandomSource;
-import dev.seedlog.sim.cluster.ServerCluster;
 import dev.seedlog.sim.cluster.ServerNode;
 import dev.seedlog.sim.draw.FaultKind;
-import dev.seedlog.sim.draw.SwarmConfig;
-import java.util.List;
+import dev.seedlog.sim.draw.Plan;
 
 /**
  * Flips bits in the metadata log and its snapshots. The files are not restored: the node must find the damage and fetch
@@ -18,29 +16,25 @@ final class MetadataDamage {
 
     /** The time after which the end of a repair is durable, even on a stuck disk. */
     private static final long SETTLE_NANOS = 15_000 * FaultSite.MILLI;
-    private static final int MIN_VOTERS = 3;
     private static final int SNAPSHOT_ONE_IN = 3;
 
     private final FaultSite site;
-    private final List<ServerNode> candidates;
+    private final Plan plan;
     private final boolean keepsCheckpoints;
     private MetadataFiles damagedVoter;
     private String damagedFile;
     private long setAsideBefore;
     private long healedAtNanos;
 
-    MetadataDamage(FaultSite site, ServerCluster cluster, SwarmConfig config) {
+    MetadataDamage(FaultSite site, Plan plan) {
         this.site = site;
-        boolean canSpareVoter = !config.topology().changingVoters()
-                && cluster.nodes().stream().filter(ServerNode::isController).count() >= MIN_VOTERS;
-        this.candidates = cluster.nodes().stream().filter(each -> canSpareVoter || !each.isController()).toList();
-        this.keepsCheckpoints = config.faults().mean(FaultKind.LOST_CHECKPOINTS) == 0;
+        this.plan = plan;
+        this.keepsCheckpoints = !plan.has(FaultKind.LOST_CHECKPOINTS);
     }
 
-    void flip(RandomSource random) {
+    void flip(ServerNode server, RandomSource random) {
         boolean isVoterDamaged = isVoterDamaged();
-        ServerNode server = candidates.isEmpty() ? null : FaultSite.one(candidates, random);
-        if (server == null || server.isController() && isVoterDamaged) {
+        if (!plan.mayDamageMetadataOf(server.id()) || server.isController() && isVoterDamaged) {
             return;
         }
         MetadataFiles files = new MetadataFiles(server.node().disk(), server.directories().get(0));

@@ -9,10 +9,7 @@ import java.util.List;
 /** Network faults between a node and its clients or other nodes. */
 final class NetworkFaults {
 
-    private static final int LONGEST_CLOG_MS = 4_000;
-    private static final int LONGEST_PARTITION_MS = 20_000;
-    private static final int LONGEST_REFUSAL_MS = 5_000;
-    private static final int LONGEST_SLOW_MS = 10_000;
+    private static final int SEEN_WITHIN_MS = 10_000;
     private static final int MAX_LATENCY_FACTOR = 100;
     private static final int MAX_BANDWIDTH_DIVISOR = 50;
 
@@ -22,10 +19,8 @@ final class NetworkFaults {
         this.site = site;
     }
 
-    void clog(RandomSource random) {
-        SimNode node = site.node(random);
+    void clog(SimNode node, long nanos, RandomSource random) {
         SimNode peer = site.peer(node, random);
-        long nanos = FaultSite.duration(random, LONGEST_CLOG_MS);
         if (random.nextInt(2) == 0) {
             network().clog(peer, node, nanos);
         } else {
@@ -34,40 +29,34 @@ final class NetworkFaults {
         site.episodes().begin(FaultKind.CLOG, nanos, () -> {});
     }
 
-    void partition(RandomSource random) {
-        SimNode node = site.node(random);
-        long nanos = FaultSite.duration(random, LONGEST_PARTITION_MS);
+    void partition(SimNode node, long nanos, RandomSource random) {
         network().partitionFor(List.of(node), site.somePeers(node, random), nanos);
         site.episodes().begin(FaultKind.PARTITION, nanos, () -> {});
     }
 
-    void partitionOneWay(RandomSource random) {
-        List<SimNode> node = List.of(site.node(random));
-        long nanos = FaultSite.duration(random, LONGEST_PARTITION_MS);
-        List<SimNode> peers = site.somePeers(node.get(0), random);
+    void partitionOneWay(SimNode node, long nanos, RandomSource random) {
+        List<SimNode> alone = List.of(node);
+        List<SimNode> peers = site.somePeers(node, random);
         boolean fromNode = random.nextInt(2) == 0;
-        network().partitionOneWay(fromNode ? node : peers, fromNode ? peers : node, nanos);
+        network().partitionOneWay(fromNode ? alone : peers, fromNode ? peers : alone, nanos);
         site.episodes().begin(FaultKind.ONE_WAY_PARTITION, nanos, () -> {});
     }
 
-    void reset(RandomSource random) {
-        SimNode node = site.node(random);
+    void reset(SimNode node, RandomSource random) {
         Episodes.Episode episode = site.episodes().begin(FaultKind.RESET, () -> {});
         site.somePeers(node, random).forEach(peer -> network().reset(peer, node));
         episode.end();
     }
 
-    void halfOpen(RandomSource random) {
-        SimNode node = site.node(random);
+    void halfOpen(SimNode node, RandomSource random) {
         site.somePeers(node, random).forEach(peer -> network().silence(peer, node));
         // Bytes that are sent from now on show the effect.
-        site.episodes().begin(FaultKind.HALF_OPEN, FaultSite.duration(random, LONGEST_SLOW_MS), () -> {});
+        site.episodes().begin(FaultKind.HALF_OPEN, FaultSite.duration(random, SEEN_WITHIN_MS), () -> {});
     }
 
-    void refuse(RandomSource random) {
-        SimNode node = site.node(random);
+    void refuse(SimNode node, long nanos, RandomSource random) {
         network().refuseConnects(node, true);
-        site.episodes().begin(FaultKind.REFUSE, FaultSite.duration(random, LONGEST_REFUSAL_MS),
+        site.episodes().begin(FaultKind.REFUSE, nanos,
                 () -> network().refuseConnects(node, false));
         if (random.nextInt(2) == 0) {
             // Resets connections, so that new ones are attempted.
@@ -75,9 +64,7 @@ final class NetworkFaults {
         }
     }
 
-    void slow(RandomSource random) {
-        SimNode node = site.node(random);
-        long nanos = FaultSite.duration(random, LONGEST_SLOW_MS);
+    void slow(SimNode node, long nanos, RandomSource random) {
         long latencyFactor = 1 + random.nextInt(MAX_LATENCY_FACTOR);
         long bandwidthDivisor = random.nextInt(2) == 0 ? 1 : 1 + random.nextInt(MAX_BANDWIDTH_DIVISOR);
         int directions = random.nextInt(3);

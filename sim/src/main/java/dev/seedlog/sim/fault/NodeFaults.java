@@ -1,7 +1,6 @@
 package dev.seedlog.sim.fault;
 
 import dev.seedlog.sim.cluster.ServerNode;
-import dev.seedlog.sim.draw.FaultMix;
 import dev.seedlog.sim.workload.history.Recorder;
 
 /**
@@ -18,13 +17,13 @@ public record NodeFaults(Operator operator, ProcessFaults processes, ServerDiskF
         DiskLoss loss, CheckpointLoss checkpoints) {
 
     /** Creates the faults of a node. */
-    public static NodeFaults of(ServerNode server, FaultSite site, FaultMix mix, MachineFaults machines,
+    public static NodeFaults of(ServerNode server, FaultSite site, MachineFaults machines,
             Recorder recorder) {
         Operator operator = new Operator(server, site, machines.budget());
         LogDamage damage = new LogDamage(site, server, operator, recorder, machines.budget());
         operator.beforeStart(damage::beforeStart);
-        return new NodeFaults(operator, new ProcessFaults(site, server, mix, operator, machines),
+        return new NodeFaults(operator, new ProcessFaults(site, server, operator, machines),
                 new ServerDiskFaults(site, server, operator, machines), damage,
-                new DiskLoss(site, server, mix, operator, machines), new CheckpointLoss(site, server, operator));
+                new DiskLoss(site, server, operator, machines), new CheckpointLoss(site, server, operator));
     }
 }

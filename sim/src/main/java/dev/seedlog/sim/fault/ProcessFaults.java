@@ -2,8 +2,8 @@ package dev.seedlog.sim.fault;
 
 import dev.seedlog.env.RandomSource;
 import dev.seedlog.sim.cluster.ServerNode;
+import dev.seedlog.sim.draw.Fault.Timing;
 import dev.seedlog.sim.draw.FaultKind;
-import dev.seedlog.sim.draw.FaultMix;
 import dev.seedlog.simworld.SimNode;
 import java.util.List;
 import java.util.function.Consumer;
@@ -18,22 +18,19 @@ final class ProcessFaults {
     /** The time after a rare path in which a kill may hit its unflushed files. */
     private static final long AFTERMATH_NANOS = 20 * FaultSite.MILLI;
     private static final long STOP_PATIENCE_NANOS = 12_000 * FaultSite.MILLI;
-    private static final int LONGEST_PAUSE_MS = 15_000;
 
     private final FaultSite site;
     private final ServerNode server;
     private final SimNode node;
-    private final FaultMix mix;
     private final Operator operator;
     private final MachineFaults machines;
     private boolean over;
     private int stopping;
 
-    ProcessFaults(FaultSite site, ServerNode server, FaultMix mix, Operator operator, MachineFaults machines) {
+    ProcessFaults(FaultSite site, ServerNode server, Operator operator, MachineFaults machines) {
         this.site = site;
         this.server = server;
         this.node = server.node();
-        this.mix = mix;
         this.operator = operator;
         this.machines = machines;
     }
@@ -46,20 +43,20 @@ final class ProcessFaults {
         }
     }
 
-    void kill(RandomSource random) {
+    void kill(long downNanos, Timing timing) {
         if (node.running()) {
             node.resume();
-            happen(random, () -> {
+            happen(downNanos, timing, () -> {
                 node.kill();
                 site.episodes().happened(FaultKind.KILL);
             });
         }
     }
 
-    void cutPower(RandomSource random) {
+    void cutPower(long downNanos, Timing timing) {
         if (node.powered()) {
             node.resume();
-            happen(random, () -> machines.cutPower(server, FaultKind.POWER_CUT));
+            happen(downNanos, timing, () -> machines.cutPower(server, FaultKind.POWER_CUT));
         }
     }
 
@@ -90,9 +87,8 @@ final class ProcessFaults {
     }
 
     /** Kills the node now, during its next turn that writes, or after a rare path. */
-    private void happen(RandomSource random, Runnable death) {
-        long downNanos = downNanos(random);
-        if (!node.running() || random.nextInt(FaultSite.PERMILLE) >= mix.inTurnPermille()) {
+    private void happen(long downNanos, Timing timing, Runnable death) {
+        if (!node.running() || timing == Timing.AT_ONCE) {
             death.run();
             operator.startLater(downNanos);
             return;
@@ -106,7 +102,7 @@ final class ProcessFaults {
                 operator.startLater(downNanos);
             }
         };
-        boolean afterRarePath = random.nextInt(2) == 0;
+        boolean afterRarePath = timing == Timing.AFTER_RARE_PATH;
         if (afterRarePath) {
             node.afterRarePath(MAX_RARE, AFTERMATH_NANOS, () -> once.accept(machines::diedAfterRarePath));
         } else {
@@ -115,18 +111,12 @@ final class ProcessFaults {
         site.world().in(afterRarePath ? RARE_PATH_PATIENCE_NANOS : PATIENCE_NANOS, () -> once.accept(() -> {}));
     }
 
-    private long downNanos(RandomSource random) {
-        int maxMs = (int) (mix.maxDownNanos() / FaultSite.MILLI);
-        return FaultSite.MILLI + random.nextInt(maxMs) * FaultSite.MILLI;
-    }
-
     /** Shuts the node down. It is killed after a timeout, as by a service manager. */
-    void restart(RandomSource random) {
+    void restart(long downNanos) {
         if (!node.running() || node.paused()) {
             return;
         }
         int incarnation = node.incarnation();
-        long downNanos = downNanos(random);
         stopping = incarnation;
         node.stop();
         site.world().in(STOP_PATIENCE_NANOS, () -> {
@@ -151,16 +141,7 @@ final class ProcessFaults {
         });
     }
 
-    void pause(RandomSource random) {
-        pause(FaultKind.PAUSE, site, node, random);
-    }
-
-    static void pauseClient(FaultSite site, RandomSource random) {
-        pause(FaultKind.CLIENT_PAUSE, site, site.client(random), random);
-    }
-
-    private static void pause(FaultKind kind, FaultSite site, SimNode who, RandomSource random) {
-        long nanos = FaultSite.duration(random, LONGEST_PAUSE_MS);
+    static void pause(FaultKind kind, FaultSite site, SimNode who, long nanos) {
         if (who.running() && !who.paused()) {
             int incarnation = who.incarnation();
             who.pause();

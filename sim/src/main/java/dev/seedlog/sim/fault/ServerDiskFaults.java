@@ -15,9 +15,6 @@ import java.util.function.Predicate;
  */
 final class ServerDiskFaults {
 
-    private static final int LONGEST_MS = 15_000;
-    private static final int LONGEST_SLOW_MS = 5_000;
-    private static final int LONGEST_STUCK_MS = 8_000;
     private static final int LOOK_EVERY_MS = 100;
     private static final int NOTICED_WITHIN_MS = 4_000;
     private static final int MAX_ERRORS = 3;
@@ -37,39 +34,39 @@ final class ServerDiskFaults {
         this.machines = machines;
     }
 
-    void slow(RandomSource random) {
+    void slow(long nanos, RandomSource random) {
         disk().faults().slow(2 + random.nextInt(100));
-        site.episodes().begin(FaultKind.SLOW_DISK, FaultSite.duration(random, LONGEST_SLOW_MS),
+        site.episodes().begin(FaultKind.SLOW_DISK, nanos,
                 () -> disk().faults().slow(1));
     }
 
-    void stick(RandomSource random) {
+    void stick(long nanos) {
         disk().faults().stick();
-        site.episodes().begin(FaultKind.STUCK_DISK, FaultSite.duration(random, LONGEST_STUCK_MS),
+        site.episodes().begin(FaultKind.STUCK_DISK, nanos,
                 () -> disk().faults().unstick());
     }
 
-    void failReads(RandomSource random) {
-        if (begin(FaultKind.READ_ERROR, random)) {
+    void failReads(long nanos, RandomSource random) {
+        if (begin(FaultKind.READ_ERROR, nanos, random)) {
             disk().faults().failReads(rate(random));
         }
     }
 
-    void failWrites(RandomSource random) {
-        if (begin(FaultKind.WRITE_ERROR, random)) {
+    void failWrites(long nanos, RandomSource random) {
+        if (begin(FaultKind.WRITE_ERROR, nanos, random)) {
             disk().faults().failWrites(rate(random));
         }
     }
 
-    void failFlushes(RandomSource random) {
-        if (machines.budget().allowsFailedFlush(server) && begin(FaultKind.FLUSH_ERROR, random)) {
+    void failFlushes(long nanos, RandomSource random) {
+        if (machines.budget().allowsFailedFlush(server) && begin(FaultKind.FLUSH_ERROR, nanos, random)) {
             disk().faults().failFlushes(rate(random));
         }
     }
 
-    void fill(RandomSource random) {
+    void fill(long nanos, RandomSource random) {
         int free = random.nextInt(1 + random.nextInt(MAX_FREE_BYTES));
-        if (begin(FaultKind.FULL_DISK, random)) {
+        if (begin(FaultKind.FULL_DISK, nanos, random)) {
             disk().setCapacity(disk().usedBytes() + free);
         }
     }
@@ -83,7 +80,7 @@ final class ServerDiskFaults {
     }
 
     /** Starts an error, unless there is one. */
-    private boolean begin(FaultKind kind, RandomSource random) {
+    private boolean begin(FaultKind kind, long nanos, RandomSource random) {
         if (error != null) {
             return false;
         }
@@ -93,7 +90,7 @@ final class ServerDiskFaults {
             faults.failReads(0).failWrites(0).failFlushes(0).where(path -> true).atMost(Long.MAX_VALUE);
             disk().setCapacity(PLENTY_BYTES);
         });
-        int looks = (int) (FaultSite.duration(random, LONGEST_MS) / FaultSite.MILLI / LOOK_EVERY_MS) + 1;
+        int looks = (int) (nanos / FaultSite.MILLI / LOOK_EVERY_MS) + 1;
         look(random, error, looks);
         return true;
     }

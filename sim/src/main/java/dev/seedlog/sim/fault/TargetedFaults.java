@@ -44,7 +44,8 @@ final class TargetedFaults {
         int kind = random.nextInt(6);
         long downNanos = random.nextInt(3) == 0 ? FaultSite.duration(random, 3_000) : FaultSite.MILLI;
         if (kind == 0) {
-            faultsOf(id).loss().lose(random);
+            int maxDownMs = FaultSite.one(List.of(20, 500, 3_000), random);
+            faultsOf(id).loss().lose(FaultSite.MILLI * (1 + random.nextInt(maxDownMs)), random);
         }
         if (kind <= 2) {
             cutPower(id, downNanos);

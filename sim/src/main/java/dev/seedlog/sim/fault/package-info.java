@@ -1,2 +1,2 @@
-/** The faults of a run: when they happen, to which nodes and clients, and how they end. */
+/** Injects the faults of a plan within the fault budget, and ends them. Begin with {@code Nemesis}. */
 package dev.seedlog.sim.fault;

@@ -10,9 +10,10 @@ import dev.seedlog.sim.cluster.DamagedFiles;
 import dev.seedlog.sim.cluster.NodeFactory;
 import dev.seedlog.sim.cluster.SeedlogNodes;
 import dev.seedlog.sim.cluster.ServerCluster;
-import dev.seedlog.sim.draw.SwarmConfig;
+import dev.seedlog.sim.draw.OptionalClient;
+import dev.seedlog.sim.draw.Plan;
 import dev.seedlog.sim.draw.SwarmDraw;
-import dev.seedlog.sim.fault.FaultPlan;
+import dev.seedlog.sim.fault.Nemesis;
 import dev.seedlog.sim.oracle.EventRate;
 import dev.seedlog.sim.oracle.MemoryWatch;
 import dev.seedlog.sim.oracle.QuorumWatch;
@@ -34,8 +35,8 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
- * Runs one seed: a cluster with a workload and faults. Then all faults end, the cluster must recover in bounded time,
- * and the clients' history is checked.
+ * Runs a {@link Plan}: a cluster with a workload and faults. Then all faults end, the cluster must recover in bounded
+ * time, and the clients' history is checked.
  */
 public final class SeedRun {
 
@@ -49,8 +50,7 @@ public final class SeedRun {
     private static final ClientSettings CALM_CLIENT = new ClientSettings("calm", 5 * SECOND, 50 * MILLI, SECOND,
             Map.of());
 
-    private final long seed;
-    private final SwarmConfig config;
+    private final Plan plan;
     private final Consumer<List<Op>> history;
     private final SimWorld world;
     private final Totals totals = new Totals();
@@ -60,21 +60,20 @@ public final class SeedRun {
     private final ServerCluster cluster;
     private final ReplicaWatch replicas;
     private final Timeline timeline;
-    private final FaultPlan faults;
+    private final Nemesis faults;
     private final ClientMachines clients;
 
-    private SeedRun(long seed, SwarmConfig config, NodeFactory factory, RunOptions options) {
-        this.seed = seed;
+    private SeedRun(Plan plan, NodeFactory factory, RunOptions options) {
         this.history = options.history();
-        this.config = config;
-        this.world = new SimWorld(seed, config.world());
+        this.plan = plan;
+        this.world = new SimWorld(plan.noiseSeed(), plan.worldOptions());
         world.trace().setSink(options.trace());
-        this.cluster = new ServerCluster(world, factory, config, totals);
+        this.cluster = new ServerCluster(world, factory, plan, totals);
         CommittedMetadata metadata = cluster.metadata();
-        this.recorder = new Recorder(world::nowNanos, Extras.of("seed", seed))
-                .withReplicas(config.topology().replicas()).withTopicIds(metadata::topicId)
+        this.recorder = new Recorder(world::nowNanos, Extras.of("seed", plan.noiseSeed()))
+                .withReplicas(plan.topology().replicas()).withTopicIds(metadata::topicId)
                 .withTimeouts(() -> world.probes().count("txn.timed-out"));
-        if (config.beyondBudget()) {
+        if (plan.settings().beyondBudget()) {
             recorder.beyondBudget();
         }
         Map<Integer, String> servers = new TreeMap<>();
@@ -86,17 +85,17 @@ public final class SeedRun {
         new QuorumWatch(metadata, (broker, partition) -> cluster.broker(broker)
                 .filter(server -> DamagedFiles.isDamaged(server, partition)).isPresent());
         this.replicas = new ReplicaWatch(world, cluster, recorder);
-        this.workload = new Workload(cluster.bootstrap(), config.work(), recorder,
+        this.workload = new Workload(cluster.bootstrap(), plan.workload(), recorder,
                 CodecInstances.pureJava());
-        if (!config.topology().isSole()) {
+        if (!plan.topology().isSole()) {
             workload.withStaleReads();
         }
-        metadata.whenNewer(new TopicDefaults(config, recorder)::look);
+        metadata.whenNewer(new TopicDefaults(plan, recorder)::look);
         cluster.votersAre(workload.clusterWork().voters());
         cluster.mayMove(workload.clusterWork()::hasManyVoters);
         this.programs = new ClientPrograms(workload, CALM_CLIENT);
         this.clients = new ClientMachines(world);
-        this.faults = new FaultPlan(world, cluster, clients, config, recorder, totals);
+        this.faults = new Nemesis(world, cluster, clients, plan, recorder, totals);
     }
 
     /** Runs a seed with the node of this build. */
@@ -106,18 +105,22 @@ public final class SeedRun {
 
     /** Runs a seed with options. */
     public static SeedResult run(long seed, RunOptions options) {
-        return run(seed, SwarmDraw.draw(seed).without(options.without()), new SeedlogNodes(), options);
+        return run(SwarmDraw.draw(seed).without(options.without()), new SeedlogNodes(), options);
+    }
+
+    /** Runs a plan with the node of this build. */
+    public static SeedResult run(Plan plan) {
+        return run(plan, new SeedlogNodes(), RunOptions.USUAL);
     }
 
     /**
-     * Runs a seed.
+     * Runs a plan. The result has the seed of its noise.
      *
-     * @param config the configuration that the seed has drawn
      * @param factory creates the nodes
      * @param options the receivers of the trace and the history
      */
-    public static SeedResult run(long seed, SwarmConfig config, NodeFactory factory, RunOptions options) {
-        SeedRun run = new SeedRun(seed, config, factory, options);
+    public static SeedResult run(Plan plan, NodeFactory factory, RunOptions options) {
+        SeedRun run = new SeedRun(plan, factory, options);
         try (WorldLog log = new WorldLog(run.world, run.timeline)) {
             return run.run();
         } finally {
@@ -129,8 +132,8 @@ public final class SeedRun {
         try {
             startAll();
             world.probes().observeMemory(new MemoryWatch(workload.recorder()));
-            new EventRate(world, config.work());
-            world.runFor(config.faultNanos());
+            new EventRate(world, plan.workload());
+            world.runFor(plan.settings().durationNanos());
             workload.end();
             faults.heal();
             return judge();
@@ -148,7 +151,7 @@ public final class SeedRun {
         cluster.format();
         cluster.start();
         programs.all().forEach(clients::start);
-        OptionalClients.of(config, workload, CALM_CLIENT).forEach(clients::start);
+        OptionalClient.of(plan).forEach(each -> clients.start(each.id(), each.create(plan, workload, CALM_CLIENT)));
         faults.begin();
     }
 
@@ -156,7 +159,7 @@ public final class SeedRun {
     private SeedResult judge() {
         // Batches with acks=0 and earlier attempts of retried ones may still be in flight.
         String problem = new ConvergenceCheck(world, cluster, recorder, programs)
-                .problem(config.topology().replicas() > 1 ? REPLICAS_SETTLE_NANOS : SETTLE_NANOS);
+                .problem(plan.topology().replicas() > 1 ? REPLICAS_SETTLE_NANOS : SETTLE_NANOS);
         if (problem == null) {
             replicas.checkMarkers();
         }
@@ -206,7 +209,7 @@ public final class SeedRun {
         recorder.finish();
         history.accept(recorder.ops());
         addTotals();
-        return new SeedResult(seed, verdict, world.nowNanos(), world.events(),
+        return new SeedResult(plan.noiseSeed(), verdict, world.nowNanos(), world.events(),
                 new SeedResult.TraceMark(world.trace().hex(), world.trace().checkpoints()), totals, violations,
                 timeline.explain(violations));
     }

@@ -2,8 +2,8 @@ package dev.seedlog.sim.run;
 
 import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.TopicImage;
+import dev.seedlog.sim.draw.Plan;
 import dev.seedlog.sim.draw.RoleSettings;
-import dev.seedlog.sim.draw.SwarmConfig;
 import dev.seedlog.sim.workload.admin.TopicUserProgram;
 import dev.seedlog.sim.workload.history.Recorder;
 
@@ -11,13 +11,13 @@ import dev.seedlog.sim.workload.history.Recorder;
  * Checks that new topics have the defaults of the right role: those of brokers for automatically created and internal
  * topics, those of controllers for CreateTopics.
  */
-record TopicDefaults(SwarmConfig config, Recorder recorder) {
+record TopicDefaults(Plan plan, Recorder recorder) {
 
     /** Checks the new topics in an image, unless both roles have the same defaults. */
     void look(MetadataImage before, MetadataImage after) {
-        if (config.topology().roles() != null && before.topics() != after.topics()) {
+        if (plan.topology().roles() != null && before.topics() != after.topics()) {
             after.topics().byId().values().stream().filter(topic -> before.topics().topic(topic.id()) == null)
-                    .forEach(topic -> check(topic, config.topology().roles()));
+                    .forEach(topic -> check(topic, plan.topology().roles()));
         }
     }
 
@@ -28,9 +28,9 @@ record TopicDefaults(SwarmConfig config, Recorder recorder) {
             check(topic, "replicas", replicas, roles.replicas());
         } else if (topic.name().equals("__consumer_offsets")) {
             check(topic, "partitions", topic.partitionCount(),
-                    Integer.parseInt(config.node().get("offsets.topic.num.partitions")));
+                    Integer.parseInt(plan.settings().node().get("offsets.topic.num.partitions")));
         } else {
-            check(topic, "replicas", replicas, config.topology().replicas());
+            check(topic, "replicas", replicas, plan.topology().replicas());
         }
     }
 

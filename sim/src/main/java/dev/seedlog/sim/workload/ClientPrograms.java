@@ -53,7 +53,7 @@ public final class ClientPrograms implements Clients {
     public ClientPrograms(Workload workload, ClientSettings calm) {
         this.workload = workload;
         this.calm = calm;
-        all.put("setup", new SetupProgram(workload, calm));
+        all.put(SetupProgram.NAME, new SetupProgram(workload, calm));
         WorkloadPlan plan = workload.plan();
         for (ProducerPlan each : plan.producers()) {
             producers.add(added(each.client(), new ProducerProgram(workload, each)));

@@ -5,12 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.cli.SeedlogCommand;
 import dev.seedlog.sim.draw.FaultKind;
+import dev.seedlog.sim.draw.RarePaths;
 import dev.seedlog.sim.draw.SwarmDraw;
 import dev.seedlog.sim.report.SeedResult;
 import dev.seedlog.sim.report.Totals;
 import dev.seedlog.sim.report.Verdict;
 import dev.seedlog.sim.report.Violation;
-import dev.seedlog.sim.run.RarePaths;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -46,8 +46,9 @@ class SimCommandTest {
         for (FaultKind kind : FaultKind.values()) {
             totals.hit(kind, kind == FaultKind.POWER_CUT && seed >= 1000 && seed < 2000 ? 0 : 1);
         }
-        RarePaths.ofThisBuild().never(totals).forEach(id -> totals.addProbes(Map.of(id, seed >= 2000
-                && id.equals("log.producer.duplicate") ? 0L : 1L)).addPaths(Map.of(id, 1L)));
+        RarePaths.ofThisBuild().never(totals.paths(), totals.probes())
+                .forEach(id -> totals.addProbes(Map.of(id, seed >= 2000
+                        && id.equals("log.producer.duplicate") ? 0L : 1L)).addPaths(Map.of(id, 1L)));
         List<Violation> violations = verdict == Verdict.OK ? List.of()
                 : List.of(new Violation("lost-write", "offset 3 is lost", 2_500_000_000L, List.of("send 1:3")));
         return new SeedResult(seed, verdict, 61_500_000_000L, 1234, new SeedResult.TraceMark("00000000000000ab",

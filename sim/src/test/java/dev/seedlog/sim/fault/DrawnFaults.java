@@ -2,7 +2,7 @@ package dev.seedlog.sim.fault;
 
 import dev.seedlog.base.config.ProcessRole;
 import dev.seedlog.sim.draw.FaultKind;
-import dev.seedlog.sim.draw.SwarmConfig;
+import dev.seedlog.sim.draw.Plan;
 import dev.seedlog.sim.draw.SwarmDraw;
 
 /**
@@ -15,10 +15,10 @@ public final class DrawnFaults {
 
     /** Whether a kind of fault may hit something in a seed's run. */
     public static boolean mayHit(FaultKind kind, long seed) {
-        SwarmConfig config = SwarmDraw.draw(seed);
+        Plan plan = SwarmDraw.draw(seed);
         boolean ofQuorum = kind == FaultKind.CONTROLLER_CHAIN || kind == FaultKind.BLACKOUT;
-        boolean enough = ofQuorum ? config.topology().members().stream()
-                .filter(each -> each.is(ProcessRole.CONTROLLER)).count() > 1 : config.topology().replicas() > 1;
-        return enough && config.faults().mean(kind) > 0;
+        boolean enough = ofQuorum ? plan.topology().members().stream()
+                .filter(each -> each.is(ProcessRole.CONTROLLER)).count() > 1 : plan.topology().replicas() > 1;
+        return enough && plan.has(kind);
     }
 }

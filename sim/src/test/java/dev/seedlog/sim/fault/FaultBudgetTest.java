@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.base.Uuid;
 import dev.seedlog.base.config.ProcessRole;
-import dev.seedlog.metadata.ClusterFeatures;
 import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.MetadataRecord;
 import dev.seedlog.metadata.RecordApplier;
@@ -15,12 +14,10 @@ import dev.seedlog.sim.cluster.CommittedMetadata;
 import dev.seedlog.sim.cluster.IdleProgram;
 import dev.seedlog.sim.cluster.ServerCluster;
 import dev.seedlog.sim.cluster.ServerNode;
-import dev.seedlog.sim.draw.FaultMix;
+import dev.seedlog.sim.draw.Plan;
+import dev.seedlog.sim.draw.RunSettings;
 import dev.seedlog.sim.draw.SimTopology;
-import dev.seedlog.sim.draw.SwarmConfig;
 import dev.seedlog.sim.report.Totals;
-import dev.seedlog.sim.workload.plan.WorkloadPlan;
-import dev.seedlog.simworld.SimOptions;
 import dev.seedlog.simworld.SimWorld;
 import dev.seedlog.wire.WireMessage;
 import dev.seedlog.wire.metadata.FeatureLevelRecord;
@@ -47,12 +44,10 @@ class FaultBudgetTest {
     private FaultBudget budget(boolean flushedAcks, int minIsr) {
         SimTopology topology = new SimTopology(new Topology(List.of(broker(1), broker(2), broker(3)), false), 2,
                 Map.of("min.insync.replicas", String.valueOf(minIsr)));
-        SwarmConfig config = new SwarmConfig(SimOptions.calm(), topology,
-                Map.of(SwarmConfig.FLUSHED_ACKS, String.valueOf(flushedAcks)),
-                new WorkloadPlan(List.of(), List.of(), List.of(), List.of(), List.of()),
-                new FaultMix(Map.of(), 0, 0), 0, ClusterFeatures.LATEST, false);
+        Plan plan =
+                Plan.idle(topology, RunSettings.of(Map.of(RunSettings.FLUSHED_ACKS, String.valueOf(flushedAcks))), 1);
         ServerCluster cluster = new ServerCluster(new SimWorld(1),
-                (settings, observer) -> (env, control) -> new IdleProgram(), config, new Totals());
+                (settings, observer) -> (env, control) -> new IdleProgram(), plan, new Totals());
         metadata = cluster.metadata();
         nodes = cluster.nodes();
         commit(FeatureLevelRecord.builder().name(SupportedFeatures.ELIGIBLE_LEADER_REPLICAS).featureLevel((short) 1)
@@ -63,7 +58,7 @@ class FaultBudgetTest {
         commit(TopicRecord.builder().name("t").topicId(TOPIC).build());
         commit(PartitionRecord.builder().topicId(TOPIC).replicas(List.of(1, 2)).isr(List.of(1, 2)).leader(1)
                 .directories(List.of(DIRECTORY, DIRECTORY)).build());
-        return new FaultBudget(cluster, config);
+        return new FaultBudget(cluster, plan);
     }
 
     private static Topology.Member broker(int id) {

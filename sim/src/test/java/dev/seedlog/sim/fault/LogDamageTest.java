@@ -13,17 +13,14 @@ import dev.seedlog.env.RandomSource;
 import dev.seedlog.env.ShardEnv;
 import dev.seedlog.histories.Extras;
 import dev.seedlog.log.file.LogFileNames;
-import dev.seedlog.metadata.ClusterFeatures;
 import dev.seedlog.sim.cluster.IdleProgram;
 import dev.seedlog.sim.cluster.ServerCluster;
 import dev.seedlog.sim.cluster.ServerNode;
-import dev.seedlog.sim.draw.FaultMix;
+import dev.seedlog.sim.draw.Plan;
+import dev.seedlog.sim.draw.RunSettings;
 import dev.seedlog.sim.draw.SimTopology;
-import dev.seedlog.sim.draw.SwarmConfig;
 import dev.seedlog.sim.report.Totals;
 import dev.seedlog.sim.workload.history.Recorder;
-import dev.seedlog.sim.workload.plan.WorkloadPlan;
-import dev.seedlog.simworld.SimOptions;
 import dev.seedlog.simworld.SimWorld;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,18 +41,15 @@ class LogDamageTest {
     private final LogDamage damage;
 
     LogDamageTest() {
-        FaultMix mix = new FaultMix(Map.of(), 0, 0);
-        SwarmConfig config = new SwarmConfig(SimOptions.calm(), SimTopology.SOLE, Map.of(),
-                new WorkloadPlan(List.of(), List.of(), List.of(), List.of(), List.of()), mix, 0,
-                ClusterFeatures.LATEST, false);
+        Plan plan = Plan.idle(SimTopology.SOLE, RunSettings.of(Map.of()), 1);
         Totals totals = new Totals();
         ServerCluster cluster = new ServerCluster(world,
-                (settings, observer) -> (env, control) -> new Loading(env, control), config, totals);
+                (settings, observer) -> (env, control) -> new Loading(env, control), plan, totals);
         Episodes episodes = new Episodes(world, totals);
         episodes.listen((kind, moment) -> heard.add(moment));
         server = cluster.nodes().get(0);
-        FaultBudget budget = new FaultBudget(cluster, config);
-        damage = NodeFaults.of(server, new FaultSite(world, cluster.machines(), List.of(), episodes), mix,
+        FaultBudget budget = new FaultBudget(cluster, plan);
+        damage = NodeFaults.of(server, new FaultSite(world, cluster.machines(), List.of(), episodes),
                 new MachineFaults(cluster, episodes, budget, totals), recorder).damage();
         recorder.key(PARTITION, new Uuid(1, 1));
         server.start();
@@ -81,7 +75,7 @@ class LogDamageTest {
     private void damageLog() {
         RandomSource random = world.random("damage");
         while (heard.isEmpty()) {
-            damage.flip(random);
+            damage.flip(10 * SECOND, random);
         }
     }
 
@@ -103,7 +97,7 @@ class LogDamageTest {
 
         @Override
         public void start() {
-            String directory = SwarmConfig.FIRST_LOG_DIR + "/" + PARTITION;
+            String directory = RunSettings.FIRST_LOG_DIR + "/" + PARTITION;
             env.disk().createDirectories(directory);
             DiskFile epochs = env.disk().open(directory + "/" + LogFileNames.LEADER_EPOCHS, OpenMode.CREATE);
             epochs.write(0, new BufferSlice[] {BufferSlice.of(new byte[] {1})}, 1);

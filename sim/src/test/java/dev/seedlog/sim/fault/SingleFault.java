@@ -1,24 +1,23 @@
 package dev.seedlog.sim.fault;
 
+import dev.seedlog.env.SeededRandom;
 import dev.seedlog.node.Topology;
-import dev.seedlog.sim.cluster.SeedlogNodes;
+import dev.seedlog.sim.draw.FaultDraw;
 import dev.seedlog.sim.draw.FaultKind;
 import dev.seedlog.sim.draw.FaultMix;
+import dev.seedlog.sim.draw.FaultTargets;
+import dev.seedlog.sim.draw.Plan;
 import dev.seedlog.sim.draw.SimTopology;
-import dev.seedlog.sim.draw.SwarmConfig;
 import dev.seedlog.sim.draw.SwarmDraw;
 import dev.seedlog.sim.report.SeedResult;
-import dev.seedlog.sim.run.RunOptions;
 import dev.seedlog.sim.run.SeedRun;
 import dev.seedlog.sim.workload.plan.ClusterAction;
 import dev.seedlog.sim.workload.plan.ClusterPlan;
 import dev.seedlog.sim.workload.plan.WorkloadPlan;
-import dev.seedlog.simworld.SimOptions;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 
 /** Runs a seed with only one kind of fault, which is frequent, or with none. */
 public final class SingleFault {
@@ -37,21 +36,23 @@ public final class SingleFault {
      * @param kind the only kind; null for none
      */
     public static SeedResult run(long seed, FaultKind kind) {
-        return SeedRun.run(seed, config(seed, kind), new SeedlogNodes(), RunOptions.USUAL);
+        return SeedRun.run(plan(seed, kind));
     }
 
-    private static SwarmConfig config(long seed, FaultKind kind) {
-        Set<FaultKind> others = EnumSet.allOf(FaultKind.class);
-        others.remove(kind);
-        SwarmConfig quiet = SwarmDraw.draw(seed).without(others);
-        Map<FaultKind, Long> means = kind == null || kind.lasting() ? Map.of()
-                : Map.of(kind, kind == FaultKind.CLIENT_PAUSE ? MEAN_NANOS / 4 : MEAN_NANOS);
-        SimOptions world = kind == null || !kind.lasting() ? quiet.world() : often(quiet.world(), kind);
+    private static Plan plan(long seed, FaultKind kind) {
+        Plan drawn = SwarmDraw.draw(seed);
         boolean replicated = losesRecords(kind) || kind != null && kind.isOfClusters();
-        WorkloadPlan work = withStaticVoters(quiet.work());
-        return new SwarmConfig(world, replicated ? cluster(kind) : SimTopology.SOLE, quiet.node(),
-                replicated ? work.forReplicas() : work, new FaultMix(means, IN_TURN_PERMILLE, MAX_DOWN_NANOS),
-                quiet.faultNanos(), quiet.features(), false);
+        WorkloadPlan work = withStaticVoters(drawn.workload());
+        Plan calm = new Plan(replicated ? cluster(kind) : SimTopology.SOLE, drawn.settings().withBeyondBudget(false),
+                replicated ? work.forReplicas() : work, List.of(), seed);
+        if (kind == null) {
+            return calm;
+        }
+        long meanNanos = kind == FaultKind.CLIENT_PAUSE ? MEAN_NANOS / 4 : MEAN_NANOS;
+        FaultMix mix = new FaultMix(kind.lasting() ? Map.of() : Map.of(kind, meanNanos),
+                kind.lasting() ? Map.of(kind, OFTEN_PERMILLE) : Map.of(), IN_TURN_PERMILLE, MAX_DOWN_NANOS);
+        FaultDraw draw = new FaultDraw(new SeededRandom(seed).fork("faults"), mix, FaultTargets.of(calm));
+        return calm.withFaults(draw.draw(calm.settings().durationNanos()));
     }
 
     private static boolean losesRecords(FaultKind kind) {
@@ -84,18 +85,5 @@ public final class SingleFault {
         return new SimTopology(Topology.separate(controllers, brokers), 2, Map.of("default.replication.factor", "2",
                 "offsets.topic.replication.factor", "2", "replica.lag.time.max.ms", "5000",
                 "min.insync.replicas", min));
-    }
-
-    private static SimOptions often(SimOptions world, FaultKind kind) {
-        SimOptions.NetworkOptions links = world.network();
-        return switch (kind) {
-            case RARE_PATHS -> world.withBuggify(OFTEN_PERMILLE);
-            case CHUNKS -> world.withNetwork(new SimOptions.NetworkOptions(links.minLatencyNanos(),
-                    links.maxLatencyNanos(), links.slowLinkPermille(), OFTEN_PERMILLE, links.bytesPerMilli(),
-                    links.windowBytes(), links.queueLimitBytes()));
-            default -> world.withNetwork(new SimOptions.NetworkOptions(links.minLatencyNanos(),
-                    links.maxLatencyNanos(), OFTEN_PERMILLE, links.chunkedPermille(), links.bytesPerMilli(),
-                    links.windowBytes(), links.queueLimitBytes()));
-        };
     }
 }

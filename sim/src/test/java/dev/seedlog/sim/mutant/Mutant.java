@@ -38,7 +38,7 @@ enum Mutant {
     /** The scrubber makes no passes, so damage stays in a replica that no reader needs. */
     NEVER_SCRUBBED(Bug.in("log.LogScrubber", "start/0", PlantedBugs.Nothing.class),
             new Trait(seed -> SwarmDraw.draw(seed).topology().replicas() > 1
-                    && SwarmDraw.draw(seed).faults().mean(FaultKind.BIT_ROT) > 0, 600, "no-progress")),
+                    && SwarmDraw.draw(seed).has(FaultKind.BIT_ROT), 600, "no-progress")),
     /** A failed flush counts as successful. */
     FLUSH_ERROR_SWALLOWED(Bug.in("log.FlushTracker", "onOperation/1", PlantedBugs.NoFailure.class),
             new Trait(200, "replicas-differ", "lost-write", "no-progress", "node-failed")),
@@ -128,7 +128,7 @@ enum Mutant {
 
         /** The seeds with a topic that is compacted while transactions are open. */
         private static Trait ofCompactedTransactions(String... symptoms) {
-            return new Trait(seed -> SwarmDraw.draw(seed).work().transactions().topics().stream()
+            return new Trait(seed -> SwarmDraw.draw(seed).workload().transactions().topics().stream()
                     .anyMatch(TopicPlan::compacted), 300, symptoms);
         }
 

@@ -47,6 +47,11 @@ final class MutantWorld extends ClassLoader {
         }
     }
 
+    /** Loads a class, and all that it uses, with a bug. */
+    static Class<?> load(Bug bug, Class<?> type) throws ClassNotFoundException {
+        return new MutantWorld(bug).loadClass(type.getName());
+    }
+
     @SuppressWarnings("unchecked")
     private static BiFunction<String, Long, String> cast(Object run) {
         return (BiFunction<String, Long, String>) run;

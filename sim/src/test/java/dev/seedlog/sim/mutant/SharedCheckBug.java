@@ -61,7 +61,7 @@ enum SharedCheckBug {
 
     /** Whether a seed's run can show it. Only some have clients that append to lists. */
     boolean mayShow(long seed) {
-        return !OF_LISTS.contains(check) || !SwarmDraw.draw(seed).work().transactions().lists().isEmpty();
+        return !OF_LISTS.contains(check) || !SwarmDraw.draw(seed).workload().transactions().lists().isEmpty();
     }
 
     /** The check that finds the bug, perhaps with others. */

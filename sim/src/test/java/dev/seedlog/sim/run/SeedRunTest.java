@@ -20,7 +20,8 @@ import dev.seedlog.sim.cluster.LyingFlushes;
 import dev.seedlog.sim.cluster.NodeFactory;
 import dev.seedlog.sim.cluster.SeedlogNodes;
 import dev.seedlog.sim.draw.FaultKind;
-import dev.seedlog.sim.draw.SwarmConfig;
+import dev.seedlog.sim.draw.Plan;
+import dev.seedlog.sim.draw.RunSettings;
 import dev.seedlog.sim.draw.SwarmDraw;
 import dev.seedlog.sim.report.SeedResult;
 import dev.seedlog.sim.report.Verdict;
@@ -33,7 +34,6 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -142,7 +142,7 @@ class SeedRunTest {
         NodeFactory node = new SeedlogNodes();
         for (int seed = 1; seed <= SEEDS; seed++) {
             NodeFactory changed = (settings, observer) -> change.apply(node.create(flushed(settings), observer));
-            SeedResult result = SeedRun.run(seed, withFlushedAcks(SwarmDraw.draw(seed)), changed,
+            SeedResult result = SeedRun.run(withFlushedAcks(SwarmDraw.draw(seed)), changed,
                     RunOptions.USUAL);
             if (result.violations().stream().map(Violation::kind).anyMatch(kind::equals)) {
                 assertEquals(Verdict.VIOLATED, result.verdict());
@@ -155,15 +155,12 @@ class SeedRunTest {
         throw new AssertionError("no seed shows " + kind);
     }
 
-    private static SwarmConfig withFlushedAcks(SwarmConfig drawn) {
-        Map<String, String> node = new TreeMap<>(drawn.node());
-        node.put(SwarmConfig.FLUSHED_ACKS, "true");
-        return new SwarmConfig(drawn.world(), drawn.topology(), node, drawn.work(), drawn.faults(), drawn.faultNanos(),
-                drawn.features(), drawn.beyondBudget());
+    private static Plan withFlushedAcks(Plan drawn) {
+        return drawn.withSettings(drawn.settings().with(Map.of(RunSettings.FLUSHED_ACKS, "true")));
     }
 
     private static Map<String, String> flushed(Map<String, String> settings) {
-        assertEquals("true", settings.get(SwarmConfig.FLUSHED_ACKS));
+        assertEquals("true", settings.get(RunSettings.FLUSHED_ACKS));
         return settings;
     }
 }

@@ -20,6 +20,9 @@ import java.util.TreeSet;
 /** Creates the topics of a workload, with retries. */
 public final class SetupProgram implements NodeProgram {
 
+    /** The name of this client's machine. */
+    public static final String NAME = "setup";
+
     private static final long RETRY_NANOS = 200_000_000;
     private static final long TIMEOUT_NANOS = 30_000_000_000L;
 

@@ -27,7 +27,8 @@ public final class TopicUserProgram implements NodeProgram {
     /** The prefix of its topics. */
     public static final String PREFIX = "used-";
 
-    private static final int TOPICS = 4;
+    /** The number of its topics. */
+    public static final int TOPICS = 4;
     private static final long TIMEOUT_NANOS = Nanos.ofSeconds(30);
     private static final int LONGEST_PAUSE_MS = 10_000;
 

@@ -1,10 +1,13 @@
 package dev.seedlog.sim.workload.plan;
 
+import dev.seedlog.client.ClientSettings;
 import dev.seedlog.client.FetcherSettings;
 import dev.seedlog.client.ProducerSettings;
 import dev.seedlog.env.RandomSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * The plans of all clients.
@@ -20,6 +23,9 @@ import java.util.List;
 public record WorkloadPlan(List<TopicPlan> topics, List<ProducerPlan> producers, List<ConsumerPlan> consumers,
         List<MemberPlan> members, List<AdminPlan> admins, List<ClusterPlan> operators,
         TransactionPlan transactions) {
+
+    /** No topics and no clients. */
+    public static final WorkloadPlan NONE = new WorkloadPlan(List.of(), List.of(), List.of(), List.of(), List.of());
 
     /** Creates a plan without operators and transactions. */
     public WorkloadPlan(List<TopicPlan> topics, List<ProducerPlan> producers, List<ConsumerPlan> consumers,
@@ -84,5 +90,45 @@ public record WorkloadPlan(List<TopicPlan> topics, List<ProducerPlan> producers,
         members = List.copyOf(members);
         admins = List.copyOf(admins);
         operators = List.copyOf(operators);
+    }
+
+    /** The ids of all clients. */
+    public List<String> clientIds() {
+        Stream<ClientSettings> others = Stream.concat(admins.stream().map(AdminPlan::client),
+                operators.stream().map(ClusterPlan::client));
+        return Stream.concat(killableClientIds().stream(), others.map(ClientSettings::clientId)).toList();
+    }
+
+    /** The ids of the clients that may be killed: all but administrators and operators. */
+    public List<String> killableClientIds() {
+        return Stream.of(producers.stream().map(ProducerPlan::client),
+                consumers.stream().map(ConsumerPlan::client),
+                members.stream().map(MemberPlan::client),
+                transactions.writers().stream().map(TransactionPlan.Writer::client),
+                transactions.pipelines().stream().map(TransactionPlan.Pipeline::client),
+                transactions.lists().stream().map(TransactionPlan.ListClient::client))
+                .flatMap(Function.identity()).map(ClientSettings::clientId).toList();
+    }
+
+    /** This plan without a client. Its topics stay. */
+    public WorkloadPlan withoutClient(String id) {
+        TransactionPlan rest = new TransactionPlan(transactions.topics(),
+                without(id, transactions.writers(), TransactionPlan.Writer::client),
+                without(id, transactions.pipelines(), TransactionPlan.Pipeline::client),
+                without(id, transactions.lists(), TransactionPlan.ListClient::client),
+                without(id, transactions.consumers(), ConsumerPlan::client));
+        return new WorkloadPlan(topics, without(id, producers, ProducerPlan::client),
+                without(id, consumers, ConsumerPlan::client), without(id, members, MemberPlan::client),
+                without(id, admins, AdminPlan::client), without(id, operators, ClusterPlan::client), rest);
+    }
+
+    private static <P> List<P> without(String id, List<P> plans, Function<P, ClientSettings> client) {
+        return plans.stream().filter(plan -> !client.apply(plan).clientId().equals(id)).toList();
+    }
+
+    /** The names of the topics and clients. The settings of all clients would fill pages. */
+    @Override
+    public String toString() {
+        return "topics " + topics.stream().map(TopicPlan::name).toList() + ", clients " + clientIds();
     }
 }

@@ -1,6 +1,5 @@
-package dev.seedlog.sim.run;
+package dev.seedlog.sim.draw;
 
-import dev.seedlog.sim.report.Totals;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -39,20 +38,25 @@ public final class RarePaths {
         return all;
     }
 
+    /** The ids of the paths that can be forced, sorted. */
+    List<String> forcible() {
+        return List.copyOf(paths.keySet());
+    }
+
     /** Paths that were never taken, and probes that were never hit. */
-    public List<String> never(Totals totals) {
-        return missing(totals, false);
+    public List<String> never(Map<String, Long> taken, Map<String, Long> hit) {
+        return missing(taken, hit, false);
     }
 
     /** The missing paths and probes that a large range of seeds must have. */
-    public List<String> neverThoughExpected(Totals totals) {
-        return missing(totals, true);
+    public List<String> neverThoughExpected(Map<String, Long> taken, Map<String, Long> hit) {
+        return missing(taken, hit, true);
     }
 
-    private List<String> missing(Totals totals, boolean expectedOnly) {
+    private List<String> missing(Map<String, Long> taken, Map<String, Long> hit, boolean expectedOnly) {
         List<String> missing = new ArrayList<>();
-        collect(paths, totals.paths(), expectedOnly, missing);
-        collect(probes, totals.probes(), expectedOnly, missing);
+        collect(paths, taken, expectedOnly, missing);
+        collect(probes, hit, expectedOnly, missing);
         return missing;
     }
 

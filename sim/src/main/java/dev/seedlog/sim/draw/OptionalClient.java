@@ -1,0 +1,68 @@
+package dev.seedlog.sim.draw;
+
+import dev.seedlog.client.ClientSettings;
+import dev.seedlog.env.NodeProgram;
+import dev.seedlog.sim.workload.acl.GuestUser;
+import dev.seedlog.sim.workload.admin.TopicUserProgram;
+import dev.seedlog.sim.workload.client.Workload;
+import dev.seedlog.sim.workload.hostile.HostileProgram;
+import dev.seedlog.sim.workload.hostile.HostileUser;
+import dev.seedlog.sim.workload.operator.DirectoryMover;
+import dev.seedlog.sim.workload.quota.QuotaProgram;
+import dev.seedlog.sim.workload.security.GuestProgram;
+import dev.seedlog.sim.workload.security.PasswordProgram;
+import java.util.Arrays;
+import java.util.List;
+
+/** The clients that a plan has because of its topology or its settings, such as ACLs or several log directories. */
+public enum OptionalClient {
+    /** Lets brokers create topics automatically, if their defaults differ from those of controllers. */
+    TOPIC_USER("topic-user"),
+    /** Changes ACLs, with an authorizer. */
+    GUEST(GuestUser.NAME),
+    /** Changes a password, with an authorizer. */
+    PASSWORD(PasswordProgram.NAME),
+    /** Attacks the brokers, with an authorizer. */
+    HOSTILE(HostileUser.NAME),
+    /** Changes quotas. */
+    QUOTA(QuotaProgram.NAME),
+    /** Moves replicas between log directories. */
+    DIRECTORY_MOVER("directory-mover");
+
+    private final String id;
+
+    OptionalClient(String id) {
+        this.id = id;
+    }
+
+    /** The optional clients of a plan, in the order of their start. */
+    public static List<OptionalClient> of(Plan plan) {
+        return Arrays.stream(values()).filter(client -> client.isIn(plan)).toList();
+    }
+
+    /** The name of the client and of its machine. */
+    public String id() {
+        return id;
+    }
+
+    /** Creates the program of the client. */
+    public NodeProgram create(Plan plan, Workload workload, ClientSettings client) {
+        return switch (this) {
+            case TOPIC_USER -> new TopicUserProgram(workload, client);
+            case GUEST -> new GuestProgram(workload, client);
+            case PASSWORD -> new PasswordProgram(workload, client);
+            case HOSTILE -> new HostileProgram(workload, client);
+            case QUOTA -> new QuotaProgram(workload, client);
+            case DIRECTORY_MOVER -> new DirectoryMover(workload, client, plan.settings().logDirs());
+        };
+    }
+
+    private boolean isIn(Plan plan) {
+        return switch (this) {
+            case TOPIC_USER -> plan.topology().roles() != null;
+            case GUEST, PASSWORD, HOSTILE -> plan.settings().node().containsKey(RunSettings.AUTHORIZER);
+            case QUOTA -> plan.settings().node().containsKey(RunSettings.QUOTA_WINDOWS);
+            case DIRECTORY_MOVER -> plan.settings().logDirs().size() > 1;
+        };
+    }
+}

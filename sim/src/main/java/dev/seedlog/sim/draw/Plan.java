@@ -1,0 +1,108 @@
+package dev.seedlog.sim.draw;
+
+import dev.seedlog.base.config.ProcessRole;
+import dev.seedlog.metadata.ClusterFeatures;
+import dev.seedlog.node.Topology;
+import dev.seedlog.sim.workload.plan.WorkloadPlan;
+import dev.seedlog.simworld.SimOptions;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Everything that decides a run: equal plans give equal traces. A seed draws a plan ({@link SwarmDraw}), and so do the
+ * arbitraries of jqwik properties.
+ *
+ * <p>Any list of faults is legal. The fault budget is asked when a fault is injected, and a fault without its target
+ * is skipped.
+ *
+ * @param topology the nodes
+ * @param settings the configuration of the nodes and of their world
+ * @param workload the topics and the clients
+ * @param faults the faults; those with equal times are injected in the order of the list
+ * @param noiseSeed the seed of everything else: delays of links and disks, and random choices of nodes and clients
+ */
+public record Plan(
+        SimTopology topology, RunSettings settings, WorkloadPlan workload, List<Fault> faults, long noiseSeed) {
+    private static final int MIN_VOTERS = 3;
+    private static final String MIN_ISR = "min.insync.replicas";
+    private static final String SEGMENT_BYTES = "internal.segment.bytes";
+
+    /** Copies the list. */
+    public Plan {
+        faults = List.copyOf(faults);
+    }
+
+    /** A plan without clients and faults, for a cluster that a test drives itself. */
+    public static Plan idle(SimTopology topology, RunSettings settings, long noiseSeed) {
+        return new Plan(topology, settings, WorkloadPlan.NONE, List.of(), noiseSeed);
+    }
+
+    /** This plan with other settings. */
+    public Plan withSettings(RunSettings others) {
+        return new Plan(topology, others, workload, faults, noiseSeed);
+    }
+
+    /** This plan with another workload. */
+    public Plan withWorkload(WorkloadPlan other) {
+        return new Plan(topology, settings, other, faults, noiseSeed);
+    }
+
+    /** This plan with other faults. */
+    public Plan withFaults(List<Fault> others) {
+        return new Plan(topology, settings, workload, others, noiseSeed);
+    }
+
+    /** This plan without the faults of some kinds. */
+    public Plan without(Set<FaultKind> kinds) {
+        return withFaults(faults.stream().filter(fault -> !kinds.contains(fault.kind())).toList());
+    }
+
+    /** Whether the plan has a fault of this kind. */
+    public boolean has(FaultKind kind) {
+        return faults.stream().anyMatch(fault -> fault.kind() == kind);
+    }
+
+    /** The options of the simulated world: those of the settings, with the link conditions among the faults. */
+    public SimOptions worldOptions() {
+        return settings.world().withLinkConditions(permille(FaultKind.SLOW_PERIODS), permille(FaultKind.CHUNKS));
+    }
+
+    private int permille(FaultKind kind) {
+        return faults.stream()
+                .mapToInt(
+                        fault -> fault instanceof Fault.LinkCondition link && link.kind() == kind ? link.permille() : 0)
+                .max()
+                .orElse(0);
+    }
+
+    /**
+     * Whether the fault budget allows damage in the metadata log of a node: it is no controller, or one of three or
+     * more static voters.
+     */
+    public boolean mayDamageMetadataOf(int nodeId) {
+        return !topology.nodes().member(nodeId).isController()
+                || !topology.changingVoters() && topology.nodes().controllers().size() >= MIN_VOTERS;
+    }
+
+    /** Whether a node has to be formatted before its first start. */
+    public boolean wantsFormat(Topology.Member member) {
+        return topology.wantsFormat(member) || !topology.changingVoters() && member.is(ProcessRole.CONTROLLER)
+                && !settings.features().equals(ClusterFeatures.LATEST);
+    }
+
+    /** The settings that decide what may be lost, in one line. */
+    public String summary() {
+        long controllers = topology.members().stream().filter(each -> each.is(ProcessRole.CONTROLLER)).count();
+        long brokers = topology.members().stream().filter(each -> each.is(ProcessRole.BROKER)).count();
+        String segments = workload.topics().stream()
+                .map(topic -> topic.name() + " " + topic.configs().getOrDefault(SEGMENT_BYTES, "default"))
+                .collect(Collectors.joining(", "));
+        return "controllers " + controllers + ", brokers " + brokers + ", replicas " + topology.replicas()
+                + ", min.insync.replicas " + topology.replication().getOrDefault(MIN_ISR, "1") + ", "
+                + RunSettings.FLUSHED_ACKS
+                + " " + settings.flushedAcks() + ", " + (settings.beyondBudget() ? "beyond" : "within")
+                + " the fault budget, "
+                + SEGMENT_BYTES + " " + segments;
+    }
+}

@@ -1,0 +1,61 @@
+package dev.seedlog.sim.draw;
+
+/**
+ * The target of a {@link Fault}. A role, such as the leader of a partition, is resolved when the fault is injected. So
+ * it keeps its meaning when earlier faults are removed and another node has the role.
+ */
+public sealed interface Target {
+    /** The leader of the metadata quorum. */
+    Target ACTIVE_CONTROLLER = new ActiveController();
+
+    /** All nodes with the controller role. */
+    Target ALL_CONTROLLERS = new AllControllers();
+
+    /** The node with this {@code node.id}. */
+    record Node(int id) implements Target {
+        @Override
+        public String toString() {
+            return "node " + id;
+        }
+    }
+
+    /** The leader of a partition, by the committed metadata. A coordinator leads a partition of an internal topic. */
+    record Leader(String topic, int partition) implements Target {
+        @Override
+        public String toString() {
+            return "the leader of " + topic + "-" + partition;
+        }
+    }
+
+    /** The type of {@link #ACTIVE_CONTROLLER}. */
+    record ActiveController() implements Target {
+        @Override
+        public String toString() {
+            return "the active controller";
+        }
+    }
+
+    /** The type of {@link #ALL_CONTROLLERS}. */
+    record AllControllers() implements Target {
+        @Override
+        public String toString() {
+            return "all controllers";
+        }
+    }
+
+    /** The segments and snapshots of a node's metadata log. */
+    record MetadataLog(int nodeId) implements Target {
+        @Override
+        public String toString() {
+            return "the metadata log of node " + nodeId;
+        }
+    }
+
+    /** The client with this id, and its machine. */
+    record Client(String id) implements Target {
+        @Override
+        public String toString() {
+            return "client " + id;
+        }
+    }
+}

@@ -1,0 +1,188 @@
+package dev.seedlog.sim.fault;
+
+import dev.seedlog.base.Nanos;
+import dev.seedlog.env.RandomSource;
+import dev.seedlog.env.SeededRandom;
+import dev.seedlog.sim.cluster.ClientMachines;
+import dev.seedlog.sim.cluster.ServerCluster;
+import dev.seedlog.sim.cluster.ServerNode;
+import dev.seedlog.sim.draw.Fault;
+import dev.seedlog.sim.draw.Fault.Scheduled;
+import dev.seedlog.sim.draw.FaultKind;
+import dev.seedlog.sim.draw.Plan;
+import dev.seedlog.sim.draw.Target;
+import dev.seedlog.sim.report.Totals;
+import dev.seedlog.sim.report.Violation;
+import dev.seedlog.sim.workload.history.Recorder;
+import dev.seedlog.simworld.SimNode;
+import dev.seedlog.simworld.SimWorld;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Injects the faults of a {@link Plan}, and ends them. All random details of a fault come from its own variant, so they
+ * depend neither on other faults nor on the noise of the run.
+ */
+public final class Nemesis {
+    /** A fault waits this long for a role that no node has, such as the leader during an election. */
+    private static final long TARGET_TIMEOUT_NANOS = Nanos.ofSeconds(10);
+
+    private final List<Fault> faults;
+    private final ServerCluster cluster;
+    private final Totals totals;
+    private final FaultSite site;
+    private final ClusterEvents events;
+    private final TargetResolver targets;
+    private final List<NodeFaults> nodes = new ArrayList<>();
+    private final MetadataDamage metadataDamage;
+    private final ClockFaults clocks;
+    private final ClientKills clientKills;
+    private final CarelessOperator careless;
+    private final NetworkFaults network;
+    private final LeaderFaults leaders;
+    private final QuorumFaults quorum;
+
+    /**
+     * Forces the rare paths of the plan at once, so that they also apply while the nodes are formatted.
+     *
+     * @param world a world with the {@linkplain Plan#worldOptions options of the plan}
+     * @param clients the machines of all clients; more may be started
+     */
+    public Nemesis(
+            SimWorld world, ServerCluster cluster, ClientMachines clients, Plan plan, Recorder recorder,
+            Totals totals) {
+        this.faults = plan.faults();
+        this.cluster = cluster;
+        this.totals = totals;
+        this.site = new FaultSite(world, cluster.machines(), clients.all(), new Episodes(world, totals));
+        this.events = new ClusterEvents(world);
+        this.targets = new TargetResolver(cluster, clients, events);
+        MachineFaults machines = new MachineFaults(cluster, site.episodes(), new FaultBudget(cluster, plan), totals);
+        cluster.nodes().forEach(server -> nodes.add(NodeFaults.of(server, site, machines, recorder)));
+        this.metadataDamage = new MetadataDamage(site, plan);
+        this.clocks = new ClockFaults(site);
+        this.clientKills = new ClientKills(site, clients.killable());
+        this.careless = new CarelessOperator(site, cluster, nodes, machines);
+        this.network = new NetworkFaults(site);
+        TargetedFaults steps = new TargetedFaults(site, cluster, nodes, machines);
+        this.leaders = new LeaderFaults(site, cluster.metadata(), events, steps);
+        this.quorum = new QuorumFaults(site, events, steps);
+        machines.beforeLoss(() -> nodes.forEach(node -> node.damage().restore()));
+        site.episodes().listen((kind, moment) -> recorder.fault(kind.id(), moment.prefix()));
+        cluster.metadata().observe(events);
+        for (Fault fault : faults) {
+            if (fault instanceof Fault.RarePath path) {
+                world.faults().force(path.id(), path.permille());
+            }
+        }
+    }
+
+    /** Schedules the faults. One whose time has passed is injected at once. */
+    public void begin() {
+        for (Fault fault : faults) {
+            if (fault instanceof Scheduled scheduled) {
+                events.in(Nanos.ofMillis(scheduled.atMs()) - site.world().nowNanos(), () -> awaitTarget(scheduled));
+            }
+        }
+    }
+
+    private void awaitTarget(Scheduled fault) {
+        events.once(
+                () -> targets.machine(fault.target()).isPresent(),
+                TARGET_TIMEOUT_NANOS,
+                () -> targets.machine(fault.target()).ifPresent(machine -> inject(fault, machine)));
+    }
+
+    private void inject(Scheduled fault, SimNode machine) {
+        nodes.forEach(node -> node.operator().watch());
+        RandomSource random = new SeededRandom(fault.variant()).fork(fault.kind().id());
+        long nanos = Nanos.ofMillis(fault.durationMs());
+        switch (fault.kind()) {
+            case KILL -> node(machine).processes().kill(nanos, fault.timing());
+            case POWER_CUT -> node(machine).processes().cutPower(nanos, fault.timing());
+            case RELAPSE -> node(machine).processes().relapse(random);
+            case CLEAN_RESTART -> node(machine).processes().restart(nanos);
+            case PAUSE, CLIENT_PAUSE -> ProcessFaults.pause(fault.kind(), site, machine, nanos);
+            case CLIENT_KILL -> clientKills.kill(machine, nanos);
+            case CLOCK_DRIFT -> clocks.drift(machine, random);
+            case CLOCK_FORTH -> clocks.forth(machine, random);
+            case CLOCK_BACK -> clocks.back(machine, random);
+            case CLOG -> network.clog(machine, nanos, random);
+            case PARTITION -> network.partition(machine, nanos, random);
+            case ONE_WAY_PARTITION -> network.partitionOneWay(machine, nanos, random);
+            case RESET -> network.reset(machine, random);
+            case HALF_OPEN -> network.halfOpen(machine, random);
+            case REFUSE -> network.refuse(machine, nanos, random);
+            case SLOW_LINK -> network.slow(machine, nanos, random);
+            case SLOW_DISK -> node(machine).disk().slow(nanos, random);
+            case STUCK_DISK -> node(machine).disk().stick(nanos);
+            case READ_ERROR -> node(machine).disk().failReads(nanos, random);
+            case WRITE_ERROR -> node(machine).disk().failWrites(nanos, random);
+            case FLUSH_ERROR -> node(machine).disk().failFlushes(nanos, random);
+            case FULL_DISK -> node(machine).disk().fill(nanos, random);
+            case BIT_ROT -> flipBit(fault.target(), machine, nanos, random);
+            case MISDIRECTED_WRITE -> node(machine).damage().misdirect(nanos, random);
+            case LOST_DISK -> node(machine).loss().lose(nanos, random);
+            case LOST_CHECKPOINTS -> node(machine).checkpoints().lose(random);
+            case CARELESS_OPERATOR -> careless.act(server(machine), fault.durationMs(), random);
+            case FAILOVER_CHAIN -> leaders.chain((Target.Leader) fault.target(), random);
+            case ISOLATED_LEADER -> leaders.isolate((Target.Leader) fault.target(), random);
+            case CONTROLLER_CHAIN -> quorum.chain(random);
+            case BLACKOUT -> quorum.blackout(random);
+            default -> throw new IllegalStateException("no injection is known for " + fault);
+        }
+    }
+
+    private void flipBit(Target target, SimNode machine, long nanos, RandomSource random) {
+        if (target instanceof Target.MetadataLog) {
+            metadataDamage.flip(server(machine), random);
+        } else {
+            node(machine).damage().flip(nanos, random);
+        }
+    }
+
+    private ServerNode server(SimNode machine) {
+        return cluster.on(machine).orElseThrow();
+    }
+
+    private NodeFaults node(SimNode machine) {
+        return nodes.get(site.nodes().indexOf(machine));
+    }
+
+    /** Ends all faults, and starts the stopped nodes. */
+    public void heal() {
+        events.end();
+        careless.end();
+        nodes.forEach(node -> node.processes().end());
+        site.world().faults().setActive(false);
+        site.world().network().heal();
+        site.episodes().endAll();
+        clocks.end();
+        clientKills.end();
+        for (NodeFaults node : nodes) {
+            node.disk().end();
+            node.operator().start();
+        }
+        countLasting();
+    }
+
+    /** The violation that was found during the faults, or null. */
+    public Violation gaveUp() {
+        Violation found = null;
+        for (NodeFaults node : nodes) {
+            found = found != null ? found : node.operator().gaveUp();
+        }
+        return found;
+    }
+
+    private void countLasting() {
+        for (FaultKind kind : FaultKind.values()) {
+            boolean hit = kind == FaultKind.RARE_PATHS
+                    ? site.world().faults().taken().values().stream().anyMatch(times -> times > 0)
+                    : kind.lasting() && site.world().hits().count(kind.hit()) > 0;
+            if (hit) {
+                totals.hit(kind, 1);
+            }
+        }
+    }
+}

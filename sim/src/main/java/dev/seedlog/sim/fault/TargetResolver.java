@@ -1,0 +1,46 @@
+package dev.seedlog.sim.fault;
+
+import dev.seedlog.metadata.PartitionImage;
+import dev.seedlog.metadata.TopicImage;
+import dev.seedlog.sim.cluster.ClientMachines;
+import dev.seedlog.sim.cluster.ServerCluster;
+import dev.seedlog.sim.cluster.ServerNode;
+import dev.seedlog.sim.draw.Target;
+import dev.seedlog.simworld.SimNode;
+import java.util.Optional;
+
+/** Finds the node or the client that a {@link Target} names at this moment of a run. */
+final class TargetResolver {
+    private final ServerCluster cluster;
+    private final ClientMachines clients;
+    private final ClusterEvents events;
+
+    TargetResolver(ServerCluster cluster, ClientMachines clients, ClusterEvents events) {
+        this.cluster = cluster;
+        this.clients = clients;
+        this.events = events;
+    }
+
+    /** The machine of a node or a client. For all controllers, it is that of the active one. */
+    Optional<SimNode> machine(Target target) {
+        if (target instanceof Target.Client client) {
+            return clients.all().stream().filter(machine -> machine.name().equals(client.id())).findFirst();
+        }
+        if (target instanceof Target.Node node) {
+            return machineOf(node.id());
+        }
+        if (target instanceof Target.MetadataLog log) {
+            return machineOf(log.nodeId());
+        }
+        if (target instanceof Target.Leader leader) {
+            TopicImage topic = cluster.metadata().newest().topics().topic(leader.topic());
+            PartitionImage partition = topic == null ? null : topic.partition(leader.partition());
+            return partition == null ? Optional.empty() : machineOf(partition.leader());
+        }
+        return machineOf(events.controller());
+    }
+
+    private Optional<SimNode> machineOf(int nodeId) {
+        return cluster.nodes().stream().filter(server -> server.id() == nodeId).findFirst().map(ServerNode::node);
+    }
+}

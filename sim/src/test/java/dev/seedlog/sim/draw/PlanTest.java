@@ -1,0 +1,61 @@
+package dev.seedlog.sim.draw;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import dev.seedlog.sim.draw.Fault.Scheduled;
+import dev.seedlog.sim.draw.Fault.Timing;
+import dev.seedlog.sim.report.SeedResult;
+import dev.seedlog.sim.report.Verdict;
+import dev.seedlog.sim.run.SeedRun;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+/** Plans and faults are values, and a run is a function of them. */
+class PlanTest {
+
+    @Test
+    void aFaultReadsAsASentence() {
+        assertEquals("kill node 2 at 12.4 s for 3 s",
+                new Scheduled(FaultKind.KILL, new Target.Node(2), 12_400, 3_000).toString());
+        assertEquals("power-cut the leader of orders-0 at 20 s for 0.5 s during a write", new Scheduled(
+                FaultKind.POWER_CUT, new Target.Leader("orders", 0), 20_000, 500, Timing.DURING_WRITE, 0).toString());
+        assertEquals("blackout all controllers at 0.001 s, variant 7",
+                new Scheduled(FaultKind.BLACKOUT, Target.ALL_CONTROLLERS, 1, 0, Timing.AT_ONCE, 7).toString());
+        assertEquals("rare-paths log.roll with probability 0.12", new Fault.RarePath("log.roll", 120).toString());
+    }
+
+    @Test
+    void aTargetThatDoesNotFitTheKindIsRejected() {
+        assertEquals("the fault lost-disk cannot hit client admin-0", assertThrows(IllegalArgumentException.class,
+                () -> new Scheduled(FaultKind.LOST_DISK, new Target.Client("admin-0"), 0, 1)).getMessage());
+    }
+
+    @Test
+    void seedsDrawEveryKindOfFault() {
+        Set<FaultKind> drawn = EnumSet.noneOf(FaultKind.class);
+        for (long seed = 1; seed <= 50; seed++) {
+            SwarmDraw.draw(seed).faults().forEach(fault -> drawn.add(fault.kind()));
+        }
+        assertEquals(EnumSet.allOf(FaultKind.class), drawn);
+    }
+
+    @Test
+    void onlyTheListedFaultsHappenAndThoseWithoutTheirTargetAreSkipped() {
+        Plan drawn = SwarmDraw.draw(3);
+        List<Fault> faults = List.of(new Scheduled(FaultKind.KILL, new Target.Node(9), 1_000, 100),
+                new Scheduled(FaultKind.KILL, new Target.Leader("missing", 0), 2_000, 100),
+                new Scheduled(FaultKind.KILL, new Target.Leader("topic-0", 0), 3_000, 100),
+                new Scheduled(FaultKind.CLIENT_KILL, new Target.Client("producer-0"), 4_000, 100),
+                new Scheduled(FaultKind.KILL, new Target.Node(1), 1_000_000, 100));
+
+        SeedResult result = SeedRun.run(drawn.withFaults(faults));
+
+        assertEquals(Verdict.OK, result.verdict());
+        assertEquals(1, result.totals().hits(FaultKind.KILL));
+        assertEquals(1, result.totals().hits(FaultKind.CLIENT_KILL));
+        assertEquals(2, result.totals().faultsHit());
+    }
+}
