@@ -4,5 +4,8 @@
  * into both, {@code oracle} checks the run, {@code report} explains it.
  *
  * <p>Each package uses only those to its left: {@code workload, draw, report, cluster, oracle, fault, run}.
+ *
+ * <p>Tests start their clusters with {@code dev.seedlog.testkit.SeedlogCluster}, which builds on these packages. {@code
+ * scenario} adds the verbs of stories to it.
  */
 package dev.seedlog.sim;

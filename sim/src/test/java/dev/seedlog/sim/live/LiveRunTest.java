@@ -12,7 +12,7 @@ class LiveRunTest {
     /** Clients stop a moment after the end of the work, and may send requests until then. */
     @Test
     void requestsAfterTheEndOfTheWorkAreInTheHistory() {
-        StagedLiveRun live = new StagedLiveRun(1);
+        SimulatedLiveRun live = new SimulatedLiveRun(1);
         int entries = live.run().history().size();
         live.stop();
         assertTrue(live.run().history().size() > entries + 1, "there was no request");

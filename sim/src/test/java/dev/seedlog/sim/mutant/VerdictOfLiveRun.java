@@ -1,6 +1,6 @@
 package dev.seedlog.sim.mutant;
 
-import dev.seedlog.sim.live.StagedLiveRun;
+import dev.seedlog.sim.live.SimulatedLiveRun;
 import dev.seedlog.sim.report.Violation;
 import java.util.function.BiFunction;
 import java.util.stream.Collectors;
@@ -10,7 +10,7 @@ public final class VerdictOfLiveRun implements BiFunction<String, Long, String> 
 
     @Override
     public String apply(String unused, Long seed) {
-        StagedLiveRun live = new StagedLiveRun(seed);
+        SimulatedLiveRun live = new SimulatedLiveRun(seed);
         live.stop();
         return Violation.findIn(live.run().history()).stream().map(Violation::kind).distinct().sorted()
                 .collect(Collectors.joining(", "));

@@ -21,7 +21,7 @@ public final class VerdictOfStory implements BiFunction<String, Long, String> {
             told.invoke(stories);
             return "";
         } catch (InvocationTargetException failure) {
-            return String.valueOf(failure.getCause());
+            return (failure.getCause() instanceof AssertionError ? "Assertion failed: " : "") + failure.getCause();
         } catch (ReflectiveOperationException e) {
             throw new IllegalStateException("there is no story " + story, e);
         }

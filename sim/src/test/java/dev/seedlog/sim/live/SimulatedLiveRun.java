@@ -8,7 +8,7 @@ import dev.seedlog.testkit.SeedlogCluster;
 import dev.seedlog.testkit.SimulatedCluster;
 
 /** The clients of storms on real clusters, run on a simulated node. */
-public final class StagedLiveRun {
+public final class SimulatedLiveRun {
 
     private static final long SECOND = 1_000_000_000;
 
@@ -18,8 +18,7 @@ public final class StagedLiveRun {
     private boolean over;
 
     /** Runs the workload of a seed until everything was read. */
-    public StagedLiveRun(long seed) {
-
+    public SimulatedLiveRun(long seed) {
         run = new LiveRun(new LiveRun.Plan(cluster.brokerAddresses(), seed, 10 * SECOND, 40, "", 1), FaultInjector.NONE,
                 () -> over = true);
         clients = cluster.startClient("clients", run);
@@ -30,11 +29,12 @@ public final class StagedLiveRun {
         return run;
     }
 
-    /** Stops the clients after a while. */
+    /** Stops the clients after a while, and closes the cluster. */
     public void stop() {
         cluster.world().runFor(30 * SECOND);
         clients.stop();
         assertTrue(cluster.world().runUntil(() -> !clients.running(), 30 * SECOND), "the clients do not stop");
         assertNull(clients.fatalReason());
+        cluster.close();
     }
 }

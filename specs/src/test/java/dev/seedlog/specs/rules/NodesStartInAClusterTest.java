@@ -1,0 +1,80 @@
+package dev.seedlog.specs.rules;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * No test starts a node except through {@code SeedlogCluster}, or through a run of the simulator. Another harness would
+ * run without the oracle. The rule reads sources, because the tests of other modules need not be compiled.
+ */
+class NodesStartInAClusterTest {
+
+    private static final Pattern CREATES_A_NODE = Pattern.compile("new\\s+(?:[\\w.]+\\.)?BrokerProgram\\s*\\("
+            + "|BrokerProgram::new|SeedlogNodes\\(\\)\\s*(?:\\.|::)create"
+            + "|new\\s+ServerCluster\\([^;]*SeedlogNodes");
+
+    /** Harnesses that are older than {@code SeedlogCluster}. Port their tests; never add to this list. */
+    private static final Set<String> NOT_PORTED = Set.of("BrokerTest.java", "RealCluster.java", "ServedApisTest.java",
+            "SimCluster.java");
+
+    @TempDir
+    Path folder;
+
+    /** The names of the sources that create the program of a node. */
+    private static List<String> startingNodes(List<Path> sources) throws IOException {
+        List<String> found = new ArrayList<>();
+        for (Path source : sources) {
+            if (CREATES_A_NODE.matcher(Files.readString(source)).find()) {
+                found.add(source.getFileName().toString());
+            }
+        }
+        return found;
+    }
+
+    @Test
+    void noTestStartsANodeByItself() throws IOException {
+        List<Path> tests;
+        try (Stream<Path> files = Files.walk(Project.ROOT)) {
+            tests = files.filter(file -> file.toString().contains("/src/test/") && file.toString().endsWith(".java"))
+                    .filter(file -> !file.endsWith(getClass().getSimpleName() + ".java")).toList();
+        }
+        assertTrue(tests.stream().anyMatch(file -> file.endsWith("SimulatedClusterTest.java")), "no tests were found");
+        List<String> found = startingNodes(tests);
+        found.removeAll(NOT_PORTED);
+        assertEquals(List.of(), found, "start nodes with SeedlogCluster.simulated(seed) or SeedlogCluster.real()");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {
+        "machine.start(1, new BrokerProgram(config, codecs));",
+        "RealNode.start(options, new dev.seedlog.node.BrokerProgram(config, codecs), listener);",
+        "start(BrokerProgram::new);",
+        "machine.start(1, new SeedlogNodes().create(settings, observer));",
+        "new ServerCluster(world,\n new SeedlogNodes(), plan, totals).start();",
+    })
+    void aTestThatStartsANodeByItselfIsRejected(String statement) throws IOException {
+        assertEquals(List.of("BadTest.java"), startingNodes(List.of(write("BadTest", statement))));
+    }
+
+    @Test
+    void aTestThatUsesAClusterIsAccepted() throws IOException {
+        assertEquals(List.of(), startingNodes(List.of(write("GoodTest", "SeedlogCluster.simulated(1).start();"))));
+    }
+
+    private Path write(String name, String statement) {
+        return new Snippets(folder).write("p." + name, "class " + name + " { void test() { " + statement + " } }");
+    }
+}
