@@ -110,26 +110,25 @@ public final class SimulatedCluster extends AbstractCluster<SimulatedNode> {
             builder.overrides(builder.topology().member(server.id())).forEach(node::config);
             nodes.add(node);
         }
-        if (Boolean.parseBoolean(commonSetting(builder, "unclean.leader.election.enable", "false"))) {
+        if (commonSetting(builder, "unclean.leader.election.enable").containsValue("true")) {
             allowDataLoss();
         }
     }
 
     /** A run without workload and faults. It only has the settings that the fault budget depends on. */
     private static Plan idleRun(Builder builder) {
-        RunSettings settings = RunSettings
-                .of(Map.of(RunSettings.FLUSHED_ACKS, commonSetting(builder, RunSettings.FLUSHED_ACKS, "false")));
-        return Plan.idle(new SimTopology(builder.topology(), 1, Map.of()), settings.withFeatures(builder.features()),
-                builder.seed);
+        SimTopology topology = new SimTopology(builder.topology(), 1, commonSetting(builder, "min.insync.replicas"));
+        RunSettings settings = RunSettings.of(commonSetting(builder, RunSettings.FLUSHED_ACKS));
+        return Plan.idle(topology, settings.withFeatures(builder.features()), builder.seed);
     }
 
-    /** The value of a setting if all brokers have the same one, otherwise the default. */
-    private static String commonSetting(Builder builder, String name, String byDefault) {
-        List<String> values = builder.topology().brokers().stream()
-                .map(broker -> Objects.requireNonNullElse(builder.overrides(broker).get(name), byDefault))
+    /** A setting with its value if the test gives all nodes the same one; otherwise empty. */
+    private static Map<String, String> commonSetting(Builder builder, String name) {
+        List<String> values = builder.topology().members().stream()
+                .map(member -> Objects.requireNonNullElse(builder.overrides(member).get(name), ""))
                 .distinct()
                 .toList();
-        return values.size() == 1 ? values.get(0) : byDefault;
+        return values.size() == 1 && !values.contains("") ? Map.of(name, values.get(0)) : Map.of();
     }
 
     /** Formats and starts the nodes of a cluster that was only {@linkplain Builder#build built}, and waits for them. */

@@ -7,8 +7,13 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.seedlog.base.TopicPartition;
+import dev.seedlog.client.ClassWarmUp;
+import dev.seedlog.client.RecordCalls;
+import dev.seedlog.record.CodecInstances;
 import dev.seedlog.sim.scenario.Scenario;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -16,6 +21,7 @@ import org.junit.jupiter.api.Test;
 class SimulatedClusterTest {
 
     private static final String OFFSETS = "__consumer_offsets";
+    private static final TopicPartition WRITTEN = new TopicPartition("class-warm-up", 0);
 
     private static void assertSays(ClusterFailure failure, String... parts) {
         for (String part : parts) {
@@ -180,5 +186,44 @@ class SimulatedClusterTest {
                 .start();
         cluster.node(3).restart();
         return cluster;
+    }
+
+    @Test
+    void aPowerCutAllowsDataLossOnlyIfItExceedsTheFaultBudget() {
+        for (int minIsr : List.of(1, 2)) {
+            try (var cluster = simulated(10).brokers(3).config("min.insync.replicas", "" + minIsr)
+                    .topic("orders", 1, 3).start()) {
+                cluster.leaderOf("orders", 0).powerCut();
+                assertEquals(minIsr == 1, cluster.oracle().recorder().isBeyondBudget());
+            }
+        }
+    }
+
+    @Test
+    void deletedRecordsFailTheTestUnlessTheirDeletionIsAllowed() {
+        assertSays(assertThrows(ClusterFailure.class, deleteRecords(simulated(11).start())::close),
+                "deleted-too-early");
+        deleteRecords(simulated(11).start().allowDeleteRecords(WRITTEN.topic())).close();
+    }
+
+    @Test
+    void theRetentionOfABrokerMayDeleteRecords() {
+        try (var cluster = simulated(12).config("log.retention.ms", "10000")
+                .config("log.retention.check.interval.ms", "500").start()) {
+            writeRecords(cluster);
+            cluster.awaitUntil(() -> cluster.call(RecordCalls.offset(WRITTEN, RecordCalls.EARLIEST)).value() > 0);
+        }
+    }
+
+    private static SimulatedCluster deleteRecords(SimulatedCluster cluster) {
+        writeRecords(cluster);
+        assertTrue(cluster.call(RecordCalls.deleteBefore(WRITTEN, 1)).isOk());
+        return cluster;
+    }
+
+    private static void writeRecords(SimulatedCluster cluster) {
+        List<Boolean> ends = new ArrayList<>();
+        cluster.startClient("writer", new ClassWarmUp(cluster.node(1).address(), CodecInstances.pureJava(), ends::add));
+        cluster.awaitUntil(() -> ends.contains(true));
     }
 }

@@ -76,7 +76,7 @@ class KnownTransactionBugsTest {
 
     /** KAFKA-19999: otherwise the coordinator would repeat the marker for ever. */
     @Test
-    void aMarkerWhoseAnswerWasLostIsAcceptedAgain() {
+    void aMarkerWhoseResponseWasLostIsAcceptedAgain() {
         try (TransactionFixture t = new TransactionFixture()) {
             Writer writer = t.writer("writer", 60_000);
             Reader committed = t.reader(TransactionFixture.FETCHING.committedOnly());
