@@ -18,6 +18,7 @@
 
   <modules>
     <module>core/generator</module>
+    <module>core/wire</module>
     <module>core</module>
     <module>histories</module>
     <module>net-sim</module>
@@ -74,6 +75,11 @@
         <version>${junit.version}</version>
         <type>pom</type>
         <scope>import</scope>
+      </dependency>
+      <dependency>
+        <groupId>dev.seedlog</groupId>
+        <artifactId>seedlog-wire</artifactId>
+        <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>dev.seedlog</groupId>

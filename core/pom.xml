@@ -14,12 +14,14 @@
   <description>All logic, written against an abstract clock, network and disk.</description>
 
   <properties>
-    <definitions.dir>${project.build.directory}/definitions</definitions.dir>
-    <wire.dir>${project.build.directory}/generated-sources/wire</wire.dir>
     <rules.determinism.skip>false</rules.determinism.skip>
   </properties>
 
   <dependencies>
+    <dependency>
+      <groupId>dev.seedlog</groupId>
+      <artifactId>seedlog-wire</artifactId>
+    </dependency>
     <dependency>
       <groupId>org.agrona</groupId>
       <artifactId>agrona</artifactId>
@@ -64,120 +66,6 @@
 
   <build>
     <plugins>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-dependency-plugin</artifactId>
-        <executions>
-          <execution>
-            <!-- Kafka's jars are a source of definitions here; none of them becomes a dependency. -->
-            <id>unpack-definitions</id>
-            <phase>generate-sources</phase>
-            <goals>
-              <goal>unpack</goal>
-            </goals>
-            <configuration>
-              <includes>**/*.json</includes>
-              <artifactItems>
-                <artifactItem>
-                  <groupId>org.apache.kafka</groupId>
-                  <artifactId>kafka-clients</artifactId>
-                  <version>${kafka.version}</version>
-                  <outputDirectory>${definitions.dir}/kafka-clients</outputDirectory>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>org.apache.kafka</groupId>
-                  <artifactId>kafka-metadata</artifactId>
-                  <version>${kafka.version}</version>
-                  <outputDirectory>${definitions.dir}/kafka-metadata</outputDirectory>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>org.apache.kafka</groupId>
-                  <artifactId>kafka-group-coordinator</artifactId>
-                  <version>${kafka.version}</version>
-                  <outputDirectory>${definitions.dir}/kafka-group-coordinator</outputDirectory>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>org.apache.kafka</groupId>
-                  <artifactId>kafka-share-coordinator</artifactId>
-                  <version>${kafka.version}</version>
-                  <outputDirectory>${definitions.dir}/kafka-share-coordinator</outputDirectory>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>org.apache.kafka</groupId>
-                  <artifactId>kafka-transaction-coordinator</artifactId>
-                  <version>${kafka.version}</version>
-                  <outputDirectory>${definitions.dir}/kafka-transaction-coordinator</outputDirectory>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>org.apache.kafka</groupId>
-                  <artifactId>kafka-raft</artifactId>
-                  <version>${kafka.version}</version>
-                  <outputDirectory>${definitions.dir}/kafka-raft</outputDirectory>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>org.apache.kafka</groupId>
-                  <artifactId>kafka-storage</artifactId>
-                  <version>${kafka.version}</version>
-                  <outputDirectory>${definitions.dir}/kafka-storage</outputDirectory>
-                </artifactItem>
-              </artifactItems>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <groupId>org.codehaus.mojo</groupId>
-        <artifactId>exec-maven-plugin</artifactId>
-        <dependencies>
-          <dependency>
-            <groupId>dev.seedlog</groupId>
-            <artifactId>seedlog-generator</artifactId>
-            <version>${project.version}</version>
-          </dependency>
-        </dependencies>
-        <executions>
-          <execution>
-            <id>generate-wire</id>
-            <phase>generate-sources</phase>
-            <goals>
-              <goal>java</goal>
-            </goals>
-            <configuration>
-              <includePluginDependencies>true</includePluginDependencies>
-              <includeProjectDependencies>false</includeProjectDependencies>
-              <mainClass>dev.seedlog.generator.WireGenerator</mainClass>
-              <arguments>
-                <argument>${wire.dir}</argument>
-                <argument>clients=${definitions.dir}/kafka-clients</argument>
-                <argument>metadata=${definitions.dir}/kafka-metadata</argument>
-                <argument>group=${definitions.dir}/kafka-group-coordinator</argument>
-                <argument>share=${definitions.dir}/kafka-share-coordinator</argument>
-                <argument>transaction=${definitions.dir}/kafka-transaction-coordinator</argument>
-                <argument>raft=${definitions.dir}/kafka-raft</argument>
-                <argument>storage=${definitions.dir}/kafka-storage</argument>
-              </arguments>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <groupId>org.codehaus.mojo</groupId>
-        <artifactId>build-helper-maven-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>add-wire</id>
-            <phase>generate-sources</phase>
-            <goals>
-              <goal>add-source</goal>
-            </goals>
-            <configuration>
-              <sources>
-                <source>${wire.dir}</source>
-              </sources>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>

@@ -1,6 +1,7 @@
 package dev.seedlog.env;
 
 import dev.seedlog.base.HostPort;
+import dev.seedlog.base.Outbound;
 import org.agrona.MutableDirectBuffer;
 
 /** One end of a byte stream. After it was closed by either side, all calls are ignored. */

@@ -1,6 +1,7 @@
 package dev.seedlog.env;
 
 import dev.seedlog.base.BufferSlice;
+import dev.seedlog.base.FileRegion;
 import org.agrona.MutableDirectBuffer;
 
 /** An open file. Every method throws {@link DiskException} if the disk fails. */

@@ -1,6 +1,6 @@
 package dev.seedlog.log;
 
-import dev.seedlog.env.FileRegion;
+import dev.seedlog.base.FileRegion;
 
 /**
  * A batch found in a log.

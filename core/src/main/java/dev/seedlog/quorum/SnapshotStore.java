@@ -6,7 +6,7 @@ import dev.seedlog.env.Disk;
 import dev.seedlog.env.DiskDone;
 import dev.seedlog.env.DiskException;
 import dev.seedlog.env.DiskFile;
-import dev.seedlog.env.FileRegion;
+import dev.seedlog.base.FileRegion;
 import dev.seedlog.env.OpenMode;
 import dev.seedlog.log.file.SmallFiles;
 import dev.seedlog.raft.SnapshotId;

@@ -1,7 +1,7 @@
 package dev.seedlog.replica;
 
 import dev.seedlog.base.BufferSlice;
-import dev.seedlog.env.FileRegion;
+import dev.seedlog.base.FileRegion;
 import dev.seedlog.log.BatchPosition;
 import dev.seedlog.log.EpochEntry;
 import dev.seedlog.log.LeaderEpochs;

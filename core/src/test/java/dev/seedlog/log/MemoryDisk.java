@@ -7,7 +7,7 @@ import dev.seedlog.env.DiskDone;
 import dev.seedlog.env.DiskException;
 import dev.seedlog.env.DiskFile;
 import dev.seedlog.env.DiskLock;
-import dev.seedlog.env.FileRegion;
+import dev.seedlog.base.FileRegion;
 import dev.seedlog.env.FlushDone;
 import dev.seedlog.env.OpenMode;
 import dev.seedlog.env.RandomSource;

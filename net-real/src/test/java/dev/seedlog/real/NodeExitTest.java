@@ -10,7 +10,7 @@ import dev.seedlog.env.CloseReason;
 import dev.seedlog.env.Connection;
 import dev.seedlog.env.ConnectionHandler;
 import dev.seedlog.env.NodeControl;
-import dev.seedlog.env.Outbound;
+import dev.seedlog.base.Outbound;
 import dev.seedlog.env.ShardEnv;
 import java.io.IOException;
 import java.net.ConnectException;

@@ -10,7 +10,7 @@ import dev.seedlog.env.ConnectionHandler;
 import dev.seedlog.env.DiskFile;
 import dev.seedlog.env.NodeControl;
 import dev.seedlog.env.OpenMode;
-import dev.seedlog.env.Outbound;
+import dev.seedlog.base.Outbound;
 import dev.seedlog.env.ShardEnv;
 import dev.seedlog.env.ShardMessage;
 import dev.seedlog.env.Shards;

@@ -5,7 +5,7 @@ import dev.seedlog.env.DiskDone;
 import dev.seedlog.env.DiskException;
 import dev.seedlog.env.DiskException.Kind;
 import dev.seedlog.env.DiskFile;
-import dev.seedlog.env.FileRegion;
+import dev.seedlog.base.FileRegion;
 import dev.seedlog.env.FlushDone;
 import org.agrona.MutableDirectBuffer;
 

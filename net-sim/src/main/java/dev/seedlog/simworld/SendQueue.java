@@ -2,8 +2,8 @@ package dev.seedlog.simworld;
 
 import dev.seedlog.env.CloseReason;
 import dev.seedlog.env.DiskException;
-import dev.seedlog.env.FileRegion;
-import dev.seedlog.env.Outbound;
+import dev.seedlog.base.FileRegion;
+import dev.seedlog.base.Outbound;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Deque;

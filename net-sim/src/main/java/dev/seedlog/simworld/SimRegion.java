@@ -1,6 +1,6 @@
 package dev.seedlog.simworld;
 
-import dev.seedlog.env.FileRegion;
+import dev.seedlog.base.FileRegion;
 import org.agrona.MutableDirectBuffer;
 
 /** A file region. Using it after its last release fails the run. */

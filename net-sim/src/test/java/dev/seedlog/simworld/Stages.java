@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.base.HostPort;
 import dev.seedlog.env.Connection;
-import dev.seedlog.env.Outbound;
+import dev.seedlog.base.Outbound;
 import dev.seedlog.env.ShardEnv;
 import dev.seedlog.env.contract.Peer;
 import dev.seedlog.env.contract.Script;

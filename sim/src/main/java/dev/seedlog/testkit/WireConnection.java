@@ -3,7 +3,7 @@ package dev.seedlog.testkit;
 import dev.seedlog.env.CloseReason;
 import dev.seedlog.env.Connection;
 import dev.seedlog.env.ConnectionHandler;
-import dev.seedlog.env.Outbound;
+import dev.seedlog.base.Outbound;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Queue;

@@ -1,6 +1,6 @@
 package dev.seedlog.replica.fetch;
 
-import dev.seedlog.env.FileRegion;
+import dev.seedlog.base.FileRegion;
 import dev.seedlog.log.EpochEnd;
 import dev.seedlog.log.LogRead;
 import dev.seedlog.log.segment.AbortedTransaction;

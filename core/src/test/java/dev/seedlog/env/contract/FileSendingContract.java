@@ -10,7 +10,7 @@ import dev.seedlog.env.CloseReason;
 import dev.seedlog.env.Connection;
 import dev.seedlog.env.DiskFile;
 import dev.seedlog.env.OpenMode;
-import dev.seedlog.env.Outbound;
+import dev.seedlog.base.Outbound;
 import java.io.ByteArrayOutputStream;
 import java.util.Arrays;
 import java.util.List;

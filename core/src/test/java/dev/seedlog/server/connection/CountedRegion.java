@@ -1,6 +1,6 @@
 package dev.seedlog.server.connection;
 
-import dev.seedlog.env.FileRegion;
+import dev.seedlog.base.FileRegion;
 import org.agrona.MutableDirectBuffer;
 
 /** A region that counts its references. It starts with one. */

@@ -7,7 +7,7 @@ import dev.seedlog.env.Connection;
 import dev.seedlog.env.ConnectionHandler;
 import dev.seedlog.env.Listener;
 import dev.seedlog.env.Network;
-import dev.seedlog.env.Outbound;
+import dev.seedlog.base.Outbound;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;

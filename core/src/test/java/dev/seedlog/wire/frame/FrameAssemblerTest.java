@@ -10,7 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.seedlog.base.HostPort;
 import dev.seedlog.env.CloseReason;
 import dev.seedlog.env.Connection;
-import dev.seedlog.env.Outbound;
+import dev.seedlog.base.Outbound;
 import dev.seedlog.env.TimerQueue;
 import dev.seedlog.machine.FakeClock;
 import java.nio.ByteBuffer;

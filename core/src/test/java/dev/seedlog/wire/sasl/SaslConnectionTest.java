@@ -10,7 +10,7 @@ import dev.seedlog.env.CloseReason;
 import dev.seedlog.env.Connection;
 import dev.seedlog.env.ConnectionHandler;
 import dev.seedlog.env.Faults;
-import dev.seedlog.env.Outbound;
+import dev.seedlog.base.Outbound;
 import dev.seedlog.env.Probes;
 import dev.seedlog.env.SeededRandom;
 import dev.seedlog.env.ShardEnv;

@@ -1,6 +1,6 @@
 package dev.seedlog.real.disk;
 
-import dev.seedlog.env.FileRegion;
+import dev.seedlog.base.FileRegion;
 import dev.seedlog.real.base.NioViews;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -5,7 +5,7 @@ import dev.seedlog.base.Invariant;
 import dev.seedlog.env.CloseReason;
 import dev.seedlog.env.Connection;
 import dev.seedlog.env.ConnectionHandler;
-import dev.seedlog.env.Outbound;
+import dev.seedlog.base.Outbound;
 import dev.seedlog.env.Timer;
 import java.io.IOException;
 import java.net.InetAddress;

@@ -2,8 +2,8 @@ package dev.seedlog.real.network;
 
 import dev.seedlog.env.CloseReason;
 import dev.seedlog.env.DiskException;
-import dev.seedlog.env.FileRegion;
-import dev.seedlog.env.Outbound;
+import dev.seedlog.base.FileRegion;
+import dev.seedlog.base.Outbound;
 import dev.seedlog.real.disk.RealFileRegion;
 import java.io.IOException;
 import java.nio.ByteBuffer;

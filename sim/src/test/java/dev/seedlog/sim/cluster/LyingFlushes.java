@@ -6,7 +6,7 @@ import dev.seedlog.env.Disk;
 import dev.seedlog.env.DiskDone;
 import dev.seedlog.env.DiskFile;
 import dev.seedlog.env.DiskLock;
-import dev.seedlog.env.FileRegion;
+import dev.seedlog.base.FileRegion;
 import dev.seedlog.env.FlushDone;
 import dev.seedlog.env.NodeControl;
 import dev.seedlog.env.NodeProgram;

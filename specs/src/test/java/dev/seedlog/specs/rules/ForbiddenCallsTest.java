@@ -79,8 +79,9 @@ class ForbiddenCallsTest {
     @Test
     void coreAndTheSimulatedWorldMakeNoForbiddenCall() {
         assertDoesNotThrow(() -> {
-            checkFolder(Project.classesOf("core"));
-            checkFolder(Project.classesOf("net-sim"));
+            for (Path classes : Project.folders("target/classes", List.of("core", "net-sim"))) {
+                checkFolder(classes);
+            }
         });
     }
 
@@ -98,9 +99,6 @@ class ForbiddenCallsTest {
             checker.addBundledSignatures(bundled, "17");
         }
         checker.parseSignaturesFile(Project.RULES.resolve("forbidden-core.txt").toFile());
-        if (!Files.isDirectory(classes)) {
-            return;
-        }
         try (Stream<Path> files = Files.walk(classes)) {
             List<Path> compiled = new ArrayList<>(files.filter(file -> file.toString().endsWith(".class")).toList());
             for (Path file : compiled) {

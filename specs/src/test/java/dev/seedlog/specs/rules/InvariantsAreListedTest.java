@@ -19,8 +19,7 @@ class InvariantsAreListedTest {
     @Test
     void theTableAndTheSourcesAgree() throws IOException {
         Map<String, Set<String>> checked = CheckedInvariants.inSources(
-                List.of("core", "net-real", "net-sim", "sim").stream()
-                        .map(module -> Project.ROOT.resolve(module).resolve("src/main/java")).toList());
+                Project.folders("src/main/java", List.of("core", "net-real", "net-sim", "sim")));
         assertTrue(checked.size() > 30, () -> "the sources were not read: " + checked);
         assertEquals(lines(checked), lines(CheckedInvariants.inTable(Project.ROOT.resolve("specs/INVARIANTS.md"))));
     }

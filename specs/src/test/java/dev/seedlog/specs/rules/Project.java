@@ -6,7 +6,9 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The folders of the project, and the compiled classes in them. */
 final class Project {
@@ -17,28 +19,32 @@ final class Project {
     /** The files that define the rules. */
     static final Path RULES = ROOT.resolve("specs/rules");
 
+    /** Modules that keep the rules of the module in whose folder they are. */
+    private static final List<String> NESTED = List.of("core/wire", "net-real/cli");
+
     private Project() {
     }
 
-    /** The folder of a module's compiled classes, generated ones included. */
-    static Path classesOf(String module) {
-        return ROOT.resolve(module).resolve("target/classes");
+    /** The existing folders of this name in some top-level modules, and in the modules nested in them. */
+    static List<Path> folders(String name, List<String> modules) {
+        return modules.stream().flatMap(Project::partsOf).map(part -> ROOT.resolve(part).resolve(name))
+                .filter(Files::isDirectory).toList();
     }
 
     /** Imports the compiled classes of some modules; a module without any has no folder. */
     static JavaClasses importModules(String... modules) {
-        ClassFileImporter importer = new ClassFileImporter();
-        Path[] folders = Arrays.stream(modules).map(Project::classesOf).filter(Files::isDirectory)
-                .toArray(Path[]::new);
-        return importer.importPaths(folders);
+        return new ClassFileImporter().importPaths(folders("target/classes", List.of(modules)));
     }
 
     /** The module whose folder a class was imported from; empty for classes of the JDK and of libraries. */
     static Optional<String> moduleOf(JavaClass type) {
         String uri = type.getBaseComponentType().getSource().map(source -> source.getUri().toString()).orElse("");
         return ModuleRule.MODULES.stream()
-                .filter(module -> uri.startsWith("file://" + ROOT + "/" + module + "/target/classes/")
-                        || uri.contains("/" + module + "/target/seedlog-" + module + "-"))
+                .filter(module -> partsOf(module).anyMatch(part -> uri.contains(ROOT + "/" + part + "/target/")))
                 .findFirst();
+    }
+
+    private static Stream<String> partsOf(String module) {
+        return Stream.concat(Stream.of(module), NESTED.stream().filter(part -> part.startsWith(module + "/")));
     }
 }

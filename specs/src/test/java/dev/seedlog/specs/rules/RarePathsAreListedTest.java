@@ -61,8 +61,8 @@ class RarePathsAreListedTest {
 
     private static TreeSet<String> inSources(Pattern call) throws IOException {
         TreeSet<String> found = new TreeSet<>();
-        for (String module : List.of("core", "net-real", "net-sim")) {
-            try (Stream<Path> files = Files.walk(Project.ROOT.resolve(module).resolve("src/main/java"))) {
+        for (Path sources : Project.folders("src/main/java", List.of("core", "net-real", "net-sim"))) {
+            try (Stream<Path> files = Files.walk(sources)) {
                 for (Path file : files.filter(path -> path.toString().endsWith(".java")).toList()) {
                     collect(file, call, found);
                 }

@@ -33,12 +33,9 @@ final class TestSources {
         List<Path> files = new ArrayList<>();
         List<String> modules = new ArrayList<>(ModuleRule.MODULES);
         modules.add("specs");
-        for (String module : modules) {
-            Path sources = Project.ROOT.resolve(module).resolve("src/test/java");
-            if (Files.isDirectory(sources)) {
-                try (Stream<Path> all = Files.walk(sources)) {
-                    all.filter(each -> each.endsWith(type + ".java")).forEach(files::add);
-                }
+        for (Path sources : Project.folders("src/test/java", modules)) {
+            try (Stream<Path> all = Files.walk(sources)) {
+                all.filter(each -> each.endsWith(type + ".java")).forEach(files::add);
             }
         }
         assertEquals(1, files.size(), () -> "sources of " + type + ": " + files);

@@ -1,4 +1,4 @@
-package dev.seedlog.env;
+package dev.seedlog.base;
 
 import org.agrona.MutableDirectBuffer;
 
@@ -14,10 +14,9 @@ public interface FileRegion {
     boolean valid();
 
     /**
-     * Copies bytes out of the region.
+     * Copies bytes out of the region. A failed read throws the disk's {@code DiskException}.
      *
      * @return the number of bytes; less than {@code length} only if the region is no longer valid
-     * @throws DiskException if the read fails
      */
     int read(int from, MutableDirectBuffer target, int offset, int length);
 

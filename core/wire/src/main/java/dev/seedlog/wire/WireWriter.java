@@ -2,8 +2,8 @@ package dev.seedlog.wire;
 
 import dev.seedlog.base.BufferSlice;
 import dev.seedlog.base.Uuid;
-import dev.seedlog.env.FileRegion;
-import dev.seedlog.env.Outbound;
+import dev.seedlog.base.FileRegion;
+import dev.seedlog.base.Outbound;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

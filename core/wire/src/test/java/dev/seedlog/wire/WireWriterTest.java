@@ -8,8 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.base.BufferSlice;
-import dev.seedlog.env.FileRegion;
-import dev.seedlog.env.Outbound;
+import dev.seedlog.base.FileRegion;
+import dev.seedlog.base.Outbound;
 import dev.seedlog.wire.message.FetchResponse;
 import dev.seedlog.wire.message.MetadataRequest;
 import java.util.List;

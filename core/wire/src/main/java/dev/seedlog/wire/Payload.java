@@ -1,7 +1,7 @@
 package dev.seedlog.wire;
 
 import dev.seedlog.base.BufferSlice;
-import dev.seedlog.env.FileRegion;
+import dev.seedlog.base.FileRegion;
 
 /** The value of a {@code records} field: record batches in memory or in a range of a log file. */
 public sealed interface Payload {

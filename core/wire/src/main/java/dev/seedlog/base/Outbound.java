@@ -1,6 +1,6 @@
-package dev.seedlog.env;
+package dev.seedlog.base;
 
-import dev.seedlog.base.BufferSlice;
+import dev.seedlog.base.FileRegion;
 import java.util.Arrays;
 import org.agrona.DirectBuffer;
 
