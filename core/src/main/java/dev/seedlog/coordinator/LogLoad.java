@@ -1,9 +1,9 @@
 package dev.seedlog.coordinator;
 
 import dev.seedlog.base.BufferSlice;
+import dev.seedlog.base.FileRegion;
 import dev.seedlog.base.Invariant;
 import dev.seedlog.env.DiskException;
-import dev.seedlog.base.FileRegion;
 import dev.seedlog.log.LogRead;
 import dev.seedlog.log.PartitionLog;
 import dev.seedlog.log.file.CorruptFileException;

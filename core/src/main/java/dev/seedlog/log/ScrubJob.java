@@ -1,7 +1,7 @@
 package dev.seedlog.log;
 
-import dev.seedlog.env.DiskException;
 import dev.seedlog.base.FileRegion;
+import dev.seedlog.env.DiskException;
 import dev.seedlog.log.segment.Segment;
 
 /**

@@ -1,12 +1,12 @@
 package dev.seedlog.quorum;
 
 import dev.seedlog.base.BufferSlice;
+import dev.seedlog.base.FileRegion;
 import dev.seedlog.env.DirectoryEntry;
 import dev.seedlog.env.Disk;
 import dev.seedlog.env.DiskDone;
 import dev.seedlog.env.DiskException;
 import dev.seedlog.env.DiskFile;
-import dev.seedlog.base.FileRegion;
 import dev.seedlog.env.OpenMode;
 import dev.seedlog.log.file.SmallFiles;
 import dev.seedlog.raft.SnapshotId;

@@ -1,13 +1,13 @@
 package dev.seedlog.log;
 
 import dev.seedlog.base.BufferSlice;
+import dev.seedlog.base.FileRegion;
 import dev.seedlog.env.DirectoryEntry;
 import dev.seedlog.env.Disk;
 import dev.seedlog.env.DiskDone;
 import dev.seedlog.env.DiskException;
 import dev.seedlog.env.DiskFile;
 import dev.seedlog.env.DiskLock;
-import dev.seedlog.base.FileRegion;
 import dev.seedlog.env.FlushDone;
 import dev.seedlog.env.OpenMode;
 import dev.seedlog.env.RandomSource;

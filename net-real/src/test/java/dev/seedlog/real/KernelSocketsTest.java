@@ -6,14 +6,14 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.base.BufferSlice;
+import dev.seedlog.base.FileRegion;
 import dev.seedlog.base.HostPort;
+import dev.seedlog.base.Outbound;
 import dev.seedlog.env.CloseReason;
 import dev.seedlog.env.Connection;
 import dev.seedlog.env.DiskFile;
-import dev.seedlog.base.FileRegion;
 import dev.seedlog.env.NetworkException;
 import dev.seedlog.env.OpenMode;
-import dev.seedlog.base.Outbound;
 import dev.seedlog.env.contract.Peer;
 import dev.seedlog.env.contract.Script;
 import dev.seedlog.env.contract.TestWorld;

@@ -1,11 +1,11 @@
 package dev.seedlog.real;
 
 import dev.seedlog.base.HostPort;
+import dev.seedlog.base.Outbound;
 import dev.seedlog.env.CloseReason;
 import dev.seedlog.env.Connection;
 import dev.seedlog.env.ConnectionHandler;
 import dev.seedlog.env.NodeControl;
-import dev.seedlog.base.Outbound;
 import dev.seedlog.env.ShardEnv;
 import dev.seedlog.env.ShardMessage;
 import dev.seedlog.env.ShardProgram;

@@ -6,11 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.base.HostPort;
 import dev.seedlog.base.Invariant;
+import dev.seedlog.base.Outbound;
 import dev.seedlog.env.CloseReason;
 import dev.seedlog.env.Connection;
 import dev.seedlog.env.ConnectionHandler;
 import dev.seedlog.env.NodeControl;
-import dev.seedlog.base.Outbound;
 import dev.seedlog.env.ShardEnv;
 import java.io.IOException;
 import java.net.ConnectException;

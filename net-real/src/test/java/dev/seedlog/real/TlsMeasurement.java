@@ -1,6 +1,7 @@
 package dev.seedlog.real;
 
 import dev.seedlog.base.HostPort;
+import dev.seedlog.base.Outbound;
 import dev.seedlog.base.config.TlsConfig;
 import dev.seedlog.env.CloseReason;
 import dev.seedlog.env.Connection;
@@ -8,7 +9,6 @@ import dev.seedlog.env.ConnectionHandler;
 import dev.seedlog.env.DiskFile;
 import dev.seedlog.env.NodeControl;
 import dev.seedlog.env.OpenMode;
-import dev.seedlog.base.Outbound;
 import dev.seedlog.env.ShardEnv;
 import dev.seedlog.env.ShardMessage;
 import dev.seedlog.env.ShardProgram;

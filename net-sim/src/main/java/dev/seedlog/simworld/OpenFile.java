@@ -1,11 +1,11 @@
 package dev.seedlog.simworld;
 
 import dev.seedlog.base.BufferSlice;
+import dev.seedlog.base.FileRegion;
 import dev.seedlog.env.DiskDone;
 import dev.seedlog.env.DiskException;
 import dev.seedlog.env.DiskException.Kind;
 import dev.seedlog.env.DiskFile;
-import dev.seedlog.base.FileRegion;
 import dev.seedlog.env.FlushDone;
 import org.agrona.MutableDirectBuffer;
 

@@ -1,9 +1,9 @@
 package dev.seedlog.simworld;
 
-import dev.seedlog.env.CloseReason;
-import dev.seedlog.env.DiskException;
 import dev.seedlog.base.FileRegion;
 import dev.seedlog.base.Outbound;
+import dev.seedlog.env.CloseReason;
+import dev.seedlog.env.DiskException;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Deque;

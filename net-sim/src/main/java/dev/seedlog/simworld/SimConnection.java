@@ -1,11 +1,11 @@
 package dev.seedlog.simworld;
 
 import dev.seedlog.base.HostPort;
+import dev.seedlog.base.Outbound;
 import dev.seedlog.base.config.TlsConfig;
 import dev.seedlog.env.CloseReason;
 import dev.seedlog.env.Connection;
 import dev.seedlog.env.ConnectionHandler;
-import dev.seedlog.base.Outbound;
 import dev.seedlog.env.RandomSource;
 import java.util.ArrayDeque;
 import java.util.Arrays;

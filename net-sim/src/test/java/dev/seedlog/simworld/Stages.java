@@ -3,8 +3,8 @@ package dev.seedlog.simworld;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.base.HostPort;
-import dev.seedlog.env.Connection;
 import dev.seedlog.base.Outbound;
+import dev.seedlog.env.Connection;
 import dev.seedlog.env.ShardEnv;
 import dev.seedlog.env.contract.Peer;
 import dev.seedlog.env.contract.Script;

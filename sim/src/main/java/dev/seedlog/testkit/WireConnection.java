@@ -1,9 +1,9 @@
 package dev.seedlog.testkit;
 
+import dev.seedlog.base.Outbound;
 import dev.seedlog.env.CloseReason;
 import dev.seedlog.env.Connection;
 import dev.seedlog.env.ConnectionHandler;
-import dev.seedlog.base.Outbound;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Queue;

@@ -1,8 +1,8 @@
 package dev.seedlog.log.compaction;
 
 import dev.seedlog.base.BufferSlice;
-import dev.seedlog.env.DiskException;
 import dev.seedlog.base.FileRegion;
+import dev.seedlog.env.DiskException;
 import dev.seedlog.log.CompactableLog;
 import dev.seedlog.log.OngoingCompaction;
 import dev.seedlog.log.file.CorruptFileException;

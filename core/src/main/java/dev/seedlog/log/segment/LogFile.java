@@ -1,10 +1,10 @@
 package dev.seedlog.log.segment;
 
 import dev.seedlog.base.BufferSlice;
+import dev.seedlog.base.FileRegion;
 import dev.seedlog.env.DiskDone;
 import dev.seedlog.env.DiskException;
 import dev.seedlog.env.DiskFile;
-import dev.seedlog.base.FileRegion;
 import dev.seedlog.env.FlushDone;
 import dev.seedlog.env.OpenMode;
 import org.agrona.MutableDirectBuffer;

@@ -1,9 +1,9 @@
 package dev.seedlog.server.connection;
 
 import dev.seedlog.base.BufferSlice;
+import dev.seedlog.base.Outbound;
 import dev.seedlog.env.CloseReason;
 import dev.seedlog.env.Connection;
-import dev.seedlog.base.Outbound;
 import dev.seedlog.metric.TrafficMeter;
 import dev.seedlog.request.RequestContext;
 import dev.seedlog.request.memory.ResponseRegions;

@@ -2,10 +2,10 @@ package dev.seedlog.wire.sasl;
 
 import dev.seedlog.base.HostPort;
 import dev.seedlog.base.Nanos;
+import dev.seedlog.base.Outbound;
 import dev.seedlog.env.CloseReason;
 import dev.seedlog.env.Connection;
 import dev.seedlog.env.ConnectionHandler;
-import dev.seedlog.base.Outbound;
 import dev.seedlog.env.ShardEnv;
 import dev.seedlog.env.Timer;
 import java.util.ArrayDeque;

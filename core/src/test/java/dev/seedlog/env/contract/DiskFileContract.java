@@ -7,8 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.base.BufferSlice;
-import dev.seedlog.env.DiskFile;
 import dev.seedlog.base.FileRegion;
+import dev.seedlog.env.DiskFile;
 import dev.seedlog.env.OpenMode;
 import java.util.Arrays;
 import org.agrona.concurrent.UnsafeBuffer;

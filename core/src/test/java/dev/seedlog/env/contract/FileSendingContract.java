@@ -6,11 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.base.BufferSlice;
 import dev.seedlog.base.HostPort;
+import dev.seedlog.base.Outbound;
 import dev.seedlog.env.CloseReason;
 import dev.seedlog.env.Connection;
 import dev.seedlog.env.DiskFile;
 import dev.seedlog.env.OpenMode;
-import dev.seedlog.base.Outbound;
 import java.io.ByteArrayOutputStream;
 import java.util.Arrays;
 import java.util.List;

@@ -1,9 +1,9 @@
 package dev.seedlog.env.contract;
 
 import dev.seedlog.base.HostPort;
+import dev.seedlog.base.Outbound;
 import dev.seedlog.env.Connection;
 import dev.seedlog.env.Listener;
-import dev.seedlog.base.Outbound;
 import dev.seedlog.env.ShardEnv;
 import java.util.ArrayList;
 import java.util.List;

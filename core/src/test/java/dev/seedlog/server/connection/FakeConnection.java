@@ -1,10 +1,10 @@
 package dev.seedlog.server.connection;
 
+import dev.seedlog.base.FileRegion;
 import dev.seedlog.base.HostPort;
+import dev.seedlog.base.Outbound;
 import dev.seedlog.env.CloseReason;
 import dev.seedlog.env.Connection;
-import dev.seedlog.base.FileRegion;
-import dev.seedlog.base.Outbound;
 import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,13 +1,13 @@
 package dev.seedlog.wire.frame;
 
 import dev.seedlog.base.HostPort;
+import dev.seedlog.base.Outbound;
 import dev.seedlog.env.Acceptor;
 import dev.seedlog.env.CloseReason;
 import dev.seedlog.env.Connection;
 import dev.seedlog.env.ConnectionHandler;
 import dev.seedlog.env.Listener;
 import dev.seedlog.env.Network;
-import dev.seedlog.base.Outbound;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;

@@ -8,9 +8,9 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.base.HostPort;
+import dev.seedlog.base.Outbound;
 import dev.seedlog.env.CloseReason;
 import dev.seedlog.env.Connection;
-import dev.seedlog.base.Outbound;
 import dev.seedlog.env.TimerQueue;
 import dev.seedlog.machine.FakeClock;
 import java.nio.ByteBuffer;

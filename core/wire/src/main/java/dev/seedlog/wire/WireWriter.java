@@ -1,9 +1,9 @@
 package dev.seedlog.wire;
 
 import dev.seedlog.base.BufferSlice;
-import dev.seedlog.base.Uuid;
 import dev.seedlog.base.FileRegion;
 import dev.seedlog.base.Outbound;
+import dev.seedlog.base.Uuid;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

@@ -2,10 +2,10 @@ package dev.seedlog.real.network;
 
 import dev.seedlog.base.HostPort;
 import dev.seedlog.base.Invariant;
+import dev.seedlog.base.Outbound;
 import dev.seedlog.env.CloseReason;
 import dev.seedlog.env.Connection;
 import dev.seedlog.env.ConnectionHandler;
-import dev.seedlog.base.Outbound;
 import dev.seedlog.env.Timer;
 import java.io.IOException;
 import java.net.InetAddress;

@@ -1,9 +1,9 @@
 package dev.seedlog.real.network;
 
-import dev.seedlog.env.CloseReason;
-import dev.seedlog.env.DiskException;
 import dev.seedlog.base.FileRegion;
 import dev.seedlog.base.Outbound;
+import dev.seedlog.env.CloseReason;
+import dev.seedlog.env.DiskException;
 import dev.seedlog.real.disk.RealFileRegion;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -1,12 +1,12 @@
 package dev.seedlog.sim.cluster;
 
 import dev.seedlog.base.BufferSlice;
+import dev.seedlog.base.FileRegion;
 import dev.seedlog.env.DirectoryEntry;
 import dev.seedlog.env.Disk;
 import dev.seedlog.env.DiskDone;
 import dev.seedlog.env.DiskFile;
 import dev.seedlog.env.DiskLock;
-import dev.seedlog.base.FileRegion;
 import dev.seedlog.env.FlushDone;
 import dev.seedlog.env.NodeControl;
 import dev.seedlog.env.NodeProgram;
