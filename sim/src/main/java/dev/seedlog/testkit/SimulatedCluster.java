@@ -49,7 +49,6 @@ public final class SimulatedCluster extends AbstractCluster<SimulatedNode> {
     private static final Duration RECOVERY_TIMEOUT = Duration.ofSeconds(150);
     private static final long RECOVERY_POLL_NANOS = Duration.ofMillis(50).toNanos();
     private static final int MAX_REPORTED_VIOLATIONS = 5;
-    private static final String IS_ACTIVE = "kafka.controller:type=KafkaController,name=ActiveControllerCount";
 
     private final long seed;
     private final SimWorld world;
@@ -155,7 +154,7 @@ public final class SimulatedCluster extends AbstractCluster<SimulatedNode> {
     public SimulatedNode activeController() {
         awaitUntil("a controller is active", () -> {
             int elected = lastElection().nodeId();
-            return elected >= 0 && node(elected).isResponsive() && node(elected).metric(IS_ACTIVE) == 1;
+            return elected >= 0 && node(elected).isResponsive() && node(elected).server().isActiveController();
         });
         return node(lastElection().nodeId());
     }

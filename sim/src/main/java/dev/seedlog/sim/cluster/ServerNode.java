@@ -10,6 +10,7 @@ import dev.seedlog.env.ShardProgram;
 import dev.seedlog.metadata.BrokerImage;
 import dev.seedlog.metadata.ClusterFeatures;
 import dev.seedlog.metadata.MetadataImage;
+import dev.seedlog.metric.MetricNumbers;
 import dev.seedlog.metric.MetricReport;
 import dev.seedlog.node.RecoverOptions;
 import dev.seedlog.node.RecoverProgram;
@@ -37,6 +38,9 @@ import org.jspecify.annotations.Nullable;
 
 /** A node under test: how it is started, and started again. */
 public final class ServerNode {
+
+    private static final String IS_ACTIVE_CONTROLLER =
+            "kafka.controller:type=KafkaController,name=ActiveControllerCount";
 
     private static final long SECTOR_BYTES = 512;
     private static final String METADATA_LOG_DIR = "metadata.log.dir";
@@ -224,6 +228,12 @@ public final class ServerNode {
         BrokerImage broker = metadata.newest().cluster().broker(id());
         return node.running() && !node.paused() && node.bootstrap() != null
                 && (!isBroker() || broker != null && broker.isActive());
+    }
+
+    /** Whether it runs and is the active controller. */
+    public boolean isActiveController() {
+        return isController() && node.running()
+                && MetricNumbers.of(metricReport()).getOrDefault(IS_ACTIVE_CONTROLLER, 0.0) == 1;
     }
 
     /** Describes its process and its registration. */

@@ -4,6 +4,7 @@ import dev.seedlog.sim.cluster.ChangedPartition;
 import dev.seedlog.sim.cluster.CommittedMetadata;
 import dev.seedlog.sim.cluster.DamagedFiles;
 import dev.seedlog.sim.cluster.ServerCluster;
+import dev.seedlog.sim.cluster.ServerNode;
 import dev.seedlog.sim.oracle.QuietReplicas;
 import dev.seedlog.sim.workload.Clients;
 import dev.seedlog.sim.workload.history.Recorder;
@@ -96,6 +97,10 @@ public final class ConvergenceCheck {
         }
         if (!converges(() -> placement.unsettled().isEmpty())) {
             return "partitions have not come to rest: " + placement.unsettled();
+        }
+        // The election after the last fault may take several epochs, which are no repeated elections.
+        if (!converges(() -> cluster.nodes().stream().anyMatch(ServerNode::isActiveController))) {
+            return "no controller is active";
         }
         settle(settleNanos);
         AuditorProgram auditor = clients.auditor(true);
