@@ -161,8 +161,13 @@ final class CoordinatorPartition<T, M extends CoordinatorMachine<T>> {
     <A> void submitInTransaction(Producer producer, Function<M, Command<T, A>> command, Reply<A> reply) {
         if (leader.log().producers().isFenced(producer.id(), producer.epoch())) {
             reply.reject(Rejection.of(ErrorCode.INVALID_PRODUCER_EPOCH));
-        } else {
+            return;
+        }
+        AppendOutcome overLimit = leader.admitProducer(producer.id());
+        if (overLimit == null) {
             submit(command, reply);
+        } else {
+            reply.reject(new Rejection(overLimit.error(), overLimit.message()));
         }
     }
 

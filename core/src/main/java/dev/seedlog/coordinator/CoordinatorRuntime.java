@@ -22,6 +22,7 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
 
 /**
  * Runs the coordinators on an internal topic. Each partition that this shard leads has its own machine. As in Kafka,
@@ -74,9 +75,9 @@ public final class CoordinatorRuntime<T, M extends CoordinatorMachine<T>> implem
                 ? NO_PARTITION : partitionFor(key, found.partitionCount());
     }
 
-    /** The size of the largest state of a partition on this shard. */
-    public long maxSizeBytes() {
-        return led.values().stream().mapToLong(partition -> partition.machine().sizeBytes()).max().orElse(0);
+    /** The largest size that a machine on this shard returns; 0 without machines. */
+    public long maxSizeBytes(ToLongFunction<M> sizeBytes) {
+        return led.values().stream().mapToLong(partition -> sizeBytes.applyAsLong(partition.machine())).max().orElse(0);
     }
 
     /** Kafka's mapping: the absolute value of the hash modulo the number of partitions; 0 for the smallest int. */

@@ -19,7 +19,7 @@ public final class StateBudget {
     private static final Logger LOG = LoggerFactory.getLogger(StateBudget.class);
     private static final int STRING_OVERHEAD_BYTES = 48;
     /** This part of a limit is reserved for the entries that exist, so that their clients can continue. */
-    private static final int RESERVED_PART = 4;
+    private static final int RESERVED_PART = 8;
 
     private final String resource;
     private final ConfigKey key;
@@ -40,6 +40,11 @@ public final class StateBudget {
         this.clock = clock;
     }
 
+    /** A budget with another name, whose limit is a fraction of this one's. */
+    public StateBudget part(String name, double fraction) {
+        return new StateBudget(name, key, () -> (long) (fraction * max.getAsLong()), clock);
+    }
+
     /** An upper bound for the heap that a string takes; 0 for null. */
     public static long sizeBytes(String text) {
         return text == null ? 0 : STRING_OVERHEAD_BYTES + (long) Character.BYTES * text.length();
@@ -54,7 +59,7 @@ public final class StateBudget {
         admit(used, growth, max.getAsLong());
     }
 
-    /** Like {@link #admit(long, long)}, but new entries cannot use the last quarter of the limit. */
+    /** Like {@link #admit(long, long)}, but new entries cannot use the last eighth of the limit. */
     public void admit(long used, Growth growth) {
         long limit = max.getAsLong();
         admit(used, growth.bytes(), growth.isNewEntry() ? limit - limit / RESERVED_PART : limit);

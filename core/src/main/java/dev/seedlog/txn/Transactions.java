@@ -91,8 +91,9 @@ final class Transactions {
 
     /** The growth if a record is applied. */
     Growth growth(TransactionRecord record) {
-        return record.value() == null ? Growth.NONE : Growth.between(sizeBytes(record.transactionalId()),
-                new Transaction(record.transactionalId(), record.value()).sizeBytes());
+        return record.value() == null ? Growth.NONE
+                : Growth.between(record.transactionalId(), sizeBytes(record.transactionalId()),
+                        new Transaction(record.transactionalId(), record.value()).sizeBytes());
     }
 
     void apply(TransactionRecord record) {

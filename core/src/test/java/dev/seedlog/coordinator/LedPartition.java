@@ -9,6 +9,7 @@ import dev.seedlog.group.GroupConfig;
 import dev.seedlog.group.GroupCoordinatorMetrics;
 import dev.seedlog.group.GroupRecord;
 import dev.seedlog.group.GroupRecordCodec;
+import dev.seedlog.group.machine.GroupLimits;
 import dev.seedlog.group.machine.GroupMachine;
 import dev.seedlog.log.LogWorld;
 import dev.seedlog.log.MemoryDisk;
@@ -71,11 +72,15 @@ final class LedPartition {
     }
 
     LedPartition(CoordinatorLogSettings logs) {
+        this(logs, Integer.MAX_VALUE);
+    }
+
+    LedPartition(CoordinatorLogSettings logs, long producerBytes) {
         clock.advanceMillis(1_000_000);
-        replicas = LoneBroker.replicas(BROKER, world, codecs, clock, timers, () -> minInsyncReplicas);
+        replicas = LoneBroker.replicas(BROKER, world, codecs, clock, timers, () -> minInsyncReplicas, producerBytes);
         GroupConfig config = new GroupConfig(6_000, 60_000, 0, 100, 4_096, 600_000, 60_000);
         coordinators = new CoordinatorRuntime<>(TOPIC, () -> image, () -> new GroupMachine(config, new SeededRandom(3),
-                new GroupCoordinatorMetrics(clock::nanoTime), TestBudgets.unlimited(clock)),
+                new GroupCoordinatorMetrics(clock::nanoTime), GroupLimits.of(TestBudgets.unlimited(clock))),
                 new GroupRecordCodec(), new CoordinatorTools(clock, timers, id -> rejecting,
                         UnexpectedFailures.forbidden(), codecs, logs));
         replicas.listen(coordinators);
@@ -168,6 +173,11 @@ final class LedPartition {
     void append(BufferSlice batch) {
         replicas.find(TOPIC, 0).leader().appendInternal(BufferSlice.of(batch.toByteArray()));
         endTurn();
+    }
+
+    /** The number of producers that the log remembers. */
+    int producers() {
+        return replicas.find(TOPIC, 0).leader().log().producers().size();
     }
 
     /** Flips a bit of the first batch's length, or flips it back. */

@@ -7,6 +7,7 @@ import dev.seedlog.env.SeededRandom;
 import dev.seedlog.env.TimerQueue;
 import dev.seedlog.env.UnexpectedFailures;
 import dev.seedlog.group.classic.NameFilter;
+import dev.seedlog.group.machine.GroupLimits;
 import dev.seedlog.group.machine.GroupMachine;
 import dev.seedlog.machine.Command;
 import dev.seedlog.machine.FakeClock;
@@ -61,6 +62,7 @@ final class GroupStory {
     private MachineHost<GroupRecord> host;
     private boolean commitsHeld;
     private int epoch;
+    private long budgetBytes = Long.MAX_VALUE;
 
     /** A coordinator without groups. */
     GroupStory() {
@@ -75,6 +77,18 @@ final class GroupStory {
 
     void limit(int maxSize) {
         config = new GroupConfig(6_000, 60_000, DELAY_MS, maxSize, 16, RETENTION_MS, RETENTION_CHECK_MS);
+    }
+
+    /** Replaces the coordinator by one with this budget. */
+    GroupStory budget(long maxBytes) {
+        budgetBytes = maxBytes;
+        failOver();
+        return this;
+    }
+
+    /** The size of the state that counts against the budget. */
+    long sizeBytes() {
+        return machine.sizeBytes();
     }
 
     /** Submits a command to the group machine. */
@@ -130,7 +144,8 @@ final class GroupStory {
     }
 
     private void begin() {
-        machine = new GroupMachine(config, random.fork("epoch " + epoch), metrics, TestBudgets.unlimited(clock));
+        machine = new GroupMachine(config, random.fork("epoch " + epoch), metrics,
+                GroupLimits.of(TestBudgets.of(budgetBytes, clock)));
         host = new MachineHost<>(machine, log, MachineRejections.COORDINATOR, clock, timers, Faults.NONE,
                 UnexpectedFailures.forbidden(), 10_000);
         host.begin(++epoch);

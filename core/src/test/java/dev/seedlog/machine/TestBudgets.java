@@ -10,6 +10,11 @@ public final class TestBudgets {
 
     /** A budget that no test reaches. */
     public static StateBudget unlimited(Clock clock) {
-        return new StateBudget("test", BrokerConfigKeys.SEEDLOG_GROUP_STATE_MAX_BYTES, () -> Long.MAX_VALUE, clock);
+        return of(Long.MAX_VALUE, clock);
+    }
+
+    /** A budget with this limit. */
+    public static StateBudget of(long maxBytes, Clock clock) {
+        return new StateBudget("test", BrokerConfigKeys.SEEDLOG_GROUP_STATE_MAX_BYTES, () -> maxBytes, clock);
     }
 }

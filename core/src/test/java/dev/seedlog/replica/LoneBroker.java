@@ -45,13 +45,13 @@ public final class LoneBroker {
 
     /** Creates the replicas. */
     public static Replicas replicas(int brokerId, LogWorld world, Codecs codecs, Clock clock, Timers timers,
-            IntSupplier minInsyncReplicas) {
+            IntSupplier minInsyncReplicas, long producerBytes) {
         LogDirectories directories = new LogDirectories(List.of(world.directory));
         Replication replication = new Replication(0, "", NO_PROPOSALS, DirectoryReports.NONE,
                 ReplicaFetcherManager.NONE, new ReplicationThrottle(clock, 1, 1, () -> {}));
         return new Replicas(brokerId, directories, configs(minInsyncReplicas, () -> false),
                 new AppendTools(clock, codecs, new TurnBudget(Integer.MAX_VALUE, timers, Faults.NONE, Probes.NONE),
-                        new ProducerBudget(Integer.MAX_VALUE, clock)),
+                        new ProducerBudget(producerBytes, clock)),
                 PartitionOwners.ONLY, replication,
                 new DirectoryMoves(directories, DirectoryReports.NONE, Config.of(List.of()), clock, timers));
     }

@@ -41,6 +41,8 @@ final class ClassicGroup implements Group {
     private final Set<String> pendingMembers = new LinkedHashSet<>();
     private InitialDelay initialDelay = InitialDelay.NONE;
     private RebalanceReasons reasons = RebalanceReasons.NONE;
+    /** The size of the group in its last record. */
+    private long recordedSizeBytes;
 
     ClassicGroup(String id, long nowMs) {
         this.id = id;
@@ -52,14 +54,22 @@ final class ClassicGroup implements Group {
         return OVERHEAD_BYTES + 2 * StateBudget.sizeBytes(groupId);
     }
 
-    /** An estimate of the heap that the group takes, without its offsets. */
+    /**
+     * An estimate of the heap that the group takes, without its offsets. A group that has shrunk in a rebalance counts
+     * with its last record, because the next coordinator loads that one.
+     */
     long sizeBytes() {
+        long sizeBytes = sizeWithoutPendingMembersBytes();
+        for (String memberId : pendingMembers) {
+            sizeBytes += PENDING_MEMBER_OVERHEAD_BYTES + StateBudget.sizeBytes(memberId);
+        }
+        return Math.max(sizeBytes, recordedSizeBytes);
+    }
+
+    private long sizeWithoutPendingMembersBytes() {
         long sizeBytes = emptySizeBytes(id) + StateBudget.sizeBytes(protocolType);
         for (Member member : members.values()) {
             sizeBytes += member.sizeBytes();
-        }
-        for (String memberId : pendingMembers) {
-            sizeBytes += PENDING_MEMBER_OVERHEAD_BYTES + StateBudget.sizeBytes(memberId);
         }
         return sizeBytes;
     }
@@ -77,6 +87,7 @@ final class ClassicGroup implements Group {
         copy.pendingMembers.addAll(pendingMembers);
         copy.initialDelay = initialDelay;
         copy.reasons = reasons;
+        copy.recordedSizeBytes = recordedSizeBytes;
         return copy;
     }
 
@@ -389,6 +400,7 @@ final class ClassicGroup implements Group {
         }
         leaderId = value.leader();
         state = members.isEmpty() ? GroupState.EMPTY : GroupState.STABLE;
+        recordedSizeBytes = sizeWithoutPendingMembersBytes();
     }
 
     /** A copy that does not depend on the receive buffer. */

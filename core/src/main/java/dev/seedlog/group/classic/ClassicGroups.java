@@ -5,6 +5,7 @@ import dev.seedlog.group.Group;
 import dev.seedlog.group.GroupConfig;
 import dev.seedlog.group.GroupCoordinatorMetrics;
 import dev.seedlog.group.GroupRecord;
+import dev.seedlog.group.GroupSizes;
 import dev.seedlog.group.Groups;
 import dev.seedlog.machine.Decision;
 import dev.seedlog.machine.DecisionBuilder;
@@ -33,24 +34,27 @@ public final class ClassicGroups implements Groups {
     private final GroupConfig config;
     private final RandomSource random;
     private final MachineTimers<GroupRecord> timers;
-    private final GroupStore groups = new GroupStore();
+    private final GroupStore groups;
     private final Rebalance rebalance;
     private final JoinGroup joinGroup;
     private final SyncGroup syncGroup;
     private final LeaveGroup leaveGroup;
     private final CommitPermission commitPermission;
-    private final DescribeGroups describeGroups = new DescribeGroups(groups);
+    private final DescribeGroups describeGroups;
 
     /**
      * Creates it without groups.
      *
      * @param random generates member ids
+     * @param sizes counts each change of a group
      */
     public ClassicGroups(GroupConfig config, RandomSource random, MachineTimers<GroupRecord> timers,
-            GroupCoordinatorMetrics metrics) {
+            GroupCoordinatorMetrics metrics, GroupSizes sizes) {
         this.config = config;
         this.random = random;
         this.timers = timers;
+        groups = new GroupStore(sizes);
+        describeGroups = new DescribeGroups(groups);
         rebalance = new Rebalance(config, groups, timers);
         joinGroup = new JoinGroup(config, groups, rebalance);
         syncGroup = new SyncGroup(groups, rebalance, metrics);
@@ -157,14 +161,10 @@ public final class ClassicGroups implements Groups {
         groups.findOrCreate(groupId, timestampMs);
     }
 
-    /** An estimate of the heap that all groups take. */
-    public long sizeBytes() {
-        return groups.sizeBytes();
-    }
-
     /** The growth if a committed offset creates its group. */
     public Growth growthByOffset(String groupId) {
-        return groups.find(groupId) != null ? Growth.NONE : Growth.between(0, ClassicGroup.emptySizeBytes(groupId));
+        return groups.find(groupId) != null ? Growth.NONE
+                : Growth.between(groupId, 0, ClassicGroup.emptySizeBytes(groupId));
     }
 
     /** Removes all groups. */

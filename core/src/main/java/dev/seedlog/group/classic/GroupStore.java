@@ -1,6 +1,7 @@
 package dev.seedlog.group.classic;
 
 import dev.seedlog.group.GroupRecord;
+import dev.seedlog.group.GroupSizes;
 import dev.seedlog.machine.DecisionBuilder;
 import dev.seedlog.machine.Growth;
 import dev.seedlog.machine.RejectedException;
@@ -14,7 +15,11 @@ import java.util.Map;
 final class GroupStore {
 
     private final Map<String, ClassicGroup> byId = new LinkedHashMap<>();
-    private long sizeBytes;
+    private final GroupSizes sizes;
+
+    GroupStore(GroupSizes sizes) {
+        this.sizes = sizes;
+    }
 
     /** The group, or null. */
     ClassicGroup find(String groupId) {
@@ -38,29 +43,25 @@ final class GroupStore {
     }
 
     private ClassicGroup replaceIfAccepted(ClassicGroup draft, DecisionBuilder<GroupRecord> decision) {
-        decision.change(() -> Growth.between(sizeBytes(byId.get(draft.id())), draft.sizeBytes()), () -> put(draft));
+        decision.change(() -> Growth.between(draft.id(), sizeBytes(byId.get(draft.id())), draft.sizeBytes()),
+                () -> put(draft));
         return draft;
     }
 
     private void put(ClassicGroup group) {
-        sizeBytes += group.sizeBytes() - sizeBytes(byId.put(group.id(), group));
+        sizes.add(group.id(), group.sizeBytes() - sizeBytes(byId.put(group.id(), group)));
     }
 
     private static long sizeBytes(ClassicGroup group) {
         return group == null ? 0 : group.sizeBytes();
     }
 
-    /** An estimate of the heap that all groups take. */
-    long sizeBytes() {
-        return sizeBytes;
-    }
-
     /** Applies the record of a group. */
     void install(String groupId, GroupMetadataValue value) {
         ClassicGroup group = findOrCreate(groupId, value.currentStateTimestamp());
-        sizeBytes -= group.sizeBytes();
+        long beforeBytes = group.sizeBytes();
         group.install(value);
-        sizeBytes += group.sizeBytes();
+        sizes.add(groupId, group.sizeBytes() - beforeBytes);
     }
 
     ClassicGroup findOrCreate(String groupId, long nowMs) {
@@ -72,7 +73,7 @@ final class GroupStore {
 
     /** Removes and returns a group, or returns null. */
     ClassicGroup remove(String groupId) {
-        sizeBytes -= sizeBytes(byId.get(groupId));
+        sizes.add(groupId, -sizeBytes(byId.get(groupId)));
         return byId.remove(groupId);
     }
 
@@ -82,7 +83,6 @@ final class GroupStore {
 
     void clear() {
         byId.clear();
-        sizeBytes = 0;
     }
 
     /**

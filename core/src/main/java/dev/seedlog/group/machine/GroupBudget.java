@@ -1,21 +1,17 @@
 package dev.seedlog.group.machine;
 
 import dev.seedlog.group.GroupRecord;
+import dev.seedlog.group.GroupSizes;
 import dev.seedlog.group.classic.ClassicGroups;
 import dev.seedlog.group.offsets.OffsetStore;
 import dev.seedlog.group.offsets.PendingOffsets;
 import dev.seedlog.machine.Decision;
 import dev.seedlog.machine.Growth;
-import dev.seedlog.machine.StateBudget;
 import dev.seedlog.wire.coordinator.OffsetCommitKey;
 import dev.seedlog.wire.coordinator.OffsetCommitValue;
 
-/** Checks the decisions of a {@link GroupMachine} against the limit for its groups and offsets. */
-record GroupBudget(ClassicGroups groups, OffsetStore offsets, PendingOffsets pending, StateBudget budget) {
-
-    long sizeBytes() {
-        return groups.sizeBytes() + offsets.sizeBytes() + pending.sizeBytes();
-    }
+/** Checks the decisions of a {@link GroupMachine} against the limits for its groups and offsets. */
+record GroupBudget(ClassicGroups groups, OffsetStore offsets, GroupSizes sizes, GroupLimits limits) {
 
     void admit(Decision<GroupRecord, ?> decision) {
         Growth growth = Growth.of(decision, this::growth);
@@ -23,7 +19,11 @@ record GroupBudget(ClassicGroups groups, OffsetStore offsets, PendingOffsets pen
                 && decision.records().get(0).key() instanceof OffsetCommitKey first) {
             growth = growth.plus(groups.growthByOffset(first.group()));
         }
-        budget.admit(sizeBytes(), growth);
+        limits.all().admit(sizes.totalBytes(), growth);
+        if (growth.bytes() > 0) {
+            limits.large().admit(sizes.largeBytes(), new Growth(growth.owner(),
+                    sizes.changeOfLargeBytes(growth.owner(), growth.bytes()), growth.isNewEntry()));
+        }
     }
 
     /** The record of a group adds nothing to the volatile change that it comes with. */
@@ -32,7 +32,8 @@ record GroupBudget(ClassicGroups groups, OffsetStore offsets, PendingOffsets pen
             return Growth.NONE;
         }
         long committedBytes = offsets.sizeBytes(key);
-        return Growth.between(committedBytes, record.producer() == null ? OffsetStore.sizeBytes(key, value.metadata())
-                : committedBytes + PendingOffsets.sizeBytes(key, value));
+        return Growth.between(key.group(), committedBytes,
+                record.producer() == null ? OffsetStore.sizeBytes(key, value.metadata())
+                        : committedBytes + PendingOffsets.sizeBytes(key, value));
     }
 }

@@ -4,6 +4,7 @@ import dev.seedlog.env.RandomSource;
 import dev.seedlog.group.GroupConfig;
 import dev.seedlog.group.GroupCoordinatorMetrics;
 import dev.seedlog.group.GroupRecord;
+import dev.seedlog.group.GroupSizes;
 import dev.seedlog.group.classic.ClassicGroups;
 import dev.seedlog.group.classic.JoinCommand;
 import dev.seedlog.group.classic.NameFilter;
@@ -19,7 +20,6 @@ import dev.seedlog.machine.DecisionBuilder;
 import dev.seedlog.machine.DecisionPoint;
 import dev.seedlog.machine.MachineTimers;
 import dev.seedlog.machine.Producer;
-import dev.seedlog.machine.StateBudget;
 import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.coordinator.GroupMetadataKey;
@@ -48,10 +48,11 @@ import java.util.SortedSet;
 public final class GroupMachine implements CoordinatorMachine<GroupRecord> {
 
     private final MachineTimers<GroupRecord> timers = new MachineTimers<>();
+    private final GroupSizes sizes = new GroupSizes();
     private final ClassicGroups groups;
-    private final OffsetStore offsets = new OffsetStore();
+    private final OffsetStore offsets = new OffsetStore(sizes);
     private final OffsetCommit offsetCommit;
-    private final PendingOffsets pending = new PendingOffsets();
+    private final PendingOffsets pending = new PendingOffsets(sizes);
     private final OffsetFetch offsetFetch = new OffsetFetch(offsets, pending);
     private final GroupExpiration expiration;
     private final GroupBudget budget;
@@ -61,13 +62,13 @@ public final class GroupMachine implements CoordinatorMachine<GroupRecord> {
      *
      * @param random generates member ids
      * @param metrics counts the decisions, together with those of other partitions
-     * @param budget limits the size of each partition's groups and offsets
+     * @param limits limit the size of each partition's groups and offsets
      */
-    public GroupMachine(GroupConfig config, RandomSource random, GroupCoordinatorMetrics metrics, StateBudget budget) {
-        groups = new ClassicGroups(config, random, timers, metrics);
+    public GroupMachine(GroupConfig config, RandomSource random, GroupCoordinatorMetrics metrics, GroupLimits limits) {
+        groups = new ClassicGroups(config, random, timers, metrics, sizes);
         offsetCommit = new OffsetCommit(config, metrics);
         expiration = new GroupExpiration(config, groups, offsets, pending, timers, metrics);
-        this.budget = new GroupBudget(groups, offsets, pending, budget);
+        this.budget = new GroupBudget(groups, offsets, sizes, limits);
     }
 
     /** JoinGroup. The response waits for the next generation. */
@@ -162,7 +163,12 @@ public final class GroupMachine implements CoordinatorMachine<GroupRecord> {
 
     @Override
     public long sizeBytes() {
-        return budget.sizeBytes();
+        return sizes.totalBytes();
+    }
+
+    /** The part of {@link #sizeBytes()} that large groups take. */
+    public long largeGroupsBytes() {
+        return sizes.largeBytes();
     }
 
     @Override
@@ -176,6 +182,7 @@ public final class GroupMachine implements CoordinatorMachine<GroupRecord> {
         groups.clear();
         offsets.clear();
         pending.clear();
+        sizes.clear();
     }
 
     @Override

@@ -1,6 +1,7 @@
 package dev.seedlog.group.offsets;
 
 import dev.seedlog.group.GroupRecord;
+import dev.seedlog.group.GroupSizes;
 import dev.seedlog.wire.coordinator.CoordinatorRecordType;
 import dev.seedlog.wire.coordinator.OffsetCommitKey;
 import dev.seedlog.wire.coordinator.OffsetCommitValue;
@@ -20,7 +21,12 @@ public final class OffsetStore {
     private static final int MIN_METADATA_LENGTH = 32;
 
     private final Map<String, SortedMap<String, SortedMap<Integer, CommittedOffset>>> byGroup = new LinkedHashMap<>();
-    private long sizeBytes;
+    private final GroupSizes sizes;
+
+    /** Creates it without offsets. Each change is counted in {@code sizes}. */
+    public OffsetStore(GroupSizes sizes) {
+        this.sizes = sizes;
+    }
 
     /** The committed offset, or null. */
     CommittedOffset find(String groupId, String topic, int partition) {
@@ -31,11 +37,6 @@ public final class OffsetStore {
     /** The committed offsets of a group by topic and partition. */
     SortedMap<String, SortedMap<Integer, CommittedOffset>> ofGroup(String groupId) {
         return byGroup.getOrDefault(groupId, NOTHING);
-    }
-
-    /** An estimate of the heap that all offsets take. */
-    public long sizeBytes() {
-        return sizeBytes;
     }
 
     /** An estimate of the heap that a committed offset takes; 0 if there is none. */
@@ -55,7 +56,7 @@ public final class OffsetStore {
 
     /** Applies a record. */
     public void apply(OffsetCommitKey key, OffsetCommitValue value) {
-        sizeBytes += (value == null ? 0 : sizeBytes(key, value.metadata())) - sizeBytes(key);
+        sizes.add(key.group(), (value == null ? 0 : sizeBytes(key, value.metadata())) - sizeBytes(key));
         if (value != null) {
             byGroup.computeIfAbsent(key.group(), group -> new TreeMap<>())
                     .computeIfAbsent(key.topic(), topic -> new TreeMap<>())
@@ -92,7 +93,6 @@ public final class OffsetStore {
     /** Removes all offsets. */
     public void clear() {
         byGroup.clear();
-        sizeBytes = 0;
     }
 
     /** The record of a committed offset, or its tombstone if {@code offset} is null. */

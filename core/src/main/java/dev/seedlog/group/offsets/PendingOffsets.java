@@ -1,5 +1,6 @@
 package dev.seedlog.group.offsets;
 
+import dev.seedlog.group.GroupSizes;
 import dev.seedlog.machine.StateBudget;
 import dev.seedlog.wire.coordinator.OffsetCommitKey;
 import dev.seedlog.wire.coordinator.OffsetCommitValue;
@@ -24,7 +25,7 @@ public final class PendingOffsets {
     /** The offsets of each partition by producer id. */
     private final TreeMap<OffsetCommitKey, TreeMap<Long, Pending>> byKey = new TreeMap<>(ORDER);
     private final TreeMap<Long, TreeSet<OffsetCommitKey>> byProducer = new TreeMap<>();
-    private long sizeBytes;
+    private final GroupSizes sizes;
 
     /**
      * A pending offset.
@@ -34,9 +35,9 @@ public final class PendingOffsets {
     public record Pending(OffsetCommitKey key, OffsetCommitValue value, long recordOffset) {
     }
 
-    /** An estimate of the heap that all pending offsets take. */
-    public long sizeBytes() {
-        return sizeBytes;
+    /** Creates it without offsets. Each change is counted in {@code sizes}. */
+    public PendingOffsets(GroupSizes sizes) {
+        this.sizes = sizes;
     }
 
     /** An estimate of the heap that a pending offset takes. */
@@ -52,7 +53,7 @@ public final class PendingOffsets {
     public void add(long producerId, Pending offset) {
         byProducer.computeIfAbsent(producerId, id -> new TreeSet<>(ORDER)).add(offset.key);
         Pending replaced = byKey.computeIfAbsent(offset.key, key -> new TreeMap<>()).put(producerId, offset);
-        sizeBytes += sizeBytes(offset) - sizeBytes(replaced);
+        sizes.add(offset.key.group(), sizeBytes(offset) - sizeBytes(replaced));
     }
 
     /** Removes and returns the offsets of a transaction that has ended. */
@@ -79,7 +80,7 @@ public final class PendingOffsets {
         if (byProducer.get(producerId).isEmpty()) {
             byProducer.remove(producerId);
         }
-        sizeBytes -= sizeBytes(removed);
+        sizes.add(key.group(), -sizeBytes(removed));
         return removed;
     }
 
@@ -106,6 +107,5 @@ public final class PendingOffsets {
     public void clear() {
         byKey.clear();
         byProducer.clear();
-        sizeBytes = 0;
     }
 }

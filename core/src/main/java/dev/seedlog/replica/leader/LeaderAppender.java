@@ -61,8 +61,7 @@ final class LeaderAppender {
         if (rejection != null) {
             return AppendOutcome.rejected(rejection, null);
         }
-        AppendOutcome overLimit = batch.hasProducerId() && !log.producers().isKnown(batch.producerId())
-                ? tools.producers().rejectionOfNewProducer(log) : null;
+        AppendOutcome overLimit = batch.hasProducerId() ? admitProducer(batch.producerId()) : null;
         if (overLimit != null) {
             return overLimit;
         }
@@ -71,6 +70,10 @@ final class LeaderAppender {
             verification.finish();
         }
         return outcome;
+    }
+
+    AppendOutcome admitProducer(long producerId) {
+        return log.producers().isKnown(producerId) ? null : tools.producers().rejectionOfNewProducer(log);
     }
 
     private AppendOutcome notEnoughInSync() {
@@ -122,7 +125,10 @@ final class LeaderAppender {
                 return AppendOutcome.rejected(ErrorCode.forCode(status.errorCode()), null);
             }
         }
-        AppendOutcome outcome = queue(marker.toBatch(tools.builder(), tools.clock().epochMillis()),
+        // An unknown producer has no transaction here, so the log need not remember it. A batch is appended all the
+        // same: only its commit proves that no other replica can still bring records of that transaction.
+        TransactionMarker written = admitProducer(marker.producerId()) == null ? marker : marker.withoutProducer();
+        AppendOutcome outcome = queue(written.toBatch(tools.builder(), tools.clock().epochMillis()),
                 AppendOrigin.COORDINATOR, false);
         if (outcome.accepted()) {
             verifications.onMarker(marker.producerId());

@@ -140,7 +140,8 @@ public final class PartitionLeader extends ServedPartition {
 
     /**
      * Appends the marker that ends a producer's transaction. The end is certain, and visible to readers, once the high
-     * watermark is behind it. A repeated marker is not appended again: the outcome has no base offset then.
+     * watermark is behind it. A repeated marker is not appended again: the outcome has no base offset then. If the
+     * {@link ProducerBudget} rejects an unknown producer, the marker is appended without its id.
      */
     public AppendOutcome endTransaction(TransactionMarker marker) {
         return appender.endTransaction(marker);
@@ -161,6 +162,11 @@ public final class PartitionLeader extends ServedPartition {
 
     private int minInsyncReplicas() {
         return Math.min(settings.minInsyncReplicas(), replicas.replicaCount());
+    }
+
+    /** Asks the {@link ProducerBudget} before a coordinator appends for a producer. Returns the rejection, or null. */
+    public AppendOutcome admitProducer(long producerId) {
+        return appender.admitProducer(producerId);
     }
 
     /** Appends a batch of a coordinator on this node. */

@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Limits the producer ids that the logs of a shard keep (KIP-936). At the limit, partitions with more than an equal
  * share reject new producer ids until old ones expire. So a client cannot lock out the producers of other partitions.
- * Known producers, markers, followers and recovery are never rejected.
+ * Known producers, followers and recovery are never rejected.
  */
 public final class ProducerBudget {
     private static final Logger LOG = LoggerFactory.getLogger(ProducerBudget.class);

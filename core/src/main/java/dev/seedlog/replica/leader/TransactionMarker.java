@@ -25,6 +25,12 @@ public record TransactionMarker(long producerId, short producerEpoch, boolean is
         return transactionVersion >= FIRST_VERSION_THAT_RAISES_EPOCHS;
     }
 
+    /** A marker that ends no transaction, and adds no producer to a log. */
+    TransactionMarker withoutProducer() {
+        return new TransactionMarker(RecordBatch.NO_PRODUCER_ID, RecordBatch.NO_PRODUCER_EPOCH, isCommit,
+                coordinatorEpoch, transactionVersion);
+    }
+
     /** The control batch with this marker. */
     BufferSlice toBatch(BatchBuilder builder, long timestampMs) {
         builder.begin(0, Compression.NONE).producer(producerId, producerEpoch, RecordBatch.NO_SEQUENCE)

@@ -12,8 +12,8 @@ import dev.seedlog.group.GroupConfig;
 import dev.seedlog.group.GroupCoordinatorMetrics;
 import dev.seedlog.group.GroupRecord;
 import dev.seedlog.group.GroupRecordCodec;
+import dev.seedlog.group.machine.GroupLimits;
 import dev.seedlog.group.machine.GroupMachine;
-import dev.seedlog.machine.StateBudget;
 import dev.seedlog.metadata.MetadataDelta;
 import dev.seedlog.metric.MetricReport;
 import dev.seedlog.record.Compression;
@@ -38,7 +38,7 @@ public final class GroupService implements BrokerService {
     private final BrokerShard shard;
     private final Config config;
     private final GroupCoordinatorMetrics coordinatorMetrics;
-    private final StateBudget budget;
+    private final GroupLimits limits;
     private final CoordinatorRuntime<GroupRecord, GroupMachine> coordinators;
     private final GroupMetrics groupMetrics;
 
@@ -48,12 +48,12 @@ public final class GroupService implements BrokerService {
         this.shard = shard;
         config = shard.node().config();
         coordinatorMetrics = new GroupCoordinatorMetrics(env.clock()::nanoTime);
-        budget = shard.stateBudget(TOPIC, "group-bytes", BrokerConfigKeys.SEEDLOG_GROUP_STATE_MAX_BYTES,
-                MEMORY_DIVISOR);
+        limits = GroupLimits.of(shard.stateBudget(TOPIC, "group-bytes", BrokerConfigKeys.SEEDLOG_GROUP_STATE_MAX_BYTES,
+                MEMORY_DIVISOR));
         GroupConfig groupConfig = groupConfig(config);
         RandomSource random = env.random().fork("groups");
         coordinators = shard.startCoordinators(TOPIC,
-                () -> new GroupMachine(groupConfig, random, coordinatorMetrics, budget), new GroupRecordCodec(),
+                () -> new GroupMachine(groupConfig, random, coordinatorMetrics, limits), new GroupRecordCodec(),
                 logSettings(config));
         groupMetrics = new GroupMetrics(coordinators,
                 new EndOffsets(shard.replicas(), shard.metadata(), shard.brokers(), env.timers()),
@@ -91,7 +91,8 @@ public final class GroupService implements BrokerService {
         groupMetrics.report(report);
         coordinators.report(report, "group-coordinator-metrics");
         coordinatorMetrics.report(report);
-        budget.report(report, coordinators.maxSizeBytes());
+        limits.all().report(report, coordinators.maxSizeBytes(GroupMachine::sizeBytes));
+        limits.large().report(report, coordinators.maxSizeBytes(GroupMachine::largeGroupsBytes));
     }
 
     private static GroupConfig groupConfig(Config config) {

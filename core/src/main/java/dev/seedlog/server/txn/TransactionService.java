@@ -103,7 +103,7 @@ public final class TransactionService implements BrokerService {
     public void report(MetricReport report) {
         coordinators.report(report, "transaction-coordinator-metrics");
         markers.report(report);
-        budget.report(report, coordinators.maxSizeBytes());
+        budget.report(report, coordinators.maxSizeBytes(TransactionMachine::sizeBytes));
     }
 
     private void complete(Transaction transaction, Reply<Void> reply) {

@@ -278,7 +278,7 @@ class StoredStateBudgetsTest extends BrokerTest {
     void aLongGroupIdCountsForEachOffset() {
         assertEquals(NONE, create("t", 10));
         awaitGroupCoordinators();
-        String group = "g".repeat(1_000);
+        String group = "g".repeat(1_100);
         assertTrue(fill(ErrorCode.POLICY_VIOLATION, partition -> commit(group, partition, "")) < 3);
     }
 
