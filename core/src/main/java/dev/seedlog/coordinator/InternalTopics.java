@@ -2,7 +2,11 @@ package dev.seedlog.coordinator;
 
 import java.util.List;
 
-/** The internal topics. */
+/**
+ * The topics of the coordinators. A coordinator loads all records of its partition into the heap, and the number of
+ * partitions decides its share of the budget. So only brokers create, extend and write these topics, unless an operator
+ * has set {@code seedlog.internal.topics.writable}.
+ */
 public final class InternalTopics {
 
     /** The committed offsets and group metadata. */
@@ -17,7 +21,7 @@ public final class InternalTopics {
     private InternalTopics() {
     }
 
-    /** Whether a topic is internal, so that only brokers may write to it. */
+    /** Whether a topic is internal. */
     public static boolean contains(String topic) {
         return ALL.contains(topic);
     }

@@ -169,6 +169,7 @@ public final class BrokerConfigKeys {
     public static final ConfigKey SEEDLOG_FILE_ACCESS = key("seedlog.file.access");
     public static final ConfigKey SEEDLOG_FSYNC_ACKS = key("seedlog.fsync.acks");
     public static final ConfigKey SEEDLOG_GROUP_STATE_MAX_BYTES = key("seedlog.group.state.max.bytes");
+    public static final ConfigKey SEEDLOG_INTERNAL_TOPICS_WRITABLE = key("seedlog.internal.topics.writable");
     public static final ConfigKey SEEDLOG_LOG_OPEN_FILES = key("seedlog.log.open.files");
     public static final ConfigKey SEEDLOG_LOGIN_TIMEOUT_MS = key("seedlog.login.timeout.ms");
     public static final ConfigKey SEEDLOG_MAX_OPEN_FILES = key("seedlog.max.open.files");

@@ -54,12 +54,13 @@ public final class AdminApis {
     }
 
     private void registerChanges() {
+        InternalTopicFilters internal = new InternalTopicFilters(tools.node().config(), tools.isOfController());
         decided(CreateTopicsHandler.CALL, row -> row.countsAs(QuotaClass.CONTROLLER_MUTATION)
-                .filteredBy(TopicFilters.CREATED).filteredBy(TopicFilters.CREATE));
+                .filteredBy(internal.createTopics()).filteredBy(TopicFilters.CREATED).filteredBy(TopicFilters.CREATE));
         decided(DeleteTopicsHandler.CALL, row -> row.countsAs(QuotaClass.CONTROLLER_MUTATION)
                 .filteredBy(TopicFilters.DELETE).filteredBy(TopicFilters.DELETE_BY_NAME));
         decided(CreatePartitionsHandler.CALL, row -> row.countsAs(QuotaClass.CONTROLLER_MUTATION)
-                .filteredBy(TopicFilters.CREATE_PARTITIONS));
+                .filteredBy(internal.createPartitions()).filteredBy(TopicFilters.CREATE_PARTITIONS));
         decided(AlterConfigsHandler.CALL, row -> row.filteredBy(ConfigFilters.ALTER));
         decided(AlterConfigsHandler.INCREMENTAL_CALL, row -> row.filteredBy(ConfigFilters.ALTER_INCREMENTALLY));
         decided(AlterClientQuotasHandler.CALL, row -> row.needs(AclOperation.ALTER_CONFIGS, ResourceType.CLUSTER));

@@ -51,7 +51,7 @@ final class FindCoordinatorHandler {
         if (missing.isEmpty()) {
             context.respond(respond(context, request));
         } else {
-            autoCreation.create(null, missing, context.guardTask(() -> context.respond(respond(context, request))));
+            autoCreation.create(context, missing, context.guardTask(() -> context.respond(respond(context, request))));
         }
     }
 

@@ -65,10 +65,21 @@ final class TopicAutoCreation {
      * Creates topics, then calls {@code then} when this broker's metadata contains them, the creation has failed, or it
      * takes too long.
      *
-     * @param client the request of the client that uses the topics first; null for internal topics, which this node
-     *     creates
+     * @param client the request of the client that uses the topics first; this node creates internal topics in its own
+     *     name
      */
     void create(RequestContext client, List<String> topics, Runnable then) {
+        List<String> ofNode = topics.stream().filter(internal::containsKey).toList();
+        List<String> ofClient = topics.stream().filter(topic -> !internal.containsKey(topic)).toList();
+        submit(null, ofNode, client.guardTask(() -> submit(client, ofClient, then)));
+    }
+
+    /** Sends one request: on behalf of a client, or as this node if {@code client} is null. */
+    private void submit(RequestContext client, List<String> topics, Runnable then) {
+        if (topics.isEmpty()) {
+            then.run();
+            return;
+        }
         List<CreateTopicsRequest.CreatableTopic> wanted = new ArrayList<>(topics.size());
         for (String topic : topics) {
             wanted.add(wanted(topic));

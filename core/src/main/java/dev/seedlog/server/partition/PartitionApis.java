@@ -1,5 +1,6 @@
 package dev.seedlog.server.partition;
 
+import dev.seedlog.base.config.BrokerConfigKeys;
 import dev.seedlog.metadata.AclOperation;
 import dev.seedlog.metadata.ResourceType;
 import dev.seedlog.replica.PartitionLookup;
@@ -36,13 +37,15 @@ final class PartitionApis {
     static void register(ApiTable apis, BrokerShard shard, FetchHandler fetch) {
         PartitionLookup partitions = shard.partitions();
         AppendTools appends = shard.replicas().tools();
+        boolean areInternalTopicsWritable =
+                shard.node().config().getBoolean(BrokerConfigKeys.SEEDLOG_INTERNAL_TOPICS_WRITABLE);
         apis.serve(Api.PRODUCE, ProduceRequest::read)
                 .ownedByShards(new ProduceSplitter())
                 .needs(AclOperation.WRITE, ResourceType.TRANSACTIONAL_ID, ProduceRequest::transactionalId)
                 .needs(AclOperation.WRITE, ResourceType.TOPIC)
                 .countsAs(QuotaClass.PRODUCE).failsWith(ProduceHandler::failed)
                 .handledBy(new ProduceHandler(partitions, shard.metadata(), shard.env().timers(), shard.verifier(),
-                        new DeferredAppends(appends, partitions.grants()))::handle);
+                        new DeferredAppends(appends, partitions.grants()), areInternalTopicsWritable)::handle);
         apis.serve(Api.FETCH, FetchRequest::read)
                 .ownedByShard(PartitionApis::shardOfSession)
                 .needs(AclOperation.CLUSTER_ACTION, ResourceType.CLUSTER, PartitionApis::clusterIfFollower)

@@ -2,6 +2,7 @@ package dev.seedlog.server.partition;
 
 import dev.seedlog.base.BufferSlice;
 import dev.seedlog.base.Nanos;
+import dev.seedlog.base.config.BrokerConfigKeys;
 import dev.seedlog.coordinator.InternalTopics;
 import dev.seedlog.env.CloseReason;
 import dev.seedlog.env.Timers;
@@ -40,7 +41,7 @@ import java.util.List;
  */
 final class ProduceHandler {
 
-    /** The client id of Kafka's tools, which may write to internal topics. */
+    /** The client id with which Kafka accepts records for internal topics. */
     private static final String ADMIN_CLIENT = "__admin_client";
     private static final String NO_MEMORY = "the broker has too little memory to keep a request of this size";
     private static final short FIRST_VERSION_WITH_LEADERS = 10;
@@ -51,14 +52,16 @@ final class ProduceHandler {
     private final Timers timers;
     private final TransactionVerifier verifier;
     private final DeferredAppends deferred;
+    private final boolean areInternalTopicsWritable;
 
     ProduceHandler(PartitionLookup lookup, MetadataView metadata, Timers timers, TransactionVerifier verifier,
-            DeferredAppends deferred) {
+            DeferredAppends deferred, boolean areInternalTopicsWritable) {
         this.lookup = lookup;
         this.metadata = metadata;
         this.timers = timers;
         this.verifier = verifier;
         this.deferred = deferred;
+        this.areInternalTopicsWritable = areInternalTopicsWritable;
     }
 
     void handle(RequestContext context, ProduceRequest request) {
@@ -85,7 +88,9 @@ final class ProduceHandler {
         }
         if (name != null && InternalTopics.contains(name) && !mayWriteInternalTopics(response.context)) {
             return response.pending.addRejected(ErrorCode.INVALID_TOPIC_EXCEPTION,
-                    "Cannot append to internal topic " + name);
+                    "Cannot append to internal topic " + name + ". That needs "
+                            + BrokerConfigKeys.SEEDLOG_INTERNAL_TOPICS_WRITABLE + "=true, the client id " + ADMIN_CLIENT
+                            + " and ALTER on the cluster.");
         }
         if (response.context.version() >= FIRST_VERSION_BY_ID && topic.topicId().isZero()) {
             return response.pending.addRejected(ErrorCode.UNKNOWN_TOPIC_ID, null);
@@ -115,11 +120,10 @@ final class ProduceHandler {
     }
 
     /**
-     * Any client can choose its id, and WRITE on all topics is a common ACL. Unlike Kafka, this also takes ALTER on the
-     * cluster, because coordinators load forged records without a budget.
+     * Kafka only checks the client id, which any client can choose. Coordinators load forged records without a budget.
      */
     private boolean mayWriteInternalTopics(RequestContext context) {
-        return ADMIN_CLIENT.equals(context.clientId())
+        return areInternalTopicsWritable && ADMIN_CLIENT.equals(context.clientId())
                 && lookup.grants().onCluster(context.client(), AclOperation.ALTER) != null;
     }
 

@@ -20,4 +20,9 @@ public interface AccessFilter<Q extends WireMessage> {
      */
     void handle(RequestContext context, Q request, ClientAccess access, RequestHandler<Q> next,
             FailureResponse<Q> failure);
+
+    /** Whether the filter also runs on a node without an authorizer, where every client has all permissions. */
+    default boolean appliesWithoutAuthorizer() {
+        return false;
+    }
 }

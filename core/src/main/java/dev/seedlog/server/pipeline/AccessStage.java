@@ -24,11 +24,16 @@ public final class AccessStage implements RequestStage {
 
     @Override
     public <Q extends WireMessage> RequestHandler<Q> before(ApiDefinition<Q> api, RequestHandler<Q> next) {
+        if (next == null) {
+            return null;
+        }
         RequestHandler<Q> handler = next;
-        if (authorizer != Authorizer.NONE && next != null) {
-            for (AccessFilter<Q> filter : api.access().filters()) {
+        for (AccessFilter<Q> filter : api.access().filters()) {
+            if (authorizer != Authorizer.NONE || filter.appliesWithoutAuthorizer()) {
                 handler = filtered(api, filter, handler);
             }
+        }
+        if (authorizer != Authorizer.NONE) {
             for (Permission<Q> permission : api.access().permissions()) {
                 if (!permission.isOfWholeRequest() && api.owner() instanceof RequestOwner.SeveralShards<Q> several) {
                     handler = filtered(api, splitting(several.splitter(), permission), handler);

@@ -34,6 +34,7 @@ public final class HostileProgram implements NodeProgram {
         actions.add(new ForeignSession());
         actions.add(new RevokedFetch());
         actions.add(new StateFlood());
+        actions.add(new ForgedRecords());
         actions.add(new CompressionBombs());
         actions.add(new StalledFrames());
         actions.add(new StalledLogins());

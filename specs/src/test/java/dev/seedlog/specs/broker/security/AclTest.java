@@ -157,7 +157,8 @@ class AclTest extends BrokerTest {
     /** A forged record can be far larger than a coordinator's budget, and is loaded at each start. */
     @Test
     void writingToAnInternalTopicNeedsAlterOnTheCluster() {
-        restartWith("authorizer.class.name", AUTHORIZER, "super.users", "User:admin;User:ANONYMOUS");
+        restartWith("authorizer.class.name", AUTHORIZER, "super.users", "User:admin;User:ANONYMOUS",
+                "seedlog.internal.topics.writable", "true");
         TestClient admin = login("admin");
         assertEquals(0, create(admin, "__transaction_state"));
         allow(admin, "*", WRITE);

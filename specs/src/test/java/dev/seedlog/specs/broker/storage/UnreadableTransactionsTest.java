@@ -45,7 +45,8 @@ class UnreadableTransactionsTest extends BrokerTest {
 
     @Override
     protected Map<String, String> config() {
-        return Map.of("transaction.state.log.num.partitions", String.valueOf(PARTITIONS));
+        return Map.of("transaction.state.log.num.partitions", String.valueOf(PARTITIONS),
+                "seedlog.internal.topics.writable", "true");
     }
 
     @BeforeEach
