@@ -65,6 +65,8 @@
     <test.jvm.flags>--add-opens=java.base/jdk.internal.misc=ALL-UNNAMED --enable-native-access=ALL-UNNAMED -Xmx2g -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=480m</test.jvm.flags>
     <!-- The number of test JVMs at a time. -->
     <forkCount>2</forkCount>
+    <!-- ci/slow-tests.sh runs the tests with this tag. -->
+    <excludedGroups>slow</excludedGroups>
   </properties>
 
   <dependencyManagement>
@@ -401,6 +403,18 @@
         <maven.compiler.useIncrementalCompilation>false</maven.compiler.useIncrementalCompilation>
         <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
         <forkCount>1</forkCount>
+      </properties>
+    </profile>
+    <profile>
+      <!-- A test that is asked for by name runs even if it is slow. -->
+      <id>named-tests</id>
+      <activation>
+        <property>
+          <name>test</name>
+        </property>
+      </activation>
+      <properties>
+        <excludedGroups/>
       </properties>
     </profile>
     <profile>

@@ -23,7 +23,7 @@ status=0
 ./mvnw -B -pl sim -am verify -Dtest='MutantTest,StoryMutantTest,SingleFaultTest,SingleCheckTest,PropertyMutantTest' \
     -Dsurefire.failIfNoSpecifiedTests=false -DreuseForks=false -DforkCount=2 -Dseedlog.log.level=off \
     -Dseedlog.mutants=all -Dseedlog.mutants.ranges="${1:-1}" -Dseedlog.mutants.quarter="$quarter" \
-    -Dcheckstyle.skip -Drules.determinism.skip=true >"$log" 2>&1 || status=$?
+    -Dcheckstyle.skip -Dspotless.check.skip -Drules.determinism.skip=true >"$log" 2>&1 || status=$?
 cut -c1-300 "$log" | grep -aE '^\[(ERROR|INFO|WARNING)\] +Tests run:|^\[ERROR\]' | tail -n 40
 ((status == 0)) || fail "a planted bug was not found, or by another check than expected"
 grep -aqE 'Tests run: [1-9][0-9]*, .* in dev.seedlog.sim.mutant.MutantTest' "$log" || fail "the planted bugs were not run"

@@ -17,5 +17,5 @@ copy=target/newest-jdk
 rm -rf "$copy"
 copy_sources "$copy"
 # Comparisons with Apache Kafka have the same result in every JVM. So have seeds, as ci/determinism.sh shows.
-verify "$copy" -DexcludedGroups=apache-kafka,whole-runs
+verify "$copy" -DexcludedGroups=slow,apache-kafka,whole-runs -Dspotless.check.skip
 rm -rf "$copy"
