@@ -1,10 +1,9 @@
 package dev.seedlog.cli;
 
-import dev.seedlog.base.HostPort;
 import dev.seedlog.base.config.ConfigException;
 import dev.seedlog.base.config.NodeConfig;
 import dev.seedlog.env.NodeProgram;
-import dev.seedlog.real.NodeListener;
+import dev.seedlog.real.NodeStatus;
 import dev.seedlog.real.RealNode;
 import dev.seedlog.real.RealNodeOptions;
 import dev.seedlog.real.disk.FileAccess;
@@ -52,10 +51,10 @@ final class OfflineTool {
      * @throws IOException if it fails
      */
     static void run(String name, NodeConfig config, NodeProgram program) throws IOException {
-        Ending ending = new Ending();
+        NodeStatus status = new NodeStatus();
         RealNodeOptions options = RealNodeOptions.named(name + "-" + config.nodeId())
                 .withFileAccess(FileAccess.of(config.config()));
-        try (RealNode node = RealNode.start(options, program, ending)) {
+        try (RealNode node = RealNode.start(options, program, status)) {
             if (!node.awaitEnd(TIMEOUT_MS)) {
                 throw new IOException(name + " did not end in time");
             }
@@ -63,32 +62,11 @@ final class OfflineTool {
             Thread.currentThread().interrupt();
             throw new IOException(name + " was interrupted", e);
         }
-        if (ending.reason != null && ending.status == ExitStatus.USAGE) {
-            throw new ConfigException(ending.reason);
-        } else if (ending.reason != null) {
-            throw new IOException(ending.reason);
-        }
-    }
-
-    /** Receives the result. */
-    private static final class Ending implements NodeListener {
-        private volatile int status = ExitStatus.OK;
-        private volatile String reason;
-
-        @Override
-        public void ready(HostPort bootstrap) {
-            // The program serves no clients.
-        }
-
-        @Override
-        public void fatal(int exitStatus, String why) {
-            status = exitStatus;
-            reason = why;
-        }
-
-        @Override
-        public void stopped() {
-            // The end of the node shows the result.
+        String failure = status.failure();
+        if (failure != null && status.exitStatus() == ExitStatus.USAGE) {
+            throw new ConfigException(failure);
+        } else if (failure != null) {
+            throw new IOException(failure);
         }
     }
 }

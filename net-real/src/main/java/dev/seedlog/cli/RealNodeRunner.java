@@ -1,17 +1,12 @@
 package dev.seedlog.cli;
 
 import dev.seedlog.base.HostPort;
-import dev.seedlog.base.config.BrokerConfigKeys;
-import dev.seedlog.base.config.Config;
 import dev.seedlog.base.config.NodeConfig;
 import dev.seedlog.monitor.MonitorServer;
 import dev.seedlog.node.BrokerProgram;
 import dev.seedlog.real.NodeListener;
-import dev.seedlog.real.ProcessMemory;
 import dev.seedlog.real.RealNode;
 import dev.seedlog.real.RealNodeOptions;
-import dev.seedlog.real.disk.FileAccess;
-import dev.seedlog.real.network.SocketSettings;
 import dev.seedlog.record.CodecInstances;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -26,9 +21,6 @@ final class RealNodeRunner implements NodeRunner {
     private static final long BYTES_PER_MIB = 1024 * 1024;
     /** Flushing thousands of logs to a slow disk takes minutes. Service managers have shorter limits of their own. */
     private static final long STOP_TIMEOUT_MS = 600_000;
-    /** With so much memory, the budget of a shard holds a request of the default socket.request.max.bytes. */
-    private static final long SHARD_MEMORY_BYTES = 244 * BYTES_PER_MIB;
-    private static final int SMALL_MACHINE_CORES = 4;
 
     private final PrintStream out;
     private final PrintStream err;
@@ -40,7 +32,7 @@ final class RealNodeRunner implements NodeRunner {
 
     @Override
     public int run(NodeConfig config, boolean stopWhenReady) {
-        RealNodeOptions options = options(config);
+        RealNodeOptions options = RealNodeOptions.of(config);
         LOG.info("{}, Java {} on {} {}, {} shard(s), heap up to {} MiB", new BuildVersion().getVersion()[0],
                 Runtime.version(), System.getProperty("os.name"), System.getProperty("os.arch"), options.shards(),
                 Runtime.getRuntime().maxMemory() / BYTES_PER_MIB);
@@ -85,24 +77,6 @@ final class RealNodeRunner implements NodeRunner {
             Thread.currentThread().interrupt();
             return false;
         }
-    }
-
-    /** The settings of the machine for a configuration. */
-    static RealNodeOptions options(NodeConfig node) {
-        Config config = node.config();
-        return RealNodeOptions.named("node-" + node.nodeId())
-                .withShards(node.shards().orElseGet(RealNodeRunner::shardsOfThisMachine))
-                .withFileAccess(FileAccess.of(config))
-                .withSockets(new SocketSettings(config.getInt(BrokerConfigKeys.SOCKET_SEND_BUFFER_BYTES),
-                        config.getInt(BrokerConfigKeys.SOCKET_RECEIVE_BUFFER_BYTES),
-                        config.getInt(BrokerConfigKeys.SOCKET_LISTEN_BACKLOG_SIZE)));
-    }
-
-    /** The default number of shards: half of the cores of a small machine, or all but two; fewer with a small heap. */
-    private static int shardsOfThisMachine() {
-        int cores = Runtime.getRuntime().availableProcessors();
-        int ofCores = cores > SMALL_MACHINE_CORES ? cores - 2 : cores / 2;
-        return (int) Math.max(1, Math.min(ofCores, ProcessMemory.maxBytes() / SHARD_MEMORY_BYTES));
     }
 
     /** Prints when the node is ready or why it has failed, and waits for its end. */

@@ -5,7 +5,6 @@ import dev.seedlog.env.LogLevels;
 import dev.seedlog.env.NodeControl;
 import dev.seedlog.env.NodeProgram;
 import dev.seedlog.env.RandomSource;
-import dev.seedlog.logging.ProcessLogLevels;
 import dev.seedlog.metric.MetricReport;
 import dev.seedlog.real.base.Parking;
 import dev.seedlog.real.disk.DiskLanes;
@@ -16,6 +15,7 @@ import java.io.UncheckedIOException;
 import java.nio.channels.Selector;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.ServiceLoader;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
@@ -42,6 +42,7 @@ public final class RealNode implements AutoCloseable {
     private static final long FATAL_WAIT_MS = 3_000;
     private static final long STOP_WAIT_MS = 10_000;
     private static final long CLOSE_WAIT_MS = 30_000;
+    private static final long PAUSE_CHECK_MS = 10;
 
     private final RealNodeOptions options;
     private final NodeListener listener;
@@ -52,6 +53,7 @@ public final class RealNode implements AutoCloseable {
     private final CountDownLatch ended = new CountDownLatch(1);
     private final AtomicReference<Failure> failure = new AtomicReference<>();
     private final AtomicBoolean finishing = new AtomicBoolean();
+    private final AtomicReference<NodePause> pause = new AtomicReference<>();
     private volatile boolean abandoned;
 
     private RealNode(RealNodeOptions options, NodeListener listener) throws IOException {
@@ -217,6 +219,44 @@ public final class RealNode implements AutoCloseable {
         }
     }
 
+    /**
+     * Freezes the node until {@link #resume}, as SIGSTOP would: its sockets stay open and its clock runs on. Returns
+     * when each shard has ended its current turn, or when the node is ending.
+     */
+    public void pause() throws InterruptedException {
+        NodePause begun = new NodePause(loops.length);
+        if (!pause.compareAndSet(null, begun)) {
+            return;
+        }
+        for (ShardLoop loop : loops) {
+            loop.pause(begun);
+        }
+        while (!begun.awaitHeld(PAUSE_CHECK_MS)) {
+            if (running.getCount() < loops.length) {
+                resume();
+                return;
+            }
+        }
+    }
+
+    /** Whether the node is between {@link #pause} and {@link #resume}. */
+    public boolean isPaused() {
+        return pause.get() != null;
+    }
+
+    /** Ends a pause, if there is one. */
+    public void resume() {
+        NodePause current = pause.getAndSet(null);
+        if (current != null) {
+            current.end();
+        }
+    }
+
+    /** Whether the node has ended and its listener was notified. */
+    public boolean hasEnded() {
+        return ended.getCount() == 0;
+    }
+
     /** Ends the node as a kill would: each shard after its current turn, without notifying program or listener. */
     public void abandon() {
         abandoned = true;
@@ -227,6 +267,7 @@ public final class RealNode implements AutoCloseable {
         for (ShardLoop loop : loops) {
             loop.abandon();
         }
+        resume();
     }
 
     /**
@@ -268,7 +309,8 @@ public final class RealNode implements AutoCloseable {
 
         @Override
         public LogLevels logLevels() {
-            return new ProcessLogLevels();
+            // A program that embeds a node has its own logging, whose levels the node cannot change.
+            return ServiceLoader.load(LogLevels.class).findFirst().orElse(LogLevels.NONE);
         }
 
         @Override

@@ -1,5 +1,8 @@
 package dev.seedlog.real;
 
+import dev.seedlog.base.config.BrokerConfigKeys;
+import dev.seedlog.base.config.Config;
+import dev.seedlog.base.config.NodeConfig;
 import dev.seedlog.real.disk.FileAccess;
 import dev.seedlog.real.network.SocketSettings;
 
@@ -19,6 +22,9 @@ public record RealNodeOptions(String name, int shards, int mailboxSlots, int rec
         int flushThreads, SocketSettings sockets, FileAccess fileAccess) {
 
     private static final int KIBI = 1024;
+    /** With so much memory, the budget of a shard holds a request of the default socket.request.max.bytes. */
+    private static final long SHARD_MEMORY_BYTES = 244L * KIBI * KIBI;
+    private static final int SMALL_MACHINE_CORES = 4;
     /**
      * File systems commit concurrent flushes together: 8,000 small flushes take 2.9 s with 2 threads, 0.5 s with 16.
      */
@@ -37,6 +43,24 @@ public record RealNodeOptions(String name, int shards, int mailboxSlots, int rec
     public static RealNodeOptions named(String name) {
         return new RealNodeOptions(name, 1, KIBI, KIBI * KIBI, KIBI * KIBI, FLUSH_THREADS,
                 SocketSettings.DEFAULT, FileAccess.OWNER);
+    }
+
+    /** The resources that a configuration asks for on this machine. */
+    public static RealNodeOptions of(NodeConfig node) {
+        Config config = node.config();
+        return named("node-" + node.nodeId())
+                .withShards(node.shards().orElseGet(RealNodeOptions::shardsOfThisMachine))
+                .withFileAccess(FileAccess.of(config))
+                .withSockets(new SocketSettings(config.getInt(BrokerConfigKeys.SOCKET_SEND_BUFFER_BYTES),
+                        config.getInt(BrokerConfigKeys.SOCKET_RECEIVE_BUFFER_BYTES),
+                        config.getInt(BrokerConfigKeys.SOCKET_LISTEN_BACKLOG_SIZE)));
+    }
+
+    /** The default number of shards: half of the cores of a small machine, or all but two; fewer with a small heap. */
+    private static int shardsOfThisMachine() {
+        int cores = Runtime.getRuntime().availableProcessors();
+        int ofCores = cores > SMALL_MACHINE_CORES ? cores - 2 : cores / 2;
+        return (int) Math.max(1, Math.min(ofCores, ProcessMemory.maxBytes() / SHARD_MEMORY_BYTES));
     }
 
     /** These options with another number of shards. */

@@ -56,6 +56,8 @@ final class ShardLoop {
     private volatile boolean stopAsked;
     /** The loop must end after the current turn. */
     private volatile boolean abandoned;
+    /** The pause that begins after the current turn, or null. */
+    private volatile NodePause nextPause;
     private ShardProgram program;
     private boolean stopTold;
     private boolean stopped;
@@ -82,6 +84,12 @@ final class ShardLoop {
     /** Ends the loop after the current turn, as a kill would; from any thread. */
     void abandon() {
         abandoned = true;
+        parking.wake();
+    }
+
+    /** Holds the loop after the current turn until the pause ends; from any thread. */
+    void pause(NodePause pause) {
+        nextPause = pause;
         parking.wake();
     }
 
@@ -130,7 +138,7 @@ final class ShardLoop {
     }
 
     /** Runs until the program has stopped or the shard is abandoned, then closes the sockets. */
-    void run(NodeProgram node, RandomSource random, NodeControl control) throws IOException {
+    void run(NodeProgram node, RandomSource random, NodeControl control) throws IOException, InterruptedException {
         try {
             clock.sample();
             awakeSince.lazySet(clock.nanoTime());
@@ -139,6 +147,12 @@ final class ShardLoop {
             program.start();
             endTurn();
             while (!stopped && !abandoned) {
+                NodePause pause = nextPause;
+                if (pause != null) {
+                    nextPause = null;
+                    pause.hold();
+                    continue;
+                }
                 awakeSince.lazySet(ASLEEP);
                 long sleepNanos = System.nanoTime();
                 sleep(timers.nextDeadlineNanos());
@@ -191,7 +205,7 @@ final class ShardLoop {
 
     private boolean hasWork() {
         return sockets.hasWork() || diskTasks.hasCompletions() || shards.hasMail() || !questions.isEmpty()
-                || stopAsked && !stopTold || abandoned;
+                || stopAsked && !stopTold || abandoned || nextPause != null;
     }
 
     /** Rounded up, because a timer that is too early would cost an extra turn. */

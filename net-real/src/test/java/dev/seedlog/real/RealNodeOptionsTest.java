@@ -1,4 +1,4 @@
-package dev.seedlog.cli;
+package dev.seedlog.real;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -6,7 +6,6 @@ import dev.seedlog.base.config.Config;
 import dev.seedlog.base.config.ConfigEntry;
 import dev.seedlog.base.config.NodeConfig;
 import dev.seedlog.base.config.StandaloneDefaults;
-import dev.seedlog.real.RealNodeOptions;
 import dev.seedlog.real.network.SocketSettings;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,12 +13,12 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-class RealNodeRunnerTest {
+class RealNodeOptionsTest {
 
     private static RealNodeOptions options(Map<String, String> settings) {
         List<ConfigEntry> entries = new ArrayList<>(StandaloneDefaults.entries());
         settings.forEach((name, value) -> entries.add(new ConfigEntry(name, value, "test")));
-        return RealNodeRunner.options(NodeConfig.of(Config.of(entries)));
+        return RealNodeOptions.of(NodeConfig.of(Config.of(entries)));
     }
 
     @Test

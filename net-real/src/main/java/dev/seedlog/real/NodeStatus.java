@@ -1,0 +1,45 @@
+package dev.seedlog.real;
+
+import dev.seedlog.base.HostPort;
+
+/** A listener that remembers the events of one run of a node, so that any thread can ask for them. */
+public final class NodeStatus implements NodeListener {
+
+    /** The exit status of a node that is running, or was abandoned. */
+    public static final int NO_EXIT = -1;
+
+    private volatile boolean wasReady;
+    private volatile int exitStatus = NO_EXIT;
+    private volatile String failure;
+
+    /** Whether the node has become ready for clients. It may have ended since. */
+    public boolean wasReady() {
+        return wasReady;
+    }
+
+    /** 0 after a clean shutdown, more after a failure, otherwise {@link #NO_EXIT}. */
+    public int exitStatus() {
+        return exitStatus;
+    }
+
+    /** The reason why the node has failed, or null. */
+    public String failure() {
+        return failure;
+    }
+
+    @Override
+    public void ready(HostPort bootstrap) {
+        wasReady = true;
+    }
+
+    @Override
+    public void fatal(int status, String why) {
+        failure = why;
+        exitStatus = status;
+    }
+
+    @Override
+    public void stopped() {
+        exitStatus = 0;
+    }
+}
