@@ -22,8 +22,9 @@
     <module>core</module>
     <module>histories</module>
     <module>net-sim</module>
-    <module>net-real/picocli</module>
     <module>net-real</module>
+    <module>net-real/cli/picocli</module>
+    <module>net-real/cli</module>
     <module>sim</module>
     <module>specs</module>
   </modules>
@@ -108,6 +109,11 @@
       <dependency>
         <groupId>dev.seedlog</groupId>
         <artifactId>seedlog-net-real</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.seedlog</groupId>
+        <artifactId>seedlog-cli</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -11,16 +11,12 @@
 
   <artifactId>seedlog-net-real</artifactId>
   <name>Seedlog real world</name>
-  <description>The interfaces of env over NIO, files and the system clock; the start command.</description>
+  <description>The interfaces of env over NIO, files and the system clock.</description>
 
   <dependencies>
     <dependency>
       <groupId>dev.seedlog</groupId>
       <artifactId>seedlog-core</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>dev.seedlog</groupId>
-      <artifactId>seedlog-picocli</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.seedlog</groupId>
@@ -31,22 +27,6 @@
   </dependencies>
 
   <build>
-    <resources>
-      <resource>
-        <directory>src/main/resources</directory>
-        <filtering>false</filtering>
-        <excludes>
-          <exclude>dev/seedlog/cli/version.properties</exclude>
-        </excludes>
-      </resource>
-      <resource>
-        <directory>src/main/resources</directory>
-        <filtering>true</filtering>
-        <includes>
-          <include>dev/seedlog/cli/version.properties</include>
-        </includes>
-      </resource>
-    </resources>
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
@@ -57,55 +37,6 @@
             <goals>
               <goal>test-jar</goal>
             </goals>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-antrun-plugin</artifactId>
-        <executions>
-          <execution>
-            <!-- The commit for the version. Without git, or outside of a checkout, it stays unknown. -->
-            <id>commit</id>
-            <phase>initialize</phase>
-            <goals>
-              <goal>run</goal>
-            </goals>
-            <configuration>
-              <exportAntProperties>true</exportAntProperties>
-              <target>
-                <exec executable="git" dir="${maven.multiModuleProjectDirectory}" outputproperty="build.commit"
-                      errorproperty="build.commit.error" failifexecutionfails="false" logError="false">
-                  <arg line="rev-parse HEAD"/>
-                </exec>
-                <exec executable="git" dir="${maven.multiModuleProjectDirectory}" outputproperty="build.changes"
-                      errorproperty="build.changes.error" failifexecutionfails="false" logError="false">
-                  <arg line="status --porcelain --untracked-files=no"/>
-                </exec>
-                <condition property="build.changed" value="true" else="false">
-                  <length string="${build.changes}" when="greater" length="0"/>
-                </condition>
-              </target>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-dependency-plugin</artifactId>
-        <executions>
-          <execution>
-            <!-- The class path of bin/seedlog: an archive of loaded classes wants jars. -->
-            <id>class-path</id>
-            <phase>package</phase>
-            <goals>
-              <goal>copy-dependencies</goal>
-            </goals>
-            <configuration>
-              <outputDirectory>${project.build.directory}/lib</outputDirectory>
-              <includeScope>runtime</includeScope>
-              <overWriteSnapshots>true</overWriteSnapshots>
-            </configuration>
           </execution>
         </executions>
       </plugin>

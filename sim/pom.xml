@@ -28,6 +28,10 @@
     </dependency>
     <dependency>
       <groupId>dev.seedlog</groupId>
+      <artifactId>seedlog-cli</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.seedlog</groupId>
       <artifactId>seedlog-histories</artifactId>
     </dependency>
     <dependency>

@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.seedlog.base.config.Config;
 import dev.seedlog.base.config.ConfigEntry;
 import dev.seedlog.base.config.TlsConfig;
-import dev.seedlog.cli.CertificateAuthority;
 import dev.seedlog.env.NetworkException;
 import dev.seedlog.real.TestCertificates;
 import java.io.IOException;

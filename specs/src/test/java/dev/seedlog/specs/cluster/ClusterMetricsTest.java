@@ -105,7 +105,7 @@ class ClusterMetricsTest {
         cluster.awaitMetric("the lag is known", () -> cluster.prometheusText().contains("kafka_consumergroup_lag{"));
         String metrics = cluster.prometheusText();
         for (String file : List.of("grafana-dashboard.json", "prometheus-alerts.yml")) {
-            String text = Files.readString(Path.of("../net-real/src/main/dist/monitoring", file));
+            String text = Files.readString(Path.of("../net-real/cli/src/main/dist/monitoring", file));
             List<String> names = Pattern.compile("kafka_\\w+").matcher(text).results().map(MatchResult::group).toList();
             assertTrue(names.size() > 10, file);
             names.forEach(name -> assertTrue(metrics.contains("\n" + name + "{") || metrics.contains("\n" + name + " "),

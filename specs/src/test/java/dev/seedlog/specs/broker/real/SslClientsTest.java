@@ -4,10 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.seedlog.cli.CertificateAuthority;
 import dev.seedlog.env.contract.TestWorld;
 import dev.seedlog.metric.MetricNumbers;
 import dev.seedlog.real.TestCertificates;
+import dev.seedlog.real.tls.CertificateAuthority;
 import dev.seedlog.specs.broker.BrokerTest;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,4 +1,4 @@
-package dev.seedlog.cli;
+package dev.seedlog.real.tls;
 
 import java.io.IOException;
 import java.io.InputStream;

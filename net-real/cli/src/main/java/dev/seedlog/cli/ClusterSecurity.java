@@ -1,5 +1,6 @@
 package dev.seedlog.cli;
 
+import dev.seedlog.real.tls.CertificateAuthority;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

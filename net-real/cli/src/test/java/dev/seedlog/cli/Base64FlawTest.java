@@ -17,7 +17,7 @@ class Base64FlawTest {
         "25.0.5.1, false", "26, false"})
     void detectsTheFlawInSomeJavaVersions(String version, boolean flawed) throws IOException, InterruptedException {
         assertEquals(flawed, Base64Flaw.isIn(Runtime.Version.parse(version)));
-        Path launcher = Path.of("../bin/seedlog").toAbsolutePath();
+        Path launcher = Path.of("../../bin/seedlog").toAbsolutePath();
         String function = "eval \"$(sed -n '/^has_base64_flaw()/,/^}/p' '" + launcher + "')\"; java_version=" + version
                 + "; java_major=${java_version%%.*}; if has_base64_flaw; then echo true; else echo false; fi";
         Process bash = new ProcessBuilder("bash", "-c", function).redirectErrorStream(true).start();

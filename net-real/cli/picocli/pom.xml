@@ -6,7 +6,7 @@
     <groupId>dev.seedlog</groupId>
     <artifactId>seedlog</artifactId>
     <version>0.1.0-SNAPSHOT</version>
-    <relativePath>../../pom.xml</relativePath>
+    <relativePath>../../../pom.xml</relativePath>
   </parent>
 
   <artifactId>seedlog-picocli</artifactId>
