@@ -3,14 +3,27 @@ package dev.seedlog.sim.draw;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import dev.seedlog.client.ClientSettings;
+import dev.seedlog.env.NodeProgram;
+import dev.seedlog.histories.Extras;
+import dev.seedlog.record.CodecInstances;
 import dev.seedlog.sim.draw.Fault.Scheduled;
 import dev.seedlog.sim.draw.Fault.Timing;
 import dev.seedlog.sim.report.SeedResult;
 import dev.seedlog.sim.report.Verdict;
 import dev.seedlog.sim.run.SeedRun;
+import dev.seedlog.sim.workload.ClientPrograms;
+import dev.seedlog.sim.workload.admin.SetupProgram;
+import dev.seedlog.sim.workload.client.KillableProgram;
+import dev.seedlog.sim.workload.client.Workload;
+import dev.seedlog.sim.workload.history.Recorder;
+import dev.seedlog.sim.workload.plan.WorkloadPlan;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
 /** Plans and faults are values, and a run is a function of them. */
@@ -57,5 +70,23 @@ class PlanTest {
         assertEquals(1, result.totals().hits(FaultKind.KILL));
         assertEquals(1, result.totals().hits(FaultKind.CLIENT_KILL));
         assertEquals(2, result.totals().faultsHit());
+    }
+
+    /** A fault with a wrong name would be skipped without notice. */
+    @Test
+    void theClientsOfAWorkloadAreThoseThatARunStarts() {
+        ClientSettings calm = new ClientSettings("calm", 1, 1, 1, Map.of());
+        for (long seed = 1; seed <= 50; seed++) {
+            WorkloadPlan plan = SwarmDraw.draw(seed).workload();
+            Workload workload = new Workload(List.of(), plan, new Recorder(() -> 0, Extras.NONE),
+                    CodecInstances.pureJava());
+            Map<String, NodeProgram> started = new TreeMap<>(new ClientPrograms(workload, calm).all());
+            workload.close();
+
+            started.remove(SetupProgram.NAME);
+            assertEquals(started.keySet(), new TreeSet<>(plan.clientIds()));
+            started.values().removeIf(program -> !(program instanceof KillableProgram));
+            assertEquals(started.keySet(), new TreeSet<>(plan.killableClientIds()));
+        }
     }
 }
