@@ -91,12 +91,14 @@ class SimulatedClusterTest {
     @Test
     void aFailurePrintsTheSeedAndTheLatestEvents() {
         try (var cluster = simulated(5).start()) {
+            cluster.createTopic("many-events", 100, 1);
             cluster.node(1).kill();
             assertSays(
                     assertThrows(ClusterFailure.class, () -> cluster.leaderOf("orders", 0)),
                     "expected: orders-0 has a leader that serves, within 60 s",
                     "actual: the partition does not exist",
                     "seed 5",
+                    "node 1 is started",
                     "node 1 is killed");
         }
     }
