@@ -1,0 +1,118 @@
+package dev.seedlog.metadata;
+
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import dev.seedlog.base.BufferSlice;
+import dev.seedlog.base.Uuid;
+import dev.seedlog.wire.UnknownTaggedField;
+import java.util.Arrays;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+
+/** The epochs of log directories only rise, and a directory with a lower epoch is recognized as a restored copy. */
+class DirectoryEpochsTest {
+
+    private static final Uuid FIRST = new Uuid(1, 2);
+    private static final Uuid SECOND = new Uuid(3, 4);
+    private static final Uuid THIRD = new Uuid(5, 6);
+
+    private static DirectoryEpochs epochs(Map<Uuid, Long> byDirectory) {
+        return new DirectoryEpochs(new TreeMap<>(byDirectory));
+    }
+
+    /** The metadata log stores this field, so its tag and its layout must never change. */
+    @Test
+    void theFieldHasAnIdAndAnEpochForEachDirectory() {
+        List<UnknownTaggedField> fields = epochs(Map.of(SECOND, 8L, FIRST, 7L)).toFields();
+
+        assertEquals(1, fields.size());
+        assertEquals(10_001, fields.get(0).tag());
+        assertArrayEquals(HexFormat.of().parseHex("%016x".repeat(6).formatted(1, 2, 7, 3, 4, 8)),
+                fields.get(0).data().toByteArray());
+    }
+
+    @Test
+    void epochsAreReadAsTheyWereWritten() {
+        DirectoryEpochs written = epochs(Map.of(FIRST, 1L, new Uuid(-1, Long.MIN_VALUE), Long.MAX_VALUE));
+
+        assertEquals(written, DirectoryEpochs.in(written.toFields()));
+    }
+
+    @Test
+    void noDirectoryNeedsNoField() {
+        assertEquals(List.of(), DirectoryEpochs.NONE.toFields());
+        assertEquals(DirectoryEpochs.NONE, DirectoryEpochs.in(List.of()));
+    }
+
+    @Test
+    void fieldsWithOtherTagsAreIgnored() {
+        UnknownTaggedField own = epochs(Map.of(FIRST, 7L)).toFields().get(0);
+        BufferSlice other = epochs(Map.of(SECOND, 8L)).toFields().get(0).data();
+
+        assertEquals(epochs(Map.of(FIRST, 7L)),
+                DirectoryEpochs.in(List.of(new UnknownTaggedField(own.tag() - 1, other), own)));
+    }
+
+    @Test
+    void aTruncatedEntryIsIgnored() {
+        UnknownTaggedField whole = epochs(Map.of(FIRST, 7L, SECOND, 8L)).toFields().get(0);
+        byte[] bytes = whole.data().toByteArray();
+        for (int length = 0; length < bytes.length; length++) {
+            var truncated = new UnknownTaggedField(whole.tag(), BufferSlice.of(Arrays.copyOf(bytes, length)));
+
+            assertEquals(length < bytes.length / 2 ? DirectoryEpochs.NONE : epochs(Map.of(FIRST, 7L)),
+                    DirectoryEpochs.in(List.of(truncated)), length + " bytes");
+        }
+    }
+
+    @Test
+    void anUnknownDirectoryHasEpochZero() {
+        assertEquals(7, epochs(Map.of(FIRST, 7L)).of(FIRST));
+        assertEquals(0, epochs(Map.of(FIRST, 7L)).of(SECOND));
+    }
+
+    @Test
+    void aReportRaisesEpochsAndNeverLowersThem() {
+        DirectoryEpochs stored = epochs(Map.of(FIRST, 7L, SECOND, 7L));
+        DirectoryEpochs reported = epochs(Map.of(FIRST, 6L, SECOND, 8L, THIRD, 1L));
+
+        assertEquals(epochs(Map.of(FIRST, 7L, SECOND, 8L, THIRD, 1L)),
+                stored.raisedTo(reported, List.of(FIRST, SECOND, THIRD)));
+    }
+
+    /** Otherwise a broker could make the controller store any number of directories. */
+    @Test
+    void aReportRaisesOnlyTheGivenDirectories() {
+        DirectoryEpochs stored = epochs(Map.of(FIRST, 7L));
+
+        assertEquals(stored, stored.raisedTo(epochs(Map.of(FIRST, 8L, SECOND, 8L)), List.of(THIRD)));
+    }
+
+    @Test
+    void onlyADirectoryWithALowerEpochIsBehind() {
+        DirectoryEpochs stored = epochs(Map.of(FIRST, 7L, SECOND, 7L, THIRD, 7L));
+
+        assertEquals(List.of(FIRST), epochs(Map.of(FIRST, 6L, SECOND, 7L, THIRD, 8L)).behind(stored));
+    }
+
+    /** An offline directory is not reported, and a new one is not stored yet. */
+    @Test
+    void aDirectoryThatOnlyOneSideKnowsIsNotBehind() {
+        assertEquals(List.of(), epochs(Map.of(FIRST, 1L)).behind(epochs(Map.of(SECOND, 7L))));
+    }
+
+    @Test
+    void epochsAreImmutable() {
+        TreeMap<Uuid, Long> given = new TreeMap<>(Map.of(FIRST, 7L));
+        DirectoryEpochs epochs = new DirectoryEpochs(given);
+        given.put(FIRST, 8L);
+
+        assertEquals(7, epochs.of(FIRST));
+        assertThrows(UnsupportedOperationException.class, () -> epochs.byDirectory().clear());
+    }
+}
