@@ -1,12 +1,16 @@
 package dev.seedlog.testkit;
 
+import dev.seedlog.base.config.ProcessRole;
 import dev.seedlog.metadata.ClusterFeatures;
 import dev.seedlog.metadata.MetadataVersion;
 import dev.seedlog.node.Topology;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -52,6 +56,20 @@ public abstract class ClusterBuilder<B extends ClusterBuilder<B>> {
     public B topology(Topology nodes) {
         topology = nodes;
         return self();
+    }
+
+    /**
+     * Gives each node its roles, in place of {@link #brokers} and {@link #controllers}. The ids begin at 1.
+     *
+     * @param processRoles for each node {@code broker}, {@code controller} or {@code broker,controller}
+     */
+    public B roles(String... processRoles) {
+        List<Topology.Member> members = new ArrayList<>();
+        for (String roles : processRoles) {
+            members.add(new Topology.Member(members.size() + 1, Stream.of(roles.split(","))
+                    .map(role -> ProcessRole.valueOf(role.toUpperCase(Locale.ROOT))).collect(Collectors.toSet())));
+        }
+        return topology(new Topology(members, false));
     }
 
     /** Starts the first controller as the only voter. The others observe until they are added (KIP-853). */

@@ -63,6 +63,25 @@ public interface SeedlogCluster extends AutoCloseable {
     /** The ids of a partition's in-sync replicas at this moment, sorted; empty if the partition does not exist. */
     List<Integer> isrOf(String topic, int partition);
 
+    /** Waits until the committed ISR of a partition has exactly these brokers, given in ascending order. */
+    default void awaitIsr(String topic, int partition, List<Integer> brokerIds) {
+        awaitUntil("the ISR of " + topic + "-" + partition + " is " + brokerIds,
+                () -> isrOf(topic, partition).equals(brokerIds), () -> isrOf(topic, partition).toString());
+    }
+
+    /** Waits until this broker leads a partition and serves. */
+    default void awaitLeader(String topic, int partition, int brokerId) {
+        awaitUntil("node " + brokerId + " leads " + topic + "-" + partition,
+                () -> leaderOf(topic, partition).id() == brokerId, () -> leaderOf(topic, partition) + " leads");
+    }
+
+    /** Waits until another broker than this one leads a partition and serves, and returns it. */
+    default ClusterNode awaitLeaderOtherThan(String topic, int partition, int brokerId) {
+        awaitUntil("another node than " + brokerId + " leads " + topic + "-" + partition,
+                () -> leaderOf(topic, partition).id() != brokerId);
+        return leaderOf(topic, partition);
+    }
+
     /** Waits until a broker coordinates a consumer group, and returns it. The group does not have to exist. */
     ClusterNode coordinatorOf(String group);
 

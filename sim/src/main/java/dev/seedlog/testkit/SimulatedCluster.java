@@ -1,11 +1,16 @@
 package dev.seedlog.testkit;
 
+import dev.seedlog.base.HostPort;
+import dev.seedlog.base.Uuid;
 import dev.seedlog.env.NodeProgram;
 import dev.seedlog.env.SeededRandom;
 import dev.seedlog.metadata.ClusterChanges;
 import dev.seedlog.metadata.MetadataImage;
+import dev.seedlog.metadata.PartitionImage;
 import dev.seedlog.quorum.QuorumObserver;
+import dev.seedlog.request.RequestReader;
 import dev.seedlog.sim.cluster.CommittedMetadata;
+import dev.seedlog.sim.cluster.NodeFactory;
 import dev.seedlog.sim.cluster.SeedlogNodes;
 import dev.seedlog.sim.cluster.ServerCluster;
 import dev.seedlog.sim.cluster.ServerNode;
@@ -13,6 +18,7 @@ import dev.seedlog.sim.draw.Plan;
 import dev.seedlog.sim.draw.RunSettings;
 import dev.seedlog.sim.draw.SimTopology;
 import dev.seedlog.sim.fault.FaultBudget;
+import dev.seedlog.sim.oracle.QuorumWatch;
 import dev.seedlog.sim.report.Totals;
 import dev.seedlog.sim.report.Violation;
 import dev.seedlog.sim.run.ClusterOracle;
@@ -20,6 +26,10 @@ import dev.seedlog.simworld.SimFailure;
 import dev.seedlog.simworld.SimNode;
 import dev.seedlog.simworld.SimOptions;
 import dev.seedlog.simworld.SimWorld;
+import dev.seedlog.wire.Api;
+import dev.seedlog.wire.WireMessage;
+import dev.seedlog.wire.sasl.SaslCredentials;
+import dev.seedlog.wire.sasl.SaslNetwork;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -57,7 +67,9 @@ public final class SimulatedCluster extends AbstractCluster<SimulatedNode> {
     private final RecentEvents events;
     private final List<SimulatedNode> nodes = new ArrayList<>();
     private final List<TopicSpec> initialTopics;
+    private final @Nullable SaslCredentials login;
     private @Nullable SimNode adminMachine;
+    private @Nullable ClientLoop clientLoop;
     private boolean hasFailed;
     private boolean isClosed;
 
@@ -66,6 +78,7 @@ public final class SimulatedCluster extends AbstractCluster<SimulatedNode> {
 
         private final long seed;
         private SimOptions options = SimOptions.calm();
+        private @Nullable SaslCredentials login;
 
         Builder(long seed) {
             this.seed = seed;
@@ -80,6 +93,12 @@ public final class SimulatedCluster extends AbstractCluster<SimulatedNode> {
         /** Lets the seed choose the {@link #options}: slow links, fragmented packets, rare paths of the nodes' code. */
         public Builder randomConditions() {
             return options(SimOptions.drawn(new SeededRandom(seed).fork("world")));
+        }
+
+        /** Makes the cluster's own clients log in, for listeners with SASL. */
+        public Builder loginAs(SaslCredentials user) {
+            login = user;
+            return this;
         }
 
         /** Creates the machines with empty disks and starts nothing, for a test of formatting or of the start. */
@@ -98,6 +117,7 @@ public final class SimulatedCluster extends AbstractCluster<SimulatedNode> {
         seed = builder.seed;
         world = new SimWorld(seed, builder.options);
         initialTopics = builder.topics();
+        login = builder.login;
         Plan plan = idleRun(builder);
         servers = new ServerCluster(world, new SeedlogNodes(), plan, new Totals());
         oracle = new ClusterOracle(world, servers, new FaultBudget(servers, plan), seed);
@@ -159,6 +179,27 @@ public final class SimulatedCluster extends AbstractCluster<SimulatedNode> {
         return node(lastElection().nodeId());
     }
 
+    /** Waits until this broker leads a partition, serves, and has applied its election. */
+    @Override
+    public void awaitLeader(String topic, int partition, int brokerId) {
+        super.awaitLeader(topic, partition, brokerId);
+        awaitApplied(node(brokerId), topic, partition);
+    }
+
+    @Override
+    public SimulatedNode awaitLeaderOtherThan(String topic, int partition, int brokerId) {
+        return awaitApplied(node(super.awaitLeaderOtherThan(topic, partition, brokerId).id()), topic, partition);
+    }
+
+    private SimulatedNode awaitApplied(SimulatedNode leader, String topic, int partition) {
+        Uuid topicId = servers.metadata().topicId(topic);
+        awaitUntil(leader + " has applied its election", () -> {
+            PartitionImage applied = leader.metadata().topics().partition(topicId, partition);
+            return applied != null && applied.leader() == leader.id();
+        });
+        return leader;
+    }
+
     /** The election of a controller with the highest epoch so far. Its winner may have ended since. */
     public CommittedMetadata.Election lastElection() {
         return servers.metadata().lastElection();
@@ -213,8 +254,58 @@ public final class SimulatedCluster extends AbstractCluster<SimulatedNode> {
         if (adminMachine == null) {
             adminMachine = world.node("admin");
         }
-        adminMachine.start(1, program);
+        adminMachine.start(1,
+                (env, control) -> program.createShard(login == null ? env : SaslNetwork.of(env, login), control));
         return adminMachine::kill;
+    }
+
+    /** Opens a connection to any listener, from the machine {@code client}. */
+    public WireClient connect(HostPort address) {
+        return connect(address, login);
+    }
+
+    /** Opens a connection, and logs in unless {@code user} is null. */
+    public WireClient connect(HostPort address, @Nullable SaslCredentials user) {
+        if (clientLoop == null) {
+            clientLoop = new SimulatedClientLoop(world);
+        }
+        return new WireClient(clientLoop, address, user);
+    }
+
+    /** Sends one request to any listener on a connection of its own, as {@link WireClient#call} does. */
+    public <T extends WireMessage> T call(HostPort address, Api api, int version, WireMessage request,
+            RequestReader<T> reader) {
+        try (WireClient client = connect(address)) {
+            return client.call(api, version, request, reader);
+        }
+    }
+
+    /** The id with which the nodes are formatted. A single node that formats itself chooses another one. */
+    public String clusterId() {
+        return NodeFactory.CLUSTER_ID;
+    }
+
+    /**
+     * Creates a stopped node with the id and the settings of a broker, on a new machine with an empty disk. It is not
+     * one of the {@link #nodes}: it may exit, and need not recover at the end.
+     */
+    public SimulatedNode addTwinOf(SimulatedNode broker) {
+        SimulatedNode twin = new SimulatedNode(this, servers.twinOf(broker.server()));
+        broker.server().settings().forEach((name, value) -> twin.config(name, value.replace(
+                "//" + broker.host() + ":", "//" + twin.host() + ":")));
+        return twin.allowExit();
+    }
+
+    /**
+     * Declares that stopped nodes will write another metadata log than the cluster's, because they were formatted again
+     * or recovered from a copy. Their elections and commits are compared only with each other. They are no longer part
+     * of {@link #metadata}, and need not recover at the end.
+     */
+    public SimulatedCluster allowAnotherHistory(Collection<SimulatedNode> founders) {
+        CommittedMetadata history = new CommittedMetadata();
+        new QuorumWatch(history);
+        founders.forEach(node -> node.joinHistory(history));
+        return this;
     }
 
     /** Reports the elections, commits and blocked starts of all nodes to an observer. */

@@ -8,11 +8,15 @@ import dev.seedlog.metric.MetricReport;
 import dev.seedlog.node.FormatOptions;
 import dev.seedlog.node.FormatProgram;
 import dev.seedlog.record.CodecInstances;
+import dev.seedlog.request.RequestReader;
+import dev.seedlog.sim.cluster.CommittedMetadata;
 import dev.seedlog.sim.cluster.ServerNode;
 import dev.seedlog.simworld.SimDisk;
 import dev.seedlog.simworld.SimNetwork;
 import dev.seedlog.simworld.SimNode;
 import dev.seedlog.simworld.SimOptions;
+import dev.seedlog.wire.Api;
+import dev.seedlog.wire.WireMessage;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -31,6 +35,7 @@ public final class SimulatedNode implements ClusterNode {
 
     private boolean mayExit;
     private boolean isMember;
+    private boolean hasOtherHistory;
     private long diskErrorsAtStart;
 
     SimulatedNode(SimulatedCluster cluster, ServerNode server) {
@@ -66,6 +71,16 @@ public final class SimulatedNode implements ClusterNode {
     @Override
     public HostPort controllerAddress() {
         return server.controllerAddress();
+    }
+
+    /** Opens a connection to its listener for clients. */
+    public WireClient connect() {
+        return cluster.connect(address());
+    }
+
+    /** Sends one request to its listener for clients on a connection of its own, as {@link WireClient#call} does. */
+    public <T extends WireMessage> T call(Api api, int version, WireMessage request, RequestReader<T> reader) {
+        return cluster.call(address(), api, version, request, reader);
     }
 
     /** Its process in the simulation, for its clock and for faults in the middle of a write. */
@@ -179,7 +194,7 @@ public final class SimulatedNode implements ClusterNode {
         diskErrorsAtStart = disk().faults().failed();
         server.start();
         watchedIncarnation = machine().incarnation();
-        isMember = true;
+        isMember = !hasOtherHistory;
         return note("is started");
     }
 
@@ -226,6 +241,13 @@ public final class SimulatedNode implements ClusterNode {
         cluster.oracle().beforePowerCut(server);
         machine().powerCut();
         return note("loses its power");
+    }
+
+    /** Cuts the power in the middle of the next turn that writes to the disk, as {@link #powerCut} does. */
+    public SimulatedNode powerCutInWritingTurn() {
+        cluster.oracle().beforePowerCut(server);
+        machine().powerCutInWritingTurn();
+        return note("loses its power at its next write");
     }
 
     /** Cuts the machine's power and replaces its disk by an empty one. Data loss is judged as for {@link #powerCut}. */
@@ -304,6 +326,12 @@ public final class SimulatedNode implements ClusterNode {
     /** Whether the node must recover at the end: it was started, and not retired since. */
     boolean isMember() {
         return isMember;
+    }
+
+    void joinHistory(CommittedMetadata history) {
+        server.joinHistory(history);
+        hasOtherHistory = true;
+        isMember = false;
     }
 
     /** Repairs the machine, as an operator would. A node with disk errors needs a restart to use its directories. */

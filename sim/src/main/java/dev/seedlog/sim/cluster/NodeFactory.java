@@ -14,6 +14,9 @@ import java.util.Map;
 @FunctionalInterface
 public interface NodeFactory {
 
+    /** The id with which nodes are formatted. */
+    String CLUSTER_ID = "the-simulated-cluster";
+
     /**
      * Creates a node.
      *
@@ -30,7 +33,7 @@ public interface NodeFactory {
      */
     default NodeProgram format(Map<String, String> settings, ClusterFeatures features) {
         return new FormatProgram(SeedlogNodes.config(settings), CodecInstances.pureJava(),
-                new FormatOptions("the-simulated-cluster",
+                new FormatOptions(CLUSTER_ID,
                         !settings.containsKey(Topology.STATIC_VOTERS), false, features, List.of()));
     }
 }

@@ -29,8 +29,17 @@ public final class ServerCluster {
         this.world = world;
         this.plan = plan;
         for (Topology.Member member : plan.topology().members()) {
-            nodes.add(new ServerNode(world, factory, plan, member, metadata, totals));
+            nodes.add(
+                    new ServerNode(world.node(plan.topology().host(member)), factory, plan, member, metadata, totals));
         }
+    }
+
+    /**
+     * Creates a node with the id and the roles of another one, on a new machine. It is not one of the {@link #nodes}.
+     */
+    public ServerNode twinOf(ServerNode original) {
+        return new ServerNode(world.node("twin-" + original.id()), new SeedlogNodes(), plan,
+                plan.topology().nodes().member(original.id()), metadata, new Totals());
     }
 
     /** The committed metadata. */

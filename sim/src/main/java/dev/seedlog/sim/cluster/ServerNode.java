@@ -24,7 +24,6 @@ import dev.seedlog.sim.workload.acl.GuestUser;
 import dev.seedlog.sim.workload.hostile.HostileUser;
 import dev.seedlog.simworld.DiskLosses;
 import dev.seedlog.simworld.SimNode;
-import dev.seedlog.simworld.SimWorld;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -49,7 +48,6 @@ public final class ServerNode {
     private final Topology.Member member;
     private final SimNode node;
     private final NodeFactory factory;
-    private final CommittedMetadata metadata;
     private final Map<String, String> settings;
     private final Totals totals;
     private final Set<String> providedDirectories = new TreeSet<>();
@@ -57,6 +55,7 @@ public final class ServerNode {
     private final List<ShardProgram> shards = new ArrayList<>();
     private final ClusterFeatures features;
     private final SimTopology topology;
+    private CommittedMetadata metadata;
     private List<String> directories;
     private Map<String, @Nullable String> overrides = Map.of();
     private BooleanSupplier mayMove = () -> false;
@@ -64,7 +63,7 @@ public final class ServerNode {
     private int formerRegistrations;
     private int controllerPort = SimTopology.controllerPort();
 
-    ServerNode(SimWorld world, NodeFactory factory, Plan plan, Topology.Member member,
+    ServerNode(SimNode machine, NodeFactory factory, Plan plan, Topology.Member member,
             CommittedMetadata metadata, Totals totals) {
         this.factory = factory;
         this.metadata = metadata;
@@ -75,10 +74,15 @@ public final class ServerNode {
         topology = plan.topology();
         settings.putAll(topology.settings(member, controllerPort));
         addListenerForUsers();
-        node = world.node(plan.topology().host(member));
+        node = machine;
         directories = plan.settings().logDirs();
         settings.put(RunSettings.LOG_DIRS, String.join(",", directories));
         provideDirectories(RunSettings.LOG_DIRS, String.join(",", directories));
+    }
+
+    /** From its next start on, the node reports to the observers of another metadata log. */
+    public void joinHistory(CommittedMetadata other) {
+        metadata = other;
     }
 
     /** The address for clients. */
