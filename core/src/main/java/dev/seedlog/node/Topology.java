@@ -174,7 +174,7 @@ public record Topology(List<Member> members, boolean hasDynamicVoters) {
 
     /** Three replicas, or one on each broker if there are fewer. */
     public int defaultReplicationFactor() {
-        return Math.min(brokers().size(), MAX_DEFAULT_REPLICAS);
+        return Math.max(1, Math.min(brokers().size(), MAX_DEFAULT_REPLICAS));
     }
 
     /** The largest {@code min.insync.replicas} with which the default replicas accept writes while one is down. */

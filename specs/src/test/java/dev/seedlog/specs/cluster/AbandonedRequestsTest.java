@@ -4,10 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.base.BufferSlice;
-import dev.seedlog.base.Nanos;
 import dev.seedlog.log.Batches;
-import dev.seedlog.simworld.SimOptions;
 import dev.seedlog.specs.broker.UsedHeap;
+import dev.seedlog.testkit.SeedlogCluster;
+import dev.seedlog.testkit.SimulatedCluster;
+import dev.seedlog.testkit.TopicSpec;
+import dev.seedlog.testkit.WireClient;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.Payload;
 import dev.seedlog.wire.UnknownTaggedField;
@@ -20,8 +22,10 @@ import dev.seedlog.wire.message.OffsetCommitRequest;
 import dev.seedlog.wire.message.OffsetCommitResponse;
 import dev.seedlog.wire.message.OffsetFetchRequest;
 import dev.seedlog.wire.message.ProduceRequest;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -36,16 +40,18 @@ class AbandonedRequestsTest {
     private static final List<UnknownTaggedField> LARGE =
             List.of(new UnknownTaggedField(99, BufferSlice.of(new byte[1_000_000])));
 
-    private final SimCluster cluster = new SimCluster(1, SimOptions.calm(), "broker", "broker", "controller")
-            .withShards(2).with("offsets.topic.num.partitions", "1").with("offsets.topic.replication.factor", "2")
-            .with("authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer")
-            .with("allow.everyone.if.no.acl.found", "true").start().awaitReady();
-    private final SimTopic topic = new SimTopic(cluster, "orders", 1, 1, 2);
+    @AutoClose
+    private final SimulatedCluster cluster = SeedlogCluster.simulated(1).roles("broker", "broker", "controller")
+            .shards(2).config("offsets.topic.num.partitions", "1").config("offsets.topic.replication.factor", "2")
+            .config("authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer")
+            .config("allow.everyone.if.no.acl.found", "true").start();
+
+    private final TopicClient topic = TopicClient.create(cluster, TopicSpec.named("orders").replicas(1, 2));
 
     @Test
     void aProduceThatWaitsForAFollower() {
         topic.produceAll(1, 1);
-        cluster.member(2).machine().pause();
+        cluster.node(2).pause();
         var batch = Batches.at(2_000).records(1, 20);
         assertKeepsLittle(1, Api.PRODUCE, 9, ProduceRequest.builder().acks((short) -1).timeoutMs(LONG_MS).topicData(
                 List.of(ProduceRequest.TopicProduceData.builder().name(topic.name()).partitionData(List.of(
@@ -58,7 +64,8 @@ class AbandonedRequestsTest {
     @Test
     void aDeletionOfRecordsThatWaitsForAFollower() {
         topic.produceAll(1, 1);
-        cluster.member(2).machine().pause();
+        cluster.allowDeleteRecords("orders");
+        cluster.node(2).pause();
         assertKeepsLittle(1, Api.DELETE_RECORDS, 2, DeleteRecordsRequest.builder().timeoutMs(LONG_MS).topics(List.of(
                 DeleteRecordsRequest.DeleteRecordsTopic.builder().name(topic.name()).partitions(List.of(
                         DeleteRecordsRequest.DeleteRecordsPartition.builder().offset(1).build())).build()))
@@ -75,8 +82,10 @@ class AbandonedRequestsTest {
     @Test
     void aLargeResponseThatWaitsForAFollower() {
         int coordinator = pauseFollowerOfCoordinator();
-        cluster.sendAndLeave(cluster.member(coordinator).clients(), Api.OFFSET_COMMIT, 8, commit().build(),
-                Nanos.ofMillis(20));
+        try (WireClient client = cluster.node(coordinator).connect()) {
+            client.send(Api.OFFSET_COMMIT, 8, commit().build());
+            cluster.runFor(Duration.ofMillis(20));
+        }
         assertKeepsLittle(coordinator, Api.OFFSET_FETCH, 7, OffsetFetchRequest.builder().groupId("g").topics(
                 Collections.nCopies(32, OffsetFetchRequest.OffsetFetchRequestTopic.builder().name("t".repeat(32_000))
                         .partitionIndexes(List.of(0)).build()))
@@ -85,19 +94,19 @@ class AbandonedRequestsTest {
 
     @Test
     void aMetadataRequestThatWaitsForTheController() {
-        cluster.member(3).machine().pause();
+        cluster.node(3).pause();
         assertKeepsLittle(1, Api.METADATA, 12, MetadataRequest.builder().allowAutoTopicCreation(true).topics(List.of(
                 MetadataRequest.MetadataRequestTopic.builder().name("new").build())).unknownTaggedFields(LARGE)
                 .build());
     }
 
     private int pauseFollowerOfCoordinator() {
-        int coordinator = cluster.call(cluster.member(1).clients(), Api.FIND_COORDINATOR, 2,
+        int coordinator = cluster.node(1).call(Api.FIND_COORDINATOR, 2,
                 FindCoordinatorRequest.builder().key("g").build(), FindCoordinatorResponse::read).nodeId();
-        cluster.world.runFor(2 * SimCluster.SECOND);
-        assertEquals(0, cluster.call(cluster.member(coordinator).clients(), Api.OFFSET_COMMIT, 8, commit().build(),
+        cluster.runFor(Duration.ofSeconds(2));
+        assertEquals(0, cluster.node(coordinator).call(Api.OFFSET_COMMIT, 8, commit().build(),
                 OffsetCommitResponse::read).topics().get(0).partitions().get(0).errorCode());
-        cluster.member(3 - coordinator).machine().pause();
+        cluster.node(3 - coordinator).pause();
         return coordinator;
     }
 
@@ -110,9 +119,12 @@ class AbandonedRequestsTest {
     private void assertKeepsLittle(int broker, Api api, int version, WireMessage request) {
         long before = UsedHeap.bytes();
         for (int i = 0; i < CLIENTS; i++) {
-            cluster.sendAndLeave(cluster.member(broker).clients(), api, version, request, Nanos.ofMillis(100));
+            try (WireClient client = cluster.node(broker).connect()) {
+                client.send(api, version, request);
+                cluster.runFor(Duration.ofMillis(100));
+            }
         }
-        cluster.world.runFor(Nanos.ofMillis(100));
+        cluster.runFor(Duration.ofMillis(100));
         long keptBytes = UsedHeap.bytes() - before;
         assertTrue(keptBytes < MAX_KEPT_BYTES, keptBytes + " bytes are kept");
     }

@@ -4,7 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.logging.CollectedLog;
-import dev.seedlog.simworld.SimOptions;
+import dev.seedlog.testkit.SeedlogCluster;
+import dev.seedlog.testkit.SimulatedCluster;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -20,18 +21,18 @@ class ClusterChangesLogTest {
 
     @Test
     void aRestartedControllerLogsOnlyNewChanges() {
-        SimCluster cluster = new SimCluster(1, SimOptions.calm(), "controller", "broker").start().awaitReady();
-        cluster.createTopic(cluster.member(2), "first");
-        assertEquals(1, created("first"));
-        log.lines().clear();
-        cluster.member(1).machine().kill();
-        cluster.start(cluster.member(1));
-        cluster.awaitReady();
-        cluster.createTopic(cluster.member(2), "second");
-        assertEquals(0, created("first"), log.lines().toString());
-        assertEquals(1, created("second"));
-        assertTrue(log.lines().stream().noneMatch(line -> line.startsWith("INFO Broker 2: registered")),
-                log.lines().toString());
+        try (SimulatedCluster cluster = SeedlogCluster.simulated(1).controllers(1).brokers(1).start()) {
+            cluster.createTopic("first", 1, 1);
+            assertEquals(1, created("first"));
+            log.lines().clear();
+            cluster.node(1).kill().start();
+            cluster.awaitServing();
+            cluster.createTopic("second", 1, 1);
+            assertEquals(0, created("first"), log.lines().toString());
+            assertEquals(1, created("second"));
+            assertTrue(log.lines().stream().noneMatch(line -> line.startsWith("INFO Broker 2: registered")),
+                    log.lines().toString());
+        }
     }
 
     private long created(String topic) {

@@ -1,25 +1,34 @@
 package dev.seedlog.specs.cluster;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.seedlog.simworld.SimNode;
-import dev.seedlog.simworld.SimOptions;
+import dev.seedlog.base.TopicPartition;
+import dev.seedlog.client.PlacementCalls;
+import dev.seedlog.metric.PrometheusText;
+import dev.seedlog.testkit.SeedlogCluster;
+import dev.seedlog.testkit.SimulatedCluster;
+import dev.seedlog.testkit.TopicSpec;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.ErrorCode;
-import dev.seedlog.wire.message.FindCoordinatorRequest;
-import dev.seedlog.wire.message.FindCoordinatorResponse;
 import dev.seedlog.wire.message.OffsetCommitRequest;
 import dev.seedlog.wire.message.OffsetCommitResponse;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The metrics of brokers count the traffic between them. */
+@Tag("slow")
 class ClusterMetricsTest {
 
     private static final String SERVER = "kafka.server:type=";
@@ -27,56 +36,57 @@ class ClusterMetricsTest {
     private static final String TOPICS = "kafka.server:type=BrokerTopicMetrics,name=";
     private static final String OF_PARTITION = ",topic=orders,partition=0";
 
-    private final SimCluster cluster = new SimCluster(7, SimOptions.calm(), "broker", "broker", "controller")
-            .with("replica.lag.time.max.ms", "1000").with("replica.fetch.max.bytes", "1024").start().awaitReady();
+    @AutoClose
+    private final SimulatedCluster cluster = SeedlogCluster.simulated(7).roles("broker", "broker", "controller")
+            .config("replica.lag.time.max.ms", "1000").config("replica.fetch.max.bytes", "1024").start();
 
     private double metric(int id, String name) {
-        return cluster.metric(id, name);
+        return cluster.node(id).metric(name);
     }
 
     @Test
     void aLostReplicaShowsInTheLeadersMetrics() {
-        SimTopic topic = new SimTopic(cluster, "orders", 2, 1, 2);
+        TopicClient topic = TopicClient.create(cluster, TopicSpec.named("orders").replicas(1, 2).minInsyncReplicas(2));
         topic.produceAll(1, 3);
         assertEquals(0, metric(1, REPLICAS + "UnderReplicatedPartitions"));
         assertEquals(1, metric(1, REPLICAS + "AtMinIsrPartitionCount"));
         assertEquals(1, metric(1, "kafka.cluster:type=Partition,name=AtMinIsr" + OF_PARTITION));
-        cluster.member(2).machine().kill();
-        topic.awaitIsr(1, 1);
-        cluster.awaitMetric("the ISR has shrunk", () -> metric(1, REPLICAS + "IsrShrinksPerSec") == 1);
+        cluster.node(2).kill();
+        cluster.awaitIsr("orders", 0, List.of(1));
+        cluster.awaitUntil("the ISR has shrunk", () -> metric(1, REPLICAS + "IsrShrinksPerSec") == 1);
         assertEquals(1, metric(1, REPLICAS + "UnderReplicatedPartitions"));
         assertEquals(1, metric(1, REPLICAS + "UnderMinIsrPartitionCount"));
         assertEquals(1, metric(1, "kafka.cluster:type=Partition,name=UnderReplicated" + OF_PARTITION));
         assertEquals(1, metric(1, "kafka.cluster:type=Partition,name=UnderMinIsr" + OF_PARTITION));
-        cluster.start(cluster.member(2));
-        cluster.awaitReady();
-        topic.awaitIsr(1, 1, 2);
-        cluster.awaitMetric("the ISR has grown", () -> metric(1, REPLICAS + "IsrExpandsPerSec") == 1);
+        cluster.node(2).start();
+        cluster.awaitServing();
+        cluster.awaitIsr("orders", 0, List.of(1, 2));
+        cluster.awaitUntil("the ISR has grown", () -> metric(1, REPLICAS + "IsrExpandsPerSec") == 1);
         assertEquals(0, metric(1, REPLICAS + "UnderReplicatedPartitions"));
     }
 
     @Test
     void aFollowerThatLagsIsRemovedAndCounted() {
-        SimTopic topic = new SimTopic(cluster, "orders", 1, 1, 2);
+        TopicClient topic = TopicClient.create(cluster, TopicSpec.named("orders").replicas(1, 2));
         topic.produceAll(1, 1);
-        cluster.member(2).machine().pause();
+        cluster.node(2).pause();
         topic.produce(1, (short) 1);
-        cluster.awaitMetric("the ISR has shrunk", () -> metric(1, REPLICAS + "IsrShrinksPerSec") == 1);
+        cluster.awaitUntil("the ISR has shrunk", () -> metric(1, REPLICAS + "IsrShrinksPerSec") == 1);
         assertEquals(1, metric(1, REPLICAS + "UnderReplicatedPartitions"));
     }
 
     /** The request is sent to the group coordinator, not to the leader of the topic. */
     @Test
     void theLagOfAGroupIsKnownWhereverItsPartitionsAreLed() {
-        new SimTopic(cluster, "one", 1, 1).produceAll(1, 7);
-        new SimTopic(cluster, "two", 1, 2).produceAll(2, 7);
-        int coordinator = coordinatorOf("readers");
+        TopicClient.create(cluster, TopicSpec.named("one").replicas(1)).produceAll(1, 7);
+        TopicClient.create(cluster, TopicSpec.named("two").replicas(2)).produceAll(2, 7);
+        int coordinator = cluster.coordinatorOf("readers").id();
         for (String topic : List.of("one", "two")) {
             commit(coordinator, "readers", topic, 4);
         }
         for (String topic : List.of("one", "two")) {
             String ofPartition = ",consumergroup=readers,topic=" + topic + ",partition=0";
-            cluster.awaitMetric("the lag of " + topic,
+            cluster.awaitUntil("the lag of " + topic,
                     () -> metric(coordinator, "kafka:type=consumergroup,name=lag" + ofPartition) == 3);
             assertEquals(4, metric(coordinator, "kafka:type=consumergroup,name=current_offset" + ofPartition));
         }
@@ -88,22 +98,22 @@ class ClusterMetricsTest {
 
     @Test
     void aBrokerReportsWhileItWaitsForControllers() {
-        SimCluster waiting = new SimCluster(7, SimOptions.calm(), "broker", "controller");
-        waiting.start(waiting.member(1));
-        waiting.awaitMetric("it reports",
-                () -> waiting.metric(1, "kafka.server:type=KafkaServer,name=BrokerState") == 1);
-        waiting.format(waiting.member(2), "the-cluster");
-        waiting.start(waiting.member(2));
-        waiting.awaitReady();
+        try (SimulatedCluster waiting = SeedlogCluster.simulated(7).roles("broker", "controller").build()) {
+            waiting.node(1).start();
+            waiting.awaitUntil("it reports",
+                    () -> waiting.node(1).metric("kafka.server:type=KafkaServer,name=BrokerState") == 1);
+            waiting.node(2).format().start();
+            waiting.awaitServing();
+        }
     }
 
     @Test
     void dashboardAndAlertsNameMetricsThatExist() throws IOException {
-        SimTopic topic = new SimTopic(cluster, "orders", 1, 1, 2);
+        TopicClient topic = TopicClient.create(cluster, TopicSpec.named("orders").replicas(1, 2));
         topic.produceAll(1, 1);
-        commit(coordinatorOf("readers"), "readers", "orders", 0);
-        cluster.awaitMetric("the lag is known", () -> cluster.prometheusText().contains("kafka_consumergroup_lag{"));
-        String metrics = cluster.prometheusText();
+        commit(cluster.coordinatorOf("readers").id(), "readers", "orders", 0);
+        cluster.awaitUntil("the lag is known", () -> prometheusText().contains("kafka_consumergroup_lag{"));
+        String metrics = prometheusText();
         for (String file : List.of("grafana-dashboard.json", "prometheus-alerts.yml")) {
             String text = Files.readString(Path.of("../net-real/cli/src/main/dist/monitoring", file));
             List<String> names = Pattern.compile("kafka_\\w+").matcher(text).results().map(MatchResult::group).toList();
@@ -113,19 +123,14 @@ class ClusterMetricsTest {
         }
     }
 
-    private int coordinatorOf(String group) {
-        int[] found = {-1};
-        cluster.await("the coordinator of " + group, () -> {
-            FindCoordinatorResponse response = cluster.call(cluster.member(1).clients(), Api.FIND_COORDINATOR, 2,
-                    FindCoordinatorRequest.builder().key(group).build(), FindCoordinatorResponse::read);
-            found[0] = response.errorCode() == 0 ? response.nodeId() : -1;
-            return found[0] > 0;
-        });
-        return found[0];
+    private String prometheusText() {
+        ByteArrayOutputStream text = new ByteArrayOutputStream();
+        cluster.nodes().forEach(node -> assertDoesNotThrow(() -> PrometheusText.write(node.metricReport(), text)));
+        return text.toString(StandardCharsets.UTF_8);
     }
 
     private void commit(int coordinator, String group, String topic, long offset) {
-        cluster.await("the offset is committed", () -> cluster.call(cluster.member(coordinator).clients(),
+        cluster.awaitUntil("the offset is committed", () -> cluster.node(coordinator).call(
                 Api.OFFSET_COMMIT, 7, OffsetCommitRequest.builder().groupId(group).generationIdOrMemberEpoch(-1)
                         .topics(List.of(OffsetCommitRequest.OffsetCommitRequestTopic.builder().name(topic).partitions(
                                 List.of(OffsetCommitRequest.OffsetCommitRequestPartition.builder().partitionIndex(0)
@@ -137,7 +142,7 @@ class ClusterMetricsTest {
 
     @Test
     void replicationIsCountedOnBothSides() {
-        SimTopic topic = new SimTopic(cluster, "orders", 2, 1, 2);
+        TopicClient topic = TopicClient.create(cluster, TopicSpec.named("orders").replicas(1, 2).minInsyncReplicas(2));
         topic.produceAll(1, 3);
         double sent = metric(1, TOPICS + "ReplicationBytesOutPerSec");
         assertTrue(sent >= metric(1, TOPICS + "BytesInPerSec,topic=orders"), "sent " + sent);
@@ -148,31 +153,31 @@ class ClusterMetricsTest {
 
     @Test
     void theLagOfAFollowerIsReported() {
-        SimTopic topic = new SimTopic(cluster, "orders", 1, 1, 2);
-        cluster.member(2).machine().kill();
-        topic.awaitIsr(1, 1);
+        TopicClient topic = TopicClient.create(cluster, TopicSpec.named("orders").replicas(1, 2));
+        cluster.node(2).kill();
+        cluster.awaitIsr("orders", 0, List.of(1));
         topic.produceAll(1, 60);
-        cluster.start(cluster.member(2));
-        cluster.await("it lags",
+        cluster.node(2).start();
+        cluster.stepUntil("it lags",
                 () -> metric(2, "kafka.server:type=ReplicaFetcherManager,name=MaxLag,clientId=Replica") > 0);
-        cluster.awaitMetric("it does not lag",
+        cluster.awaitUntil("it does not lag",
                 () -> metric(2, "kafka.server:type=ReplicaFetcherManager,name=MaxLag,clientId=Replica") == 0);
     }
 
     @Test
     void aProduceThatIsNotReplicatedInTimeIsCounted() {
-        SimTopic topic = new SimTopic(cluster, "orders", 1, 1, 2);
+        TopicClient topic = TopicClient.create(cluster, TopicSpec.named("orders").replicas(1, 2));
         topic.produceAll(1, 1);
-        cluster.member(3).machine().pause();
-        cluster.member(2).machine().pause();
+        cluster.node(3).pause();
+        cluster.node(2).pause();
         assertEquals(ErrorCode.REQUEST_TIMED_OUT, topic.produce(1));
         assertEquals(1, metric(1, "kafka.server:type=DelayedProduceMetrics,name=ExpiresPerSec"));
     }
 
     @Test
     void reportsTheTimeSinceTheLastHeartbeat() {
-        cluster.member(2).machine().pause();
-        cluster.awaitMetric("the heartbeat is old", () -> metric(3, "kafka.controller:type=KafkaController,"
+        cluster.node(2).pause();
+        cluster.awaitUntil("the heartbeat is old", () -> metric(3, "kafka.controller:type=KafkaController,"
                 + "name=TimeSinceLastHeartbeatReceivedMs,broker=2") > 5_000);
         assertTrue(metric(3,
                 "kafka.controller:type=KafkaController,name=TimeSinceLastHeartbeatReceivedMs,broker=1") < 5_000);
@@ -181,85 +186,86 @@ class ClusterMetricsTest {
     @Test
     void electionsOutsideTheIsrAreCounted() {
         String elections = "kafka.controller:type=ControllerStats,name=";
-        SimTopic topic = new SimTopic(cluster, "orders", 2, 1, 2);
+        TopicClient topic = TopicClient.create(cluster, TopicSpec.named("orders").replicas(1, 2).minInsyncReplicas(2));
         topic.produceAll(1, 1);
-        cluster.member(2).machine().stop();
-        topic.awaitIsr(1, 1);
-        cluster.member(1).machine().stop();
-        cluster.await("broker 1 has stopped", () -> !cluster.member(1).machine().running());
-        cluster.start(cluster.member(2));
-        cluster.awaitMetric("an eligible replica leads",
+        cluster.node(2).beginStop();
+        cluster.awaitIsr("orders", 0, List.of(1));
+        cluster.node(1).stop();
+        cluster.node(2).start();
+        cluster.awaitUntil("an eligible replica leads",
                 () -> metric(3, elections + "ElectionFromEligibleLeaderReplicasPerSec") == 1);
         assertEquals(0, metric(3, elections + "UncleanLeaderElectionsPerSec"));
     }
 
     @Test
     void uncleanElectionsAreCounted() {
-        SimCluster unsafe = new SimCluster(7, SimOptions.calm(), "broker", "broker", "controller")
-                .with("replica.lag.time.max.ms", "1000").with("unclean.leader.election.enable", "true").start()
-                .awaitReady();
-        SimTopic topic = new SimTopic(unsafe, "orders", 1, 1, 2);
-        unsafe.member(2).machine().kill();
-        topic.awaitIsr(1, 1);
-        topic.produceAll(1, 1);
-        unsafe.member(1).machine().kill();
-        unsafe.start(unsafe.member(2));
-        unsafe.awaitMetric("a replica without the record leads",
-                () -> unsafe.metric(3, "kafka.controller:type=ControllerStats,name=UncleanLeaderElectionsPerSec") == 1);
+        try (SimulatedCluster unsafe = SeedlogCluster.simulated(7).roles("broker", "broker", "controller")
+                .config("replica.lag.time.max.ms", "1000").config("unclean.leader.election.enable", "true").start()) {
+            TopicClient topic = TopicClient.create(unsafe, TopicSpec.named("orders").replicas(1, 2));
+            unsafe.node(2).kill();
+            unsafe.awaitIsr("orders", 0, List.of(1));
+            topic.produceAll(1, 1);
+            unsafe.node(1).kill();
+            unsafe.node(2).start();
+            unsafe.awaitUntil("a replica without the record leads", () -> unsafe.node(3)
+                    .metric("kafka.controller:type=ControllerStats,name=UncleanLeaderElectionsPerSec") == 1);
+        }
     }
 
     @Test
     void theControllersMetricsFollowAFailure() {
         String controller = "kafka.controller:type=KafkaController,name=";
-        new SimTopic(cluster, "orders", 1, 2);
+        TopicClient.create(cluster, TopicSpec.named("orders").replicas(2));
         assertEquals(1, metric(3, controller + "NewActiveControllersCount"));
         assertEquals(3, metric(1, "kafka.server:type=MetadataLoader,name=CurrentControllerId"));
-        cluster.member(2).machine().kill();
-        cluster.awaitMetric("broker 2 is fenced", () -> metric(3, controller + "FencedBrokerCount") == 1);
+        cluster.node(2).kill();
+        cluster.awaitUntil("broker 2 is fenced", () -> metric(3, controller + "FencedBrokerCount") == 1);
         assertEquals(1, metric(3, controller + "OfflinePartitionsCount"));
         assertEquals(1, metric(3, controller + "PreferredReplicaImbalanceCount"));
     }
 
     @Test
     void aControlledShutdownIsCounted() {
-        new SimTopic(cluster, "orders", 1, 2, 1).produceAll(2, 1);
-        cluster.member(2).machine().stop();
-        cluster.await("broker 2 shuts down",
+        TopicClient.create(cluster, TopicSpec.named("orders").replicas(2, 1)).produceAll(2, 1);
+        cluster.node(2).beginStop();
+        cluster.stepUntil("broker 2 shuts down",
                 () -> metric(3, "kafka.controller:type=KafkaController,name=ControlledShutdownBrokerCount") == 1);
     }
 
     @Test
     void theLagOfAStandbyControllerIsReported() {
         String lag = "kafka.controller:type=KafkaController,name=LastAppliedRecordLagMs";
-        SimCluster quorum = new SimCluster(7, SimOptions.calm(), SimCluster.BOTH, SimCluster.BOTH, SimCluster.BOTH)
-                .start().awaitReady();
-        int active = quorum.awaitLeader().id();
-        int standby = active == 1 ? 2 : 1;
-        assertEquals(0, quorum.metric(active, lag));
-        quorum.members.stream().filter(member -> member.id() != standby).forEach(member -> member.machine().kill());
-        quorum.world.runFor(3 * SimCluster.SECOND);
-        assertEquals(3_000, quorum.metric(standby, lag), 1_000);
+        try (SimulatedCluster quorum = SeedlogCluster.simulated(7).brokers(3)
+                .start()) {
+            int active = quorum.activeController().id();
+            int standby = active == 1 ? 2 : 1;
+            assertEquals(0, quorum.node(active).metric(lag));
+            quorum.nodes().stream().filter(node -> node.id() != standby).forEach(node -> node.kill());
+            quorum.runFor(Duration.ofSeconds(3));
+            assertEquals(3_000, quorum.node(standby).metric(lag), 1_000);
+        }
     }
 
     @Test
     void electionsOfControllersAreMeasured() {
         String raft = SERVER + "raft-metrics.";
-        SimCluster quorum = new SimCluster(7, SimOptions.calm(), SimCluster.BOTH, SimCluster.BOTH, SimCluster.BOTH)
-                .start().awaitReady();
-        int first = quorum.awaitLeader().id();
-        quorum.world.runFor(70 * SimCluster.SECOND);
-        for (int id = 1; id <= 3; id++) {
-            assertEquals(0, quorum.metric(id, raft + "election-latency-max"), "the last election is long ago");
+        try (SimulatedCluster quorum = SeedlogCluster.simulated(7).brokers(3)
+                .start()) {
+            int first = quorum.activeController().id();
+            quorum.runFor(Duration.ofSeconds(70));
+            for (int id = 1; id <= 3; id++) {
+                assertEquals(0, quorum.node(id).metric(raft + "election-latency-max"), "the last election is long ago");
+            }
+            quorum.node(first).kill();
+            int second = quorum.activeController().id();
+            assertTrue(quorum.node(second).metric(raft + "election-latency-max") > 0);
+            assertTrue(quorum.node(second).metric(raft + "election-latency-avg") > 0);
+            assertEquals(second, quorum.node(second).metric(raft + "current-vote"));
+            quorum.runFor(Duration.ofSeconds(10));
+            int follower = 6 - first - second;
+            assertTrue(quorum.node(follower).metric(raft + "fetch-records-rate") > 0);
+            assertTrue(quorum.node(second).metric(raft + "append-records-rate") > 0);
         }
-        quorum.member(first).machine().kill();
-        int second = quorum.awaitLeader().id();
-        assertTrue(quorum.metric(second, raft + "election-latency-max") > 0);
-        assertTrue(quorum.metric(second, raft + "election-latency-avg") > 0);
-        assertEquals(second, quorum.metric(second, raft + "current-vote"));
-        quorum.world.runFor(10 * SimCluster.SECOND);
-        int follower = 6 - first - second;
-        assertTrue(quorum.metric(follower, raft + "fetch-records-rate") > 0);
-        assertTrue(quorum.metric(second, raft + "append-records-rate") > 0);
     }
 
     /** The brokers fetch the metadata log without a vote. */
@@ -267,7 +273,7 @@ class ClusterMetricsTest {
     void observersAndTheirTrafficAreCounted() {
         assertEquals(2, metric(3, SERVER + "raft-metrics.number-of-observers"));
         double before = metric(1, SERVER + "raft-channel-metrics.incoming-byte-total");
-        new SimTopic(cluster, "orders", 1, 1, 2);
+        TopicClient.create(cluster, TopicSpec.named("orders").replicas(1, 2));
         assertTrue(metric(1, SERVER + "raft-channel-metrics.incoming-byte-total") > before + 100);
         assertTrue(metric(1, SERVER + "raft-channel-metrics.request-total") > 0);
         assertTrue(metric(1, SERVER + "heartbeat-metrics,BrokerId=1.response-total") > 0);
@@ -275,41 +281,40 @@ class ClusterMetricsTest {
 
     @Test
     void aReassignmentIsCountedOnBothSides() {
-        SimTopic topic = new SimTopic(cluster, "orders", 1, 1);
+        TopicClient topic = TopicClient.create(cluster, TopicSpec.named("orders").replicas(1));
         topic.produceAll(1, 100);
-        topic.reassign(2);
-        cluster.awaitMetric("it is reassigned", () -> metric(1, REPLICAS + "ReassigningPartitions") == 1);
-        topic.awaitLeader(1, 2);
+        assertTrue(cluster.call(PlacementCalls.reassign(new TopicPartition("orders", 0), List.of(2))).isOk());
+        cluster.awaitUntil("it is reassigned", () -> metric(1, REPLICAS + "ReassigningPartitions") == 1);
+        cluster.awaitLeader("orders", 0, 2);
         assertTrue(metric(1, TOPICS + "ReassignmentBytesOutPerSec") > 5_000);
         assertTrue(metric(2, TOPICS + "ReassignmentBytesInPerSec") > 5_000);
-        cluster.awaitMetric("it is complete", () -> metric(2, REPLICAS + "ReassigningPartitions") == 0);
+        cluster.awaitUntil("it is complete", () -> metric(2, REPLICAS + "ReassigningPartitions") == 0);
     }
 
     @Test
     void connectionsAndRequestsToControllersAreCounted() {
-        SimTopic topic = new SimTopic(cluster, "orders", 1, 1, 2);
+        TopicClient topic = TopicClient.create(cluster, TopicSpec.named("orders").replicas(1, 2));
         topic.produceAll(1, 1);
-        cluster.member(2).machine().pause();
+        cluster.node(2).pause();
         topic.produce(1, (short) 1);
-        cluster.awaitMetric("the leader has asked for a smaller ISR",
+        cluster.awaitUntil("the leader has asked for a smaller ISR",
                 () -> metric(1, SERVER + "alter-partition-metrics,BrokerId=1.connection-count") == 1);
         for (String type : List.of("heartbeat-metrics,BrokerId=1", "forwarding-metrics,BrokerId=1",
                 "raft-channel-metrics")) {
             assertEquals(1, metric(1, SERVER + type + ".connection-count"), type);
         }
         assertTrue(metric(1, SERVER + "ForwardingManager.RemoteTimeMs.p99") > 0);
-        cluster.member(3).machine().kill();
-        cluster.start(cluster.member(3));
-        cluster.awaitMetric("broker 1 has connected again",
+        cluster.node(3).kill().start();
+        cluster.awaitUntil("broker 1 has connected again",
                 () -> metric(1, SERVER + "heartbeat-metrics,BrokerId=1.connection-creation-total") == 2);
         assertEquals(1, metric(1, SERVER + "heartbeat-metrics,BrokerId=1.connection-count"));
     }
 
     @Test
     void fetchesFromEachLeaderAreCounted() {
-        SimTopic topic = new SimTopic(cluster, "orders", 1, 1, 2);
+        TopicClient topic = TopicClient.create(cluster, TopicSpec.named("orders").replicas(1, 2));
         topic.produceAll(1, 3);
-        String leader = ",clientId=ReplicaFetcherThread-0-1,brokerHost=" + cluster.member(1).machine().host()
+        String leader = ",clientId=ReplicaFetcherThread-0-1,brokerHost=" + cluster.node(1).host()
                 + ",brokerPort=9092";
         assertTrue(metric(2, SERVER + "FetcherStats,name=RequestsPerSec" + leader) >= 3);
         assertEquals(metric(2, TOPICS + "ReplicationBytesInPerSec"),
@@ -321,16 +326,15 @@ class ClusterMetricsTest {
     void aFencedFollowerIsCounted() {
         String failed = SERVER + "ReplicaFetcherManager,name=FailedPartitionsCount,clientId=Replica";
         String lag = SERVER + "FetcherLagMetrics,name=ConsumerLag,clientId=ReplicaFetcherThread-0-1" + OF_PARTITION;
-        SimTopic topic = new SimTopic(cluster, "orders", 1, 1, 2);
+        TopicClient topic = TopicClient.create(cluster, TopicSpec.named("orders").replicas(1, 2));
         topic.produceAll(1, 1);
-        List<SimNode> follower = List.of(cluster.member(2).machine());
-        cluster.world.network().partition(follower, List.of(cluster.member(3).machine()));
-        cluster.member(1).machine().kill();
-        cluster.start(cluster.member(1));
-        cluster.awaitMetric("broker 2 is fenced", () -> metric(2, failed) == 1);
-        cluster.world.network().heal();
-        topic.awaitIsr(1, 1, 2);
-        cluster.awaitMetric("broker 2 follows again", () -> metric(2, failed) == 0);
+
+        cluster.partition(List.of(cluster.node(2)), List.of(cluster.node(3)));
+        cluster.node(1).kill().start();
+        cluster.awaitUntil("broker 2 is fenced", () -> metric(2, failed) == 1);
+        cluster.heal();
+        cluster.awaitIsr("orders", 0, List.of(1, 2));
+        cluster.awaitUntil("broker 2 follows again", () -> metric(2, failed) == 0);
         assertEquals(0, metric(2, lag));
     }
 }

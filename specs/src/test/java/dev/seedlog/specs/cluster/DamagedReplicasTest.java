@@ -6,13 +6,17 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.log.file.LogFileNames;
 import dev.seedlog.simworld.SimDisk;
-import dev.seedlog.simworld.SimOptions;
+import dev.seedlog.testkit.SeedlogCluster;
+import dev.seedlog.testkit.SimulatedCluster;
+import dev.seedlog.testkit.TopicSpec;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.message.FetchResponse;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -29,30 +33,35 @@ class DamagedReplicasTest {
     private static final int IN_MAGIC = 16;
     private static final int IN_RECORD = 75;
 
-    private final SimCluster cluster = new SimCluster(1, SimOptions.calm(), "broker", "broker", "broker", "controller")
-            .with("log.flush.interval.messages", "1").with("log.flush.offset.checkpoint.interval.ms", "1000")
-            .with("log.roll.ms", String.valueOf(SEGMENT_BATCHES - 1)).with("log.cleaner.enable", "false");
-    private SimTopic topic;
+    @AutoClose
+    private final SimulatedCluster cluster = SeedlogCluster.simulated(1)
+            .roles("broker", "broker", "broker", "controller")
+            .config("log.flush.interval.messages", "1").config("log.flush.offset.checkpoint.interval.ms", "1000")
+            .config("log.roll.ms", String.valueOf(SEGMENT_BATCHES - 1)).config("log.cleaner.enable", "false").build();
+
+    private TopicClient topic;
     private byte[] original;
     private int batchBytes;
 
     private void start(String cleanupPolicy, int... brokers) {
-        cluster.start().awaitReady();
-        topic = new SimTopic(cluster, "orders", Map.of("min.insync.replicas", "2", "cleanup.policy", cleanupPolicy,
-                "retention.ms", "-1"), brokers);
+        cluster.start();
+        topic = TopicClient.create(cluster,
+                TopicSpec.named("orders").replicas(brokers)
+                        .configs(Map.of("min.insync.replicas", "2", "cleanup.policy", cleanupPolicy,
+                                "retention.ms", "-1")));
         topic.produceAll(1, BATCHES);
-        cluster.world.runFor(6 * SimCluster.SECOND);
+        cluster.runFor(Duration.ofSeconds(6));
         original = records(1);
         batchBytes = original.length / BATCHES;
     }
 
     private void startScrubbing(int... brokers) {
-        cluster.with("seedlog.scrub.pause.ms", "1000");
+        cluster.config("seedlog.scrub.pause.ms", "1000");
         start("delete", brokers);
     }
 
     private SimDisk disk(int broker) {
-        return cluster.member(broker).machine().disk();
+        return cluster.node(broker).disk();
     }
 
     private static String file(long offset, String suffix) {
@@ -73,8 +82,8 @@ class DamagedReplicasTest {
     }
 
     private void startAgain(int... brokers) {
-        Arrays.stream(brokers).forEach(broker -> cluster.start(cluster.member(broker)));
-        cluster.awaitReady();
+        Arrays.stream(brokers).forEach(broker -> cluster.node(broker).start());
+        cluster.awaitServing();
     }
 
     private List<String> files(int broker, String suffix) {
@@ -98,11 +107,11 @@ class DamagedReplicasTest {
 
     private void awaitRepaired(Integer... brokers) {
         for (int broker : brokers) {
-            cluster.awaitMetric("broker " + broker + " has the original bytes",
-                    () -> Arrays.equals(original, records(broker)) && cluster.metric(broker, DAMAGED) == 0);
+            cluster.awaitUntil("broker " + broker + " has the original bytes",
+                    () -> Arrays.equals(original, records(broker)) && cluster.node(broker).metric(DAMAGED) == 0);
         }
-        topic.awaitIsr(1, brokers);
-        assertEquals(topic.acknowledged, topic.awaitAllRead(1));
+        cluster.awaitIsr("orders", 0, List.of(brokers));
+        assertEquals(topic.acknowledged(), topic.awaitAllRead());
     }
 
     private FetchResponse.PartitionData fetch(int broker, long offset) {
@@ -116,7 +125,7 @@ class DamagedReplicasTest {
         startScrubbing(1, 2, 3);
         flip(1, 7, positionInBatch);
 
-        topic.awaitLeader(2, 2);
+        cluster.awaitLeader("orders", 0, 2);
         awaitRepaired(1, 2, 3);
         assertTrue(List.of(1L, 2L).contains(setAsideBytes(1) / batchBytes));
         assertEquals(List.of(), files(1, "seedlog_damaged"));
@@ -133,10 +142,10 @@ class DamagedReplicasTest {
 
     @Test
     void aLeaderVerifiesWhatAFollowerRejects() {
-        cluster.with("seedlog.scrub.bytes.per.second", "0");
+        cluster.config("seedlog.scrub.bytes.per.second", "0");
         start("delete", 1, 2, 3);
         flip(1, 7, IN_RECORD);
-        cluster.member(3).machine().kill();
+        cluster.node(3).kill();
         disk(3).loseDirectory(LOG);
         startAgain(3);
 
@@ -154,37 +163,37 @@ class DamagedReplicasTest {
 
     @Test
     void damageThatAMoveMeetsIsRepaired() {
-        cluster.withOfBrokers("log.dirs", "/data,/more");
-        cluster.members.forEach(node -> node.machine().disk().provide("/more"));
+        cluster.brokers().forEach(broker -> broker.config("log.dirs", "/data,/more"));
         start("delete", 1, 2, 3);
         flip(3, 7, IN_RECORD);
         topic.moveTo(3, "/more");
 
-        cluster.await("the log has moved", () -> disk(3).names("/more", true).contains("orders-0"));
+        cluster.awaitUntil("the log has moved", () -> disk(3).names("/more", true).contains("orders-0"));
     }
 
     /** All records have the same key, so compaction removes the damaged batch from the other replicas. */
     @Test
     void damageThatACompactionMeetsIsRepaired() {
-        cluster.with("log.cleaner.enable", "true");
+        cluster.config("log.cleaner.enable", "true");
         start("compact", 1, 2, 3);
         flip(3, 7, IN_RECORD);
 
-        cluster.awaitMetric("the damage is set aside", () -> setAsideBytes(3) > 0);
-        topic.awaitIsr(1, 1, 2, 3).produceAll(1, 2 * SEGMENT_BATCHES);
-        cluster.awaitMetric("compaction goes on", () -> records(3).length < 2 * SEGMENT_BATCHES * batchBytes);
+        cluster.awaitUntil("the damage is set aside", () -> setAsideBytes(3) > 0);
+        cluster.awaitIsr("orders", 0, List.of(1, 2, 3));
+        topic.produceAll(1, 2 * SEGMENT_BATCHES);
+        cluster.awaitUntil("compaction goes on", () -> records(3).length < 2 * SEGMENT_BATCHES * batchBytes);
     }
 
     /** The leader may still have records whose tombstones the follower has removed, so the logs are not mixed. */
     @Test
     void damageInTheCompactedPartFetchesTheWholeLog() {
-        cluster.with("log.cleaner.enable", "true").with("seedlog.scrub.pause.ms", "1000");
+        cluster.config("log.cleaner.enable", "true").config("seedlog.scrub.pause.ms", "1000");
         start("compact", 1, 2, 3);
-        cluster.world.runFor(15 * SimCluster.SECOND);
+        cluster.runFor(Duration.ofSeconds(15));
         byte[] compacted = records(3);
         flip(3, 0, IN_MAGIC);
 
-        cluster.awaitMetric("the log is fetched again", () -> Arrays.equals(compacted, records(3)));
+        cluster.awaitUntil("the log is fetched again", () -> Arrays.equals(compacted, records(3)));
         assertEquals(compacted.length, setAsideBytes(3));
     }
 
@@ -192,17 +201,18 @@ class DamagedReplicasTest {
     void writesDoNotWaitForAFollowerUnderRepair() {
         startScrubbing(1, 2, 3);
         flip(3, 7, IN_RECORD);
-        cluster.await("the damage is found", () -> !files(3, "seedlog_damaged").isEmpty());
+        cluster.stepUntil("the damage is found", () -> !files(3, "seedlog_damaged").isEmpty());
         disk(3).faults().stick();
-        topic.awaitIsr(1, 1, 2).produceAll(1, 3);
+        cluster.awaitIsr("orders", 0, List.of(1, 2));
+        topic.produceAll(1, 3);
 
-        assertEquals(1, cluster.metric(3, DAMAGED));
+        assertEquals(1, cluster.node(3).metric(DAMAGED));
     }
 
     @Test
     void damageThatAStartFindsIsFetchedAgain() {
         start("delete", 1, 2, 3);
-        cluster.member(1).machine().kill();
+        cluster.node(1).kill();
         flipForTheStart(1, 7);
         startAgain(1);
 
@@ -213,18 +223,19 @@ class DamagedReplicasTest {
     /** The hole is known from its marker at the second start, because the manifest of the segments has changed. */
     @Test
     void aLeaderWithAHoleSkipsNoRecords() {
+        cluster.allowDataLoss().allowUnavailable("orders");
         start("compact", 1, 2);
-        cluster.member(2).machine().kill();
-        topic.awaitIsr(1, 1);
+        cluster.node(2).kill();
+        cluster.awaitIsr("orders", 0, List.of(1));
         disk(2).loseDirectory(LOG);
-        cluster.member(1).machine().kill();
+        cluster.node(1).kill();
         disk(1).lose(file(5, LogFileNames.LOG));
         startAgain(1, 2);
         for (int start = 0; start < 2; start++) {
-            cluster.await("broker 1 leads", () -> fetch(1, 10).records().sizeBytes() > 0);
+            cluster.awaitUntil("broker 1 leads", () -> fetch(1, 10).records().sizeBytes() > 0);
             assertEquals(ErrorCode.CORRUPT_MESSAGE.code(), fetch(1, 5).errorCode());
-            cluster.world.runFor(3 * SimCluster.SECOND);
-            cluster.member(1).machine().kill();
+            cluster.runFor(Duration.ofSeconds(3));
+            cluster.node(1).kill();
             startAgain(1);
         }
     }
@@ -241,55 +252,58 @@ class DamagedReplicasTest {
     /** Both would have to truncate, and each has the only readable copy of a record after its damage or before it. */
     @Test
     void aReplicaKeepsRecordsThatTheLeaderCannotSend() {
+        cluster.allowUnavailable("orders");
         start("delete", 1, 2);
-        cluster.member(2).machine().kill();
-        topic.awaitIsr(1, 1);
+        cluster.node(2).kill();
+        cluster.awaitIsr("orders", 0, List.of(1));
         flipForTheStart(2, 2);
         flip(1, 12, IN_RECORD);
         byte[] before = records(2);
         startAgain(2);
 
-        cluster.awaitMetric("the leader finds its damage", () -> cluster.metric(1, DAMAGED) == 1);
-        cluster.world.runFor(10 * SimCluster.SECOND);
+        cluster.awaitUntil("the leader finds its damage", () -> cluster.node(1).metric(DAMAGED) == 1);
+        cluster.runFor(Duration.ofSeconds(10));
         assertArrayEquals(before, records(2));
-        assertEquals(List.of(1), topic.seenBy(1).isrNodes());
+        assertEquals(List.of(1), topic.describe(1).isrNodes());
     }
 
     /** The power fails a little later each time, until a repair has ended before it. */
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void aPowerCutDuringARepairHidesNoDamage(boolean truncates) {
-        cluster.with("seedlog.scrub.pause.ms", "100");
+        cluster.config("seedlog.scrub.pause.ms", "100");
         start("delete", 1, 2, 3);
         if (truncates) {
-            cluster.member(3).machine().kill();
+            cluster.node(3).kill();
             flipForTheStart(3, 7);
             startAgain(3);
         } else {
             flip(3, 7, IN_RECORD);
         }
-        cluster.await("the damage is found", () -> !files(3, "seedlog_damaged").isEmpty()
+        cluster.stepUntil("the damage is found", () -> !files(3, "seedlog_damaged").isEmpty()
                 || !files(3, "seedlog_unreplayed").isEmpty());
-        for (long nanos = SimCluster.SECOND / 1_000; !Arrays.equals(original, records(3)); nanos *= 2) {
-            cluster.world.runFor(nanos);
-            cluster.member(3).machine().powerCut();
+        for (long millis = 1; !Arrays.equals(original, records(3)); millis *= 2) {
+            cluster.runFor(Duration.ofMillis(millis));
+            cluster.node(3).powerCut();
             startAgain(3);
-            assertTrue(!topic.seenBy(1).isrNodes().contains(3) || Arrays.equals(original, records(3)));
+            assertTrue(!topic.describe(1).isrNodes().contains(3) || Arrays.equals(original, records(3)));
         }
         awaitRepaired(1, 2, 3);
     }
 
     @Test
     void theOnlyReplicaServesTheRecordsAroundItsDamage() {
+        // No replica has an intact copy of the damaged record.
+        cluster.allowDataLoss();
         startScrubbing(1);
         flip(1, 7, IN_RECORD);
         byte[] damaged = records(1);
-        cluster.awaitMetric("the damage is found", () -> cluster.metric(1, DAMAGED) == 1);
+        cluster.awaitUntil("the damage is found", () -> cluster.node(1).metric(DAMAGED) == 1);
         assertServesAroundOffset7();
 
-        cluster.with("seedlog.scrub.bytes.per.second", "0").member(1).machine().kill();
+        cluster.config("seedlog.scrub.bytes.per.second", "0").node(1).kill();
         startAgain(1);
-        topic.awaitLeader(1, 1);
+        cluster.awaitLeader("orders", 0, 1);
         assertServesAroundOffset7();
         assertArrayEquals(damaged, records(1));
 
@@ -307,50 +321,58 @@ class DamagedReplicasTest {
     @ParameterizedTest
     @ValueSource(ints = {7, BATCHES - 1})
     void theOnlyReplicaIsWholeOnceItsFileIsRestored(int offset) {
+        // No replica has an intact copy of the damaged record.
+        cluster.allowDataLoss();
         start("delete", 1);
-        cluster.member(1).machine().kill();
+        cluster.node(1).kill();
         flipForTheStart(1, offset);
         startAgain(1);
-        topic.awaitLeader(1, 1).produceAll(1, 1);
+        cluster.awaitLeader("orders", 0, 1);
+        topic.produceAll(1, 1);
         assertEquals(ErrorCode.CORRUPT_MESSAGE.code(), fetch(1, offset).errorCode());
         assertEquals(BATCHES + 1, fetch(1, 0).highWatermark());
 
-        cluster.member(1).machine().kill();
+        cluster.node(1).kill();
         flip(1, offset, IN_RECORD);
         startAgain(1);
-        assertEquals(topic.acknowledged, topic.awaitAllRead(1));
-        assertEquals(0, cluster.metric(1, DAMAGED));
+        assertEquals(topic.acknowledged(), topic.awaitAllRead());
+        assertEquals(0, cluster.node(1).metric(DAMAGED));
         assertEquals(List.of(), files(1, "seedlog_unreplayed"));
     }
 
     @Test
     void deletingTheRecordsEndsDamageThatAllReplicasHave() {
+        // No replica has an intact copy of the damaged record.
+        cluster.allowDataLoss();
         startScrubbing(1, 2);
         IntStream.of(1, 2).forEach(broker -> flip(broker, 7, IN_RECORD));
-        cluster.awaitMetric("both find it", () -> cluster.metric(1, DAMAGED) + cluster.metric(2, DAMAGED) == 2);
-        cluster.world.runFor(SimCluster.SECOND);
-        topic.deleteRecordsBefore(topic.seenBy(1).leaderId(), 8);
+        cluster.awaitUntil("both find it",
+                () -> cluster.node(1).metric(DAMAGED) + cluster.node(2).metric(DAMAGED) == 2);
+        cluster.runFor(Duration.ofSeconds(1));
+        cluster.allowDeleteRecords("orders");
+        topic.deleteRecordsBefore(topic.describe(1).leaderId(), 8);
 
-        topic.awaitIsr(1, 1, 2);
-        cluster.awaitMetric("none is left", () -> cluster.metric(1, DAMAGED) + cluster.metric(2, DAMAGED) == 0);
+        cluster.awaitIsr("orders", 0, List.of(1, 2));
+        cluster.awaitUntil("none is left",
+                () -> cluster.node(1).metric(DAMAGED) + cluster.node(2).metric(DAMAGED) == 0);
     }
 
     @Test
     void theScrubberKeepsItsRate() {
-        cluster.with("seedlog.scrub.bytes.per.second", "100");
+        cluster.config("seedlog.scrub.bytes.per.second", "100");
         startScrubbing(1);
-        cluster.world.runFor(10 * SimCluster.SECOND);
+        cluster.runFor(Duration.ofSeconds(10));
 
-        assertTrue(cluster.metric(1, VERIFIED) < original.length);
+        assertTrue(cluster.node(1).metric(VERIFIED) < original.length);
     }
 
     @Test
     void aPassVerifiesEachByteOnce() {
-        cluster.with("seedlog.scrub.pause.ms", "20000");
+        cluster.config("seedlog.scrub.pause.ms", "20000");
         start("delete", 1);
-        assertEquals(0, cluster.metric(1, VERIFIED));
-        cluster.world.runFor(20 * SimCluster.SECOND);
+        assertEquals(0, cluster.node(1).metric(VERIFIED));
+        cluster.runFor(Duration.ofSeconds(20));
 
-        assertEquals(original.length, cluster.metric(1, VERIFIED));
+        assertEquals(original.length, cluster.node(1).metric(VERIFIED));
     }
 }

@@ -1,5 +1,8 @@
 package dev.seedlog.specs.cluster;
 
+import static dev.seedlog.specs.cluster.TopicRequests.awaitKnownToAllBrokers;
+import static dev.seedlog.specs.cluster.TopicRequests.createTopicThrough;
+import static dev.seedlog.specs.cluster.TopicRequests.metadataOf;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -17,7 +20,8 @@ import dev.seedlog.record.CompressionLevels;
 import dev.seedlog.sim.workload.hostile.ExtremeValues;
 import dev.seedlog.sim.workload.hostile.RequestGenerator;
 import dev.seedlog.sim.workload.hostile.ValidValues;
-import dev.seedlog.simworld.SimOptions;
+import dev.seedlog.testkit.SeedlogCluster;
+import dev.seedlog.testkit.SimulatedCluster;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.Payload;
@@ -27,11 +31,13 @@ import dev.seedlog.wire.message.ApiVersionsResponse;
 import dev.seedlog.wire.message.BrokerRegistrationRequest;
 import dev.seedlog.wire.message.CreateDelegationTokenResponse;
 import dev.seedlog.wire.sasl.SaslCredentials;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -51,28 +57,32 @@ class EveryVersionTest {
     /** The first id of the nodes that this test impersonates. */
     private static final int OTHER_NODES = 100;
 
-    private final SimCluster cluster = new SimCluster(1, SimOptions.calm(), "controller", "broker");
+    @AutoClose
+    private SimulatedCluster cluster;
+
     private Uuid topicId;
     private ApiVersionsResponse features;
     private int conversations;
 
     @BeforeEach
     void start() {
-        cluster.with("listener.security.protocol.map", "PLAINTEXT:SASL_PLAINTEXT,CONTROLLER:SASL_PLAINTEXT")
-                .with("sasl.enabled.mechanisms", "PLAIN").with("sasl.mechanism.controller.protocol", "PLAIN")
-                .with("sasl.mechanism.inter.broker.protocol", "PLAIN")
-                .with("authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer")
-                .with("super.users", "User:" + ADMIN).with("delegation.token.secret.key", "key")
-                .with("group.initial.rebalance.delay.ms", "0").with("offsets.topic.num.partitions", "2")
-                .with("transaction.state.log.num.partitions", "2").withShards(2)
+        SimulatedCluster.Builder builder = SeedlogCluster.simulated(1).controllers(1).brokers(1)
+                .config("listener.security.protocol.map", "PLAINTEXT:SASL_PLAINTEXT,CONTROLLER:SASL_PLAINTEXT")
+                .config("sasl.enabled.mechanisms", "PLAIN").config("sasl.mechanism.controller.protocol", "PLAIN")
+                .config("sasl.mechanism.inter.broker.protocol", "PLAIN")
+                .config("authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer")
+                .config("super.users", "User:" + ADMIN).config("delegation.token.secret.key", "key")
+                .config("group.initial.rebalance.delay.ms", "0").config("offsets.topic.num.partitions", "2")
+                .config("transaction.state.log.num.partitions", "2").shards(2)
                 .loginAs(new SaslCredentials(SaslMechanism.PLAIN, ADMIN, "x", new SeededRandom(1)));
         for (String listener : List.of("plaintext", "controller")) {
-            cluster.with("listener.name." + listener + ".plain.sasl.jaas.config", "org.apache.kafka.common.security"
+            builder.config("listener.name." + listener + ".plain.sasl.jaas.config", "org.apache.kafka.common.security"
                     + ".plain.PlainLoginModule required username=admin password=x user_admin=x;");
         }
-        cluster.start().awaitReady().createTopic(cluster.member(BROKER), TOPIC);
-        cluster.awaitSeen(TOPIC);
-        topicId = cluster.metadata(cluster.member(BROKER)).topics().get(0).topicId();
+        cluster = builder.start();
+        createTopicThrough(cluster.node(BROKER), TOPIC);
+        awaitKnownToAllBrokers(cluster, TOPIC);
+        topicId = metadataOf(cluster.node(BROKER)).topics().get(0).topicId();
         features = cluster.call(broker(), Api.API_VERSIONS, 4, ApiVersionsRequest.builder().clientSoftwareName("test")
                 .clientSoftwareVersion("1").build(), ApiVersionsResponse::read);
         for (byte keyType = 0; keyType <= 1; keyType++) {
@@ -80,7 +90,7 @@ class EveryVersionTest {
             values.put(keyType, "keyType");
             send(broker(), Api.FIND_COORDINATOR, (short) 4, values);
         }
-        cluster.world.runFor(SimCluster.SECOND);
+        cluster.runFor(Duration.ofSeconds(1));
     }
 
     @Test
@@ -109,17 +119,18 @@ class EveryVersionTest {
     @ParameterizedTest
     @MethodSource("worlds")
     void extremeRequestsOfAnAdministratorEndNoNode(int seed) {
+        cluster.allowDeleteRecords(TOPIC);
         RandomSource random = new SeededRandom(seed);
         for (ValidValues.Step step : served(broker())) {
             ValidValues values = prepared(broker(), step.api());
             for (int i = 0; i < EXTREME_REQUESTS; i++) {
-                cluster.callLater(broker(), step.api(), step.version(), RequestGenerator.generate(step.api(),
-                        step.version(), new ExtremeValues(values, random)), step.api()::readResponse, response -> {});
+                cluster.connect(broker()).send(step.api(), step.version(), RequestGenerator.generate(step.api(),
+                        step.version(), new ExtremeValues(values, random)));
             }
-            cluster.world.runFor(SimCluster.SECOND / 20);
+            cluster.runFor(Duration.ofMillis(50));
         }
-        cluster.world.runFor(30 * SimCluster.SECOND);
-        cluster.members.forEach(node -> assertTrue(node.machine().running(), node.machine().fatalReason()));
+        cluster.runFor(Duration.ofSeconds(30));
+        cluster.nodes().forEach(node -> assertTrue(node.isRunning(), node.exitReason()));
     }
 
     private void assertValidRequestsSucceed(HostPort node) {
@@ -205,7 +216,7 @@ class EveryVersionTest {
                 "RemoveRaftVoter.voterId", "UpdateRaftVoter.voterId");
         values.put(CONTROLLER, "Vote.voterId");
         values.put(1, "Vote.replicaEpoch");
-        values.put("the-cluster", "clusterId");
+        values.put(cluster.clusterId(), "clusterId");
         values.put(new Uuid(7, conversations), "incarnationId", "DirectoryData.id", "AddRaftVoter.voterDirectoryId",
                 "RemoveRaftVoter.voterDirectoryId", "UpdateRaftVoter.voterDirectoryId");
         values.put(List.of(new Uuid(7, conversations)), "logDirs");
@@ -225,22 +236,18 @@ class EveryVersionTest {
 
     private WireMessage send(HostPort node, Api api, short version, ValidValues values) {
         WireMessage response = cluster.call(node, api, version, RequestGenerator.generate(api, version, values),
-                (in, same) -> {
-                    WireMessage read = api.readResponse(in, same);
-                    in.requireEnd(api.apiName());
-                    values.learn(read);
-                    return read;
-                });
+                api::readResponse);
+        values.learn(response);
         // The broker applies what the controller has decided.
-        cluster.world.runFor(SimCluster.SECOND / 50);
+        cluster.runFor(Duration.ofMillis(20));
         return response;
     }
 
     private HostPort broker() {
-        return cluster.member(BROKER).clients();
+        return cluster.node(BROKER).address();
     }
 
     private HostPort controller() {
-        return cluster.member(CONTROLLER).controllers();
+        return cluster.node(CONTROLLER).controllerAddress();
     }
 }

@@ -1,21 +1,29 @@
 package dev.seedlog.specs.cluster;
 
+import static dev.seedlog.specs.cluster.TopicRequests.awaitKnownToAllBrokers;
+import static dev.seedlog.specs.cluster.TopicRequests.createTopicThrough;
+import static dev.seedlog.specs.cluster.TopicRequests.tryCreateTopic;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import dev.seedlog.base.BufferSlice;
-import dev.seedlog.simworld.SimOptions;
+import dev.seedlog.testkit.SeedlogCluster;
+import dev.seedlog.testkit.SimulatedCluster;
+import dev.seedlog.testkit.SimulatedNode;
+import dev.seedlog.testkit.WireClient;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.message.CreateAclsRequest;
 import dev.seedlog.wire.message.CreateAclsResponse;
 import dev.seedlog.wire.message.DeleteAclsRequest;
-import dev.seedlog.wire.message.DeleteAclsResponse;
 import dev.seedlog.wire.message.EnvelopeRequest;
 import dev.seedlog.wire.message.EnvelopeResponse;
 import dev.seedlog.wire.message.MetadataRequest;
 import dev.seedlog.wire.message.MetadataResponse;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 /** The controller authorizes the client of a forwarded request, not the broker that forwards it. */
@@ -29,10 +37,12 @@ class ForwardedAclsTest {
     private static final byte DESCRIBE = 8;
     private static final byte CLUSTER_ACTION = 9;
 
-    private final SimCluster cluster = new SimCluster(1, SimOptions.calm(), "controller", "broker", "broker")
-            .with("authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer")
-            .with("allow.everyone.if.no.acl.found", "true").start().awaitReady();
-    private final SimCluster.Member broker = cluster.member(2);
+    @AutoClose
+    private final SimulatedCluster cluster = SeedlogCluster.simulated(1).controllers(1).brokers(2)
+            .config("authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer")
+            .config("allow.everyone.if.no.acl.found", "true").start();
+
+    private final SimulatedNode broker = cluster.node(2);
 
     private static CreateAclsRequest.AclCreation allow(byte type, String name, String host, byte operation) {
         return CreateAclsRequest.AclCreation.builder().resourceType(type).resourceName(name)
@@ -44,22 +54,22 @@ class ForwardedAclsTest {
     private void restrict(CreateAclsRequest.AclCreation... more) {
         List<CreateAclsRequest.AclCreation> acls = new ArrayList<>(List.of(more));
         acls.add(allow(CLUSTER, "kafka-cluster", "client", ALTER));
-        for (SimCluster.Member member : cluster.members) {
-            acls.add(allow(CLUSTER, "kafka-cluster", member.machine().host(), CLUSTER_ACTION));
+        for (SimulatedNode node : cluster.nodes()) {
+            acls.add(allow(CLUSTER, "kafka-cluster", node.host(), CLUSTER_ACTION));
         }
-        assertEquals(0, cluster.call(broker.clients(), Api.CREATE_ACLS, 3,
+        assertEquals(0, broker.call(Api.CREATE_ACLS, 3,
                 CreateAclsRequest.builder().creations(acls).build(), CreateAclsResponse::read).results().stream()
                 .mapToInt(CreateAclsResponse.AclCreationResult::errorCode).sum());
-        cluster.world.runFor(SimCluster.SECOND);
+        cluster.runFor(Duration.ofSeconds(1));
     }
 
     @Test
     void aClientCreatesTheTopicsThatItMay() {
-        restrict(allow(TOPIC, "mine", "client", CREATE), allow(TOPIC, "theirs", "node2", CREATE),
+        restrict(allow(TOPIC, "mine", "client", CREATE), allow(TOPIC, "theirs", "node-2", CREATE),
                 allow(TOPIC, "auto", "client", CREATE), allow(TOPIC, "auto", "client", DESCRIBE));
-        assertEquals(0, cluster.tryCreateTopic(broker, "mine"));
-        assertEquals(ErrorCode.TOPIC_AUTHORIZATION_FAILED.code(), cluster.tryCreateTopic(broker, "theirs"));
-        assertEquals(0, cluster.call(broker.clients(), Api.METADATA, 12, MetadataRequest.builder().topics(List.of(
+        assertEquals(0, tryCreateTopic(broker, "mine"));
+        assertEquals(ErrorCode.TOPIC_AUTHORIZATION_FAILED.code(), tryCreateTopic(broker, "theirs"));
+        assertEquals(0, broker.call(Api.METADATA, 12, MetadataRequest.builder().topics(List.of(
                 MetadataRequest.MetadataRequestTopic.builder().name("auto").build())).allowAutoTopicCreation(true)
                 .build(), MetadataResponse::read).topics().get(0).errorCode());
     }
@@ -67,24 +77,25 @@ class ForwardedAclsTest {
     /** The controller decides the earlier request first. The broker has both changes before it responds. */
     @Test
     void aMetadataRequestThatWaitsForANewTopicIsDeniedAfterItsAclWasRemoved() {
-        cluster.createTopic(broker, "t");
-        restrict(allow(TOPIC, "t", "client", DESCRIBE), allow(TOPIC, "t", "node2", DESCRIBE));
-        cluster.member(1).machine().pause();
-        cluster.callLater(broker.clients(), Api.DELETE_ACLS, 3, DeleteAclsRequest.builder().filters(List.of(
+        createTopicThrough(broker, "t");
+        restrict(allow(TOPIC, "t", "client", DESCRIBE), allow(TOPIC, "t", "node-2", DESCRIBE));
+        cluster.node(1).pause();
+        broker.connect().send(Api.DELETE_ACLS, 3, DeleteAclsRequest.builder().filters(List.of(
                 DeleteAclsRequest.DeleteAclsFilter.builder().resourceTypeFilter(TOPIC).resourceNameFilter("t")
                         .patternTypeFilter(ANY).principalFilter(null).hostFilter("client").operation(ANY)
                         .permissionType(ANY).build()))
-                .build(), DeleteAclsResponse::read, deleted -> {});
-        cluster.world.runFor(SimCluster.SECOND / 10);
-        List<MetadataResponse.MetadataResponseTopic> topics = new ArrayList<>();
-        cluster.callLater(broker.clients(), Api.METADATA, 12, MetadataRequest.builder().topics(List.of(
+                .build());
+        cluster.runFor(Duration.ofMillis(100));
+        WireClient client = broker.connect();
+        client.send(Api.METADATA, 12, MetadataRequest.builder().topics(List.of(
                 MetadataRequest.MetadataRequestTopic.builder().name("t").build(),
                 MetadataRequest.MetadataRequestTopic.builder().name("new").build())).allowAutoTopicCreation(true)
-                .build(), MetadataResponse::read, response -> topics.addAll(response.topics()));
-        cluster.world.runFor(SimCluster.SECOND / 10);
-        assertEquals(List.of(), topics);
-        cluster.member(1).machine().resume();
-        cluster.await("the response", () -> !topics.isEmpty());
+                .build());
+        cluster.runFor(Duration.ofMillis(100));
+        assertFalse(client.hasResponse());
+        cluster.node(1).resume();
+        List<MetadataResponse.MetadataResponseTopic> topics =
+                client.receive(Api.METADATA, 12, MetadataResponse::read).topics();
 
         assertEquals(ErrorCode.TOPIC_AUTHORIZATION_FAILED.code(), topics.get(0).errorCode());
         assertEquals(List.of(), topics.get(0).partitions());
@@ -94,23 +105,23 @@ class ForwardedAclsTest {
     @Test
     void brokersWithClusterActionCanDoTheirWork() {
         restrict(allow(TOPIC, "t", "client", DESCRIBE), allow(TOPIC, "t", "client", CREATE));
-        cluster.createTopic(broker, "t");
-        for (SimCluster.Member member : List.of(cluster.member(2), cluster.member(3))) {
-            member.machine().kill();
-            cluster.start(member);
+        createTopicThrough(broker, "t");
+        for (SimulatedNode node : List.of(cluster.node(2), cluster.node(3))) {
+            node.kill().start();
         }
-        cluster.awaitReady();
-        cluster.awaitSeen("t");
+        cluster.awaitServing();
+        awaitKnownToAllBrokers(cluster, "t");
     }
 
     @Test
     void onlyNodesMaySendEnvelopes() {
         EnvelopeRequest envelope = EnvelopeRequest.builder().requestData(BufferSlice.EMPTY)
                 .clientHostAddress(BufferSlice.of(new byte[4])).build();
-        assertEquals(ErrorCode.INVALID_REQUEST.code(), cluster.call(cluster.member(1).controllers(), Api.ENVELOPE, 0,
-                envelope, EnvelopeResponse::read).errorCode());
+        assertEquals(ErrorCode.INVALID_REQUEST.code(),
+                cluster.call(cluster.node(1).controllerAddress(), Api.ENVELOPE, 0,
+                        envelope, EnvelopeResponse::read).errorCode());
         restrict();
-        assertEquals(ErrorCode.CLUSTER_AUTHORIZATION_FAILED.code(), cluster.call(cluster.member(1).controllers(),
+        assertEquals(ErrorCode.CLUSTER_AUTHORIZATION_FAILED.code(), cluster.call(cluster.node(1).controllerAddress(),
                 Api.ENVELOPE, 0, envelope, EnvelopeResponse::read).errorCode());
     }
 }

@@ -4,13 +4,18 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.simworld.SimDisk;
-import dev.seedlog.simworld.SimOptions;
+import dev.seedlog.testkit.SeedlogCluster;
+import dev.seedlog.testkit.SimulatedCluster;
+import dev.seedlog.testkit.TopicSpec;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.IntList;
 import dev.seedlog.wire.message.ElectLeadersRequest;
 import dev.seedlog.wire.message.ElectLeadersResponse;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -27,8 +32,11 @@ class IncompleteReplicasTest {
     private static final String SET_ASIDE = "kafka.server:type=ReplicaManager,name=SetAsideCommittedRecords";
     private static final int NO_LEADER = -1;
 
-    private final SimCluster cluster = new SimCluster(1, SimOptions.calm(), "broker", "broker", "broker", "controller")
-            .with("log.roll.ms", "1").with("log.retention.ms", "-1");
+    @AutoClose
+    private final SimulatedCluster cluster =
+            SeedlogCluster.simulated(1).roles("broker", "broker", "broker", "controller")
+                    .config("log.roll.ms", "1").config("log.retention.ms", "-1").build();
+
     private Runnable restoreLog;
     private Runnable restoreDisk;
 
@@ -46,7 +54,7 @@ class IncompleteReplicasTest {
             case LAST_SEGMENT -> deleteSegment(segments().size() - 1);
             case RESTORED_LOG -> restoreLog.run();
             case RESTORED_DISK -> restoreDisk.run();
-            case NEW_DISK -> cluster.loseDisk(cluster.member(1));
+            case NEW_DISK -> cluster.node(1).loseDisk();
         }
     }
 
@@ -61,22 +69,23 @@ class IncompleteReplicasTest {
     }
 
     /** Writes ten records. Broker 1 is backed up after the first two, restarts, and leads again. */
-    private SimTopic filledTopic(Map<String, String> configs, int... brokers) {
-        cluster.start().awaitReady();
-        SimTopic topic = new SimTopic(cluster, "orders", configs, brokers);
+    private TopicClient filledTopic(Map<String, String> configs, int... brokers) {
+        cluster.start();
+        TopicClient topic = TopicClient.create(cluster, TopicSpec.named("orders").replicas(brokers).configs(configs));
         topic.produceAll(1, 2);
-        stop(1);
+        cluster.node(1).stop();
         restoreLog = disk(1).backUp(LOG);
         restoreDisk = disk(1).backUp("/data");
         start(1);
-        cluster.await("all are in sync", () -> topic.seenBy(3).isrNodes().size() == brokers.length);
+        cluster.awaitUntil("all are in sync", () -> topic.describe(3).isrNodes().size() == brokers.length);
         elect(0);
-        topic.awaitLeader(1, 1).produceAll(1, 8);
+        cluster.awaitLeader("orders", 0, 1);
+        topic.produceAll(1, 8);
         return topic;
     }
 
     private void elect(int type) {
-        cluster.call(cluster.member(3).clients(), Api.ELECT_LEADERS, 2, ElectLeadersRequest.builder()
+        cluster.node(3).call(Api.ELECT_LEADERS, 2, ElectLeadersRequest.builder()
                 .electionType((byte) type).timeoutMs(30_000).topicPartitions(List.of(ElectLeadersRequest.TopicPartitions
                         .builder().topic("orders").partitions(IntList.of(0)).build()))
                 .build(),
@@ -84,17 +93,12 @@ class IncompleteReplicasTest {
     }
 
     private SimDisk disk(int broker) {
-        return cluster.member(broker).machine().disk();
+        return cluster.node(broker).disk();
     }
 
     private void start(int broker) {
-        cluster.start(cluster.member(broker));
-        cluster.awaitReady();
-    }
-
-    private void stop(int broker) {
-        cluster.member(broker).machine().stop();
-        cluster.await("broker " + broker + " has stopped", () -> !cluster.member(broker).machine().running());
+        cluster.node(broker).start();
+        cluster.awaitServing();
     }
 
     private long bytesOf(int broker, String suffix) {
@@ -103,24 +107,27 @@ class IncompleteReplicasTest {
     }
 
     /** Broker 2 leads with all records; when broker 1 is in sync, it has them too. */
-    private void assertBothHaveAllRecords(SimTopic topic) {
-        assertEquals(topic.acknowledged, topic.awaitIsr(3, 1, 2).awaitAllRead(3));
+    private void assertBothHaveAllRecords(TopicClient topic) {
+        cluster.awaitIsr("orders", 0, List.of(1, 2));
+        assertEquals(topic.acknowledged(), topic.awaitAllRead());
         assertEquals(0, bytesOf(2, "-stray"));
-        stop(2);
-        assertEquals(topic.acknowledged, topic.awaitLeader(3, 1).awaitAllRead(3));
+        cluster.node(2).stop();
+        cluster.awaitLeader("orders", 0, 1);
+        assertEquals(topic.acknowledged(), topic.awaitAllRead());
     }
 
     @Test
     void aFollowerSetsCommittedRecordsAsideAndFollows() {
-        SimTopic topic = filledTopic(Map.of("unclean.leader.election.enable", "true"), 1, 2);
-        stop(2);
+        cluster.allowDataLoss();
+        TopicClient topic = filledTopic(Map.of("unclean.leader.election.enable", "true"), 1, 2);
+        cluster.node(2).stop();
         topic.produceAll(1, 3);
-        stop(1);
+        cluster.node(1).stop();
         long sizeBytes = bytesOf(1, ".log");
         start(2);
         start(1);
-        topic.awaitIsr(3, 1, 2);
-        assertEquals(3, cluster.metric(1, SET_ASIDE));
+        cluster.awaitIsr("orders", 0, List.of(1, 2));
+        assertEquals(3, cluster.node(1).metric(SET_ASIDE));
         assertEquals(sizeBytes, bytesOf(1, ".log") + bytesOf(1, "-stray"));
     }
 
@@ -128,15 +135,15 @@ class IncompleteReplicasTest {
     @ParameterizedTest
     @EnumSource(Mistake.class)
     void theLastIsrMemberWaitsForTheCompleteReplica(Mistake mistake) {
-        SimTopic topic = filledTopic(Map.of(), 1, 2);
-        stop(2);
-        stop(1);
+        TopicClient topic = filledTopic(Map.of(), 1, 2);
+        cluster.node(2).stop();
+        cluster.node(1).stop();
         make(mistake);
         start(1);
-        stop(1);
+        cluster.node(1).stop();
         start(1);
-        cluster.world.runFor(2 * SimCluster.SECOND);
-        assertEquals(NO_LEADER, topic.seenBy(3).leaderId());
+        cluster.runFor(Duration.ofSeconds(2));
+        assertEquals(NO_LEADER, topic.describe(3).leaderId());
         start(2);
         assertBothHaveAllRecords(topic);
     }
@@ -145,46 +152,47 @@ class IncompleteReplicasTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void aBackupOfTheLastProcessIsNotTakenForAKill(boolean killed) {
-        cluster.with("seedlog.directory.epoch.interval.ms", "1000");
-        SimTopic topic = filledTopic(Map.of(), 1, 2);
+        cluster.config("seedlog.directory.epoch.interval.ms", "1000");
+        TopicClient topic = filledTopic(Map.of(), 1, 2);
         restoreDisk = disk(1).backUp("/data");
         topic.produceAll(1, 5);
-        cluster.world.runFor(4 * SimCluster.SECOND);
-        stop(2);
+        cluster.runFor(Duration.ofSeconds(4));
+        cluster.node(2).stop();
         if (killed) {
-            cluster.member(1).machine().kill();
+            cluster.node(1).kill();
         } else {
-            stop(1);
+            cluster.node(1).stop();
         }
-        stop(4);
+        cluster.node(4).stop();
         make(Mistake.RESTORED_DISK);
         start(4);
         start(1);
-        cluster.world.runFor(2 * SimCluster.SECOND);
-        assertEquals(NO_LEADER, topic.seenBy(3).leaderId());
+        cluster.runFor(Duration.ofSeconds(2));
+        assertEquals(NO_LEADER, topic.describe(3).leaderId());
         start(2);
         assertBothHaveAllRecords(topic);
     }
 
     @Test
     void aKilledBrokerWithItsOwnDirectoryLeadsAgain() {
-        cluster.with("seedlog.directory.epoch.interval.ms", "100");
-        SimTopic topic = filledTopic(Map.of(), 1, 2);
-        cluster.world.runFor(4 * SimCluster.SECOND);
-        stop(2);
-        cluster.member(1).machine().kill();
+        cluster.config("seedlog.directory.epoch.interval.ms", "100");
+        TopicClient topic = filledTopic(Map.of(), 1, 2);
+        cluster.runFor(Duration.ofSeconds(4));
+        cluster.node(2).stop();
+        cluster.node(1).kill();
         start(1);
-        assertEquals(topic.acknowledged, topic.awaitLeader(3, 1).awaitAllRead(3));
+        cluster.awaitLeader("orders", 0, 1);
+        assertEquals(topic.acknowledged(), topic.awaitAllRead());
     }
 
     /** The checkpoints know nothing of the records yet, and both brokers are still in the ISR. */
     @ParameterizedTest
     @CsvSource({"EMPTIED_LOG,delete", "REMOVED_LOG,delete", "LAST_SEGMENT,delete", "MIDDLE_SEGMENT,compact"})
     void aKilledLeaderDoesNotLeadAgain(Mistake mistake, String cleanupPolicy) {
-        SimTopic topic = filledTopic(Map.of("cleanup.policy", cleanupPolicy, "min.insync.replicas", "2"), 1, 2);
-        cluster.world.runFor(SimCluster.SECOND / 2);
-        cluster.member(2).machine().kill();
-        cluster.member(1).machine().kill();
+        TopicClient topic = filledTopic(Map.of("cleanup.policy", cleanupPolicy, "min.insync.replicas", "2"), 1, 2);
+        cluster.runFor(Duration.ofMillis(500));
+        cluster.node(2).kill();
+        cluster.node(1).kill();
         make(mistake);
         start(1);
         start(2);
@@ -194,15 +202,15 @@ class IncompleteReplicasTest {
     @ParameterizedTest
     @EnumSource(names = {"EMPTIED_LOG", "REMOVED_LOG", "MIDDLE_SEGMENT", "LAST_SEGMENT"})
     void theLossSurvivesAPowerCutBeforeTheReport(Mistake mistake) {
-        SimTopic topic = filledTopic(Map.of(), 1, 2);
-        stop(2);
-        stop(1);
+        TopicClient topic = filledTopic(Map.of(), 1, 2);
+        cluster.node(2).stop();
+        cluster.node(1).stop();
         make(mistake);
-        cluster.member(4).machine().pause();
-        cluster.start(cluster.member(1));
-        cluster.world.runFor(2 * SimCluster.SECOND);
-        cluster.member(1).machine().powerCut();
-        cluster.member(4).machine().resume();
+        cluster.node(4).pause();
+        cluster.node(1).start();
+        cluster.runFor(Duration.ofSeconds(2));
+        cluster.node(1).powerCut();
+        cluster.node(4).resume();
         start(1);
         start(2);
         assertBothHaveAllRecords(topic);
@@ -210,61 +218,69 @@ class IncompleteReplicasTest {
 
     @Test
     void anIncompleteReplicaLeadsIfItStillHasMoreThanTheOther() {
-        SimTopic topic = filledTopic(Map.of(), 1, 2);
-        stop(2);
+        cluster.allowDataLoss();
+        TopicClient topic = filledTopic(Map.of(), 1, 2);
+        cluster.node(2).stop();
         topic.produceAll(1, 6);
-        stop(1);
+        cluster.node(1).stop();
         make(Mistake.LAST_SEGMENT);
         start(2);
         start(1);
-        assertEquals(1, topic.awaitIsr(3, 1, 2).seenBy(3).leaderId());
-        assertTrue(topic.read(1).containsAll(topic.acknowledged.subList(0, 14)));
+        cluster.awaitIsr("orders", 0, List.of(1, 2));
+        assertEquals(1, topic.describe(3).leaderId());
+        assertTrue(topic.read(1).containsAll(topic.acknowledged().subList(0, 14)));
     }
 
     @Test
     void aLogWithAHoleAndAShorterOneCompleteEachOther() {
-        SimTopic topic = filledTopic(Map.of(), 1, 2);
-        stop(2);
+        TopicClient topic = filledTopic(Map.of(), 1, 2);
+        cluster.node(2).stop();
         topic.produceAll(1, 6);
-        stop(1);
+        cluster.node(1).stop();
         make(Mistake.MIDDLE_SEGMENT);
         start(1);
         start(2);
-        topic.awaitLeader(3, 2);
+        cluster.awaitLeader("orders", 0, 2);
         assertBothHaveAllRecords(topic);
     }
 
     @Test
     void anOperatorCanElectTheIncompleteReplica() {
-        SimTopic topic = filledTopic(Map.of(), 1, 2);
-        stop(2);
-        stop(1);
+        cluster.allowDataLoss();
+        TopicClient topic = filledTopic(Map.of(), 1, 2);
+        cluster.node(2).stop();
+        cluster.node(1).stop();
         make(Mistake.REMOVED_LOG);
         start(1);
-        cluster.world.runFor(2 * SimCluster.SECOND);
+        cluster.runFor(Duration.ofSeconds(2));
         elect(1);
-        topic.awaitLeader(1, 1).produceAll(1, 1);
+        cluster.awaitLeader("orders", 0, 1);
+        topic.produceAll(1, 1);
         start(2);
-        topic.awaitIsr(3, 1, 2);
-        assertEquals(10, cluster.metric(2, SET_ASIDE));
+        cluster.awaitIsr("orders", 0, List.of(1, 2));
+        assertEquals(10, cluster.node(2).metric(SET_ASIDE));
     }
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void theOnlyReplicaServesTheRecordsBehindAHole(boolean killed) {
-        SimTopic topic = filledTopic(Map.of(), 1);
+        cluster.allowDataLoss();
+        TopicClient topic = filledTopic(Map.of(), 1);
         if (killed) {
-            cluster.member(1).machine().kill();
+            cluster.node(1).kill();
         } else {
-            stop(1);
+            cluster.node(1).stop();
         }
         List<String> segments = segments();
         int from = Integer.parseInt(segments.get(2).replace(".log", ""));
         int to = Integer.parseInt(segments.get(3).replace(".log", ""));
         make(Mistake.MIDDLE_SEGMENT);
         start(1);
-        topic.acknowledged.subList(from, to).clear();
-        topic.awaitLeader(1, 1).produceAll(1, 1);
-        assertEquals(topic.acknowledged, topic.read(1));
+
+        cluster.awaitLeader("orders", 0, 1);
+        topic.produceAll(1, 1);
+        List<Long> aroundTheHole = new ArrayList<>(topic.acknowledged());
+        aroundTheHole.subList(from, to).clear();
+        assertEquals(aroundTheHole, topic.read(1));
     }
 }

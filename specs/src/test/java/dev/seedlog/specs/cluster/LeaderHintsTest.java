@@ -3,25 +3,30 @@ package dev.seedlog.specs.cluster;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.seedlog.base.HostPort;
-import dev.seedlog.simworld.SimOptions;
+import dev.seedlog.testkit.SeedlogCluster;
+import dev.seedlog.testkit.SimulatedCluster;
+import dev.seedlog.testkit.TopicSpec;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.message.FetchResponse;
 import dev.seedlog.wire.message.ProduceResponse;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A broker that is not the leader returns the current leader and its address (KIP-951). */
 class LeaderHintsTest {
 
-    private SimCluster cluster;
-    private SimTopic topic;
+    @AutoClose
+    private SimulatedCluster cluster;
+
+    private TopicClient topic;
 
     private void begin(int shards) {
-        cluster = new SimCluster(1, SimOptions.calm(), "broker", "broker", "broker", "controller").withShards(shards)
-                .start().awaitReady();
-        topic = new SimTopic(cluster, "orders", 1, 1, 2);
+        cluster = SeedlogCluster.simulated(1).roles("broker", "broker", "broker", "controller").shards(shards)
+                .start();
+        topic = TopicClient.create(cluster, TopicSpec.named("orders").replicas(1, 2));
     }
 
     @AfterEach
@@ -39,11 +44,11 @@ class LeaderHintsTest {
         FetchResponse.PartitionData part = response.responses().get(0).partitions().get(0);
         assertEquals(error.code(), part.errorCode());
         assertEquals(1, part.currentLeader().leaderId());
-        assertEquals(topic.seenBy(1).leaderEpoch(), part.currentLeader().leaderEpoch());
+        assertEquals(topic.describe(1).leaderEpoch(), part.currentLeader().leaderEpoch());
         assertEquals(1, response.nodeEndpoints().size());
         FetchResponse.NodeEndpoint endpoint = response.nodeEndpoints().get(0);
         assertEquals(1, endpoint.nodeId());
-        assertEquals(cluster.member(1).clients(), new HostPort(endpoint.host(), endpoint.port()));
+        assertEquals(cluster.node(1).address(), new HostPort(endpoint.host(), endpoint.port()));
     }
 
     @ParameterizedTest
@@ -52,16 +57,16 @@ class LeaderHintsTest {
         begin(shards);
         for (int broker = 2; broker <= 3; broker++) {
             for (int version = 10; version <= 13; version++) {
-                ProduceResponse response = topic.misdirectedProduce(broker, version);
+                ProduceResponse response = topic.produceInVersion(broker, version);
                 assertEquals(1, only(response).currentLeader().leaderId());
-                assertEquals(topic.seenBy(1).leaderEpoch(), only(response).currentLeader().leaderEpoch());
+                assertEquals(topic.describe(1).leaderEpoch(), only(response).currentLeader().leaderEpoch());
                 assertEquals(1, response.nodeEndpoints().size());
                 ProduceResponse.NodeEndpoint endpoint = response.nodeEndpoints().get(0);
                 assertEquals(1, endpoint.nodeId());
-                assertEquals(cluster.member(1).clients(), new HostPort(endpoint.host(), endpoint.port()));
+                assertEquals(cluster.node(1).address(), new HostPort(endpoint.host(), endpoint.port()));
             }
         }
-        ProduceResponse before = topic.misdirectedProduce(2, 9);
+        ProduceResponse before = topic.produceInVersion(2, 9);
         assertEquals(-1, only(before).currentLeader().leaderId());
         assertEquals(List.of(), before.nodeEndpoints());
     }
@@ -84,13 +89,12 @@ class LeaderHintsTest {
     @ValueSource(ints = {1, 3})
     void aFencedEpochErrorReturnsTheCurrentLeader(int shards) {
         begin(shards);
-        cluster.member(1).machine().stop();
-        cluster.await("it has stopped", () -> !cluster.member(1).machine().running());
-        cluster.start(cluster.member(1));
-        cluster.awaitReady();
-        topic.awaitIsr(2, 1, 2);
-        cluster.member(2).machine().stop();
-        topic.awaitLeader(1, 1);
-        assertNamesTheLeader(topic.fetch(1, 16, 0, topic.seenBy(1).leaderEpoch() - 1), ErrorCode.FENCED_LEADER_EPOCH);
+        cluster.node(1).stop();
+        cluster.node(1).start();
+        cluster.awaitServing();
+        cluster.awaitIsr("orders", 0, List.of(1, 2));
+        cluster.node(2).beginStop();
+        cluster.awaitLeader("orders", 0, 1);
+        assertNamesTheLeader(topic.fetch(1, 16, 0, topic.describe(1).leaderEpoch() - 1), ErrorCode.FENCED_LEADER_EPOCH);
     }
 }

@@ -5,7 +5,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.seedlog.base.BufferSlice;
 import dev.seedlog.base.config.SaslMechanism;
 import dev.seedlog.env.SeededRandom;
-import dev.seedlog.simworld.SimOptions;
+import dev.seedlog.metadata.ClusterFeatures;
+import dev.seedlog.metadata.MetadataRecord;
+import dev.seedlog.metadata.ScramCredentialText;
+import dev.seedlog.node.FormatOptions;
+import dev.seedlog.testkit.SeedlogCluster;
+import dev.seedlog.testkit.SimulatedCluster;
+import dev.seedlog.testkit.SimulatedNode;
+import dev.seedlog.testkit.TopicSpec;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.message.AlterUserScramCredentialsRequest;
 import dev.seedlog.wire.message.AlterUserScramCredentialsRequest.ScramCredentialUpsertion;
@@ -25,84 +32,107 @@ class NodesLogInTest {
     private static final String SCRAM = "org.apache.kafka.common.security.scram.ScramLoginModule required ";
     private static final String NODES_LOGIN = "listener.name.nodes.scram-sha-512.sasl.jaas.config";
 
-    private static SimCluster cluster(String... roles) {
-        return new SimCluster(3, SimOptions.calm(), roles)
-                .withCredentials("SCRAM-SHA-512=[name=node,password=first]", "SCRAM-SHA-256=[name=app,password=app]")
-                .with("listener.security.protocol.map",
+    private static SimulatedCluster.Builder withLogins() {
+        return SeedlogCluster.simulated(3)
+                .config("listener.security.protocol.map",
                         "PLAINTEXT:SASL_PLAINTEXT,NODES:SASL_PLAINTEXT,CONTROLLER:SASL_PLAINTEXT")
-                .with("controller.listener.names", "CONTROLLER")
-                .with("sasl.mechanism.controller.protocol", "PLAIN")
-                .with("listener.name.controller.sasl.enabled.mechanisms", "PLAIN")
-                .with("listener.name.controller.plain.sasl.jaas.config",
+                .config("controller.listener.names", "CONTROLLER")
+                .config("sasl.mechanism.controller.protocol", "PLAIN")
+                .config("listener.name.controller.sasl.enabled.mechanisms", "PLAIN")
+                .config("listener.name.controller.plain.sasl.jaas.config",
                         PLAIN + "username=node password=controllers user_node=controllers;")
-                .withOfBrokers("inter.broker.listener.name", "NODES")
-                .withOfBrokers("listener.name.nodes.sasl.mechanism.inter.broker.protocol", "SCRAM-SHA-512")
-                .withOfBrokers("listener.name.nodes.sasl.enabled.mechanisms", "SCRAM-SHA-512")
-                .withOfBrokers("listener.name.plaintext.sasl.enabled.mechanisms", "SCRAM-SHA-256")
-                .withOfBrokers(NODES_LOGIN, SCRAM + "username=node password=first;")
+                .brokerConfig("inter.broker.listener.name", "NODES")
+                .brokerConfig("listener.name.nodes.sasl.mechanism.inter.broker.protocol", "SCRAM-SHA-512")
+                .brokerConfig("listener.name.nodes.sasl.enabled.mechanisms", "SCRAM-SHA-512")
+                .brokerConfig("listener.name.plaintext.sasl.enabled.mechanisms", "SCRAM-SHA-256")
+                .brokerConfig(NODES_LOGIN, SCRAM + "username=node password=first;")
                 .loginAs(new SaslCredentials(SaslMechanism.SCRAM_SHA_256, "app", "app", new SeededRandom(1)));
     }
 
-    private static void setPassword(SimCluster cluster, int broker, String name, String password) {
+    private static SimulatedCluster.Builder oneControllerTwoBrokers() {
+        return withLogins().controllers(1).brokers(2).brokerConfig("listeners",
+                "PLAINTEXT://node-{id}:9092,NODES://node-{id}:9094");
+    }
+
+    /** Formats the controllers with the first SCRAM credentials, as {@code --add-scram} does. */
+    private static SimulatedCluster start(SimulatedCluster.Builder builder) {
+        SimulatedCluster cluster = builder.build();
+        SeededRandom random = new SeededRandom(1);
+        List<MetadataRecord> credentials = List.of(
+                ScramCredentialText.parse("SCRAM-SHA-512=[name=node,password=first]", random),
+                ScramCredentialText.parse("SCRAM-SHA-256=[name=app,password=app]", random));
+        FormatOptions options =
+                new FormatOptions(cluster.clusterId(), false, false, ClusterFeatures.LATEST, credentials);
+        cluster.controllers().forEach(controller -> controller.format(options));
+        cluster.nodes().forEach(SimulatedNode::start);
+        cluster.awaitServing();
+        return cluster;
+    }
+
+    private static void setPassword(SimulatedCluster cluster, int broker, String name, String password) {
         byte[] salt = {1, 2, 3};
-        AlterUserScramCredentialsResponse response = cluster.call(cluster.member(broker).clients(),
-                Api.ALTER_USER_SCRAM_CREDENTIALS, 0, AlterUserScramCredentialsRequest.builder()
-                        .upsertions(List.of(ScramCredentialUpsertion.builder().name(name)
-                                .mechanism(ScramHash.SHA_512.id()).iterations(4_096).salt(BufferSlice.of(salt))
-                                .saltedPassword(BufferSlice.of(SaltedPassword.compute(ScramHash.SHA_512, password, salt,
-                                        4_096)))
-                                .build()))
-                        .build(),
-                AlterUserScramCredentialsResponse::read);
+        AlterUserScramCredentialsResponse response =
+                cluster.node(broker).call(
+                        Api.ALTER_USER_SCRAM_CREDENTIALS, 0, AlterUserScramCredentialsRequest.builder()
+                                .upsertions(List.of(ScramCredentialUpsertion.builder().name(name)
+                                        .mechanism(ScramHash.SHA_512.id()).iterations(4_096).salt(BufferSlice.of(salt))
+                                        .saltedPassword(
+                                                BufferSlice.of(SaltedPassword.compute(ScramHash.SHA_512, password, salt,
+                                                        4_096)))
+                                        .build()))
+                                .build(),
+                        AlterUserScramCredentialsResponse::read);
         assertEquals(0, response.results().get(0).errorCode());
     }
 
     @Test
     void recordsAreReplicatedAndALeaderIsReplaced() {
-        SimCluster cluster = cluster(SimCluster.BOTH, SimCluster.BOTH, SimCluster.BOTH);
-        cluster.with("listeners", "PLAINTEXT://node{id}:9092,NODES://node{id}:9094,CONTROLLER://node{id}:9093");
-        cluster.start().awaitReady();
-        SimTopic topic = new SimTopic(cluster, "orders", 2, 1, 2, 3);
-        topic.produceAll(1, 3);
-        cluster.member(1).machine().kill();
-        topic.awaitLeader(2, 2).produceAll(2, 3);
+        try (SimulatedCluster cluster = start(withLogins().brokers(3)
+                .config("listeners",
+                        "PLAINTEXT://node-{id}:9092,NODES://node-{id}:9094,CONTROLLER://node-{id}:9093"))) {
+            TopicClient topic =
+                    TopicClient.create(cluster, TopicSpec.named("orders").replicas(1, 2, 3).minInsyncReplicas(2));
+            topic.produceAll(1, 3);
+            cluster.node(1).kill();
+            cluster.awaitLeader("orders", 0, 2);
+            topic.produceAll(2, 3);
+        }
     }
 
     @Test
     void brokersWithoutTheControllerRoleLogInToItAndToEachOther() {
-        SimCluster cluster = cluster("controller", "broker", "broker");
-        cluster.withOfBrokers("listeners", "PLAINTEXT://node{id}:9092,NODES://node{id}:9094");
-        cluster.start().awaitReady();
-        new SimTopic(cluster, "orders", 2, 2, 3).produceAll(2, 3);
+        try (SimulatedCluster cluster = start(oneControllerTwoBrokers())) {
+
+            TopicClient.create(cluster, TopicSpec.named("orders").replicas(2, 3).minInsyncReplicas(2)).produceAll(2, 3);
+        }
     }
 
     @Test
     void aDelegationTokenBelongsToTheClientOfTheBrokerThatForwardsTheRequest() {
-        SimCluster cluster = cluster("controller", "broker", "broker").with("delegation.token.secret.key", "secret");
-        cluster.withOfBrokers("listeners", "PLAINTEXT://node{id}:9092,NODES://node{id}:9094");
-        cluster.start().awaitReady();
-        CreateDelegationTokenResponse token = cluster.call(cluster.member(2).clients(), Api.CREATE_DELEGATION_TOKEN, 3,
-                CreateDelegationTokenRequest.builder().maxLifetimeMs(-1).build(), CreateDelegationTokenResponse::read);
-        assertEquals(0, token.errorCode());
-        assertEquals("app", token.principalName());
+        try (SimulatedCluster cluster =
+                start(oneControllerTwoBrokers().config("delegation.token.secret.key", "secret"))) {
+
+            CreateDelegationTokenResponse token = cluster.node(2).call(Api.CREATE_DELEGATION_TOKEN, 3,
+                    CreateDelegationTokenRequest.builder().maxLifetimeMs(-1).build(),
+                    CreateDelegationTokenResponse::read);
+            assertEquals(0, token.errorCode());
+            assertEquals("app", token.principalName());
+        }
     }
 
     @Test
     void thePasswordOfTheNodesIsChangedOneNodeAfterTheOther() {
-        SimCluster cluster = cluster("controller", "broker", "broker");
-        cluster.withOfBrokers("listeners", "PLAINTEXT://node{id}:9092,NODES://node{id}:9094");
-        cluster.start().awaitReady();
-        SimTopic topic = new SimTopic(cluster, "orders", 2, 2, 3);
-        setPassword(cluster, 2, "node-2027", "second");
-        cluster.withOfBrokers(NODES_LOGIN, SCRAM + "username=node-2027 password=second;");
-        for (int id = 2; id <= 3; id++) {
-            SimCluster.Member member = cluster.member(id);
-            member.machine().stop();
-            cluster.await("node " + id + " has stopped", () -> !member.machine().running());
-            cluster.start(member);
-            cluster.awaitReady();
-            topic.awaitIsr(2, 2, 3);
+        try (SimulatedCluster cluster = start(oneControllerTwoBrokers())) {
+
+            TopicClient topic =
+                    TopicClient.create(cluster, TopicSpec.named("orders").replicas(2, 3).minInsyncReplicas(2));
+            setPassword(cluster, 2, "node-2027", "second");
+
+            for (int id = 2; id <= 3; id++) {
+                cluster.node(id).config(NODES_LOGIN, SCRAM + "username=node-2027 password=second;").restart();
+                cluster.awaitIsr("orders", 0, List.of(2, 3));
+            }
+            topic.produceAll(topic.describe(2).leaderId(), 3);
         }
-        topic.produceAll(topic.seenBy(2).leaderId(), 3);
     }
 }

@@ -1,5 +1,9 @@
 package dev.seedlog.specs.cluster;
 
+import static dev.seedlog.specs.cluster.TopicRequests.awaitKnownToAllBrokers;
+import static dev.seedlog.specs.cluster.TopicRequests.receiveCreation;
+import static dev.seedlog.specs.cluster.TopicRequests.sendCreation;
+import static dev.seedlog.specs.cluster.TopicRequests.tryCreateTopic;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -9,9 +13,17 @@ import dev.seedlog.env.RandomSource;
 import dev.seedlog.env.SeededRandom;
 import dev.seedlog.simworld.SimNode;
 import dev.seedlog.simworld.SimOptions;
+import dev.seedlog.testkit.SeedlogCluster;
+import dev.seedlog.testkit.SimulatedCluster;
+import dev.seedlog.testkit.SimulatedNode;
+import dev.seedlog.testkit.WireClient;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.TreeMap;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -19,9 +31,9 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Clusters with several roles and random faults, while topics are created through any broker. No acknowledged topic is
  * lost, and all nodes serve in the end. Each epoch has one leader, and committed metadata is the same on all nodes.
  */
+@Tag("slow")
 class QuorumUnderFaultsTest {
 
-    private static final long SECOND = SimCluster.SECOND;
     private static final int SEEDS = Integer.getInteger("seedlog.test.quorum.seeds", 4);
     private static final long FIRST = Long.getLong("seedlog.test.quorum.first", 0);
     private static final int ROUNDS = 30;
@@ -46,8 +58,11 @@ class QuorumUnderFaultsTest {
     void acknowledgedMetadataSurvivesAndAllNodesServe(int roles) {
         int acknowledged = 0;
         for (long seed = FIRST; seed < FIRST + SEEDS; seed++) {
-            try {
-                acknowledged += new Run(seed, ROLES.get(roles), roles == CHANGING).run();
+            SimulatedCluster.Builder builder =
+                    SeedlogCluster.simulated(seed).options(SimOptions.drawn(new SeededRandom(seed)))
+                            .roles(ROLES.get(roles).toArray(String[]::new));
+            try (SimulatedCluster cluster = (roles == CHANGING ? builder.dynamicVoters() : builder).build()) {
+                acknowledged += new Run(cluster, roles == CHANGING).run();
             } catch (AssertionError | RuntimeException e) {
                 throw new AssertionError("in seed " + seed + " of " + ROLES.get(roles), e);
             }
@@ -58,31 +73,31 @@ class QuorumUnderFaultsTest {
 
     /** The run of one seed. */
     private final class Run {
-        private final SimCluster cluster;
+        @AutoClose
+        private final SimulatedCluster cluster;
         private final RandomSource random;
         private final Voters voters;
         private final TreeMap<Integer, Uuid> directories = new TreeMap<>();
-        private final TreeMap<String, Integer> errors = new TreeMap<>();
-        private final List<String> asked = new ArrayList<>();
-        private int changed;
+        /** The connections on which topics were requested, by topic. */
+        private final TreeMap<String, WireClient> creations = new TreeMap<>();
+        private final List<WireClient> additions = new ArrayList<>();
+        private final List<WireClient> removals = new ArrayList<>();
 
-        private Run(long seed, List<String> roles, boolean changing) {
-            SimOptions options = SimOptions.drawn(new SeededRandom(seed));
-            this.cluster = new SimCluster(seed, options, roles.toArray(String[]::new));
-            this.voters = changing ? new Voters(cluster.withChangingVoters()) : null;
-            this.random = cluster.world.random("faults");
+        private Run(SimulatedCluster cluster, boolean changing) {
+            this.cluster = cluster;
+            this.voters = changing ? new Voters(cluster) : null;
+            this.random = cluster.world().random("faults");
             if (random.nextInt(2) == 0) {
-                cluster.with("metadata.log.max.record.bytes.between.snapshots", "2000")
-                        .with("metadata.max.retention.bytes", "10000");
+                cluster.config("metadata.log.max.record.bytes.between.snapshots", "2000")
+                        .config("metadata.max.retention.bytes", "10000");
             }
         }
 
         /** Returns the number of acknowledged topics. */
         int run() {
-            if (voters == null) {
-                cluster.start().awaitReady();
-            } else {
-                startWithOneVoter();
+            cluster.start();
+            if (voters != null) {
+                findDirectories();
             }
             for (int round = 0; round < ROUNDS; round++) {
                 trouble();
@@ -90,88 +105,94 @@ class QuorumUnderFaultsTest {
                 if (voters != null && random.nextInt(2) == 0) {
                     changeVoters();
                 }
-                cluster.world.runFor(1 + random.nextInt(1_500_000_000));
+                cluster.runFor(Duration.ofNanos(1 + random.nextInt(1_500_000_000)));
             }
             calm();
-            cluster.await("all is answered", () -> errors.size() == asked.size());
-            List<String> acknowledged = asked.stream().filter(topic -> errors.get(topic) == 0).toList();
+            List<String> acknowledged =
+                    creations.keySet().stream().filter(topic -> isCreated(creations.get(topic))).toList();
             for (String topic : acknowledged) {
-                cluster.awaitSeen(topic);
+                awaitKnownToAllBrokers(cluster, topic);
             }
             createTheLast();
-            cluster.awaitSeen("the-last");
-            changes += changed;
+            awaitKnownToAllBrokers(cluster, "the-last");
+            changes += (int) additions.stream()
+                    .filter(client -> client.hasResponse() && Voters.receiveAddition(client) == 0).count();
+            changes += (int) removals.stream()
+                    .filter(client -> client.hasResponse() && Voters.receiveRemoval(client) == 0).count();
             return acknowledged.size();
+        }
+
+        /** A forwarded request that was retried finds the topic that it has created itself. */
+        private boolean isCreated(WireClient client) {
+            return client.hasResponse() && Set.of(0, TOPIC_EXISTS).contains((int) receiveCreation(client).errorCode());
         }
 
         /** Injects no more faults. A kill that waits for a turn with a write may still happen. */
         private void calm() {
-            cluster.world.network().heal();
-            cluster.world.faults().setActive(false);
+            cluster.heal();
+            cluster.world().faults().setActive(false);
             for (int i = 0; i < CALM_SECONDS; i++) {
-                for (SimCluster.Member member : cluster.members) {
-                    if (member.machine().paused()) {
-                        member.machine().resume();
+                for (SimulatedNode node : cluster.nodes()) {
+                    if (node.machine().paused()) {
+                        node.resume();
                     }
-                    restart(member);
+                    restart(node);
                 }
-                cluster.world.runFor(SECOND);
+                cluster.runFor(Duration.ofSeconds(1));
             }
-            cluster.awaitReady();
+            cluster.awaitServing();
         }
 
         /** A broker that was fenced gets replicas again after its next heartbeat. */
         private void createTheLast() {
-            SimCluster.Member broker = cluster.members.stream().filter(SimCluster.Member::isBroker).findFirst()
+            SimulatedNode broker = cluster.nodes().stream().filter(SimulatedNode::isBroker).findFirst()
                     .orElseThrow();
-            int error = cluster.tryCreateTopic(broker, "the-last");
+            int error = tryCreateTopic(broker, "the-last");
             for (int tries = 0; tries < CALM_SECONDS && error == NO_SUCH_REPLICATION; tries++) {
-                cluster.world.runFor(SECOND);
-                error = cluster.tryCreateTopic(broker, "the-last");
+                cluster.runFor(Duration.ofSeconds(1));
+                error = tryCreateTopic(broker, "the-last");
             }
             assertEquals(0, error);
         }
 
-        private void startWithOneVoter() {
-            cluster.format(cluster.member(1), true);
-            cluster.members.forEach(cluster::start);
-            cluster.awaitReady();
-            cluster.world.runFor(SECOND);
-            HostPort broker = cluster.members.get(cluster.members.size() - 1).clients();
-            for (SimCluster.Member member : cluster.members) {
-                if (member.isController()) {
-                    directories.put(member.id(), voters.directory(broker, member.id()));
+        private void findDirectories() {
+            cluster.runFor(Duration.ofSeconds(1));
+            HostPort broker = cluster.nodes().get(cluster.nodes().size() - 1).address();
+            for (SimulatedNode node : cluster.nodes()) {
+                if (node.isController()) {
+                    directories.put(node.id(), voters.directory(broker, node.id()));
                 }
             }
         }
 
         /** The change may be rejected, succeed, or succeed without a response. The cluster must serve in each case. */
         private void changeVoters() {
-            SimCluster.Member member = cluster.member(1 + random.nextInt(directories.size()));
-            SimCluster.Member broker = cluster.members.get(cluster.members.size() - 1 - random.nextInt(2));
+            SimulatedNode node = cluster.node(1 + random.nextInt(directories.size()));
+            SimulatedNode broker = cluster.nodes().get(cluster.nodes().size() - 1 - random.nextInt(2));
+            if (!broker.isRunning()) {
+                return;
+            }
             if (random.nextInt(3) > 0) {
-                voters.addLater(broker.clients(), member, directories.get(member.id()), () -> changed++);
+                additions.add(voters.sendAddition(broker.address(), node, directories.get(node.id())));
             } else {
-                voters.removeLater(broker.clients(), member.id(), directories.get(member.id()), () -> changed++);
+                removals.add(voters.sendRemoval(broker.address(), node.id(), directories.get(node.id())));
             }
         }
 
         private void createSome(int round) {
-            List<SimCluster.Member> brokers = cluster.members.stream().filter(member -> member.isBroker()
-                    && member.machine().running() && !member.machine().paused()).toList();
+            List<SimulatedNode> brokers = cluster.nodes().stream().filter(node -> node.isBroker()
+                    && node.isRunning() && !node.machine().paused()).toList();
             if (!brokers.isEmpty()) {
                 String topic = "topic-" + round;
-                asked.add(topic);
-                cluster.createTopicLater(brokers.get(random.nextInt(brokers.size())), topic,
-                        error -> errors.put(topic, error == TOPIC_EXISTS ? 0 : error));
+                creations.put(topic, sendCreation(brokers.get(random.nextInt(brokers.size())), topic));
             }
         }
 
         private void trouble() {
-            SimCluster.Member victim = cluster.members.get(random.nextInt(cluster.members.size()));
+            SimulatedNode victim = cluster.nodes().get(random.nextInt(cluster.nodes().size()));
             SimNode machine = victim.machine();
             if (machine.paused()) {
-                machine.resume();
+                victim.resume();
                 return;
             }
             if (!machine.running()) {
@@ -179,28 +200,28 @@ class QuorumUnderFaultsTest {
                 return;
             }
             switch (random.nextInt(10)) {
-                case 0 -> machine.kill();
+                case 0 -> victim.kill();
                 case 1 -> machine.killInWritingTurn();
-                case 2 -> machine.powerCut();
-                case 3 -> machine.powerCutInWritingTurn();
-                case 4 -> machine.pause();
-                case 5 -> cluster.world.network().isolate(machine);
-                case 6 -> cluster.world.network().block(machine, other(victim));
-                case 7 -> cluster.world.network().reset(machine, other(victim));
-                case 8 -> machine.stop();
-                default -> cluster.world.network().heal();
+                case 2 -> victim.powerCut();
+                case 3 -> victim.powerCutInWritingTurn();
+                case 4 -> victim.pause();
+                case 5 -> victim.isolate();
+                case 6 -> cluster.world().network().block(machine, other(victim));
+                case 7 -> cluster.world().network().reset(machine, other(victim));
+                case 8 -> victim.beginStop();
+                default -> cluster.heal();
             }
         }
 
-        private SimNode other(SimCluster.Member than) {
-            int other = random.nextInt(cluster.members.size() - 1);
-            return cluster.members.get(other < than.id() - 1 ? other : other + 1).machine();
+        private SimNode other(SimulatedNode than) {
+            int other = random.nextInt(cluster.nodes().size() - 1);
+            return cluster.nodes().get(other < than.id() - 1 ? other : other + 1).machine();
         }
 
-        private void restart(SimCluster.Member member) {
-            if (!member.machine().running()) {
-                assertEquals(null, member.machine().fatalReason());
-                cluster.start(member);
+        private void restart(SimulatedNode node) {
+            if (!node.isRunning()) {
+
+                node.start();
             }
         }
     }

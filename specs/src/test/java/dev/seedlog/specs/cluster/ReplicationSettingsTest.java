@@ -1,10 +1,14 @@
 package dev.seedlog.specs.cluster;
 
+import static dev.seedlog.specs.cluster.TopicRequests.metadataOf;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.seedlog.base.Nanos;
 import dev.seedlog.metadata.ConfigResource;
-import dev.seedlog.simworld.SimOptions;
+import dev.seedlog.testkit.SeedlogCluster;
+import dev.seedlog.testkit.SimulatedCluster;
+import dev.seedlog.testkit.TopicSpec;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.message.FetchRequest;
@@ -17,37 +21,41 @@ import dev.seedlog.wire.message.IncrementalAlterConfigsRequest.AlterableConfig;
 import dev.seedlog.wire.message.IncrementalAlterConfigsResponse;
 import dev.seedlog.wire.message.OffsetCommitRequest;
 import dev.seedlog.wire.message.OffsetCommitResponse;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** The effects of the replication settings. Each test compares the times of clusters that differ in one setting. */
 class ReplicationSettingsTest {
 
-    private static final long SECOND = SimCluster.SECOND;
+    private static final long SECOND = Nanos.ofSeconds(1);
     private static final long MILLI = SECOND / 1_000;
+    /** A topic whose records are acknowledged only when both brokers have them. */
+    private static final TopicSpec ON_BOTH = TopicSpec.named("orders").replicas(1, 2).minInsyncReplicas(2);
 
-    private static SimCluster twoBrokers(String... settings) {
-        SimCluster cluster = new SimCluster(1, SimOptions.calm(), "broker", "broker", "controller");
+    private static SimulatedCluster twoBrokers(String... settings) {
+        SimulatedCluster.Builder builder = SeedlogCluster.simulated(1).roles("broker", "broker", "controller");
         for (int i = 0; i < settings.length; i += 2) {
-            cluster.with(settings[i], settings[i + 1]);
+            builder.config(settings[i], settings[i + 1]);
         }
-        return cluster.start().awaitReady();
+        return builder.start();
     }
 
     /** The time until a replica that lacks many records has caught up. */
     private static long catchUpMs(String... settings) {
-        SimCluster cluster = twoBrokers(settings);
-        SimTopic topic = new SimTopic(cluster, "orders", 1, 1, 2);
-        cluster.member(2).machine().kill();
-        topic.awaitIsr(1, 1);
-        topic.produceAll(1, 100);
-        cluster.world.network().setLatency(cluster.member(1).machine(), cluster.member(2).machine(), 50 * MILLI,
-                50 * MILLI);
-        cluster.start(cluster.member(2));
-        cluster.awaitReady();
-        long before = cluster.world.nowNanos();
-        topic.awaitIsr(1, 1, 2);
-        return (cluster.world.nowNanos() - before) / MILLI;
+        try (SimulatedCluster cluster = twoBrokers(settings)) {
+            TopicClient topic = TopicClient.create(cluster, TopicSpec.named("orders").replicas(1, 2));
+            cluster.node(2).kill();
+            cluster.awaitIsr("orders", 0, List.of(1));
+            topic.produceAll(1, 100);
+            cluster.world().network().setLatency(cluster.node(1).machine(), cluster.node(2).machine(), 50 * MILLI,
+                    50 * MILLI);
+            cluster.node(2).start();
+            cluster.awaitServing();
+            long before = cluster.nowNanos();
+            cluster.awaitIsr("orders", 0, List.of(1, 2));
+            return (cluster.nowNanos() - before) / MILLI;
+        }
     }
 
     @Test
@@ -66,13 +74,14 @@ class ReplicationSettingsTest {
 
     /** The time until a record is acknowledged that both replicas must have. */
     private static long acknowledgedMs(String... settings) {
-        SimCluster cluster = twoBrokers(settings);
-        SimTopic topic = new SimTopic(cluster, "orders", 2, 1, 2);
-        topic.produceAll(1, 1);
-        cluster.world.runFor(3 * SECOND);
-        long before = cluster.world.nowNanos();
-        topic.produceAll(1, 1);
-        return (cluster.world.nowNanos() - before) / MILLI;
+        try (SimulatedCluster cluster = twoBrokers(settings)) {
+            TopicClient topic = TopicClient.create(cluster, ON_BOTH);
+            topic.produceAll(1, 1);
+            cluster.runFor(Duration.ofSeconds(3));
+            long before = cluster.nowNanos();
+            topic.produceAll(1, 1);
+            return (cluster.nowNanos() - before) / MILLI;
+        }
     }
 
     @Test
@@ -85,13 +94,13 @@ class ReplicationSettingsTest {
 
     /** The time until the controller fences a broker whose heartbeats are lost. */
     private static long fencedAfterMs(String sessionMs) {
-        SimCluster cluster = twoBrokers("broker.session.timeout.ms", sessionMs);
-        SimTopic topic = new SimTopic(cluster, "orders", 1, 1, 2);
-        cluster.world.network().partition(List.of(cluster.member(1).machine()),
-                List.of(cluster.member(2).machine(), cluster.member(3).machine()));
-        long before = cluster.world.nowNanos();
-        topic.awaitLeader(2, 2);
-        return (cluster.world.nowNanos() - before) / MILLI;
+        try (SimulatedCluster cluster = twoBrokers("broker.session.timeout.ms", sessionMs)) {
+            cluster.createTopic(TopicSpec.named("orders").replicas(1, 2));
+            cluster.node(1).isolate();
+            long before = cluster.nowNanos();
+            cluster.awaitLeader("orders", 0, 2);
+            return (cluster.nowNanos() - before) / MILLI;
+        }
     }
 
     @Test
@@ -109,14 +118,15 @@ class ReplicationSettingsTest {
     }
 
     private static int timesFenced(String heartbeatMs) {
-        SimCluster cluster = twoBrokers("broker.session.timeout.ms", "4000", "broker.heartbeat.interval.ms",
-                heartbeatMs);
-        int fenced = 0;
-        for (int i = 0; i < 30; i++) {
-            cluster.world.runFor(SECOND);
-            fenced += cluster.metadata(cluster.member(1)).brokers().size() < 2 ? 1 : 0;
+        try (SimulatedCluster cluster = twoBrokers("broker.session.timeout.ms", "4000", "broker.heartbeat.interval.ms",
+                heartbeatMs)) {
+            int fenced = 0;
+            for (int i = 0; i < 30; i++) {
+                cluster.runFor(Duration.ofSeconds(1));
+                fenced += metadataOf(cluster.node(1)).brokers().size() < 2 ? 1 : 0;
+            }
+            return fenced;
         }
-        return fenced;
     }
 
     @Test
@@ -127,16 +137,17 @@ class ReplicationSettingsTest {
     }
 
     private static int leaderAfterARestart(String enabled, String intervalSeconds) {
-        SimCluster cluster = twoBrokers("auto.leader.rebalance.enable", enabled,
-                "leader.imbalance.check.interval.seconds", intervalSeconds);
-        SimTopic topic = new SimTopic(cluster, "orders", 1, 1, 2);
-        cluster.member(1).machine().kill();
-        topic.awaitLeader(2, 2);
-        cluster.start(cluster.member(1));
-        cluster.awaitReady();
-        topic.awaitIsr(2, 1, 2);
-        cluster.world.runFor(10 * SECOND);
-        return topic.seenBy(2).leaderId();
+        try (SimulatedCluster cluster = twoBrokers("auto.leader.rebalance.enable", enabled,
+                "leader.imbalance.check.interval.seconds", intervalSeconds)) {
+            TopicClient topic = TopicClient.create(cluster, TopicSpec.named("orders").replicas(1, 2));
+            cluster.node(1).kill();
+            cluster.awaitLeader("orders", 0, 2);
+            cluster.node(1).start();
+            cluster.awaitServing();
+            cluster.awaitIsr("orders", 0, List.of(1, 2));
+            cluster.runFor(Duration.ofSeconds(10));
+            return topic.describe(2).leaderId();
+        }
     }
 
     @Test
@@ -146,25 +157,28 @@ class ReplicationSettingsTest {
     }
 
     private static int leaderAfterUncleanElectionsWereEnabled(String intervalMs) {
-        SimCluster cluster = twoBrokers("unclean.leader.election.interval.ms", intervalMs, "replica.lag.time.max.ms",
-                "1000");
-        SimTopic topic = new SimTopic(cluster, "orders", 1, 1, 2);
-        cluster.member(2).machine().kill();
-        topic.awaitIsr(1, 1);
-        cluster.member(1).machine().kill();
-        cluster.start(cluster.member(2));
-        cluster.world.runFor(5 * SECOND);
-        topic.awaitLeader(2, -1);
-        IncrementalAlterConfigsRequest allow = IncrementalAlterConfigsRequest.builder().resources(List.of(
-                AlterConfigsResource.builder().resourceType(ConfigResource.TOPIC).resourceName(topic.name())
-                        .configs(List.of(AlterableConfig.builder().name("unclean.leader.election.enable").value("true")
-                                .build()))
-                        .build()))
-                .build();
-        assertEquals(0, cluster.call(cluster.member(2).clients(), Api.INCREMENTAL_ALTER_CONFIGS, 1, allow,
-                IncrementalAlterConfigsResponse::read).responses().get(0).errorCode());
-        cluster.world.runFor(10 * SECOND);
-        return topic.seenBy(2).leaderId();
+        try (SimulatedCluster cluster =
+                twoBrokers("unclean.leader.election.interval.ms", intervalMs, "replica.lag.time.max.ms",
+                        "1000")) {
+            TopicClient topic = TopicClient.create(cluster, TopicSpec.named("orders").replicas(1, 2));
+            cluster.node(2).kill();
+            cluster.awaitIsr("orders", 0, List.of(1));
+            cluster.node(1).kill();
+            cluster.node(2).start();
+            cluster.runFor(Duration.ofSeconds(5));
+            cluster.awaitUntil("the partition has no leader", () -> topic.describe(2).leaderId() == -1);
+            IncrementalAlterConfigsRequest allow = IncrementalAlterConfigsRequest.builder().resources(List.of(
+                    AlterConfigsResource.builder().resourceType(ConfigResource.TOPIC).resourceName(topic.name())
+                            .configs(List
+                                    .of(AlterableConfig.builder().name("unclean.leader.election.enable").value("true")
+                                            .build()))
+                            .build()))
+                    .build();
+            assertEquals(0, cluster.node(2).call(Api.INCREMENTAL_ALTER_CONFIGS, 1, allow,
+                    IncrementalAlterConfigsResponse::read).responses().get(0).errorCode());
+            cluster.runFor(Duration.ofSeconds(10));
+            return topic.describe(2).leaderId();
+        }
     }
 
     @Test
@@ -175,49 +189,52 @@ class ReplicationSettingsTest {
 
     /** The preferred replica that a leader in another rack returns to a consumer; -1 if there is none. */
     private static int replicaForRack2(String selector) {
-        SimCluster cluster = withRacks(selector);
-        SimTopic topic = new SimTopic(cluster, "orders", 2, 1, 2);
-        topic.produceAll(1, 3);
-        cluster.world.runFor(SECOND);
-        return fetchFromOtherRack(cluster, 1, topic, 0, -1).preferredReadReplica();
+        try (SimulatedCluster cluster = withRacks(selector)) {
+            TopicClient topic = TopicClient.create(cluster, ON_BOTH);
+            topic.produceAll(1, 3);
+            cluster.runFor(Duration.ofSeconds(1));
+            return fetchFromOtherRack(cluster, 1, topic, 0, -1).preferredReadReplica();
+        }
     }
 
     /** A follower would send the consumer back to the leader. */
     @Test
     void aConsumerWhosePositionWasTruncatedIsNotSentToAFollower() {
-        SimCluster cluster = withRacks("org.apache.kafka.common.replica.RackAwareReplicaSelector");
-        SimTopic topic = new SimTopic(cluster, "orders", 2, 1, 2);
-        topic.produceAll(1, 3);
-        cluster.member(1).machine().kill();
-        cluster.start(cluster.member(1));
-        cluster.awaitReady();
-        int leader = topic.awaitIsr(2, 1, 2).awaitLeaderOtherThan(2, -1);
-        topic.produceAll(leader, 3);
-        cluster.world.runFor(SECOND);
-        assertEquals(3 - leader, fetchFromOtherRack(cluster, leader, topic, 3, 0).preferredReadReplica());
-        FetchResponse.PartitionData truncated = fetchFromOtherRack(cluster, leader, topic, 4, 0);
-        assertEquals(-1, truncated.preferredReadReplica());
-        assertEquals(3, truncated.divergingEpoch().endOffset());
+        try (SimulatedCluster cluster = withRacks("org.apache.kafka.common.replica.RackAwareReplicaSelector")) {
+            TopicClient topic = TopicClient.create(cluster, ON_BOTH);
+            topic.produceAll(1, 3);
+            cluster.node(1).kill().start();
+            cluster.awaitServing();
+            cluster.awaitIsr("orders", 0, List.of(1, 2));
+            int leader = cluster.leaderOf("orders", 0).id();
+            topic.produceAll(leader, 3);
+            cluster.runFor(Duration.ofSeconds(1));
+            assertEquals(3 - leader, fetchFromOtherRack(cluster, leader, topic, 3, 0).preferredReadReplica());
+            FetchResponse.PartitionData truncated = fetchFromOtherRack(cluster, leader, topic, 4, 0);
+            assertEquals(-1, truncated.preferredReadReplica());
+            assertEquals(3, truncated.divergingEpoch().endOffset());
+        }
     }
 
     /** The leader would send the consumer back to the follower. */
     @Test
     void aFollowerWithoutRecordsServesAConsumerAtItsEnd() {
-        SimCluster cluster = withRacks("org.apache.kafka.common.replica.RackAwareReplicaSelector");
-        SimTopic topic = new SimTopic(cluster, "orders", 2, 1, 2);
-        cluster.world.runFor(SECOND);
-        assertEquals(0, fetchFromOtherRack(cluster, 2, topic, 0, 0).errorCode());
+        try (SimulatedCluster cluster = withRacks("org.apache.kafka.common.replica.RackAwareReplicaSelector")) {
+            TopicClient topic = TopicClient.create(cluster, ON_BOTH);
+            cluster.runFor(Duration.ofSeconds(1));
+            assertEquals(0, fetchFromOtherRack(cluster, 2, topic, 0, 0).errorCode());
+        }
     }
 
-    private static SimCluster withRacks(String selector) {
-        return new SimCluster(2, SimOptions.calm(), "broker", "broker", "controller").with("broker.rack", "rack{id}")
-                .with("replica.selector.class", selector).start().awaitReady();
+    private static SimulatedCluster withRacks(String selector) {
+        return SeedlogCluster.simulated(2).roles("broker", "broker", "controller").config("broker.rack", "rack{id}")
+                .config("replica.selector.class", selector).start();
     }
 
     /** The response of broker 1 or 2 to a consumer in the rack of the other one. */
-    private static FetchResponse.PartitionData fetchFromOtherRack(SimCluster cluster, int broker, SimTopic topic,
-            long offset, int lastFetchedEpoch) {
-        FetchResponse response = cluster.call(cluster.member(broker).clients(), Api.FETCH, 13, FetchRequest.builder()
+    private static FetchResponse.PartitionData fetchFromOtherRack(SimulatedCluster cluster, int broker,
+            TopicClient topic, long offset, int lastFetchedEpoch) {
+        FetchResponse response = cluster.node(broker).call(Api.FETCH, 13, FetchRequest.builder()
                 .maxBytes(1_000).sessionEpoch(-1).rackId("rack" + (3 - broker))
                 .topics(List.of(FetchRequest.FetchTopic.builder()
                         .topicId(topic.id()).partitions(List.of(FetchRequest.FetchPartition.builder().partition(0)
@@ -237,14 +254,16 @@ class ReplicationSettingsTest {
 
     /** The connections between the replicas are dead, and neither end notices it. */
     private static long inSyncAfterSilenceMs(String socketTimeoutMs) {
-        SimCluster cluster = twoBrokers("replica.socket.timeout.ms", socketTimeoutMs, "replica.lag.time.max.ms",
-                "100000");
-        SimTopic topic = new SimTopic(cluster, "orders", 2, 1, 2);
-        topic.produceAll(1, 3);
-        cluster.world.network().silence(cluster.member(1).machine(), cluster.member(2).machine());
-        long before = cluster.world.nowNanos();
-        cluster.await("both have a record", () -> topic.produce(1) == ErrorCode.NONE);
-        return (cluster.world.nowNanos() - before) / MILLI;
+        try (SimulatedCluster cluster =
+                twoBrokers("replica.socket.timeout.ms", socketTimeoutMs, "replica.lag.time.max.ms",
+                        "100000")) {
+            TopicClient topic = TopicClient.create(cluster, ON_BOTH);
+            topic.produceAll(1, 3);
+            cluster.world().network().silence(cluster.node(1).machine(), cluster.node(2).machine());
+            long before = cluster.nowNanos();
+            cluster.awaitUntil("both have a record", () -> topic.produce(1) == ErrorCode.NONE);
+            return (cluster.nowNanos() - before) / MILLI;
+        }
     }
 
     @Test
@@ -256,13 +275,15 @@ class ReplicationSettingsTest {
 
     /** The leader gets the metadata of the new topic after the follower's first fetch. */
     private static long inSyncWithASlowLeaderMs(String backoffMs) {
-        SimCluster cluster = twoBrokers("replica.fetch.backoff.ms", backoffMs, "replica.lag.time.max.ms", "100000");
-        cluster.world.network().setLatency(cluster.member(3).machine(), cluster.member(1).machine(), 300 * MILLI,
-                300 * MILLI);
-        long before = cluster.world.nowNanos();
-        SimTopic topic = new SimTopic(cluster, "orders", 2, 1, 2);
-        cluster.await("both have a record", () -> topic.produce(1) == ErrorCode.NONE);
-        return (cluster.world.nowNanos() - before) / MILLI;
+        try (SimulatedCluster cluster =
+                twoBrokers("replica.fetch.backoff.ms", backoffMs, "replica.lag.time.max.ms", "100000")) {
+            cluster.world().network().setLatency(cluster.node(3).machine(), cluster.node(1).machine(), 300 * MILLI,
+                    300 * MILLI);
+            long before = cluster.nowNanos();
+            TopicClient topic = TopicClient.create(cluster, ON_BOTH);
+            cluster.awaitUntil("both have a record", () -> topic.produce(1) == ErrorCode.NONE);
+            return (cluster.nowNanos() - before) / MILLI;
+        }
     }
 
     @Test
@@ -274,25 +295,27 @@ class ReplicationSettingsTest {
 
     /** Two replicas must have each committed record, and one of them receives nothing. */
     private static long rejectedCommitMs(String timeoutMs) {
-        SimCluster cluster = twoBrokers("offsets.commit.timeout.ms", timeoutMs, "replica.lag.time.max.ms", "100000",
-                "offsets.topic.replication.factor", "2", "offsets.topic.num.partitions", "1");
-        new SimTopic(cluster, "orders", 1, 1, 2);
-        int[] coordinator = new int[1];
-        cluster.await("there is a coordinator", () -> {
-            FindCoordinatorResponse.Coordinator found = cluster.call(cluster.member(1).clients(), Api.FIND_COORDINATOR,
-                    4, FindCoordinatorRequest.builder().coordinatorKeys(List.of("group")).build(),
-                    FindCoordinatorResponse::read).coordinators().get(0);
-            coordinator[0] = found.nodeId();
-            return found.errorCode() == 0 && commit(cluster, found.nodeId()) == 0;
-        });
-        cluster.world.network().partition(List.of(cluster.member(1).machine()), List.of(cluster.member(2).machine()));
-        long before = cluster.world.nowNanos();
-        assertEquals(ErrorCode.COORDINATOR_NOT_AVAILABLE.code(), commit(cluster, coordinator[0]));
-        return (cluster.world.nowNanos() - before) / MILLI;
+        try (SimulatedCluster cluster =
+                twoBrokers("offsets.commit.timeout.ms", timeoutMs, "replica.lag.time.max.ms", "100000",
+                        "offsets.topic.replication.factor", "2", "offsets.topic.num.partitions", "1")) {
+            cluster.createTopic(TopicSpec.named("orders").replicas(1, 2));
+            int[] coordinator = new int[1];
+            cluster.awaitUntil("there is a coordinator", () -> {
+                FindCoordinatorResponse.Coordinator found = cluster.node(1).call(Api.FIND_COORDINATOR,
+                        4, FindCoordinatorRequest.builder().coordinatorKeys(List.of("group")).build(),
+                        FindCoordinatorResponse::read).coordinators().get(0);
+                coordinator[0] = found.nodeId();
+                return found.errorCode() == 0 && commit(cluster, found.nodeId()) == 0;
+            });
+            cluster.partition(List.of(cluster.node(1)), List.of(cluster.node(2)));
+            long before = cluster.nowNanos();
+            assertEquals(ErrorCode.COORDINATOR_NOT_AVAILABLE.code(), commit(cluster, coordinator[0]));
+            return (cluster.nowNanos() - before) / MILLI;
+        }
     }
 
-    private static int commit(SimCluster cluster, int coordinator) {
-        return cluster.call(cluster.member(coordinator).clients(), Api.OFFSET_COMMIT, 8, OffsetCommitRequest.builder()
+    private static int commit(SimulatedCluster cluster, int coordinator) {
+        return cluster.node(coordinator).call(Api.OFFSET_COMMIT, 8, OffsetCommitRequest.builder()
                 .groupId("group").generationIdOrMemberEpoch(-1).memberId("").topics(List.of(
                         OffsetCommitRequest.OffsetCommitRequestTopic.builder().name("orders").partitions(List.of(
                                 OffsetCommitRequest.OffsetCommitRequestPartition.builder().partitionIndex(0)

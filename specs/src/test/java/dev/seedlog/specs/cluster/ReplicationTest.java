@@ -5,116 +5,115 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.env.SeededRandom;
-import dev.seedlog.simworld.SimNode;
 import dev.seedlog.simworld.SimOptions;
+import dev.seedlog.testkit.SeedlogCluster;
+import dev.seedlog.testkit.SimulatedCluster;
+import dev.seedlog.testkit.SimulatedNode;
+import dev.seedlog.testkit.TopicSpec;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.message.DeleteRecordsRequest;
 import dev.seedlog.wire.message.DeleteRecordsResponse;
 import dev.seedlog.wire.message.UnregisterBrokerRequest;
 import dev.seedlog.wire.message.UnregisterBrokerResponse;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** One controller and three brokers with replicas of a partition. Two must have each acknowledged record. */
 class ReplicationTest {
 
-    private static final long SECOND = SimCluster.SECOND;
+    private static final TopicSpec ORDERS = TopicSpec.named("orders").replicas(1, 2, 3).minInsyncReplicas(2);
 
-    private static SimCluster threeBrokers(long seed, SimOptions options, int shards, String... settings) {
-        SimCluster cluster = new SimCluster(seed, options, "broker", "broker", "broker", "controller")
-                .withShards(shards);
+    private static SimulatedCluster threeBrokers(long seed, SimOptions options, int shards, String... settings) {
+        SimulatedCluster.Builder builder = SeedlogCluster.simulated(seed).options(options)
+                .roles("broker", "broker", "broker", "controller").shards(shards);
         for (int i = 0; i < settings.length; i += 2) {
-            cluster.with(settings[i], settings[i + 1]);
+            builder.config(settings[i], settings[i + 1]);
         }
-        return cluster.start().awaitReady();
+        return builder.start();
     }
 
-    private static SimCluster calm(long seed, String... settings) {
+    private static SimulatedCluster calm(long seed, String... settings) {
         return threeBrokers(seed, SimOptions.calm(), 1, settings);
     }
 
     @Test
     void theNextLeaderHasAcknowledgedRecords() {
         for (int shards = 1; shards <= 3; shards += 2) {
-            SimCluster cluster = threeBrokers(1, SimOptions.calm(), shards);
-            SimTopic topic = new SimTopic(cluster, "orders", 2, 1, 2, 3);
-            topic.produceAll(1, 10);
-            assertEquals(topic.acknowledged, topic.read(1));
-            cluster.member(1).machine().kill();
-            int next = topic.awaitLeaderOtherThan(2, 1);
-            topic.produceAll(next, 5);
-            assertEquals(topic.acknowledged, topic.read(next));
-            cluster.start(cluster.member(1));
-            cluster.awaitReady();
-            topic.awaitIsr(next, 1, 2, 3);
-            topic.produceAll(next, 5);
-            assertEquals(topic.acknowledged, topic.read(next));
+            try (SimulatedCluster cluster = threeBrokers(1, SimOptions.calm(), shards)) {
+                TopicClient topic = TopicClient.create(cluster, ORDERS);
+                topic.produceAll(1, 10);
+                assertEquals(topic.acknowledged(), topic.read(1));
+                cluster.node(1).kill();
+                int next = cluster.awaitLeaderOtherThan("orders", 0, 1).id();
+                topic.produceAll(next, 5);
+                assertEquals(topic.acknowledged(), topic.read(next));
+                cluster.node(1).start();
+                cluster.awaitServing();
+                cluster.awaitIsr("orders", 0, List.of(1, 2, 3));
+                topic.produceAll(next, 5);
+                assertEquals(topic.acknowledged(), topic.read(next));
+            }
         }
     }
 
     @Test
     void anIsolatedLeaderAcknowledgesNothingAndTruncates() {
-        SimCluster cluster = calm(2);
-        SimTopic topic = new SimTopic(cluster, "orders", 2, 1, 2, 3);
-        topic.produceAll(1, 10);
-        isolateFromNodes(cluster, 1);
-        for (int i = 0; i < 3; i++) {
-            assertNotEquals(ErrorCode.NONE, topic.produce(1));
+        try (SimulatedCluster cluster = calm(2)) {
+            TopicClient topic = TopicClient.create(cluster, ORDERS);
+            topic.produceAll(1, 10);
+            cluster.node(1).isolate();
+            for (int i = 0; i < 3; i++) {
+                assertNotEquals(ErrorCode.NONE, topic.produce(1));
+            }
+            int next = cluster.awaitLeaderOtherThan("orders", 0, 1).id();
+            topic.produceAll(next, 5);
+            cluster.heal();
+            cluster.awaitIsr("orders", 0, List.of(1, 2, 3));
+            assertEquals(topic.acknowledged(), topic.read(next));
+            cluster.node(next).kill();
+            int last = cluster.awaitLeaderOtherThan("orders", 0, next).id();
+            topic.produceAll(last, 1);
+            assertEquals(topic.acknowledged(), topic.read(last));
         }
-        int next = topic.awaitLeaderOtherThan(2, 1);
-        topic.produceAll(next, 5);
-        cluster.world.network().heal();
-        topic.awaitIsr(next, 1, 2, 3);
-        assertEquals(topic.acknowledged, topic.read(next));
-        cluster.member(next).machine().kill();
-        int last = topic.awaitLeaderOtherThan(5 - next, next);
-        topic.produceAll(last, 1);
-        assertEquals(topic.acknowledged, topic.read(last));
     }
 
     @Test
     void aFollowerThatIsUnregisteredKeepsRunningAndReturnsAfterARestart() {
-        SimCluster cluster = calm(3);
-        SimTopic topic = new SimTopic(cluster, "orders", 2, 1, 2, 3);
-        topic.produceAll(1, 3);
+        try (SimulatedCluster cluster = calm(3)) {
+            TopicClient topic = TopicClient.create(cluster, ORDERS);
+            topic.produceAll(1, 3);
 
-        assertEquals(0, cluster.call(cluster.member(1).clients(), Api.UNREGISTER_BROKER, 0,
-                UnregisterBrokerRequest.builder().brokerId(3).build(), UnregisterBrokerResponse::read).errorCode());
-        topic.produceAll(1, 3);
-        cluster.world.runFor(5 * SECOND);
-        assertTrue(cluster.member(3).machine().running());
-        topic.awaitIsr(1, 1, 2);
+            assertEquals(0, cluster.node(1).call(Api.UNREGISTER_BROKER, 0,
+                    UnregisterBrokerRequest.builder().brokerId(3).build(), UnregisterBrokerResponse::read).errorCode());
+            topic.produceAll(1, 3);
+            cluster.runFor(Duration.ofSeconds(5));
+            assertTrue(cluster.node(3).isRunning());
+            cluster.awaitIsr("orders", 0, List.of(1, 2));
 
-        cluster.member(3).machine().kill();
-        cluster.start(cluster.member(3));
-        topic.awaitIsr(1, 1, 2, 3);
-    }
-
-    private static void isolateFromNodes(SimCluster cluster, int broker) {
-        List<SimNode> others = new ArrayList<>();
-        for (SimCluster.Member member : cluster.members) {
-            if (member.id() != broker) {
-                others.add(member.machine());
-            }
+            cluster.node(3).kill().start();
+            cluster.awaitIsr("orders", 0, List.of(1, 2, 3));
         }
-        cluster.world.network().partition(List.of(cluster.member(broker).machine()), others);
     }
 
     @Test
     void anIsolatedFollowerLeavesAndRejoinsTheIsr() {
-        SimCluster cluster = calm(3, "replica.lag.time.max.ms", "4000");
-        SimTopic topic = new SimTopic(cluster, "orders", 2, 1, 2, 3);
-        topic.produceAll(1, 3);
-        cluster.world.network().partition(List.of(cluster.member(1).machine()),
-                List.of(cluster.member(3).machine()));
-        cluster.await("a record is acknowledged without it", () -> topic.produce(1) == ErrorCode.NONE);
-        topic.awaitIsr(1, 1, 2);
-        topic.produceAll(1, 5);
-        cluster.world.network().heal();
-        topic.awaitIsr(1, 1, 2, 3);
-        topic.produceAll(1, 3);
+        try (SimulatedCluster cluster = calm(3, "replica.lag.time.max.ms", "4000")) {
+            TopicClient topic = TopicClient.create(cluster, ORDERS);
+            topic.produceAll(1, 3);
+            cluster.partition(List.of(cluster.node(1)),
+                    List.of(cluster.node(3)));
+            cluster.awaitUntil("a record is acknowledged without it", () -> topic.produce(1) == ErrorCode.NONE);
+            cluster.awaitIsr("orders", 0, List.of(1, 2));
+            topic.produceAll(1, 5);
+            cluster.heal();
+            cluster.awaitIsr("orders", 0, List.of(1, 2, 3));
+            topic.produceAll(1, 3);
+        }
     }
 
     /**
@@ -122,106 +121,103 @@ class ReplicationTest {
      */
     @Test
     void aFailedDeletionTakesOnlyItsDirectoryOffline() {
-        SimCluster cluster = new SimCluster(9, SimOptions.calm(), "broker", "broker", "broker", "controller")
-                .with("log.dirs", "/data,/more");
-        cluster.members.forEach(member -> member.machine().disk().provide("/more"));
-        cluster.start().awaitReady();
-        List<SimTopic> topics = new ArrayList<>();
-        List<DeleteRecordsRequest.DeleteRecordsTopic> deletions = new ArrayList<>();
-        for (String name : List.of("a", "b", "c", "d")) {
-            SimTopic topic = new SimTopic(cluster, name, 2, 1, 2, 3);
-            topic.produceAll(1, 3);
-            topic.awaitIsr(1, 1, 2, 3);
-            topics.add(topic);
-            deletions.add(DeleteRecordsRequest.DeleteRecordsTopic.builder().name(name).partitions(List.of(
-                    DeleteRecordsRequest.DeleteRecordsPartition.builder().partitionIndex(0).offset(-1).build()))
-                    .build());
+        try (SimulatedCluster cluster = SeedlogCluster.simulated(9).roles("broker", "broker", "broker", "controller")
+                .config("log.dirs", "/data,/more").start()) {
+            List<TopicClient> topics = new ArrayList<>();
+            List<DeleteRecordsRequest.DeleteRecordsTopic> deletions = new ArrayList<>();
+            for (String name : List.of("a", "b", "c", "d")) {
+                TopicClient topic =
+                        TopicClient.create(cluster, TopicSpec.named(name).replicas(1, 2, 3).minInsyncReplicas(2));
+                topic.produceAll(1, 3);
+                cluster.awaitIsr(name, 0, List.of(1, 2, 3));
+                cluster.allowDeleteRecords(name);
+                topics.add(topic);
+                deletions.add(DeleteRecordsRequest.DeleteRecordsTopic.builder().name(name).partitions(List.of(
+                        DeleteRecordsRequest.DeleteRecordsPartition.builder().partitionIndex(0).offset(-1).build()))
+                        .build());
+            }
+            cluster.node(3).disk().faults().where(path -> path.startsWith("/more/")).failWrites(1_000);
+            cluster.node(1).call(Api.DELETE_RECORDS, 2, DeleteRecordsRequest.builder()
+                    .timeoutMs(1_000).topics(deletions).build(), DeleteRecordsResponse::read);
+            cluster.awaitUntil("some of the partitions are out of sync", () -> topics.stream()
+                    .anyMatch(topic -> topic.describe(1).isrNodes().size() == 2));
+            topics.forEach(
+                    topic -> cluster.awaitUntil("a record is acknowledged", () -> topic.produce(1) == ErrorCode.NONE));
+            assertTrue(cluster.node(3).isRunning());
         }
-        cluster.member(3).machine().disk().faults().where(path -> path.startsWith("/more/")).failWrites(1_000);
-        cluster.call(cluster.member(1).clients(), Api.DELETE_RECORDS, 2, DeleteRecordsRequest.builder()
-                .timeoutMs(1_000).topics(deletions).build(), DeleteRecordsResponse::read);
-        cluster.await("some of the partitions are out of sync", () -> topics.stream()
-                .anyMatch(topic -> topic.seenBy(1).isrNodes().size() == 2));
-        topics.forEach(topic -> cluster.await("a record is acknowledged", () -> topic.produce(1) == ErrorCode.NONE));
-        assertTrue(cluster.member(3).machine().running());
     }
 
     @Test
     void nothingIsAcknowledgedWhileTooFewAreInSync() {
-        SimCluster cluster = calm(4);
-        SimTopic topic = new SimTopic(cluster, "orders", 2, 1, 2, 3);
-        topic.produceAll(1, 3);
-        cluster.member(2).machine().kill();
-        cluster.member(3).machine().kill();
-        topic.awaitIsr(1, 1);
-        assertEquals(ErrorCode.NOT_ENOUGH_REPLICAS, topic.produce(1));
-        assertEquals(ErrorCode.NONE, topic.produce(1, (short) 1), "acks=1 only needs the leader");
-        assertEquals(topic.acknowledged, topic.read(1), "consumers do not get uncommitted records");
-        cluster.start(cluster.member(2));
-        topic.awaitIsr(1, 1, 2);
-        topic.produceAll(1, 2);
-        assertEquals(6, topic.read(1).size());
+        try (SimulatedCluster cluster = calm(4)) {
+            TopicClient topic = TopicClient.create(cluster, ORDERS);
+            topic.produceAll(1, 3);
+            cluster.node(2).kill();
+            cluster.node(3).kill();
+            cluster.awaitIsr("orders", 0, List.of(1));
+            assertEquals(ErrorCode.NOT_ENOUGH_REPLICAS, topic.produce(1));
+            assertEquals(ErrorCode.NONE, topic.produce(1, (short) 1), "acks=1 only needs the leader");
+            assertEquals(topic.acknowledged(), topic.read(1), "consumers do not get uncommitted records");
+            cluster.node(2).start();
+            cluster.awaitIsr("orders", 0, List.of(1, 2));
+            topic.produceAll(1, 2);
+            assertEquals(6, topic.read(1).size());
+        }
     }
 
     @Test
     void aBrokerWithALostDiskCatchesUp() {
-        SimCluster cluster = calm(5);
-        SimTopic topic = new SimTopic(cluster, "orders", 2, 1, 2, 3);
-        topic.produceAll(1, 10);
-        SimCluster.Member lost = cluster.member(3);
-        lost.machine().powerCut();
-        lost.machine().disk().wipe();
-        lost.machine().disk().provide("/data");
-        topic.awaitIsr(1, 1, 2);
-        cluster.start(lost);
-        topic.awaitIsr(1, 1, 2, 3);
-        topic.produceAll(1, 5);
-        assertEquals(topic.acknowledged, topic.read(1));
-        cluster.member(1).machine().kill();
-        topic.awaitLeader(2, 2);
-        topic.produceAll(2, 2);
-        assertEquals(topic.acknowledged, topic.read(2));
-        cluster.member(2).machine().kill();
-        topic.awaitLeader(3, 3);
-        cluster.await("all is read", () -> topic.acknowledged.equals(topic.read(3)));
+        try (SimulatedCluster cluster = calm(5)) {
+            TopicClient topic = TopicClient.create(cluster, ORDERS);
+            topic.produceAll(1, 10);
+            SimulatedNode lost = cluster.node(3).loseDisk();
+
+            cluster.awaitIsr("orders", 0, List.of(1, 2));
+            lost.start();
+            cluster.awaitIsr("orders", 0, List.of(1, 2, 3));
+            topic.produceAll(1, 5);
+            assertEquals(topic.acknowledged(), topic.read(1));
+            cluster.node(1).kill();
+            cluster.awaitLeader("orders", 0, 2);
+            topic.produceAll(2, 2);
+            assertEquals(topic.acknowledged(), topic.read(2));
+            cluster.node(2).kill();
+            cluster.awaitLeader("orders", 0, 3);
+            cluster.awaitUntil("all is read", () -> topic.acknowledged().equals(topic.read(3)));
+        }
     }
 
     @Test
     void aCleanStopHandsOverWithoutALoss() {
-        SimCluster cluster = calm(6);
-        SimTopic topic = new SimTopic(cluster, "orders", 2, 1, 2, 3);
-        topic.produceAll(1, 5);
-        cluster.member(1).machine().stop();
-        int next = topic.awaitLeaderOtherThan(2, 1);
-        topic.produceAll(next, 5);
-        cluster.await("it has stopped", () -> !cluster.member(1).machine().running());
-        assertEquals(0, cluster.member(1).machine().exitStatus());
-        cluster.start(cluster.member(1));
-        topic.awaitIsr(next, 1, 2, 3);
-        assertEquals(topic.acknowledged, topic.read(next));
+        try (SimulatedCluster cluster = calm(6)) {
+            TopicClient topic = TopicClient.create(cluster, ORDERS);
+            topic.produceAll(1, 5);
+            cluster.node(1).beginStop();
+            int next = cluster.awaitLeaderOtherThan("orders", 0, 1).id();
+            topic.produceAll(next, 5);
+            cluster.node(1).awaitExit();
+            assertEquals(0, cluster.node(1).exitStatus());
+            cluster.node(1).start();
+            cluster.awaitIsr("orders", 0, List.of(1, 2, 3));
+            assertEquals(topic.acknowledged(), topic.read(next));
+        }
     }
 
     @Test
     void withFlushedAcknowledgementsAFullPowerCutLosesNothing() {
-        SimCluster cluster = calm(7, "seedlog.fsync.acks", "true");
-        SimTopic topic = new SimTopic(cluster, "orders", 2, 1, 2, 3);
-        topic.produceAll(1, 10);
-        for (int id = 1; id <= 3; id++) {
-            cluster.member(id).machine().powerCut();
-        }
-        for (int id = 1; id <= 3; id++) {
-            cluster.start(cluster.member(id));
-        }
-        cluster.awaitReady();
-        int leader = topic.awaitLeaderOtherThan(1, -1);
-        topic.awaitIsr(leader, 1, 2, 3);
-        assertEquals(topic.acknowledged, topic.read(leader));
-    }
-
-    @Test
-    void killsPowerCutsAndPartitionsLoseNothing() {
-        for (long seed = 100; seed < 110; seed++) {
-            disturbed(seed);
+        try (SimulatedCluster cluster = calm(7, "seedlog.fsync.acks", "true")) {
+            TopicClient topic = TopicClient.create(cluster, ORDERS);
+            topic.produceAll(1, 10);
+            for (int id = 1; id <= 3; id++) {
+                cluster.node(id).powerCut();
+            }
+            for (int id = 1; id <= 3; id++) {
+                cluster.node(id).start();
+            }
+            cluster.awaitServing();
+            int leader = cluster.leaderOf("orders", 0).id();
+            cluster.awaitIsr("orders", 0, List.of(1, 2, 3));
+            assertEquals(topic.acknowledged(), topic.read(leader));
         }
     }
 
@@ -229,71 +225,72 @@ class ReplicationTest {
      * Injects several faults, one after the other. Each leaves a replica with all acknowledged records. At the end all
      * faults are healed.
      */
-    static void disturbed(long seed) {
+    @ParameterizedTest
+    @ValueSource(longs = {100, 101, 102, 103, 104, 105, 106, 107, 108, 109})
+    void killsPowerCutsAndPartitionsLoseNothing(long seed) {
         SeededRandom random = new SeededRandom(seed);
         boolean flushedAcks = random.nextInt(2) == 0;
-        SimCluster cluster = threeBrokers(seed, SimOptions.drawn(random), 1 + random.nextInt(3),
+        try (SimulatedCluster cluster = threeBrokers(seed, SimOptions.drawn(random), 1 + random.nextInt(3),
                 "seedlog.fsync.acks", String.valueOf(flushedAcks),
                 "replica.lag.time.max.ms", String.valueOf(2_000 + 1_000 * random.nextInt(10)),
                 "leader.imbalance.check.interval.seconds", String.valueOf(2 + random.nextInt(20)),
-                "log.segment.bytes", "1048576", "broker.session.timeout.ms", "6000");
-        SimTopic topic = new SimTopic(cluster, "orders", 2, 1, 2, 3);
-        for (int round = 0; round < 4; round++) {
-            int victim = 1 + random.nextInt(3);
-            int asked = victim % 3 + 1;
-            disturb(cluster, random, victim, flushedAcks);
-            for (int i = 0; i < 5; i++) {
-                produceIfLed(cluster, topic, asked);
-                cluster.world.runFor(random.nextInt(4) * SECOND / 2);
-            }
-            cluster.world.network().heal();
-            for (int id = 1; id <= 3; id++) {
-                if (!cluster.member(id).machine().running()) {
-                    cluster.start(cluster.member(id));
+                "log.segment.bytes", "1048576", "broker.session.timeout.ms", "6000")) {
+            TopicClient topic = TopicClient.create(cluster, ORDERS);
+            for (int round = 0; round < 4; round++) {
+                int victim = 1 + random.nextInt(3);
+                int asked = victim % 3 + 1;
+                disturb(cluster, random, victim, flushedAcks);
+                for (int i = 0; i < 5; i++) {
+                    produceIfLed(cluster, topic, asked);
+                    cluster.runFor(Duration.ofMillis(500L * random.nextInt(4)));
                 }
+                cluster.heal();
+                for (int id = 1; id <= 3; id++) {
+                    if (!cluster.node(id).isRunning()) {
+                        cluster.node(id).start();
+                    }
+                }
+                cluster.awaitServing();
+                cluster.awaitIsr("orders", 0, List.of(1, 2, 3));
+                cluster.awaitUntil("a record is acknowledged",
+                        () -> topic.produce(cluster.leaderOf("orders", 0).id()) == ErrorCode.NONE);
             }
-            cluster.awaitReady();
-            topic.awaitIsr(asked, 1, 2, 3);
-            cluster.await("seed " + seed + ": a record is acknowledged",
-                    () -> topic.produce(topic.awaitLeaderOtherThan(asked, -1)) == ErrorCode.NONE);
+            List<Long> found = topic.awaitAllRead();
+            assertEquals(found.stream().sorted().distinct().toList(), found,
+                    "records are in the order in which they were sent");
         }
-        List<Long> found = topic.awaitAllRead(1);
-        assertEquals(found.stream().sorted().distinct().toList(), found, "seed " + seed + ": as they were sent");
     }
 
-    private static void produceIfLed(SimCluster cluster, SimTopic topic, int asked) {
-        if (cluster.member(asked).machine().running()) {
-            int leader = topic.seenBy(asked).leaderId();
-            if (leader > 0 && cluster.member(leader).machine().running()) {
+    private static void produceIfLed(SimulatedCluster cluster, TopicClient topic, int asked) {
+        if (cluster.node(asked).isRunning()) {
+            int leader = topic.describe(asked).leaderId();
+            if (leader > 0 && cluster.node(leader).isRunning()) {
                 topic.produce(leader);
             }
         }
     }
 
-    private static void disturb(SimCluster cluster, SeededRandom random, int victim, boolean flushedAcks) {
+    private static void disturb(SimulatedCluster cluster, SeededRandom random, int victim, boolean flushedAcks) {
         switch (random.nextInt(8)) {
-            case 0 -> cluster.member(victim).machine().killInWritingTurn();
-            case 1 -> cluster.member(victim).machine().powerCut();
-            case 2 -> isolateFromNodes(cluster, victim);
+            case 0 -> cluster.node(victim).machine().killInWritingTurn();
+            case 1 -> cluster.node(victim).powerCut();
+            case 2 -> cluster.node(victim).isolate();
             case 3 -> {
-                cluster.member(victim).machine().kill();
-                cluster.member(victim % 3 + 1).machine().kill();
+                cluster.node(victim).kill();
+                cluster.node(victim % 3 + 1).kill();
             }
             case 4 -> {
                 for (int id = 1; id <= 3; id++) {
-                    cluster.member(id).machine().kill();
+                    cluster.node(id).kill();
                 }
             }
-            case 5 -> {
-                cluster.member(victim).machine().stop();
-                cluster.await("it stops", () -> !cluster.member(victim).machine().running());
-            }
+            case 5 -> cluster.node(victim).stop();
             case 6 -> {
                 for (int id = 1; id <= (flushedAcks ? 3 : 1); id++) {
-                    cluster.member(id).machine().powerCut();
+                    cluster.node(id).powerCut();
                 }
             }
-            default -> cluster.member(victim).machine().kill();
+            default -> cluster.node(victim).kill();
         }
     }
 }

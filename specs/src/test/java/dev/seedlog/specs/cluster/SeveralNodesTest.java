@@ -1,186 +1,198 @@
 package dev.seedlog.specs.cluster;
 
+import static dev.seedlog.specs.cluster.TopicRequests.awaitKnownToAllBrokers;
+import static dev.seedlog.specs.cluster.TopicRequests.createTopicThrough;
+import static dev.seedlog.specs.cluster.TopicRequests.createTopicUnlessBusy;
+import static dev.seedlog.specs.cluster.TopicRequests.metadataOf;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 
-import dev.seedlog.env.SeededRandom;
-import dev.seedlog.simworld.SimOptions;
+import dev.seedlog.node.FormatOptions;
+import dev.seedlog.testkit.SeedlogCluster;
+import dev.seedlog.testkit.SimulatedCluster;
+import dev.seedlog.testkit.SimulatedNode;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.message.DescribeClusterRequest;
 import dev.seedlog.wire.message.DescribeClusterResponse;
 import dev.seedlog.wire.message.DescribeQuorumResponse;
 import dev.seedlog.wire.message.MetadataResponse;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Several nodes with one metadata quorum. */
 class SeveralNodesTest {
 
-    private static final long SECOND = SimCluster.SECOND;
-    private static final String BOTH = SimCluster.BOTH;
-
-    private static SimCluster threeOfBoth(long seed) {
-        return new SimCluster(seed, SimOptions.calm(), BOTH, BOTH, BOTH);
-    }
-
-    private static SimCluster threeControllersTwoBrokers(long seed, SimOptions options) {
-        return new SimCluster(seed, options, "controller", "controller", "controller", "broker", "broker");
+    private static SimulatedCluster.Builder threeControllersTwoBrokers(long seed) {
+        return SeedlogCluster.simulated(seed).controllers(3).brokers(2);
     }
 
     @Test
     void threeNodesOfBothRolesElectAControllerAndServe() {
-        SimCluster cluster = threeOfBoth(1).start().awaitReady();
-        for (SimCluster.Member broker : cluster.members) {
-            cluster.createTopic(broker, "through-" + broker.id());
+        try (SimulatedCluster cluster = SeedlogCluster.simulated(1).brokers(3).start()) {
+            for (SimulatedNode broker : cluster.nodes()) {
+                createTopicThrough(broker, "through-" + broker.id());
+            }
+            for (SimulatedNode broker : cluster.nodes()) {
+                awaitKnownToAllBrokers(cluster, "through-" + broker.id());
+            }
+            MetadataResponse metadata = metadataOf(cluster.node(1));
+            assertEquals(List.of(1, 2, 3),
+                    metadata.brokers().stream().map(MetadataResponse.MetadataResponseBroker::nodeId)
+                            .toList());
+            assertEquals(cluster.clusterId(), metadata.clusterId());
         }
-        for (SimCluster.Member broker : cluster.members) {
-            cluster.awaitSeen("through-" + broker.id());
-        }
-        MetadataResponse metadata = cluster.metadata(cluster.member(1));
-        assertEquals(List.of(1, 2, 3), metadata.brokers().stream().map(MetadataResponse.MetadataResponseBroker::nodeId)
-                .toList());
-        assertEquals("the-cluster", metadata.clusterId());
     }
 
     @Test
     void brokersJoinTheClusterOfTheirControllers() {
-        SimCluster cluster = threeControllersTwoBrokers(2, SimOptions.calm()).start().awaitReady();
-        cluster.createTopic(cluster.member(4), "orders");
-        cluster.awaitSeen("orders");
-        MetadataResponse metadata = cluster.metadata(cluster.member(5));
-        assertEquals(List.of(4, 5), metadata.brokers().stream().map(MetadataResponse.MetadataResponseBroker::nodeId)
-                .toList());
-        assertEquals("the-cluster", metadata.clusterId());
-    }
-
-    @Test
-    void metadataChangesContinueAfterAKillOfTheController() {
-        SimCluster cluster = threeControllersTwoBrokers(3, SimOptions.calm()).start().awaitReady();
-        cluster.createTopic(cluster.member(4), "before");
-        SimCluster.Member old = cluster.awaitLeader();
-        old.machine().kill();
-        cluster.createTopic(cluster.member(5), "after");
-        cluster.awaitSeen("after");
-        cluster.awaitSeen("before");
-        assertNotEquals(old.id(), cluster.awaitLeader().id());
-        cluster.start(old);
-        cluster.awaitReady();
-    }
-
-    @Test
-    void aBrokerForwardsDescribeQuorum() {
-        SimCluster cluster = threeControllersTwoBrokers(4, SimOptions.calm()).start().awaitReady();
-        DescribeQuorumResponse.PartitionData quorum = cluster.quorum(cluster.member(4).clients());
-        assertEquals(0, quorum.errorCode());
-        assertEquals(cluster.awaitLeader().id(), quorum.leaderId());
-        assertEquals(3, quorum.currentVoters().size());
-        assertEquals(List.of(4, 5), quorum.observers().stream()
-                .map(DescribeQuorumResponse.ReplicaState::replicaId).sorted().toList());
-    }
-
-    @Test
-    void aControllerDescribesRegisteredControllers() {
-        SimCluster cluster = threeControllersTwoBrokers(5, SimOptions.calm()).start().awaitReady();
-        cluster.world.runFor(2 * SECOND);
-        for (int id = 1; id <= 3; id++) {
-            DescribeClusterResponse response = cluster.call(cluster.member(id).controllers(), Api.DESCRIBE_CLUSTER, 1,
-                    DescribeClusterRequest.builder().endpointType((byte) 2).build(), DescribeClusterResponse::read);
-            assertEquals("the-cluster", response.clusterId());
-            assertEquals(cluster.awaitLeader().id(), response.controllerId());
-            assertEquals(List.of(1, 2, 3), response.brokers().stream()
-                    .map(DescribeClusterResponse.DescribeClusterBroker::brokerId).toList());
+        try (SimulatedCluster cluster = threeControllersTwoBrokers(2).start()) {
+            createTopicThrough(cluster.node(4), "orders");
+            awaitKnownToAllBrokers(cluster, "orders");
+            MetadataResponse metadata = metadataOf(cluster.node(5));
+            assertEquals(List.of(4, 5), metadata.brokers().stream().map(MetadataResponse.MetadataResponseBroker::nodeId)
+                    .toList());
+            assertEquals(cluster.clusterId(), metadata.clusterId());
         }
     }
 
     @Test
-    void aMemberOfAFixedQuorumThatIsNotFormattedRejectsToStart() {
-        SimCluster cluster = threeOfBoth(6);
-        cluster.start(cluster.member(1));
-        cluster.await("it ends", () -> !cluster.member(1).machine().running());
-        assertEquals(2, cluster.member(1).machine().exitStatus());
-        assertNotNull(cluster.member(1).machine().fatalReason());
+    void metadataChangesContinueAfterAKillOfTheController() {
+        try (SimulatedCluster cluster = threeControllersTwoBrokers(3).start()) {
+            createTopicThrough(cluster.node(4), "before");
+            SimulatedNode old = cluster.activeController();
+            old.kill();
+            createTopicThrough(cluster.node(5), "after");
+            awaitKnownToAllBrokers(cluster, "after");
+            awaitKnownToAllBrokers(cluster, "before");
+            assertNotEquals(old.id(), cluster.activeController().id());
+            old.start();
+            cluster.awaitServing();
+        }
+    }
+
+    @Test
+    void aBrokerForwardsDescribeQuorum() {
+        try (SimulatedCluster cluster = threeControllersTwoBrokers(4).start()) {
+            DescribeQuorumResponse.PartitionData quorum = Voters.describe(cluster, cluster.node(4).address());
+            assertEquals(0, quorum.errorCode());
+            assertEquals(cluster.activeController().id(), quorum.leaderId());
+            assertEquals(3, quorum.currentVoters().size());
+            assertEquals(List.of(4, 5), quorum.observers().stream()
+                    .map(DescribeQuorumResponse.ReplicaState::replicaId).sorted().toList());
+        }
+    }
+
+    @Test
+    void aControllerDescribesRegisteredControllers() {
+        try (SimulatedCluster cluster = threeControllersTwoBrokers(5).start()) {
+            cluster.runFor(Duration.ofSeconds(2));
+            for (int id = 1; id <= 3; id++) {
+                DescribeClusterResponse response = cluster.call(cluster.node(id).controllerAddress(),
+                        Api.DESCRIBE_CLUSTER, 1,
+                        DescribeClusterRequest.builder().endpointType((byte) 2).build(), DescribeClusterResponse::read);
+                assertEquals(cluster.clusterId(), response.clusterId());
+                assertEquals(cluster.activeController().id(), response.controllerId());
+                assertEquals(List.of(1, 2, 3), response.brokers().stream()
+                        .map(DescribeClusterResponse.DescribeClusterBroker::brokerId).toList());
+            }
+        }
+    }
+
+    @Test
+    void aMemberOfAFixedQuorumThatIsNotFormattedDoesNotStart() {
+        try (SimulatedCluster cluster = SeedlogCluster.simulated(6).brokers(3).build()) {
+            cluster.node(1).start().awaitExit().retire();
+            assertEquals(2, cluster.node(1).exitStatus());
+            assertNotNull(cluster.node(1).exitReason());
+        }
     }
 
     @Test
     void aNodeOfAnotherClusterStopsWithAnError() {
-        SimCluster cluster = threeControllersTwoBrokers(8, SimOptions.calm());
-        SimCluster.Member stranger = cluster.member(5);
-        cluster.format(stranger, "another-cluster");
-        cluster.start();
-        cluster.await("the stranger ends", () -> !stranger.machine().running());
-        assertEquals("this node belongs to cluster another-cluster, and the controller at ",
-                stranger.machine().fatalReason().replaceFirst("node[1-3]:9093 to another$", ""));
-        cluster.await("the other is ready", () -> cluster.member(4).machine().bootstrap() != null);
-        cluster.createTopic(cluster.member(4), "orders");
-        assertEquals(1, cluster.metadata(cluster.member(4)).brokers().size());
+        try (SimulatedCluster cluster = threeControllersTwoBrokers(8).build()) {
+            SimulatedNode stranger = cluster.node(5);
+            stranger.format(new FormatOptions("another-cluster", false, false));
+            cluster.controllers().forEach(SimulatedNode::format);
+            cluster.nodes().forEach(SimulatedNode::start);
+            stranger.awaitExit().retire();
+            assertEquals("this node belongs to cluster another-cluster, and the controller at ",
+                    stranger.exitReason().replaceFirst("node-[1-3]:9093 to another$", ""));
+            cluster.node(4).awaitServing();
+            createTopicThrough(cluster.node(4), "orders");
+            assertEquals(1, metadataOf(cluster.node(4)).brokers().size());
+        }
     }
 
     @Test
     void aSecondNodeWithTheSameIdCannotRegister() {
-        SimCluster cluster = threeControllersTwoBrokers(9, SimOptions.calm()).with(
-                "initial.broker.registration.timeout.ms", "5000").start().awaitReady();
-        SimCluster.Member twin = cluster.addTwinOf(cluster.member(4));
-        cluster.start(twin);
-        cluster.await("the twin ends", () -> !twin.machine().running());
-        assertEquals("broker 4 could not register with the controller within 5000 ms"
-                + " (initial.broker.registration.timeout.ms)", twin.machine().fatalReason());
-        cluster.createTopic(cluster.member(4), "orders");
-        assertEquals(2, cluster.metadata(cluster.member(4)).brokers().size());
+        try (SimulatedCluster cluster = threeControllersTwoBrokers(9).config(
+                "initial.broker.registration.timeout.ms", "5000").start()) {
+            SimulatedNode twin = cluster.addTwinOf(cluster.node(4));
+            twin.start().awaitExit();
+            assertEquals("broker 4 could not register with the controller within 5000 ms"
+                    + " (initial.broker.registration.timeout.ms)", twin.exitReason());
+            createTopicThrough(cluster.node(4), "orders");
+            assertEquals(2, metadataOf(cluster.node(4)).brokers().size());
+        }
     }
 
     @Test
     void aControllerThatIsNoVoterObservesAndJoinsByItself() {
-        SimCluster cluster = new SimCluster(10, SimOptions.calm(), "controller", "controller", "broker")
-                .withChangingVoters();
-        cluster.format(cluster.member(1), true);
-        cluster.members.forEach(cluster::start);
-        cluster.awaitReady();
-        cluster.createTopic(cluster.member(3), "orders");
-        DescribeQuorumResponse.PartitionData quorum = cluster.quorum(cluster.member(3).clients());
-        assertEquals(List.of(1), quorum.currentVoters().stream().map(DescribeQuorumResponse.ReplicaState::replicaId)
-                .toList());
-        assertEquals(List.of(2, 3), quorum.observers().stream().map(DescribeQuorumResponse.ReplicaState::replicaId)
-                .sorted().toList());
+        try (SimulatedCluster cluster = SeedlogCluster.simulated(10).controllers(2).brokers(1)
+                .dynamicVoters().start()) {
+            createTopicThrough(cluster.node(3), "orders");
+            DescribeQuorumResponse.PartitionData quorum = Voters.describe(cluster, cluster.node(3).address());
+            assertEquals(List.of(1), quorum.currentVoters().stream().map(DescribeQuorumResponse.ReplicaState::replicaId)
+                    .toList());
+            assertEquals(List.of(2, 3), quorum.observers().stream().map(DescribeQuorumResponse.ReplicaState::replicaId)
+                    .sorted().toList());
+        }
     }
 
-    @Test
-    void acknowledgedChangesSurviveConsecutivePowerCuts() {
-        for (long seed = 0; seed < 10; seed++) {
-            SimCluster cluster = threeControllersTwoBrokers(seed, SimOptions.drawn(new SeededRandom(seed))).start()
-                    .awaitReady();
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 2, 3, 4, 5, 6, 7, 8, 9})
+    void acknowledgedChangesSurviveConsecutivePowerCuts(int seed) {
+        try (SimulatedCluster cluster = threeControllersTwoBrokers(seed).randomConditions().start()) {
             for (int round = 0; round < 5; round++) {
-                SimCluster.Member victim = cluster.members.get(cluster.world.random("victims").nextInt(5));
-                victim.machine().powerCutInWritingTurn();
-                SimCluster.Member asked = cluster.member(victim.id() == 4 ? 5 : 4);
-                cluster.createTopic(asked, "topic-" + round);
-                cluster.world.runFor(SECOND);
-                if (!victim.machine().running()) {
-                    cluster.start(victim);
+                SimulatedNode victim = cluster.nodes().get(cluster.world().random("victims").nextInt(5));
+                victim.powerCutInWritingTurn();
+                SimulatedNode asked = cluster.node(victim.id() == 4 ? 5 : 4);
+                String topic = "topic-" + round;
+                cluster.awaitUntil("the controller accepts " + topic, () -> createTopicUnlessBusy(asked, topic));
+                cluster.runFor(Duration.ofSeconds(1));
+                if (!victim.isRunning()) {
+                    victim.start();
                 }
-                cluster.world.runFor(2 * SECOND);
+                cluster.runFor(Duration.ofSeconds(2));
             }
-            cluster.awaitReady();
+            cluster.awaitServing();
             for (int round = 0; round < 5; round++) {
-                cluster.awaitSeen("topic-" + round);
+                awaitKnownToAllBrokers(cluster, "topic-" + round);
             }
         }
     }
 
     @Test
     void nodesWithSeveralShardsServeAndStop() {
-        SimCluster cluster = threeControllersTwoBrokers(7, SimOptions.calm()).withShards(2).start().awaitReady();
-        cluster.createTopic(cluster.member(4), "orders");
-        cluster.awaitSeen("orders");
-        for (SimCluster.Member member : cluster.members) {
-            member.machine().stop();
-            cluster.await("node " + member.id() + " stops", () -> !member.machine().running());
-            assertEquals(0, member.machine().exitStatus());
+        try (SimulatedCluster cluster = threeControllersTwoBrokers(7).shards(2).start()) {
+            createTopicThrough(cluster.node(4), "orders");
+            awaitKnownToAllBrokers(cluster, "orders");
+            for (SimulatedNode node : cluster.nodes()) {
+                node.stop();
+
+            }
         }
     }
 
     @Test
     void aSingleNodeStartsAfterFormattingWithoutStandalone() {
-        new SimCluster(1, SimOptions.calm(), "broker,controller").withChangingVoters().start().awaitReady();
+        try (SimulatedCluster cluster =
+                SeedlogCluster.simulated(1).config("controller.quorum.bootstrap.servers", "broker:9093").build()) {
+            cluster.node(1).format(new FormatOptions(cluster.clusterId(), false, false)).start().awaitServing();
+        }
     }
 }

@@ -2,7 +2,12 @@ package dev.seedlog.specs.cluster;
 
 import dev.seedlog.base.HostPort;
 import dev.seedlog.base.Uuid;
+import dev.seedlog.client.QuorumCalls;
+import dev.seedlog.testkit.SimulatedCluster;
+import dev.seedlog.testkit.SimulatedNode;
+import dev.seedlog.testkit.WireClient;
 import dev.seedlog.wire.Api;
+import dev.seedlog.wire.WireMessage;
 import dev.seedlog.wire.message.AddRaftVoterRequest;
 import dev.seedlog.wire.message.AddRaftVoterResponse;
 import dev.seedlog.wire.message.DescribeQuorumResponse;
@@ -17,21 +22,33 @@ final class Voters {
 
     private static final String LISTENER = "CONTROLLER";
 
-    private final SimCluster cluster;
+    private final SimulatedCluster cluster;
 
-    Voters(SimCluster cluster) {
+    Voters(SimulatedCluster cluster) {
         this.cluster = cluster;
+    }
+
+    /** The metadata quorum in a node's DescribeQuorum response. */
+    static DescribeQuorumResponse.PartitionData describe(SimulatedCluster cluster, HostPort at) {
+        return describe(cluster, at, 2).topics().get(0).partitions().get(0);
+    }
+
+    /** A node's whole DescribeQuorum response. */
+    static DescribeQuorumResponse describe(SimulatedCluster cluster, HostPort at, int version) {
+        WireMessage request = QuorumCalls.describe().request((short) version);
+        return cluster.call(at, Api.DESCRIBE_QUORUM, version, request, DescribeQuorumResponse::read);
     }
 
     /** The ids of the voters in the response of a node. */
     List<Integer> ids(HostPort at) {
-        return cluster.quorum(at).currentVoters().stream().map(DescribeQuorumResponse.ReplicaState::replicaId).sorted()
+        return describe(cluster, at).currentVoters().stream().map(DescribeQuorumResponse.ReplicaState::replicaId)
+                .sorted()
                 .toList();
     }
 
     /** The directory id in the last fetch of a node; zero if it is unknown. */
     Uuid directory(HostPort at, int id) {
-        DescribeQuorumResponse.PartitionData quorum = cluster.quorum(at);
+        DescribeQuorumResponse.PartitionData quorum = describe(cluster, at);
         List<DescribeQuorumResponse.ReplicaState> all = new ArrayList<>(quorum.currentVoters());
         all.addAll(quorum.observers());
         return all.stream().filter(replica -> replica.replicaId() == id)
@@ -40,43 +57,49 @@ final class Voters {
     }
 
     /** Requests an addition from a node. Returns the error. */
-    int add(HostPort at, SimCluster.Member member, Uuid directory) {
-        AddRaftVoterResponse response = cluster.call(at, Api.ADD_RAFT_VOTER, 1, addition(member, directory),
-                AddRaftVoterResponse::read);
-        return response.errorCode();
-    }
-
-    /** Requests an addition without waiting. Runs {@code done} after a successful response. */
-    void addLater(HostPort at, SimCluster.Member member, Uuid directory, Runnable done) {
-        cluster.callLater(at, Api.ADD_RAFT_VOTER, 1, addition(member, directory), AddRaftVoterResponse::read,
-                response -> runIfDone(response.errorCode(), done));
-    }
-
-    /** Requests a removal without waiting. Runs {@code done} after a successful response. */
-    void removeLater(HostPort at, int id, Uuid directory, Runnable done) {
-        cluster.callLater(at, Api.REMOVE_RAFT_VOTER, 0, removal(id, directory), RemoveRaftVoterResponse::read,
-                response -> runIfDone(response.errorCode(), done));
-    }
-
-    private static void runIfDone(int error, Runnable done) {
-        if (error == 0) {
-            done.run();
+    int add(HostPort at, SimulatedNode node, Uuid directory) {
+        try (WireClient client = sendAddition(at, node, directory)) {
+            return receiveAddition(client);
         }
     }
 
-    private static AddRaftVoterRequest addition(SimCluster.Member member, Uuid directory) {
-        return AddRaftVoterRequest.builder().clusterId(null).timeoutMs(30_000).voterId(member.id())
+    /** Requests an addition on a new connection, without waiting for the response. */
+    WireClient sendAddition(HostPort at, SimulatedNode node, Uuid directory) {
+        WireClient client = cluster.connect(at);
+        client.send(Api.ADD_RAFT_VOTER, 1, addition(node, directory));
+        return client;
+    }
+
+    /** Requests a removal on a new connection, without waiting for the response. */
+    WireClient sendRemoval(HostPort at, int id, Uuid directory) {
+        WireClient client = cluster.connect(at);
+        client.send(Api.REMOVE_RAFT_VOTER, 0, removal(id, directory));
+        return client;
+    }
+
+    /** Waits for the error code in the response to {@link #sendAddition}. */
+    static int receiveAddition(WireClient client) {
+        return client.receive(Api.ADD_RAFT_VOTER, 1, AddRaftVoterResponse::read).errorCode();
+    }
+
+    /** Waits for the error code in the response to {@link #sendRemoval}. */
+    static int receiveRemoval(WireClient client) {
+        return client.receive(Api.REMOVE_RAFT_VOTER, 0, RemoveRaftVoterResponse::read).errorCode();
+    }
+
+    private static AddRaftVoterRequest addition(SimulatedNode node, Uuid directory) {
+        return AddRaftVoterRequest.builder().clusterId(null).timeoutMs(30_000).voterId(node.id())
                 .voterDirectoryId(directory)
                 .listeners(List.of(AddRaftVoterRequest.Listener.builder().name(LISTENER)
-                        .host(member.controllers().host()).port(member.controllers().port()).build()))
+                        .host(node.controllerAddress().host()).port(node.controllerAddress().port()).build()))
                 .ackWhenCommitted(true).build();
     }
 
     /** Requests a removal from a node. Returns the error. */
     int remove(HostPort at, int id, Uuid directory) {
-        RemoveRaftVoterResponse response = cluster.call(at, Api.REMOVE_RAFT_VOTER, 0, removal(id, directory),
-                RemoveRaftVoterResponse::read);
-        return response.errorCode();
+        try (WireClient client = sendRemoval(at, id, directory)) {
+            return receiveRemoval(client);
+        }
     }
 
     private static RemoveRaftVoterRequest removal(int id, Uuid directory) {

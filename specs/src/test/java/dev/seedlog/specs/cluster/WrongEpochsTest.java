@@ -4,7 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.seedlog.base.HostPort;
 import dev.seedlog.base.Uuid;
-import dev.seedlog.simworld.SimOptions;
+import dev.seedlog.testkit.SeedlogCluster;
+import dev.seedlog.testkit.SimulatedCluster;
+import dev.seedlog.testkit.SimulatedNode;
+import dev.seedlog.testkit.TopicSpec;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.message.AllocateProducerIdsRequest;
@@ -28,8 +31,10 @@ import dev.seedlog.wire.message.OffsetForLeaderEpochRequest;
 import dev.seedlog.wire.message.OffsetForLeaderEpochResponse;
 import dev.seedlog.wire.message.VoteRequest;
 import dev.seedlog.wire.message.VoteResponse;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -39,8 +44,10 @@ class WrongEpochsTest {
     private static final String QUORUM_TOPIC = "__cluster_metadata";
     private static final long NO_BROKER_EPOCH = 1_000_000;
 
-    private SimCluster cluster;
-    private SimTopic topic;
+    @AutoClose
+    private SimulatedCluster cluster;
+
+    private TopicClient topic;
     private MetadataResponse.MetadataResponsePartition partition;
     private HostPort controller;
     private int quorumEpoch;
@@ -48,32 +55,33 @@ class WrongEpochsTest {
     /** Changes the leaders of the quorum and of the partition, so that both have earlier epochs. */
     @BeforeEach
     void begin() {
-        cluster = new SimCluster(3, SimOptions.calm(), SimCluster.BOTH, SimCluster.BOTH, SimCluster.BOTH).start()
-                .awaitReady();
-        SimCluster.Member first = cluster.awaitLeader();
-        first.machine().kill();
-        cluster.awaitLeader();
-        cluster.start(first);
-        cluster.awaitReady();
-        topic = new SimTopic(cluster, "orders", 1, 1, 2, 3);
+        cluster = SeedlogCluster.simulated(3).brokers(3).start();
+        SimulatedNode first = cluster.activeController();
+        first.kill();
+        cluster.activeController();
+        first.start();
+        cluster.awaitServing();
+        topic = TopicClient.create(cluster, TopicSpec.named("orders").replicas(1, 2, 3));
         topic.produceAll(1, 2);
-        cluster.member(1).machine().kill();
-        int leader = topic.awaitLeaderOtherThan(2, 1);
-        cluster.start(cluster.member(1));
-        cluster.awaitReady();
-        topic.awaitIsr(leader, 1, 2, 3).produceAll(leader, 1);
-        partition = topic.seenBy(leader);
-        controller = cluster.awaitLeader().controllers();
-        quorumEpoch = cluster.quorum(controller).leaderEpoch();
+        cluster.node(1).kill();
+        int leader = cluster.awaitLeaderOtherThan("orders", 0, 1).id();
+        cluster.node(1).start();
+        cluster.awaitServing();
+        cluster.awaitIsr("orders", 0, List.of(1, 2, 3));
+        topic.produceAll(leader, 1);
+        partition = topic.describe(leader);
+        controller = cluster.activeController().controllerAddress();
+        quorumEpoch = Voters.describe(cluster, controller).leaderEpoch();
     }
 
     @AfterEach
     void nothingHasChanged() {
-        cluster.world.runFor(3 * SimCluster.SECOND);
-        assertEquals(partition, topic.seenBy(partition.leaderId()));
-        assertEquals(quorumEpoch, cluster.quorum(cluster.awaitLeader().controllers()).leaderEpoch());
+        cluster.runFor(Duration.ofSeconds(3));
+        assertEquals(partition, topic.describe(partition.leaderId()));
+        assertEquals(quorumEpoch,
+                Voters.describe(cluster, cluster.activeController().controllerAddress()).leaderEpoch());
         topic.produceAll(partition.leaderId(), 1);
-        assertEquals(topic.acknowledged, topic.read(partition.leaderId()));
+        assertEquals(topic.acknowledged(), topic.read(partition.leaderId()));
     }
 
     @Test
@@ -123,7 +131,7 @@ class WrongEpochsTest {
     }
 
     private HostPort leader() {
-        return cluster.member(partition.leaderId()).clients();
+        return cluster.node(partition.leaderId()).address();
     }
 
     private ErrorCode listOffsets(int epoch) {
@@ -189,6 +197,6 @@ class WrongEpochsTest {
     }
 
     private int otherVoter() {
-        return cluster.awaitLeader().id() % 3 + 1;
+        return cluster.activeController().id() % 3 + 1;
     }
 }

@@ -1,110 +1,145 @@
 package dev.seedlog.specs.quorum;
 
+import static dev.seedlog.specs.quorum.MetadataLogs.raftMetric;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.seedlog.base.Nanos;
 import dev.seedlog.base.Uuid;
 import dev.seedlog.metadata.BrokerImage;
-import dev.seedlog.quorum.SnapshotPolicy;
+import dev.seedlog.metadata.DirectoryEpochs;
+import dev.seedlog.node.BrokerRegistration;
 import dev.seedlog.simworld.SimOptions;
-import dev.seedlog.simworld.SimWorld;
+import dev.seedlog.testkit.SeedlogCluster;
+import dev.seedlog.testkit.SimulatedCluster;
+import dev.seedlog.testkit.SimulatedNode;
+import dev.seedlog.wire.Api;
+import dev.seedlog.wire.message.BrokerHeartbeatRequest;
+import dev.seedlog.wire.message.BrokerRegistrationRequest;
+import dev.seedlog.wire.message.BrokerRegistrationResponse;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** A broker in the same process as its controller. */
 class BrokerLifecycleTest {
 
-    private static final long SECOND = 1_000_000_000L;
+    @AutoClose
+    private final SimulatedCluster cluster = SeedlogCluster.simulated(1).build();
 
-    private final SingleController one = new SingleController(new SimWorld(1), SnapshotPolicy.DEFAULT);
+    private final SimulatedNode node = cluster.node(1);
 
     private BrokerImage broker() {
-        return one.node.image.cluster().broker(1);
+        return node.metadata().cluster().broker(1);
     }
 
-    private void awaitServing() {
-        assertTrue(one.world.runUntil(() -> one.node.serves(), SECOND / 2), "it is not unfenced");
+    private void assertWithin(Duration limit, String expected, BooleanSupplier condition) {
+        long beginNanos = cluster.nowNanos();
+        cluster.stepUntil(expected, condition);
+        assertTrue(cluster.nowNanos() - beginNanos <= limit.toNanos(), () -> expected + ", but only after " + limit);
+    }
+
+    @BeforeEach
+    void format() {
+        node.config("controller.quorum.bootstrap.servers", node.controllerAddress().toString()).format();
+    }
+
+    private void startAndServeAtOnce() {
+        node.start();
+        cluster.activeController();
+        assertWithin(Duration.ofMillis(500), "the broker serves", node::isServing);
+        assertFalse(broker().fenced(), "the broker serves before it has applied the record that unfences it");
+    }
+
+    /** Registers another process with this broker's directory, as after a power failure. */
+    private void registerOtherProcess() {
+        var listener = BrokerRegistrationRequest.Listener.builder().name("PLAINTEXT").host(node.host())
+                .port(node.address().port()).build();
+        var registration = new BrokerRegistration(1, cluster.clusterId(), List.of(listener), null,
+                broker().logDirs(), -1, List.of(), DirectoryEpochs.NONE);
+        assertEquals(0, cluster.call(node.controllerAddress(), Api.BROKER_REGISTRATION, 4,
+                registration.request(new Uuid(7, 7)), BrokerRegistrationResponse::read).errorCode());
     }
 
     @Test
     void registersAndServes() {
-        one.start();
-        awaitServing();
-        assertFalse(broker().fenced());
-        assertEquals("one", broker().endpoint("PLAINTEXT").host());
+        startAndServeAtOnce();
+        assertEquals(node.host(), broker().endpoint("PLAINTEXT").host());
     }
 
     @Test
     void staysUnfencedByItsHeartbeats() {
-        one.start();
-        awaitServing();
+        startAndServeAtOnce();
         long epoch = broker().epoch();
-        one.world.runFor(60 * SECOND);
+        cluster.runFor(Duration.ofSeconds(60));
         assertFalse(broker().fenced());
         assertEquals(epoch, broker().epoch());
     }
 
     @Test
     void servesAtOnceAfterAKillDespiteItsFormerSession() {
-        one.start();
-        awaitServing();
+        startAndServeAtOnce();
         long epoch = broker().epoch();
-        one.machine.kill();
-        one.start();
-        awaitServing();
+        node.kill();
+        startAndServeAtOnce();
         assertTrue(broker().epoch() > epoch);
     }
 
     @Test
     void registersAgainAfterTheDelayedRegistrationOfAnEarlierProcess() {
-        one.start();
-        awaitServing();
+        startAndServeAtOnce();
         Uuid process = broker().incarnationId();
 
-        one.node.registerOtherProcess();
-        one.world.runFor(5 * SECOND);
+        registerOtherProcess();
+        cluster.runFor(Duration.ofSeconds(5));
         assertNotEquals(process, broker().incarnationId(), "the other process has a session timeout to show life");
 
-        assertTrue(one.world.runUntil(() -> !broker().fenced(), 10 * SECOND), "it stays fenced");
+        assertWithin(Duration.ofSeconds(10), "the broker is unfenced", () -> !broker().fenced());
         assertEquals(process, broker().incarnationId());
     }
 
     @Test
     void neverReplacesAProcessThatWasUnfenced() {
-        one.start();
-        awaitServing();
+        startAndServeAtOnce();
         Uuid process = broker().incarnationId();
-        one.node.registerOtherProcess();
-        one.settle();
-        one.node.unfenceOtherProcess();
-        assertTrue(one.world.runUntil(() -> !broker().fenced(), SECOND), "the other process stays fenced");
+        registerOtherProcess();
+        cluster.runFor(Duration.ofSeconds(1));
+        var heartbeat = BrokerHeartbeatRequest.builder().brokerId(1).brokerEpoch(broker().epoch())
+                .currentMetadataOffset(raftMetric(node, "high-watermark") - 1).build();
+        cluster.connect(node.controllerAddress()).send(Api.BROKER_HEARTBEAT, 1, heartbeat);
+        assertWithin(Duration.ofSeconds(1), "the other process is unfenced", () -> !broker().fenced());
 
-        one.world.runFor(60 * SECOND);
+        cluster.runFor(Duration.ofSeconds(60));
 
         assertTrue(broker().fenced());
         assertNotEquals(process, broker().incarnationId());
+        // The broker stays fenced until it is started again, at the end of the test.
+        node.kill();
     }
 
     @Test
     void aSlowControllerDoesNotPreventRegistration() {
         // Longer than the broker waits for a response.
-        long flushNanos = 6 * SECOND;
-        SimOptions slow = SimOptions.calm().withDisk(
-                new SimOptions.DiskOptions(flushNanos, flushNanos, 0, 1L << 33));
-        SingleController controller = new SingleController(new SimWorld(1, slow), SnapshotPolicy.DEFAULT);
-        controller.begin();
-        assertTrue(controller.world.runUntil(() -> controller.node.serves(), 200 * SECOND),
-                () -> "the broker is not unfenced: " + controller.machine.fatalReason());
+        long flushNanos = Nanos.ofSeconds(6);
+        SimOptions slow = SimOptions.calm().withDisk(new SimOptions.DiskOptions(flushNanos, flushNanos, 0, 1L << 33));
+        try (SimulatedCluster slowCluster = SeedlogCluster.simulated(1).options(slow).build()) {
+            SimulatedNode slowNode = slowCluster.node(1).start();
+            assertTrue(slowCluster.world().runUntil(slowNode::isServing, Nanos.ofSeconds(200)),
+                    () -> "the broker is not unfenced: " + slowNode.exitReason());
+        }
     }
 
     @Test
     void isFencedWhenItHasStopped() {
-        one.start();
-        awaitServing();
-        one.machine.stop();
-        assertTrue(one.world.runUntil(() -> !one.machine.running(), 5 * SECOND), "it does not stop");
-        assertEquals(0, one.machine.exitStatus());
+        startAndServeAtOnce();
+        node.beginStop();
+        assertWithin(Duration.ofSeconds(5), "the node stops", () -> !node.isRunning());
+        assertEquals(0, node.exitStatus());
         assertTrue(broker().fenced() || broker().inControlledShutdown());
     }
 }

@@ -1,22 +1,25 @@
 package dev.seedlog.specs.quorum;
 
+import static dev.seedlog.specs.quorum.MetadataLogs.raftMetric;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.base.BufferSlice;
+import dev.seedlog.base.Uuid;
+import dev.seedlog.client.QuorumCalls;
 import dev.seedlog.env.Disk;
 import dev.seedlog.env.DiskFile;
-import dev.seedlog.env.NodeControl;
 import dev.seedlog.env.OpenMode;
-import dev.seedlog.env.ShardEnv;
-import dev.seedlog.env.ShardMessage;
-import dev.seedlog.env.ShardProgram;
 import dev.seedlog.metadata.MetadataVersion;
-import dev.seedlog.quorum.SnapshotPolicy;
+import dev.seedlog.node.ToolShard;
 import dev.seedlog.raft.SnapshotId;
-import dev.seedlog.simworld.SimNode;
-import dev.seedlog.simworld.SimWorld;
+import dev.seedlog.testkit.SeedlogCluster;
+import dev.seedlog.testkit.SimulatedCluster;
+import dev.seedlog.testkit.SimulatedNode;
+import dev.seedlog.wire.Api;
+import dev.seedlog.wire.WireMessage;
+import dev.seedlog.wire.message.DescribeQuorumResponse;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -24,6 +27,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -41,26 +45,30 @@ import org.apache.kafka.server.common.Feature;
 import org.apache.kafka.server.common.OffsetAndEpoch;
 import org.apache.kafka.snapshot.FileRawSnapshotReader;
 import org.apache.kafka.snapshot.RecordsSnapshotReader;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Seedlog starts on a directory that Kafka has formatted, and the other way around. */
 class KafkaDirectoryTest {
 
+    private static final String DATA = "/data";
+    private static final String STATIC_VOTERS = "1@broker:9093";
     private static final String PARTITION = "__cluster_metadata-0";
     private static final String DIRECTORY_ID = "Zm9ybWF0dGVkLWJ5LWthZg";
 
     @TempDir
     private Path real;
 
-    private final SimWorld world = new SimWorld(1);
-    private final SimNode machine = world.node("one");
-    private QuorumNode node;
+    @AutoClose
+    private final SimulatedCluster cluster = SeedlogCluster.simulated(1).build();
+
+    private final SimulatedNode node = cluster.node(1);
 
     private Formatter formatter() {
         return new Formatter().setPrintStream(new PrintStream(new ByteArrayOutputStream(), true,
                 StandardCharsets.UTF_8)).setNodeId(1).setClusterId("cluster").addDirectory(real.toString())
-                .setMetadataLogDirectory(real.toString()).setControllerListenerName(QuorumNode.LISTENER);
+                .setMetadataLogDirectory(real.toString()).setControllerListenerName("CONTROLLER");
     }
 
     /** Turns off what is not implemented here. */
@@ -73,48 +81,55 @@ class KafkaDirectoryTest {
         return formatter;
     }
 
-    private void start(QuorumNodeSetup setup) {
-        machine.disk().provide(QuorumNode.DIRECTORY);
-        machine.start(1, (env, control) -> new Copying(env, control));
-        world.runFor(100_000_000L);
-        machine.start(1, (env, control) -> node = new QuorumNode(env, control, setup, "one"));
-        world.runUntil(() -> !node.image.isEmpty() || !machine.running(), 30_000_000_000L);
+    /** Starts the node on a copy of the directory that Kafka has formatted. */
+    private void startOnCopy() {
+        node.run((env, control) -> new ToolShard(() -> {
+            copyIn(env.disk());
+            control.stopped();
+        })).start();
+    }
+
+    private void assertIsActiveWithDirectory(Uuid directoryId) {
+        assertEquals(node, cluster.activeController());
+        WireMessage request = QuorumCalls.describe().request((short) 2);
+        DescribeQuorumResponse response =
+                cluster.call(node.controllerAddress(), Api.DESCRIBE_QUORUM, 2, request, DescribeQuorumResponse::read);
+        assertEquals(directoryId,
+                response.topics().get(0).partitions().get(0).currentVoters().get(0).replicaDirectoryId());
     }
 
     @Test
     void aStaticVoterStartsOnAFormattedDirectory() throws Exception {
         withoutOtherFeatures(formatter()).run();
-        start(QuorumNodeSetup.oneOf(1, "one"));
-        assertTrue(node.active(), machine.fatalReason());
-        assertEquals(MetadataVersion.LATEST, node.image.metadataVersion());
-        assertEquals(0, node.quorum.driver().voters().voter(1).key().directoryId().mostSignificantBits());
+        node.config("controller.quorum.voters", STATIC_VOTERS);
+        startOnCopy();
+        assertIsActiveWithDirectory(Uuid.ZERO);
+        assertEquals(MetadataVersion.LATEST, node.awaitServing().metadata().metadataVersion());
     }
 
     @Test
     void aDynamicVoterStartsOnAFormattedDirectory() throws Exception {
         withoutOtherFeatures(formatter()).setHasDynamicQuorum(true)
-                .setInitialControllers(DynamicVoters.parse("1@one:9093:" + DIRECTORY_ID)).run();
-        start(QuorumNodeSetup.alone(SnapshotPolicy.DEFAULT));
-        assertTrue(node.active(), machine.fatalReason());
-        assertEquals(DIRECTORY_ID, node.quorum.driver().voters().voter(1).key().directoryId().toString());
+                .setInitialControllers(DynamicVoters.parse("1@broker:9093:" + DIRECTORY_ID)).run();
+        node.config("controller.quorum.bootstrap.servers", "broker:9093");
+        startOnCopy();
+        assertIsActiveWithDirectory(Uuid.parse(DIRECTORY_ID));
     }
 
     @Test
     void featuresThatAreNotImplementedAreRejectedByName() throws Exception {
         formatter().run();
-        start(QuorumNodeSetup.oneOf(1, "one"));
-        assertEquals(5, machine.exitStatus());
-        assertTrue(machine.fatalReason().contains("group.version"), machine.fatalReason());
+        node.config("controller.quorum.voters", STATIC_VOTERS);
+        startOnCopy();
+        node.awaitExit().retire();
+        assertEquals(2, node.exitStatus());
+        assertTrue(node.exitReason().contains("group.version"), node.exitReason());
     }
 
     @Test
     void kafkaReadsAFormattedDirectory() throws Exception {
-        machine.disk().provide(QuorumNode.DIRECTORY);
-        machine.start(1, (env, control) -> node = new QuorumNode(env, control,
-                QuorumNodeSetup.alone(SnapshotPolicy.DEFAULT), "one"));
-        assertTrue(world.runUntil(() -> node.serves(), 30_000_000_000L));
-        node.snapshot();
-        world.runFor(1_000_000_000L);
+        node.config("metadata.log.max.snapshot.interval.ms", "500").start().awaitServing();
+        cluster.runFor(Duration.ofSeconds(1));
         copyOut("bootstrap.checkpoint", "bootstrap.checkpoint");
         assertEquals(MetadataVersion.LATEST.level(),
                 new BootstrapDirectory(real.toString()).read().metadataVersion().featureLevel());
@@ -123,7 +138,7 @@ class KafkaDirectoryTest {
         ElectionState election = new FileQuorumStateStore(real.resolve("quorum-state").toFile())
                 .readElectionState().orElseThrow();
         assertTrue(election.isLeader(1));
-        assertEquals(node.quorum.driver().quorumState().epoch(), election.epoch());
+        assertEquals(raftMetric(node, "current-epoch"), election.epoch());
 
         List<String> voters = controls(SnapshotId.BOOTSTRAP);
         assertEquals(List.of("SNAPSHOT_HEADER", "KRAFT_VERSION", "KRAFT_VOTERS", "SNAPSHOT_FOOTER"), voters);
@@ -133,7 +148,7 @@ class KafkaDirectoryTest {
     }
 
     private SnapshotId latestSnapshot() {
-        return machine.disk().names(QuorumNode.DIRECTORY + "/" + PARTITION, false).stream()
+        return node.disk().names(DATA + "/" + PARTITION, false).stream()
                 .flatMap(name -> SnapshotId.parse(name.substring(name.lastIndexOf('/') + 1)).stream())
                 .max(SnapshotId::compareTo).orElseThrow();
     }
@@ -154,48 +169,20 @@ class KafkaDirectoryTest {
     }
 
     private void copyOut(String from, String to) throws IOException {
-        Files.write(real.resolve(to), machine.disk().content(QuorumNode.DIRECTORY + "/" + from));
+        Files.write(real.resolve(to), node.disk().content(DATA + "/" + from));
     }
 
-    /** A process that copies the real files to the simulated disk. */
-    private final class Copying implements ShardProgram {
-        private final Disk disk;
-        private final NodeControl control;
-
-        private Copying(ShardEnv env, NodeControl control) {
-            this.disk = env.disk();
-            this.control = control;
-        }
-
-        @Override
-        public void start() {
-            try (Stream<Path> files = Files.walk(real)) {
-                for (Path file : files.filter(Files::isRegularFile).sorted().toList()) {
-                    String path = QuorumNode.DIRECTORY + "/" + real.relativize(file).toString().replace('\\', '/');
-                    disk.createDirectories(path.substring(0, path.lastIndexOf('/')));
-                    DiskFile copy = disk.open(path, OpenMode.CREATE_NEW);
-                    copy.write(0, new BufferSlice[] {BufferSlice.of(Files.readAllBytes(file))}, 1);
-                    copy.close();
-                }
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
+    private void copyIn(Disk disk) {
+        try (Stream<Path> files = Files.walk(real)) {
+            for (Path file : files.filter(Files::isRegularFile).sorted().toList()) {
+                String path = DATA + "/" + real.relativize(file).toString().replace('\\', '/');
+                disk.createDirectories(path.substring(0, path.lastIndexOf('/')));
+                DiskFile copy = disk.open(path, OpenMode.CREATE_NEW);
+                copy.write(0, new BufferSlice[] {BufferSlice.of(Files.readAllBytes(file))}, 1);
+                copy.close();
             }
-            control.stopped();
-        }
-
-        @Override
-        public void onMail(int fromShard, ShardMessage message) {
-            throw new AssertionError("there is one shard");
-        }
-
-        @Override
-        public void endTurn() {
-            // Nothing waits for it.
-        }
-
-        @Override
-        public void stop() {
-            control.stopped();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 }
