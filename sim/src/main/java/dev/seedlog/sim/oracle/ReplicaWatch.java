@@ -5,6 +5,7 @@ import dev.seedlog.base.TopicPartition;
 import dev.seedlog.base.Uuid;
 import dev.seedlog.log.file.LogFileNames;
 import dev.seedlog.metadata.ConfigsImage;
+import dev.seedlog.metadata.LeaderRecoveryState;
 import dev.seedlog.metadata.PartitionImage;
 import dev.seedlog.record.RecordReader;
 import dev.seedlog.sim.cluster.ChangedPartition;
@@ -154,6 +155,10 @@ public final class ReplicaWatch implements LogObserver {
     }
 
     private void findJoiners(ChangedPartition partition) {
+        if (partition.is().recovery() == LeaderRecoveryState.RECOVERING) {
+            // The elected replica has not claimed to be in sync, and may resign. It is compared if it starts to lead.
+            return;
+        }
         for (int broker : partition.is().isr()) {
             ServerNode server = cluster.broker(broker).orElseThrow();
             // A restarted broker is not the one that caught up; its registration removes it from the ISR.
