@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.seedlog.base.BufferSlice;
 import dev.seedlog.base.Uuid;
-import dev.seedlog.metadata.DirectoryEpochs;
 import dev.seedlog.wire.UnknownTaggedField;
 import java.util.Arrays;
 import java.util.HexFormat;

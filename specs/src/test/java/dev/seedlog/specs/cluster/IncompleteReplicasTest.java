@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -26,6 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Replicas that have fewer records than they had, after an operator's mistake. Segments have two records.
  * Broker 3 always runs, and node 4 is the controller.
  */
+@Tag("slow")
 class IncompleteReplicasTest {
 
     private static final String LOG = "/data/orders-0";
@@ -233,6 +235,8 @@ class IncompleteReplicasTest {
 
     @Test
     void aLogWithAHoleAndAShorterOneCompleteEachOther() {
+        // Both replicas lack committed records for a while, so even the best leader does.
+        cluster.allowDataLoss();
         TopicClient topic = filledTopic(Map.of(), 1, 2);
         cluster.node(2).stop();
         topic.produceAll(1, 6);
