@@ -162,8 +162,7 @@ public final class AlterClientQuotasHandler {
     }
 
     private static final class Call
-            extends
-                ControllerCall<AlterClientQuotasRequest, AlterClientQuotasResponse> {
+            extends ControllerCall<AlterClientQuotasRequest, AlterClientQuotasResponse> {
         Call() {
             super(Api.ALTER_CLIENT_QUOTAS, AlterClientQuotasRequest::read, AlterClientQuotasResponse::read);
         }

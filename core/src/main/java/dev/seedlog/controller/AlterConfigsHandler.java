@@ -321,8 +321,7 @@ public final class AlterConfigsHandler {
     }
 
     private static final class IncrementalCall
-            extends
-                ControllerCall<IncrementalAlterConfigsRequest, IncrementalAlterConfigsResponse> {
+            extends ControllerCall<IncrementalAlterConfigsRequest, IncrementalAlterConfigsResponse> {
 
         IncrementalCall() {
             super(Api.INCREMENTAL_ALTER_CONFIGS, IncrementalAlterConfigsRequest::read,

@@ -194,8 +194,7 @@ public final class AlterPartitionReassignmentsHandler {
 
     /** Each partition gets the error of the request as well, because clients read it there. */
     private static final class Call
-            extends
-                ControllerCall<AlterPartitionReassignmentsRequest, AlterPartitionReassignmentsResponse> {
+            extends ControllerCall<AlterPartitionReassignmentsRequest, AlterPartitionReassignmentsResponse> {
         Call() {
             super(Api.ALTER_PARTITION_REASSIGNMENTS, AlterPartitionReassignmentsRequest::read,
                     AlterPartitionReassignmentsResponse::read);

@@ -127,8 +127,7 @@ public final class AlterUserScramCredentialsHandler {
     }
 
     private static final class Call
-            extends
-                ControllerCall<AlterUserScramCredentialsRequest, AlterUserScramCredentialsResponse> {
+            extends ControllerCall<AlterUserScramCredentialsRequest, AlterUserScramCredentialsResponse> {
 
         Call() {
             super(Api.ALTER_USER_SCRAM_CREDENTIALS, Call::read, AlterUserScramCredentialsResponse::read);

@@ -132,8 +132,7 @@ public final class CreatePartitionsHandler {
     }
 
     private static final class Call
-            extends
-                ControllerCall<CreatePartitionsRequest, CreatePartitionsResponse> {
+            extends ControllerCall<CreatePartitionsRequest, CreatePartitionsResponse> {
 
         Call() {
             super(Api.CREATE_PARTITIONS, CreatePartitionsRequest::read, CreatePartitionsResponse::read);

@@ -128,8 +128,7 @@ public final class BrokerConnections implements BrokerRequests {
 
     /** Handles a response. A malformed one closes the connection and counts as lost. */
     private record PendingResponse<A extends WireMessage>(Api api, RequestReader<A> responses, Reply<A> reply)
-            implements
-                ResponseHandler {
+            implements ResponseHandler {
         @Override
         public void onResponse(WireReader body, short version) {
             A response = responses.read(body, version);

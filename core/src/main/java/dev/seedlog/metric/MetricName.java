@@ -17,8 +17,7 @@ import java.util.List;
  * @param tags further keys and values of the object name, in turn
  */
 public record MetricName(String domain, String type, String name, boolean isAttribute, List<String> tags)
-        implements
-            Comparable<MetricName> {
+        implements Comparable<MetricName> {
     private static final Comparator<MetricName> ORDER = Comparator.comparing(MetricName::domain)
             .thenComparing(MetricName::type).thenComparing(MetricName::name).thenComparing(MetricName::isAttribute)
             .thenComparing(MetricName::tags, MetricName::compareTags);

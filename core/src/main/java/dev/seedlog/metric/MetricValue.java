@@ -64,8 +64,7 @@ public sealed interface MetricValue {
      * @param mean the rate since the start
      */
     record Rate(String event, long count, double mean, double oneMinute, double fiveMinutes, double fifteenMinutes)
-            implements
-                MetricValue {
+            implements MetricValue {
         @Override
         public MetricValue plus(MetricValue other) {
             Rate more = (Rate) other;

@@ -17,8 +17,7 @@ public sealed interface RaftEffect {
 
     /** Sends a request, then reports {@link RaftInput.ResponseReceived} or {@link RaftInput.RequestFailed}, once. */
     record SendRequest(int destinationId, Endpoints destination, long correlationId, RaftRequest request)
-            implements
-                RaftEffect {
+            implements RaftEffect {
     }
 
     /** Replies to a request. */
@@ -30,8 +29,7 @@ public sealed interface RaftEffect {
      * Batches at and after {@code toOffset} may be included.
      */
     record ReplyWithRecords(long requestId, RaftResponse.Fetch header, long fromOffset, long toOffset, int maxBytes)
-            implements
-                RaftEffect {
+            implements RaftEffect {
     }
 
     /** Replies to FetchSnapshot with at most {@code maxBytes} from the header's position. */
@@ -40,8 +38,7 @@ public sealed interface RaftEffect {
 
     /** Appends a batch with this base offset and epoch, as the leader. */
     record AppendRecords(long handle, int epoch, long baseOffset, int recordCount, RecordsPayload payload)
-            implements
-                RaftEffect {
+            implements RaftEffect {
     }
 
     /** Appends the LeaderChange record of an epoch, as the leader. */

@@ -26,8 +26,7 @@ import java.util.function.LongSupplier;
  * responds.
  */
 public final class DirectoryAssignments extends ReplicaReports<Uuid, AssignReplicasToDirsResponse>
-        implements
-            DirectoryReports {
+        implements DirectoryReports {
 
     private static final long RETRY_NANOS = Nanos.ofMillis(100);
 

@@ -69,8 +69,7 @@ final class InternalTopicFilters {
 
     /** Runs a filter with or without an authorizer, and names the setting in its errors. */
     private record Unconditional<Q extends WireMessage>(ControllerCall<Q, ?> call, AccessFilter<Q> filter)
-            implements
-                AccessFilter<Q> {
+            implements AccessFilter<Q> {
 
         @Override
         public void handle(RequestContext context, Q request, ClientAccess access, RequestHandler<Q> next,

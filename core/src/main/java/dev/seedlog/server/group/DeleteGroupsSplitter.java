@@ -11,8 +11,7 @@ import java.util.List;
 
 /** Splits DeleteGroups over shards. A duplicate group is deleted once, and has one result. */
 final class DeleteGroupsSplitter
-        extends
-            CoordinatorSplitter<DeleteGroupsRequest, String, DeleteGroupsResponse, DeletableGroupResult> {
+        extends CoordinatorSplitter<DeleteGroupsRequest, String, DeleteGroupsResponse, DeletableGroupResult> {
 
     @Override
     protected List<String> items(DeleteGroupsRequest request) {

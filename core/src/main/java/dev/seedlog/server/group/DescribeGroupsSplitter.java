@@ -9,8 +9,7 @@ import java.util.List;
 
 /** Splits DescribeGroups over shards. */
 final class DescribeGroupsSplitter
-        extends
-            CoordinatorSplitter<DescribeGroupsRequest, String, DescribeGroupsResponse, DescribedGroup> {
+        extends CoordinatorSplitter<DescribeGroupsRequest, String, DescribeGroupsResponse, DescribedGroup> {
 
     @Override
     protected List<String> items(DescribeGroupsRequest request) {

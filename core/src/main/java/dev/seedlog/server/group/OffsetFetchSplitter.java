@@ -11,9 +11,8 @@ import java.util.List;
 
 /** Splits OffsetFetch over shards. Requests before version 8 have a single group. */
 final class OffsetFetchSplitter
-        extends
-            CoordinatorSplitter<OffsetFetchRequest, OffsetFetchRequestGroup,
-                    OffsetFetchResponse, OffsetFetchResponseGroup> {
+        extends CoordinatorSplitter<OffsetFetchRequest, OffsetFetchRequestGroup,
+                OffsetFetchResponse, OffsetFetchResponseGroup> {
 
     @Override
     public Parts<OffsetFetchRequest> split(OffsetFetchRequest request, ShardOwnership shards) {

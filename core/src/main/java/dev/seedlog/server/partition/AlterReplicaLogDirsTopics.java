@@ -9,8 +9,7 @@ import java.util.List;
 
 /** Accesses the topics of an AlterReplicaLogDirs request, which has a list of them for each directory. */
 final class AlterReplicaLogDirsTopics
-        implements
-            RequestTopics<AlterReplicaLogDirsRequest, AlterReplicaLogDirsTopics.Wanted, Integer> {
+        implements RequestTopics<AlterReplicaLogDirsRequest, AlterReplicaLogDirsTopics.Wanted, Integer> {
 
     /** The partitions of a topic that are wanted in one directory. */
     record Wanted(String path, AlterReplicaLogDirTopic topic) {

@@ -17,9 +17,8 @@ import java.util.function.UnaryOperator;
 
 /** Splits Produce over shards. Records for other shards are lent, not copied. */
 final class ProduceSplitter
-        extends
-            TopicSplitter<ProduceRequest, TopicProduceData, PartitionProduceData,
-                    ProduceResponse, TopicProduceResponse, PartitionProduceResponse> {
+        extends TopicSplitter<ProduceRequest, TopicProduceData, PartitionProduceData,
+                ProduceResponse, TopicProduceResponse, PartitionProduceResponse> {
 
     ProduceSplitter() {
         super(ProduceRequest.topicAccessors(), ProduceResponse.topicAccessors());

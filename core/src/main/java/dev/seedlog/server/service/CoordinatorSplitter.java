@@ -17,8 +17,7 @@ import java.util.List;
  * @param <R> the type of its result in the response
  */
 public abstract class CoordinatorSplitter<Q extends WireMessage, K, A extends WireMessage, R>
-        implements
-            Splitter<Q, A> {
+        implements Splitter<Q, A> {
 
     protected abstract List<K> items(Q request);
 

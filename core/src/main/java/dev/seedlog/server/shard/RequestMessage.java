@@ -22,8 +22,7 @@ sealed interface RequestMessage extends ShardMessage {
      * @param loans the lent bytes in the request, valid in the receiver's turn
      */
     record Part(long number, ClientInfo client, RequestHeader header, WireMessage request, List<Loan> loans)
-            implements
-                RequestMessage {
+            implements RequestMessage {
     }
 
     /**

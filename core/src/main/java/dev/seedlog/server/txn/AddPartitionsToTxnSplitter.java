@@ -11,9 +11,8 @@ import java.util.List;
 
 /** Splits AddPartitionsToTxn over shards. Requests before version 4 have a single transaction. */
 final class AddPartitionsToTxnSplitter
-        extends
-            CoordinatorSplitter<AddPartitionsToTxnRequest, AddPartitionsToTxnTransaction,
-                    AddPartitionsToTxnResponse, AddPartitionsToTxnResult> {
+        extends CoordinatorSplitter<AddPartitionsToTxnRequest, AddPartitionsToTxnTransaction,
+                AddPartitionsToTxnResponse, AddPartitionsToTxnResult> {
 
     @Override
     public Parts<AddPartitionsToTxnRequest> split(AddPartitionsToTxnRequest request, ShardOwnership shards) {

@@ -9,9 +9,8 @@ import java.util.List;
 
 /** Splits DescribeTransactions over shards. */
 final class DescribeTransactionsSplitter
-        extends
-            CoordinatorSplitter<DescribeTransactionsRequest, String, DescribeTransactionsResponse,
-                    TransactionState> {
+        extends CoordinatorSplitter<DescribeTransactionsRequest, String, DescribeTransactionsResponse,
+                TransactionState> {
 
     @Override
     protected List<String> items(DescribeTransactionsRequest request) {

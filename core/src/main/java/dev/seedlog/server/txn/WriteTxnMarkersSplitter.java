@@ -19,9 +19,8 @@ import java.util.Map;
 
 /** Splits WriteTxnMarkers over shards. The merged response has one entry for each producer. */
 final class WriteTxnMarkersSplitter
-        extends
-            TopicSplitter<WriteTxnMarkersRequest, MarkedTopic, Integer,
-                    WriteTxnMarkersResponse, MarkedTopicResult, WritableTxnMarkerPartitionResult> {
+        extends TopicSplitter<WriteTxnMarkersRequest, MarkedTopic, Integer,
+                WriteTxnMarkersResponse, MarkedTopicResult, WritableTxnMarkerPartitionResult> {
 
     /** A topic of a marker. */
     record MarkedTopic(WritableTxnMarker marker, WritableTxnMarkerTopic topic) {
@@ -79,8 +78,7 @@ final class WriteTxnMarkersSplitter
 
     /** The topics of all producers of a response. */
     private static final class InResponse
-            implements
-                ResponseTopics<WriteTxnMarkersResponse, MarkedTopicResult, WritableTxnMarkerPartitionResult> {
+            implements ResponseTopics<WriteTxnMarkersResponse, MarkedTopicResult, WritableTxnMarkerPartitionResult> {
 
         @Override
         public List<MarkedTopicResult> topics(WriteTxnMarkersResponse response) {

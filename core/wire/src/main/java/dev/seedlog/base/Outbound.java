@@ -1,6 +1,5 @@
 package dev.seedlog.base;
 
-import dev.seedlog.base.FileRegion;
 import java.util.Arrays;
 import org.agrona.DirectBuffer;
 

@@ -21,8 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record ClientProgram(
         List<HostPort> bootstrap, ClientSettings settings, BiConsumer<ShardEnv, ClusterClient> onStart)
-        implements
-            NodeProgram {
+        implements NodeProgram {
 
     @Override
     public ShardProgram createShard(ShardEnv env, NodeControl control) {

@@ -50,8 +50,7 @@ public sealed interface Fault {
      *     kind has none
      */
     record Scheduled(FaultKind kind, Target target, int atMs, int durationMs, Timing timing, int variant)
-            implements
-                Fault {
+            implements Fault {
         /** @throws IllegalArgumentException if a component does not fit the kind */
         public Scheduled {
             require(kind.accepts(target), kind, "cannot hit " + target);

@@ -100,8 +100,7 @@ final class Shrinking {
 
     /** An immutable value, its smaller candidates, and its distance from the smallest one. */
     private record Value<T>(T value, Function<T, Stream<T>> candidates, Function<T, ShrinkingDistance> measure)
-            implements
-                Shrinkable<T> {
+            implements Shrinkable<T> {
         @Override
         public Stream<Shrinkable<T>> shrink() {
             return candidates.apply(value).map(smaller -> new Value<>(smaller, candidates, measure));
