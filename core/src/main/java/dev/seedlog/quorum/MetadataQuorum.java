@@ -136,11 +136,6 @@ public final class MetadataQuorum implements ControllerLocation {
         return kraftVersion() > 0 && driver.settings().staticVoters().size() > 0;
     }
 
-    /** Writes a snapshot of the committed metadata, unless there is one. */
-    public void writeSnapshot() {
-        driver.guarded(loader::writeSnapshot);
-    }
-
     MetadataLoader loader() {
         return loader;
     }

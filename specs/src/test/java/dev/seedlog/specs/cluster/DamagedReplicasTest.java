@@ -68,17 +68,19 @@ class DamagedReplicasTest {
         return LogFileNames.file(LOG, offset - offset % SEGMENT_BATCHES, suffix);
     }
 
-    private void flip(int broker, int offset, int positionInBatch) {
-        disk(broker).corrupt(file(offset, LogFileNames.LOG), offset % SEGMENT_BATCHES * batchBytes + positionInBatch,
+    /** Flips a bit of a batch, and returns the action that restores it. */
+    private Runnable flip(int broker, int offset, int positionInBatch) {
+        return disk(broker).rot(file(offset, LogFileNames.LOG), offset % SEGMENT_BATCHES * batchBytes + positionInBatch,
                 0x10);
     }
 
     /** Damages a batch of a stopped broker so that its start reads it: in the last segment, or without an index. */
-    private void flipForTheStart(int broker, int offset) {
-        flip(broker, offset, IN_RECORD);
+    private Runnable flipForTheStart(int broker, int offset) {
+        Runnable restore = flip(broker, offset, IN_RECORD);
         if (offset < BATCHES - SEGMENT_BATCHES) {
             disk(broker).lose(file(offset, LogFileNames.INDEX));
         }
+        return restore;
     }
 
     private void startAgain(int... brokers) {
@@ -293,10 +295,8 @@ class DamagedReplicasTest {
 
     @Test
     void theOnlyReplicaServesTheRecordsAroundItsDamage() {
-        // No replica has an intact copy of the damaged record.
-        cluster.allowDataLoss();
         startScrubbing(1);
-        flip(1, 7, IN_RECORD);
+        Runnable restore = flip(1, 7, IN_RECORD);
         byte[] damaged = records(1);
         cluster.awaitUntil("the damage is found", () -> cluster.node(1).metric(DAMAGED) == 1);
         assertServesAroundOffset7();
@@ -307,7 +307,7 @@ class DamagedReplicasTest {
         assertServesAroundOffset7();
         assertArrayEquals(damaged, records(1));
 
-        flip(1, 7, IN_RECORD);
+        restore.run();
         awaitRepaired(1);
     }
 
@@ -321,11 +321,9 @@ class DamagedReplicasTest {
     @ParameterizedTest
     @ValueSource(ints = {7, BATCHES - 1})
     void theOnlyReplicaIsWholeOnceItsFileIsRestored(int offset) {
-        // No replica has an intact copy of the damaged record.
-        cluster.allowDataLoss();
         start("delete", 1);
         cluster.node(1).kill();
-        flipForTheStart(1, offset);
+        Runnable restore = flipForTheStart(1, offset);
         startAgain(1);
         cluster.awaitLeader("orders", 0, 1);
         topic.produceAll(1, 1);
@@ -333,7 +331,7 @@ class DamagedReplicasTest {
         assertEquals(BATCHES + 1, fetch(1, 0).highWatermark());
 
         cluster.node(1).kill();
-        flip(1, offset, IN_RECORD);
+        restore.run();
         startAgain(1);
         assertEquals(topic.acknowledged(), topic.awaitAllRead());
         assertEquals(0, cluster.node(1).metric(DAMAGED));
@@ -342,8 +340,9 @@ class DamagedReplicasTest {
 
     @Test
     void deletingTheRecordsEndsDamageThatAllReplicasHave() {
-        // No replica has an intact copy of the damaged record.
-        cluster.allowDataLoss();
+        // The damaged bytes stay in their segment, below the log start offset.
+        cluster.allowUnavailable("orders");
+
         startScrubbing(1, 2);
         IntStream.of(1, 2).forEach(broker -> flip(broker, 7, IN_RECORD));
         cluster.awaitUntil("both find it",
