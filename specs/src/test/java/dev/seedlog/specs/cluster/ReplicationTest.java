@@ -26,7 +26,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** One controller and three brokers with replicas of a partition. Two must have each acknowledged record. */
 class ReplicationTest {
 
-    private static final TopicSpec ORDERS = TopicSpec.named("orders").replicas(1, 2, 3).minInsyncReplicas(2);
+    private static final TopicSpec ORDERS =
+            TopicSpec.named("orders").replicas(1, 2, 3).config("min.insync.replicas", "2");
 
     private static SimulatedCluster threeBrokers(long seed, SimOptions options, int shards, String... settings) {
         SimulatedCluster.Builder builder = SeedlogCluster.simulated(seed).options(options)
