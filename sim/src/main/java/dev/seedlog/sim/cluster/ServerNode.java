@@ -282,7 +282,7 @@ public final class ServerNode {
     public String directoryOf(TopicPartition partition) {
         String found = null;
         for (String directory : directories) {
-            if (node.disk().names(directory, true).contains(partition.toString())) {
+            if (node.disk().isDirectory(directory + "/" + partition)) {
                 if (found != null) {
                     return null;
                 }

@@ -4,6 +4,7 @@ import dev.seedlog.base.BufferSlice;
 import dev.seedlog.base.Uuid;
 import dev.seedlog.log.Batches;
 import dev.seedlog.record.BatchCursor;
+import dev.seedlog.testkit.WireClient;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.Payload;
 import dev.seedlog.wire.message.FetchRequest;
@@ -47,7 +48,7 @@ public final class DataPath {
                 .build();
     }
 
-    public static ProduceResponse.PartitionProduceResponse produce(BrokerTest.TestClient client, String topic,
+    public static ProduceResponse.PartitionProduceResponse produce(WireClient client, String topic,
             int partition,
             byte[] records) {
         return only(client.call(Api.PRODUCE, PRODUCE_VERSION,
@@ -69,11 +70,11 @@ public final class DataPath {
                 .partitions(List.of(partitions)).build()));
     }
 
-    public static FetchResponse fetch(BrokerTest.TestClient client, FetchRequest.Builder request) {
+    public static FetchResponse fetch(WireClient client, FetchRequest.Builder request) {
         return client.call(Api.FETCH, FETCH_VERSION, request.build(), FetchResponse::read);
     }
 
-    public static FetchResponse.PartitionData fetch(BrokerTest.TestClient client, String topic, int partition,
+    public static FetchResponse.PartitionData fetch(WireClient client, String topic, int partition,
             long offset) {
         return fetch(client, fetchRequest(topic, from(partition, offset))).responses().get(0).partitions().get(0);
     }
@@ -99,7 +100,7 @@ public final class DataPath {
         return offsets;
     }
 
-    public static ListOffsetsResponse.ListOffsetsPartitionResponse listOffset(BrokerTest.TestClient client, int version,
+    public static ListOffsetsResponse.ListOffsetsPartitionResponse listOffset(WireClient client, int version,
             String topic, long timestamp) {
         return client.call(Api.LIST_OFFSETS, version, ListOffsetsRequest.builder().replicaId(-1).topics(List.of(
                 ListOffsetsRequest.ListOffsetsTopic.builder().name(topic).partitions(List.of(

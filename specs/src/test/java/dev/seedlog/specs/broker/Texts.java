@@ -7,6 +7,7 @@ import dev.seedlog.record.CodecInstances;
 import dev.seedlog.record.Codecs;
 import dev.seedlog.record.Compression;
 import dev.seedlog.record.CompressionLevels;
+import dev.seedlog.testkit.WireClient;
 import dev.seedlog.wire.Payload;
 import java.nio.charset.StandardCharsets;
 
@@ -45,7 +46,7 @@ public final class Texts {
     }
 
     /** The number of records in a partition. */
-    public static int count(BrokerTest.TestClient client, String topic) {
+    public static int count(WireClient client, String topic) {
         int records = 0;
         long offset = 0;
         while (true) {

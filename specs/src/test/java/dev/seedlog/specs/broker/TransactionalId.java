@@ -1,7 +1,7 @@
 package dev.seedlog.specs.broker;
 
-import dev.seedlog.base.Nanos;
-import dev.seedlog.env.contract.TestWorld;
+import dev.seedlog.testkit.SeedlogCluster;
+import dev.seedlog.testkit.WireClient;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.IntList;
@@ -15,21 +15,22 @@ import dev.seedlog.wire.message.FindCoordinatorRequest;
 import dev.seedlog.wire.message.FindCoordinatorResponse;
 import dev.seedlog.wire.message.InitProducerIdRequest;
 import dev.seedlog.wire.message.InitProducerIdResponse;
+import java.time.Duration;
 import java.util.List;
 import java.util.function.Supplier;
 
 /** Sends requests for a transactional id in the first protocol, with the latest producer id and epoch. */
 public final class TransactionalId {
 
-    private final Supplier<BrokerTest.TestClient> client;
-    private final TestWorld world;
+    private final Supplier<WireClient> client;
+    private final SeedlogCluster cluster;
     private final String id;
     private InitProducerIdResponse producer = InitProducerIdResponse.builder().build();
 
     /** Uses the current connection of {@code client} for each request. */
-    public TransactionalId(Supplier<BrokerTest.TestClient> client, TestWorld world, String id) {
+    public TransactionalId(Supplier<WireClient> client, SeedlogCluster cluster, String id) {
         this.client = client;
-        this.world = world;
+        this.cluster = cluster;
         this.id = id;
     }
 
@@ -52,7 +53,7 @@ public final class TransactionalId {
     public ErrorCode awaitInit(int timeoutMs) {
         ErrorCode error;
         while (findCoordinator() != ErrorCode.NONE || (error = init(timeoutMs)).isRetriable()) {
-            world.runFor(Nanos.ofMillis(10));
+            cluster.runFor(Duration.ofMillis(10));
         }
         return error;
     }

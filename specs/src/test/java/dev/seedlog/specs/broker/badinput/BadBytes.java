@@ -1,8 +1,8 @@
 package dev.seedlog.specs.broker.badinput;
 
 import dev.seedlog.base.Uuid;
-import dev.seedlog.specs.broker.BrokerTest;
 import dev.seedlog.specs.broker.DataPath;
+import dev.seedlog.testkit.WireClient;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.WireMessage;
 import dev.seedlog.wire.message.ApiVersionsRequest;
@@ -115,7 +115,7 @@ record BadBytes(String name, byte[] bytes, boolean closes) {
     }
 
     private static void add(Map<String, byte[]> all, Api api, int version, WireMessage request) {
-        all.put(api + " of version " + version, BrokerTest.frame(api, version, 1, request));
+        all.put(api + " of version " + version, WireClient.frame(api, version, 1, request));
     }
 
     private static byte[] header(int key, int version) {

@@ -11,6 +11,7 @@ import dev.seedlog.wire.Api;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.message.CreateTopicsRequest;
 import dev.seedlog.wire.message.CreateTopicsResponse;
+import dev.seedlog.wire.message.FetchResponse;
 import dev.seedlog.wire.message.MetadataRequest;
 import dev.seedlog.wire.message.MetadataResponse;
 import dev.seedlog.wire.message.ProduceResponse;
@@ -42,11 +43,11 @@ abstract class BadInputTest extends BrokerTest {
     /** After all invalid requests and a kill, exactly the acknowledged records exist. */
     @AfterEach
     void nothingAcknowledgedIsLost() {
-        assertEquals(acknowledged, DataPath.baseOffsets(DataPath.fetch(connect(), TOPIC, 0, 0)));
+        assertEquals(acknowledged, DataPath.baseOffsets(fetchAll(connect())));
         node().kill();
         world().runUntil("the node is dead", () -> !node().running());
         startAgain();
-        assertEquals(acknowledged, DataPath.baseOffsets(DataPath.fetch(client(), TOPIC, 0, 0)));
+        assertEquals(acknowledged, DataPath.baseOffsets(fetchAll(client())));
     }
 
     @Test
@@ -116,7 +117,7 @@ abstract class BadInputTest extends BrokerTest {
             assertEquals(ErrorCode.INVALID_TOPIC_EXCEPTION.code(), create(name), "creating '" + name + "'");
             assertEquals(ErrorCode.INVALID_TOPIC_EXCEPTION.code(), describe(name), "describing '" + name + "'");
             assertEquals(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION.code(),
-                    DataPath.produce(client(), name, 0, DataPath.batch(1)).errorCode(), "writing to '" + name + "'");
+                    produce(client(), name, DataPath.batch(1)).errorCode(), "writing to '" + name + "'");
         }
         assertServesANewClient("illegal topic names");
     }
@@ -145,14 +146,14 @@ abstract class BadInputTest extends BrokerTest {
 
     private void assertServesANewClient(String after) {
         TestClient other = connect();
-        ProduceResponse.PartitionProduceResponse response = DataPath.produce(other, TOPIC, 0, DataPath.batch(1));
+        ProduceResponse.PartitionProduceResponse response = produce(other, TOPIC, DataPath.batch(1));
         assertEquals(0, response.errorCode(), "after " + after);
         acknowledged.add(response.baseOffset());
         other.close();
     }
 
     private ProduceResponse.PartitionProduceResponse produceIdempotent(int sequence, int records) {
-        ProduceResponse.PartitionProduceResponse response = DataPath.produce(client(), TOPIC, 0,
+        ProduceResponse.PartitionProduceResponse response = produce(client(), TOPIC,
                 DataPath.bytes(Batches.at(DataPath.NOW).producer(99, 0, sequence).records(records, 1)));
         if (response.errorCode() == 0) {
             acknowledged.add(response.baseOffset());
@@ -171,5 +172,15 @@ abstract class BadInputTest extends BrokerTest {
         return client().call(Api.METADATA, 9, MetadataRequest.builder().allowAutoTopicCreation(true).topics(List.of(
                 MetadataRequest.MetadataRequestTopic.builder().name(name).build())).build(), MetadataResponse::read)
                 .topics().get(0).errorCode();
+    }
+
+    private static ProduceResponse.PartitionProduceResponse produce(TestClient client, String topic, byte[] records) {
+        return DataPath.only(client.call(Api.PRODUCE, DataPath.PRODUCE_VERSION,
+                DataPath.produceRequest(topic, Uuid.ZERO, 0, DataPath.ALL, records), ProduceResponse::read));
+    }
+
+    private static FetchResponse.PartitionData fetchAll(TestClient client) {
+        return DataPath.partitions(client.call(Api.FETCH, DataPath.FETCH_VERSION,
+                DataPath.fetchRequest(TOPIC, DataPath.from(0, 0)).build(), FetchResponse::read)).get(0);
     }
 }

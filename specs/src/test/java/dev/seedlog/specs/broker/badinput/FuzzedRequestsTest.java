@@ -6,13 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.seedlog.base.BufferSlice;
 import dev.seedlog.base.Nanos;
 import dev.seedlog.base.Uuid;
-import dev.seedlog.env.CloseReason;
-import dev.seedlog.env.contract.Peer;
-import dev.seedlog.env.contract.Script;
-import dev.seedlog.specs.broker.BrokerTest;
 import dev.seedlog.specs.broker.DataPath;
+import dev.seedlog.specs.broker.SaslListeners;
+import dev.seedlog.specs.broker.SingleNodeTest;
 import dev.seedlog.specs.wire.Damage;
 import dev.seedlog.specs.wire.SampleRequests;
+import dev.seedlog.testkit.SimulatedCluster;
+import dev.seedlog.testkit.WireClient;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.message.ApiVersionsRequest;
 import dev.seedlog.wire.message.ApiVersionsResponse;
@@ -29,9 +29,9 @@ import dev.seedlog.wire.message.SaslHandshakeResponse;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -47,7 +47,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * logged in. {@code -Dseedlog.test.frames} and {@code -Dseedlog.test.worlds} set how many there are.
  */
 @Tag("slow")
-class FuzzedRequestsTest extends BrokerTest {
+class FuzzedRequestsTest extends SingleNodeTest {
 
     private static final int FRAMES = Integer.getInteger("seedlog.test.frames", 10_000);
     private static final int WORLDS = Integer.getInteger("seedlog.test.worlds", 1);
@@ -65,19 +65,13 @@ class FuzzedRequestsTest extends BrokerTest {
     private static final int LOGIN = -1;
 
     @Override
-    protected Map<String, String> config() {
-        String host = "://" + node().host() + ":0";
-        Map<String, String> config = new LinkedHashMap<>();
-        config.put("listeners", "CLIENTS" + host + ",NODES" + host + ",CONTROLLER" + host);
-        config.put("advertised.listeners", "CLIENTS" + host + ",NODES" + host);
-        config.put("listener.security.protocol.map", "CLIENTS:SASL_PLAINTEXT,NODES:PLAINTEXT,CONTROLLER:PLAINTEXT");
-        config.put("inter.broker.listener.name", "NODES");
-        config.put("listener.name.clients.sasl.enabled.mechanisms", "PLAIN,SCRAM-SHA-256");
-        config.put("listener.name.clients.plain.sasl.jaas.config",
-                "org.apache.kafka.common.security.plain.PlainLoginModule required user_admin=x user_alice=x;");
-        config.put("authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer");
-        config.put("super.users", "User:admin;User:ANONYMOUS");
-        return config;
+    protected void configure(SimulatedCluster.Builder builder) {
+        SaslListeners.addTo(builder)
+                .config("listener.name.clients.sasl.enabled.mechanisms", "PLAIN,SCRAM-SHA-256")
+                .config("listener.name.clients.plain.sasl.jaas.config",
+                        "org.apache.kafka.common.security.plain.PlainLoginModule required user_admin=x user_alice=x;")
+                .config("authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer")
+                .config("super.users", "User:admin;User:ANONYMOUS");
     }
 
     static IntStream worlds() {
@@ -109,12 +103,12 @@ class FuzzedRequestsTest extends BrokerTest {
     /** No memory for requests is in use, no request failed unexpectedly, and a client can work. */
     private void assertHealthy() {
         // Failed logins are answered late.
-        world().runFor(Nanos.ofSeconds(1));
-        assertTrue(node().running(), node().fatalReason());
-        Map<String, Double> metrics = metrics();
+        cluster.runFor(Duration.ofSeconds(1));
+        assertTrue(node.isRunning(), node.exitReason());
+        Map<String, Double> metrics = node.metrics();
         assertEquals(0, metrics.get("kafka.network:type=SocketServer,name=MemoryPoolUsedByRequests"));
         metrics.forEach((name, count) -> assertTrue(count == 0 || !name.contains("error=UNKNOWN_SERVER_ERROR"), name));
-        TestClient admin = login();
+        WireClient admin = login();
         assertEquals(0, createTopic(admin, "valid").errorCode());
         assertEquals(0, DataPath.produce(admin, "valid", 0, DataPath.batch(3)).errorCode());
         assertEquals(List.of(0L), DataPath.baseOffsets(DataPath.fetch(admin, "valid", 0, 0)));
@@ -123,7 +117,7 @@ class FuzzedRequestsTest extends BrokerTest {
 
     /** The used heap after all topics are deleted except the internal ones and {@code kept}. */
     private long usedHeapBytes(Set<String> kept) {
-        TestClient admin = login();
+        WireClient admin = login();
         List<DeleteTopicsRequest.DeleteTopicState> created = admin.call(Api.METADATA, 12, MetadataRequest.builder()
                 .topics(null).build(), MetadataResponse::read).topics().stream()
                 .filter(topic -> !topic.isInternal() && !kept.contains(topic.name()))
@@ -131,17 +125,17 @@ class FuzzedRequestsTest extends BrokerTest {
         admin.call(Api.DELETE_TOPICS, 6, DeleteTopicsRequest.builder().timeoutMs(30_000).topics(created).build(),
                 DeleteTopicsResponse::read).responses().forEach(topic -> assertEquals(0, topic.errorCode()));
         admin.close();
-        world().runFor(CLEAN_UP_NANOS);
+        cluster.runFor(Duration.ofNanos(CLEAN_UP_NANOS));
         // Creates the second window of each histogram.
-        metrics();
+        node.metrics();
         for (int i = 0; i < COLLECTIONS; i++) {
             System.gc();
         }
         return Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory();
     }
 
-    private TestClient login() {
-        TestClient client = connect();
+    private WireClient login() {
+        WireClient client = node.connect();
         client.call(Api.SASL_HANDSHAKE, 1, chosen(), SaslHandshakeResponse::read);
         assertEquals(0, client.call(Api.SASL_AUTHENTICATE, 2, password("admin"), SaslAuthenticateResponse::read)
                 .errorCode());
@@ -157,7 +151,7 @@ class FuzzedRequestsTest extends BrokerTest {
                 ("\u0000" + user + "\u0000x").getBytes(StandardCharsets.UTF_8))).build();
     }
 
-    private static CreateTopicsResponse.CreatableTopicResult createTopic(TestClient admin, String name) {
+    private static CreateTopicsResponse.CreatableTopicResult createTopic(WireClient admin, String name) {
         return admin.call(Api.CREATE_TOPICS, 7, CreateTopicsRequest.builder().timeoutMs(30_000).topics(List.of(
                 CreateTopicsRequest.CreatableTopic.builder().name(name).numPartitions(2).replicationFactor((short) 1)
                         .build()))
@@ -169,7 +163,6 @@ class FuzzedRequestsTest extends BrokerTest {
         private final Random random;
         private final String[] users;
         private final List<byte[]> requests = new ArrayList<>();
-        private final Script machine = startScript(world().node());
 
         /**
          * Creates the topic that some requests name.
@@ -179,7 +172,7 @@ class FuzzedRequestsTest extends BrokerTest {
         private Fuzzer(int seed, String... users) {
             this.random = new Random(seed);
             this.users = users;
-            TestClient admin = login();
+            WireClient admin = login();
             Uuid topicId = createTopic(admin, TOPIC).topicId();
             ApiVersionsResponse served = admin.call(Api.API_VERSIONS, 0, ApiVersionsRequest.builder().build(),
                     ApiVersionsResponse::read);
@@ -189,7 +182,7 @@ class FuzzedRequestsTest extends BrokerTest {
             for (SampleRequests.Sample each : SampleRequests.draw(served, known, random)) {
                 // An administrator can unregister a running broker. As in Kafka, it must be restarted then.
                 if (each.api() != Api.UNREGISTER_BROKER) {
-                    requests.add(frame(each.api(), each.version(), requests.size(), each.message()));
+                    requests.add(WireClient.frame(each.api(), each.version(), requests.size(), each.message()));
                 }
             }
             admin.close();
@@ -198,18 +191,15 @@ class FuzzedRequestsTest extends BrokerTest {
         /** Sends requests until the node has answered this many, or closed their connection. */
         private void send(int frames) {
             for (int seen = 0; seen < frames;) {
-                List<Peer> peers = new ArrayList<>();
-                run(machine, env -> {
-                    for (int i = 0; i < CONNECTIONS; i++) {
-                        Peer peer = new Peer();
-                        peer.opened(env.network().connect(node().bootstrap(), peer)).trySend(message(conversation()));
-                        peers.add(peer);
-                    }
-                });
-                world().runFor(ROUND_NANOS);
-                run(machine, env -> peers.forEach(peer -> peer.connection().close(CloseReason.DONE)));
-                for (Peer peer : peers) {
-                    seen += responses(peer.received()) + (peer.closed() ? 1 : 0);
+                List<WireClient> clients = new ArrayList<>();
+                for (int i = 0; i < CONNECTIONS; i++) {
+                    clients.add(node.connect());
+                }
+                clients.forEach(each -> each.sendRaw(conversation()));
+                cluster.runFor(Duration.ofNanos(ROUND_NANOS));
+                for (WireClient each : clients) {
+                    seen += responses(each) + (each.isClosed() ? 1 : 0);
+                    each.close();
                 }
             }
         }
@@ -218,8 +208,8 @@ class FuzzedRequestsTest extends BrokerTest {
             ByteArrayOutputStream all = new ByteArrayOutputStream();
             String user = users[random.nextInt(users.length)];
             if (user != null) {
-                all.writeBytes(frame(Api.SASL_HANDSHAKE, 1, LOGIN, chosen()));
-                all.writeBytes(frame(Api.SASL_AUTHENTICATE, 2, LOGIN, password(user)));
+                all.writeBytes(WireClient.frame(Api.SASL_HANDSHAKE, 1, LOGIN, chosen()));
+                all.writeBytes(WireClient.frame(Api.SASL_AUTHENTICATE, 2, LOGIN, password(user)));
             }
             for (int i = 0; i < FRAMES_PER_CONNECTION; i++) {
                 byte[] frame = changed(requests.get(random.nextInt(requests.size())));
@@ -247,13 +237,11 @@ class FuzzedRequestsTest extends BrokerTest {
         }
 
         /** Counts the responses, without those to the login. */
-        private int responses(byte[] received) {
+        private int responses(WireClient client) {
             int count = 0;
-            ByteBuffer left = ByteBuffer.wrap(received);
-            while (left.remaining() >= 2 * Integer.BYTES) {
-                int end = left.getInt() + left.position();
-                count += left.getInt() == LOGIN ? 0 : 1;
-                left.position(Math.min(left.limit(), end));
+            while (client.hasResponse()) {
+                byte[] frame = client.receiveFrame();
+                count += frame.length < Integer.BYTES || ByteBuffer.wrap(frame).getInt() == LOGIN ? 0 : 1;
             }
             return count;
         }

@@ -3,9 +3,8 @@ package dev.seedlog.specs.broker.config;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.seedlog.base.Nanos;
-import dev.seedlog.specs.broker.BrokerTest;
 import dev.seedlog.specs.broker.DataPath;
+import dev.seedlog.specs.broker.SingleNodeTest;
 import dev.seedlog.specs.broker.Texts;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.ErrorCode;
@@ -15,22 +14,23 @@ import dev.seedlog.wire.message.DeleteTopicsRequest;
 import dev.seedlog.wire.message.DeleteTopicsResponse;
 import dev.seedlog.wire.message.MetadataRequest;
 import dev.seedlog.wire.message.MetadataResponse;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** The effects of broker settings for topics, fetches and periodic tasks. */
-class BrokerSettingsTest extends BrokerTest {
+class BrokerSettingsTest extends SingleNodeTest {
 
     private static final short BY_DEFAULT = -1;
 
     private MetadataResponse.MetadataResponseTopic ask(String topic) {
-        return client().call(Api.METADATA, 12, MetadataRequest.builder().allowAutoTopicCreation(true).topics(List.of(
+        return client.call(Api.METADATA, 12, MetadataRequest.builder().allowAutoTopicCreation(true).topics(List.of(
                 MetadataRequest.MetadataRequestTopic.builder().name(topic).build())).build(), MetadataResponse::read)
                 .topics().get(0);
     }
 
     private CreateTopicsResponse.CreatableTopicResult createByDefault(String topic) {
-        return client().call(Api.CREATE_TOPICS, 7, CreateTopicsRequest.builder().timeoutMs(30_000).topics(List.of(
+        return client.call(Api.CREATE_TOPICS, 7, CreateTopicsRequest.builder().timeoutMs(30_000).topics(List.of(
                 CreateTopicsRequest.CreatableTopic.builder().name(topic).numPartitions(BY_DEFAULT)
                         .replicationFactor(BY_DEFAULT).build()))
                 .build(), CreateTopicsResponse::read).topics().get(0);
@@ -68,7 +68,7 @@ class BrokerSettingsTest extends BrokerTest {
     }
 
     private int delete(String topic) {
-        return client().call(Api.DELETE_TOPICS, 6, DeleteTopicsRequest.builder().timeoutMs(30_000).topics(List.of(
+        return client.call(Api.DELETE_TOPICS, 6, DeleteTopicsRequest.builder().timeoutMs(30_000).topics(List.of(
                 DeleteTopicsRequest.DeleteTopicState.builder().name(topic).build())).build(),
                 DeleteTopicsResponse::read).responses().get(0).errorCode();
     }
@@ -77,23 +77,23 @@ class BrokerSettingsTest extends BrokerTest {
     void limitsTheBytesOfAFetch() {
         createTopic("t", 1);
         for (int i = 0; i < 10; i++) {
-            DataPath.produce(client(), "t", 0, DataPath.batch(50));
+            DataPath.produce(client, "t", 0, DataPath.batch(50));
         }
-        assertEquals(10, DataPath.baseOffsets(DataPath.fetch(client(), "t", 0, 0)).size());
+        assertEquals(10, DataPath.baseOffsets(DataPath.fetch(client, "t", 0, 0)).size());
         restartWith("fetch.max.bytes", "1024");
         int batchBytes = DataPath.batch(50).length;
-        assertEquals(1_024 / batchBytes, DataPath.baseOffsets(DataPath.fetch(client(), "t", 0, 0)).size());
+        assertEquals(1_024 / batchBytes, DataPath.baseOffsets(DataPath.fetch(client, "t", 0, 0)).size());
     }
 
     @Test
     void checksRetentionPeriodically() {
         createTopic("t", 1, "retention.ms", "1000");
-        DataPath.produce(client(), "t", 0, DataPath.batch(3));
-        world().runFor(Nanos.ofSeconds(20));
-        assertEquals(0, DataPath.listOffset(client(), 7, "t", -2).offset());
+        DataPath.produce(client, "t", 0, DataPath.batch(3));
+        cluster.runFor(Duration.ofSeconds(20));
+        assertEquals(0, DataPath.listOffset(client, 7, "t", -2).offset());
         restartWith("log.retention.check.interval.ms", "5000");
-        world().runFor(Nanos.ofSeconds(6));
-        assertEquals(3, DataPath.listOffset(client(), 7, "t", -2).offset());
+        cluster.runFor(Duration.ofSeconds(6));
+        assertEquals(3, DataPath.listOffset(client, 7, "t", -2).offset());
     }
 
     @Test
@@ -139,10 +139,10 @@ class BrokerSettingsTest extends BrokerTest {
         }
         createTopic(topic, 1, "cleanup.policy", "compact", "internal.segment.bytes", "1000");
         for (int i = 0; i < 6; i++) {
-            assertEquals(0, DataPath.produce(client(), topic, 0, Texts.ofKeys(DataPath.NOW, keys)).errorCode());
+            assertEquals(0, DataPath.produce(client, topic, 0, Texts.ofKeys(DataPath.NOW, keys)).errorCode());
         }
-        world().runFor(Nanos.ofSeconds(5));
-        return Texts.count(client(), topic);
+        cluster.runFor(Duration.ofSeconds(5));
+        return Texts.count(client, topic);
     }
 
     /** The number of remaining records after a while, of 40 with 4 keys. */
@@ -150,10 +150,10 @@ class BrokerSettingsTest extends BrokerTest {
         createTopic(topic, 1, "cleanup.policy", "compact", "min.cleanable.dirty.ratio", "0.01",
                 "internal.segment.bytes", "200");
         for (int i = 0; i < 40; i++) {
-            assertEquals(0, DataPath.produce(client(), topic, 0, Texts.keyed(DataPath.NOW, "key " + i % 4, "v" + i))
+            assertEquals(0, DataPath.produce(client, topic, 0, Texts.keyed(DataPath.NOW, "key " + i % 4, "v" + i))
                     .errorCode());
         }
-        world().runFor(Nanos.ofMillis(afterMs));
-        return Texts.count(client(), topic);
+        cluster.runFor(Duration.ofMillis(afterMs));
+        return Texts.count(client, topic);
     }
 }

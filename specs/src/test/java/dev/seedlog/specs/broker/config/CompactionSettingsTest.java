@@ -3,22 +3,22 @@ package dev.seedlog.specs.broker.config;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.seedlog.base.Nanos;
-import dev.seedlog.specs.broker.BrokerTest;
 import dev.seedlog.specs.broker.DataPath;
+import dev.seedlog.specs.broker.SingleNodeTest;
 import dev.seedlog.specs.broker.Texts;
-import java.util.Map;
+import dev.seedlog.testkit.SimulatedCluster;
+import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 /** The time of a compaction, and its result. */
-class CompactionSettingsTest extends BrokerTest {
+class CompactionSettingsTest extends SingleNodeTest {
 
     private static final int RECORDS = 40;
     private static final int FEW = 10;
 
     @Override
-    protected Map<String, String> config() {
-        return Map.of("log.cleaner.backoff.ms", "200");
+    protected void configure(SimulatedCluster.Builder builder) {
+        builder.config("log.cleaner.backoff.ms", "200");
     }
 
     /** Creates a topic with {@link #RECORDS} records of four keys. The last key ends with a tombstone. */
@@ -33,7 +33,7 @@ class CompactionSettingsTest extends BrokerTest {
     private void put(String topic, int records) {
         long now = nowMs();
         for (int i = 0; i < records; i++) {
-            assertEquals(0, DataPath.produce(client(), topic, 0,
+            assertEquals(0, DataPath.produce(client, topic, 0,
                     Texts.keyed(now, "key " + i % 4, i % 4 == 3 ? null : "value " + i)).errorCode());
         }
     }
@@ -42,18 +42,18 @@ class CompactionSettingsTest extends BrokerTest {
         if (describe("clock", "message.timestamp.type") == null) {
             createTopic("clock", 1, "message.timestamp.type", "LogAppendTime");
         }
-        return DataPath.produce(client(), "clock", 0, DataPath.batch(1)).logAppendTimeMs();
+        return DataPath.produce(client, "clock", 0, DataPath.batch(1)).logAppendTimeMs();
     }
 
     private int left(String topic) {
-        return Texts.count(client(), topic);
+        return Texts.count(client, topic);
     }
 
     @Test
     void compactsOnlyTopicsWithTheCompactPolicy() {
         fill("compacted", "cleanup.policy", "compact");
         fill("deleted", "cleanup.policy", "delete");
-        world().runFor(Nanos.ofSeconds(3));
+        cluster.runFor(Duration.ofSeconds(3));
         assertTrue(left("compacted") < FEW, left("compacted") + " are left");
         assertEquals(RECORDS, left("deleted"));
     }
@@ -62,10 +62,10 @@ class CompactionSettingsTest extends BrokerTest {
     void compactsLogsAboveTheDirtyRatio() {
         fill("soon", "cleanup.policy", "compact", "min.cleanable.dirty.ratio", "0.01");
         fill("late", "cleanup.policy", "compact", "min.cleanable.dirty.ratio", "0.95");
-        world().runFor(Nanos.ofSeconds(3));
+        cluster.runFor(Duration.ofSeconds(3));
         put("soon", RECORDS / 2);
         put("late", RECORDS / 2);
-        world().runFor(Nanos.ofSeconds(3));
+        cluster.runFor(Duration.ofSeconds(3));
         assertTrue(left("soon") < FEW, left("soon") + " are left");
         assertTrue(left("late") > RECORDS / 2, left("late") + " are left");
     }
@@ -73,9 +73,9 @@ class CompactionSettingsTest extends BrokerTest {
     @Test
     void doesNotCompactRecordsBeforeTheMinimumLag() {
         fill("young", "cleanup.policy", "compact", "min.compaction.lag.ms", "10000");
-        world().runFor(Nanos.ofSeconds(5));
+        cluster.runFor(Duration.ofSeconds(5));
         assertEquals(RECORDS, left("young"));
-        world().runFor(Nanos.ofSeconds(8));
+        cluster.runFor(Duration.ofSeconds(8));
         assertTrue(left("young") < FEW, left("young") + " are left");
     }
 
@@ -83,25 +83,27 @@ class CompactionSettingsTest extends BrokerTest {
     void compactsRecordsAfterTheMaximumLag() {
         fill("bounded", "cleanup.policy", "compact", "min.cleanable.dirty.ratio", "1", "max.compaction.lag.ms",
                 "6000");
-        world().runFor(Nanos.ofSeconds(4));
+        cluster.runFor(Duration.ofSeconds(4));
         assertEquals(RECORDS, left("bounded"));
-        world().runFor(Nanos.ofSeconds(5));
+        cluster.runFor(Duration.ofSeconds(5));
         assertTrue(left("bounded") < FEW, left("bounded") + " are left");
     }
 
     @Test
     void keepsTombstonesForTheirRetention() {
+        // The oracle does not know that tombstones expire.
+        cluster.allowDataLoss();
         fill("kept", "cleanup.policy", "compact", "delete.retention.ms", "100000", "min.cleanable.dirty.ratio", "0");
         fill("gone", "cleanup.policy", "compact", "delete.retention.ms", "1000", "min.cleanable.dirty.ratio", "0");
         for (int i = 0; i < 3; i++) {
-            world().runFor(Nanos.ofSeconds(3));
+            cluster.runFor(Duration.ofSeconds(3));
             // New records cause another compaction.
             for (String topic : new String[] {"kept", "gone"}) {
-                DataPath.produce(client(), topic, 0, Texts.keyed(nowMs(), "key 0", "value"));
-                DataPath.produce(client(), topic, 0, Texts.keyed(nowMs(), "key 0", "value"));
+                DataPath.produce(client, topic, 0, Texts.keyed(nowMs(), "key 0", "value"));
+                DataPath.produce(client, topic, 0, Texts.keyed(nowMs(), "key 0", "value"));
             }
         }
-        world().runFor(Nanos.ofSeconds(3));
+        cluster.runFor(Duration.ofSeconds(3));
         assertEquals(left("gone") + 1, left("kept"));
     }
 }

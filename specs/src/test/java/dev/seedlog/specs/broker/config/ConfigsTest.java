@@ -4,9 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.seedlog.specs.broker.BrokerTest;
 import dev.seedlog.specs.broker.DataPath;
 import dev.seedlog.specs.broker.OnOneAndThreeShards;
+import dev.seedlog.specs.broker.SingleNodeTest;
+import dev.seedlog.testkit.SimulatedCluster;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.message.DescribeConfigsRequest;
@@ -14,12 +15,11 @@ import dev.seedlog.wire.message.DescribeConfigsResponse;
 import dev.seedlog.wire.message.IncrementalAlterConfigsRequest;
 import dev.seedlog.wire.message.IncrementalAlterConfigsResponse;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 @OnOneAndThreeShards
-class ConfigsTest extends BrokerTest {
+class ConfigsTest extends SingleNodeTest {
 
     private static final byte TOPIC = 2;
     private static final byte BROKER = 4;
@@ -28,8 +28,8 @@ class ConfigsTest extends BrokerTest {
     private static final byte DEFAULT = 5;
 
     @Override
-    protected Map<String, String> config() {
-        return Map.of("log.retention.hours", "1");
+    protected void configure(SimulatedCluster.Builder builder) {
+        builder.config("log.retention.hours", "1");
     }
 
     @BeforeEach
@@ -85,34 +85,34 @@ class ConfigsTest extends BrokerTest {
     @Test
     void aNewTopicConfigurationAppliesToTheNextRequest() {
         assertEquals(ErrorCode.MESSAGE_TOO_LARGE.code(),
-                DataPath.produce(client(), "t", 0, DataPath.batch(500)).errorCode());
+                DataPath.produce(client, "t", 0, DataPath.batch(500)).errorCode());
         alter("max.message.bytes", "100000");
         assertConfig("max.message.bytes", "100000", OF_TOPIC);
-        assertEquals(0, DataPath.produce(client(), "t", 0, DataPath.batch(500)).errorCode());
+        assertEquals(0, DataPath.produce(client, "t", 0, DataPath.batch(500)).errorCode());
     }
 
     @Test
     void aMinimumIsrAboveTheReplicationFactorMeansAllReplicas() {
         alter("min.insync.replicas", "3");
-        assertEquals(0, DataPath.produce(client(), "t", 0, DataPath.batch(1)).errorCode());
+        assertEquals(0, DataPath.produce(client, "t", 0, DataPath.batch(1)).errorCode());
     }
 
     @Test
     void producersAndConsumersGetTheLogAppendTime() {
         alter("message.timestamp.type", "LogAppendTime");
-        long appended = DataPath.produce(client(), "t", 0, DataPath.batch(3)).logAppendTimeMs();
+        long appended = DataPath.produce(client, "t", 0, DataPath.batch(3)).logAppendTimeMs();
         assertTrue(appended > DataPath.NOW);
-        assertEquals(appended, DataPath.listOffset(client(), 7, "t", -3).timestamp());
-        assertEquals(0, DataPath.listOffset(client(), 7, "t", appended).offset());
-        assertEquals(-1, DataPath.listOffset(client(), 7, "t", appended + 1).offset());
+        assertEquals(appended, DataPath.listOffset(client, 7, "t", -3).timestamp());
+        assertEquals(0, DataPath.listOffset(client, 7, "t", appended).offset());
+        assertEquals(-1, DataPath.listOffset(client, 7, "t", appended + 1).offset());
     }
 
     @Test
     void storesRecordsInTheCompressionOfTheTopic() {
         alter("compression.type", "zstd");
-        assertEquals(0, DataPath.produce(client(), "t", 0, DataPath.batch(50)).errorCode());
-        assertEquals(50, DataPath.produce(client(), "t", 0, DataPath.batch(3)).baseOffset());
-        var data = DataPath.fetch(client(), "t", 0, 0);
+        assertEquals(0, DataPath.produce(client, "t", 0, DataPath.batch(50)).errorCode());
+        assertEquals(50, DataPath.produce(client, "t", 0, DataPath.batch(3)).baseOffset());
+        var data = DataPath.fetch(client, "t", 0, 0);
         assertEquals(List.of(0L, 50L), DataPath.baseOffsets(data));
         assertTrue(data.records().sizeBytes() < DataPath.batch(50).length, "it is compressed");
         assertFalse(data.records().sizeBytes() == 0);
@@ -126,7 +126,7 @@ class ConfigsTest extends BrokerTest {
     }
 
     private void alter(String key, String value) {
-        assertEquals(0, client()
+        assertEquals(0, client
                 .call(Api.INCREMENTAL_ALTER_CONFIGS, 1, IncrementalAlterConfigsRequest.builder().resources(
                         List.of(IncrementalAlterConfigsRequest.AlterConfigsResource.builder().resourceType(TOPIC)
                                 .resourceName("t")
@@ -140,7 +140,7 @@ class ConfigsTest extends BrokerTest {
 
     private DescribeConfigsResponse.DescribeConfigsResult describe(int version, byte type, String name,
             List<String> keys) {
-        return client().call(Api.DESCRIBE_CONFIGS, version, DescribeConfigsRequest.builder().includeSynonyms(true)
+        return client.call(Api.DESCRIBE_CONFIGS, version, DescribeConfigsRequest.builder().includeSynonyms(true)
                 .includeDocumentation(version >= 3).resources(List.of(
                         DescribeConfigsRequest.DescribeConfigsResource.builder().resourceType(type).resourceName(name)
                                 .configurationKeys(keys).build()))

@@ -5,32 +5,33 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.base.HostPort;
-import dev.seedlog.base.Nanos;
 import dev.seedlog.base.Uuid;
-import dev.seedlog.specs.broker.BrokerTest;
 import dev.seedlog.specs.broker.DataPath;
+import dev.seedlog.specs.broker.SingleNodeTest;
+import dev.seedlog.testkit.WireClient;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.message.ApiVersionsRequest;
 import dev.seedlog.wire.message.ProduceResponse;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** The effects of the settings that limit connections and requests. */
-class ConnectionSettingsTest extends BrokerTest {
+class ConnectionSettingsTest extends SingleNodeTest {
 
     /** The machine of the test's clients. */
-    private static final String CLIENTS = "host2";
+    private static final String CLIENTS = "client";
     private static final long LATEST = -1;
     private static final int BROKER_PORT = 9_192;
 
     private int open(int connections) {
         int open = 0;
         for (int i = 0; i < connections; i++) {
-            TestClient next = connect();
-            world().runFor(Nanos.ofMillis(100));
-            open += next.closed() ? 0 : 1;
+            WireClient next = node.connect();
+            cluster.runFor(Duration.ofMillis(100));
+            open += next.isClosed() ? 0 : 1;
         }
         return open;
     }
@@ -56,23 +57,23 @@ class ConnectionSettingsTest extends BrokerTest {
 
     @Test
     void aBrokerThatConnectsAboveTheLimitReplacesAClient() {
-        String clients = "PLAINTEXT://" + node().host() + ":0";
-        String brokers = "BROKERS://" + node().host() + ":" + BROKER_PORT;
-        restartWith("listeners", clients + "," + brokers + ",CONTROLLER://" + node().host() + ":0",
+        String clients = "PLAINTEXT://" + node.host() + ":9092";
+        String brokers = "BROKERS://" + node.host() + ":" + BROKER_PORT;
+        restartWith("listeners", clients + "," + brokers + ",CONTROLLER://" + node.host() + ":9093",
                 "advertised.listeners", clients + "," + brokers, "listener.security.protocol.map",
                 "PLAINTEXT:PLAINTEXT,BROKERS:PLAINTEXT,CONTROLLER:PLAINTEXT", "inter.broker.listener.name", "BROKERS",
                 "max.connections", "20");
-        List<TestClient> all = new ArrayList<>(List.of(client()));
+        List<WireClient> all = new ArrayList<>(List.of(client));
         for (int i = 0; i < 20; i++) {
-            all.add(connect());
+            all.add(node.connect());
         }
-        world().runFor(Nanos.ofMillis(100));
-        long before = all.stream().filter(each -> !each.closed()).count();
-        TestClient broker = connect(new HostPort(node().host(), BROKER_PORT));
-        world().runFor(Nanos.ofMillis(100));
-        assertFalse(broker.closed());
-        assertEquals(before - 1, all.stream().filter(each -> !each.closed()).count());
-        connect().awaitClosed();
+        cluster.runFor(Duration.ofMillis(100));
+        long before = all.stream().filter(each -> !each.isClosed()).count();
+        WireClient broker = cluster.connect(new HostPort(node.host(), BROKER_PORT));
+        cluster.runFor(Duration.ofMillis(100));
+        assertFalse(broker.isClosed());
+        assertEquals(before - 1, all.stream().filter(each -> !each.isClosed()).count());
+        node.connect().awaitClosed();
     }
 
     /** max.connection.creation.rate */
@@ -81,8 +82,8 @@ class ConnectionSettingsTest extends BrokerTest {
         restartWith("max.connection.creation.rate", "1", "quota.window.num", "2");
         assertEquals(1, served(6));
         String listener = "kafka.server:type=socket-server-metrics,listener=PLAINTEXT.";
-        assertEquals(3_000, metrics().get(listener + "connection-accept-throttle-time"), 100, "1 to 5 seconds");
-        assertEquals(0, metrics().get(listener + "ip-connection-accept-throttle-time"));
+        assertEquals(3_000, node.metrics().get(listener + "connection-accept-throttle-time"), 100, "1 to 5 seconds");
+        assertEquals(0, node.metrics().get(listener + "ip-connection-accept-throttle-time"));
         restartWith("max.connection.creation.rate", "1000",
                 "listener.name.plaintext.max.connection.creation.rate", "2");
         assertEquals(2, served(6));
@@ -90,35 +91,35 @@ class ConnectionSettingsTest extends BrokerTest {
 
     /** The number of new connections that get a response at once. The others get it later. */
     private int served(int connections) {
-        world().runFor(Nanos.ofSeconds(10));
-        List<TestClient> all = new ArrayList<>();
+        cluster.runFor(Duration.ofSeconds(10));
+        List<WireClient> all = new ArrayList<>();
         for (int i = 0; i < connections; i++) {
-            all.add(connect());
+            all.add(node.connect());
             all.get(i).send(Api.API_VERSIONS, 0, ApiVersionsRequest.builder().build());
         }
-        world().runFor(Nanos.ofMillis(100));
-        int atOnce = (int) all.stream().filter(TestClient::hasFrame).count();
-        world().runUntil("all are served", () -> all.stream().allMatch(TestClient::hasFrame));
+        cluster.runFor(Duration.ofMillis(100));
+        int atOnce = (int) all.stream().filter(WireClient::hasResponse).count();
+        cluster.awaitUntil("all are served", () -> all.stream().allMatch(WireClient::hasResponse));
         return atOnce;
     }
 
     @Test
     void aConnectionThatIsIdleIsClosedInTime() {
         restartWith("connections.max.idle.ms", "3000");
-        world().runFor(Nanos.ofMillis(2_000));
-        assertFalse(client().closed());
-        world().runFor(Nanos.ofMillis(2_500));
-        assertTrue(client().closed());
+        cluster.runFor(Duration.ofMillis(2_000));
+        assertFalse(client.isClosed());
+        cluster.runFor(Duration.ofMillis(2_500));
+        assertTrue(client.isClosed());
     }
 
     @Test
     void limitsTheBytesOfARequest() {
         restartWith("socket.request.max.bytes", "2000");
-        TestClient modest = connect();
+        WireClient modest = node.connect();
         modest.sendRaw(ByteBuffer.allocate(4).putInt(2_000).array());
-        client().sendRaw(ByteBuffer.allocate(4).putInt(2_001).array());
-        client().awaitClosed();
-        assertFalse(modest.closed());
+        client.sendRaw(ByteBuffer.allocate(4).putInt(2_001).array());
+        client.awaitClosed();
+        assertFalse(modest.isClosed());
     }
 
     @Test
@@ -126,27 +127,27 @@ class ConnectionSettingsTest extends BrokerTest {
         restartWith("socket.request.max.bytes", "130000", "queued.max.request.bytes", "130000");
         assertFalse(isServedBesideAnother());
         String memory = "kafka.server:type=socket-server-metrics.MemoryPool";
-        assertEquals(100, metrics().get(memory + "DepletedTimeTotal"), 50);
-        world().runFor(Nanos.ofSeconds(10));
-        assertTrue(metrics().get(memory + "AvgDepletedPercent") > 0);
+        assertEquals(100, node.metrics().get(memory + "DepletedTimeTotal"), 50);
+        cluster.runFor(Duration.ofSeconds(10));
+        assertTrue(node.metrics().get(memory + "AvgDepletedPercent") > 0);
         restartWith("queued.max.request.bytes", "1000000");
         assertTrue(isServedBesideAnother());
     }
 
     /** Whether a request is received while another client sends only the beginning of one. */
     private boolean isServedBesideAnother() {
-        TestClient slow = connect();
+        WireClient slow = node.connect();
         slow.sendRaw(ByteBuffer.allocate(10_000).putInt(90_000).array());
-        world().runFor(Nanos.ofMillis(100));
-        byte[] request = frame(Api.PRODUCE, DataPath.PRODUCE_VERSION, 1,
+        cluster.runFor(Duration.ofMillis(100));
+        byte[] request = WireClient.frame(Api.PRODUCE, DataPath.PRODUCE_VERSION, 1,
                 DataPath.produceRequest("none", Uuid.ZERO, 0, DataPath.ALL, DataPath.batch(1_000)));
-        client().sendRaw(java.util.Arrays.copyOf(request, 30));
-        world().runFor(Nanos.ofMillis(100));
-        client().sendRaw(java.util.Arrays.copyOfRange(request, 30, request.length));
-        world().runFor(Nanos.ofMillis(100));
-        boolean served = client().hasFrame();
+        client.sendRaw(java.util.Arrays.copyOf(request, 30));
+        cluster.runFor(Duration.ofMillis(100));
+        client.sendRaw(java.util.Arrays.copyOfRange(request, 30, request.length));
+        cluster.runFor(Duration.ofMillis(100));
+        boolean served = client.hasResponse();
         slow.close();
-        world().runUntil("the request is served when there is memory", client()::hasFrame);
+        cluster.awaitUntil("the request is served when there is memory", client::hasResponse);
         return served;
     }
 
@@ -160,17 +161,17 @@ class ConnectionSettingsTest extends BrokerTest {
     }
 
     private long writtenBehindAFetchThatWaits() {
-        TestClient other = connect();
+        WireClient other = node.connect();
         long end = DataPath.listOffset(other, 7, "t", LATEST).offset();
-        client().send(Api.FETCH, DataPath.FETCH_VERSION,
+        client.send(Api.FETCH, DataPath.FETCH_VERSION,
                 DataPath.fetchRequest("t", DataPath.from(0, end)).minBytes(100_000).maxWaitMs(5_000).build());
-        world().runFor(Nanos.ofMillis(100));
-        client().send(Api.PRODUCE, DataPath.PRODUCE_VERSION,
+        cluster.runFor(Duration.ofMillis(100));
+        client.send(Api.PRODUCE, DataPath.PRODUCE_VERSION,
                 DataPath.produceRequest("t", Uuid.ZERO, 0, DataPath.ALL, DataPath.batch(1)));
-        world().runFor(Nanos.ofMillis(1_000));
+        cluster.runFor(Duration.ofMillis(1_000));
         long written = DataPath.listOffset(other, 7, "t", LATEST).offset();
-        client().nextFrame();
-        assertEquals(0, DataPath.only(client().response(Api.PRODUCE, DataPath.PRODUCE_VERSION, ProduceResponse::read))
+        client.receiveFrame();
+        assertEquals(0, DataPath.only(client.receive(Api.PRODUCE, DataPath.PRODUCE_VERSION, ProduceResponse::read))
                 .errorCode());
         return written;
     }

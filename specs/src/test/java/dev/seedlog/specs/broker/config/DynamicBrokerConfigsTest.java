@@ -8,8 +8,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.seedlog.base.config.ConfigDefinition;
 import dev.seedlog.base.config.ConfigKey;
 import dev.seedlog.base.config.ConfigUpdateMode;
-import dev.seedlog.specs.broker.BrokerTest;
 import dev.seedlog.specs.broker.DataPath;
+import dev.seedlog.specs.broker.SingleNodeTest;
+import dev.seedlog.testkit.SimulatedCluster;
+import dev.seedlog.testkit.WireClient;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.message.AlterConfigsRequest;
@@ -27,7 +29,7 @@ import org.apache.kafka.server.config.DynamicBrokerConfig;
 import org.junit.jupiter.api.Test;
 
 /** Dynamic broker settings: they can be changed, are described, and take effect without a restart. */
-class DynamicBrokerConfigsTest extends BrokerTest {
+class DynamicBrokerConfigsTest extends SingleNodeTest {
 
     private static final byte BROKER = 4;
     private static final byte SET = 0;
@@ -38,8 +40,8 @@ class DynamicBrokerConfigsTest extends BrokerTest {
     private static final byte DEFAULT = 5;
 
     @Override
-    protected Map<String, String> config() {
-        return Map.of("log.retention.ms", "5000000");
+    protected void configure(SimulatedCluster.Builder builder) {
+        builder.config("log.retention.ms", "5000000");
     }
 
     @Test
@@ -85,7 +87,7 @@ class DynamicBrokerConfigsTest extends BrokerTest {
         assertRejected("1", unknown, "required", unknown + ": there is no listener CLIENT; there are ");
         assertRejected("1", "listener.name.plaintext.plain.ssl.keystore.location", "/x",
                 "set listener.name.plaintext.ssl.keystore.location");
-        AlterConfigsResponse.AlterConfigsResourceResponse replaced = client().call(Api.ALTER_CONFIGS, 2,
+        AlterConfigsResponse.AlterConfigsResourceResponse replaced = client.call(Api.ALTER_CONFIGS, 2,
                 AlterConfigsRequest.builder().resources(List.of(AlterConfigsRequest.AlterConfigsResource.builder()
                         .resourceType(BROKER).resourceName("1").configs(List.of(AlterConfigsRequest.AlterableConfig
                                 .builder().name(unknown).value("required").build()))
@@ -125,24 +127,23 @@ class DynamicBrokerConfigsTest extends BrokerTest {
         createTopic("t", 1);
         for (int life = 0; life < 2; life++) {
             assertEquals(ErrorCode.MESSAGE_TOO_LARGE.code(),
-                    DataPath.produce(client(), "t", 0, DataPath.batch(100)).errorCode());
+                    DataPath.produce(client, "t", 0, DataPath.batch(100)).errorCode());
             assertShown("num.io.threads", "16", DYNAMIC_DEFAULT_BROKER, DEFAULT);
-            node().kill();
-            world().runUntil("the node is dead", () -> !node().running());
+            node.kill();
             startAgain();
         }
         set("1", "message.max.bytes", "100000");
-        assertEquals(0, DataPath.produce(client(), "t", 0, DataPath.batch(100)).errorCode());
+        assertEquals(0, DataPath.produce(client, "t", 0, DataPath.batch(100)).errorCode());
     }
 
     @Test
     void fewerConnectionsAreAcceptedFromTheNextOneOn() {
-        TestClient second = connect();
+        WireClient second = node.connect();
         set("1", "max.connections", "2");
-        TestClient third = connect();
+        WireClient third = node.connect();
         third.awaitClosed();
         set("1", "max.connections", "3");
-        assertTrue(!connect().closed() && !second.closed());
+        assertTrue(!node.connect().isClosed() && !second.isClosed());
     }
 
     private void set(String broker, String key, String value) {
@@ -158,7 +159,7 @@ class DynamicBrokerConfigsTest extends BrokerTest {
 
     private IncrementalAlterConfigsResponse.AlterConfigsResourceResponse alter(String broker, String key, String value,
             byte operation) {
-        return client().call(Api.INCREMENTAL_ALTER_CONFIGS, 1, IncrementalAlterConfigsRequest.builder().resources(
+        return client.call(Api.INCREMENTAL_ALTER_CONFIGS, 1, IncrementalAlterConfigsRequest.builder().resources(
                 List.of(IncrementalAlterConfigsRequest.AlterConfigsResource.builder().resourceType(BROKER)
                         .resourceName(broker).configs(List.of(IncrementalAlterConfigsRequest.AlterableConfig.builder()
                                 .name(key).value(value).configOperation(operation).build()))
@@ -180,7 +181,7 @@ class DynamicBrokerConfigsTest extends BrokerTest {
     }
 
     private List<DescribeConfigsResourceResult> describe(String broker) {
-        return client().call(Api.DESCRIBE_CONFIGS, 4, DescribeConfigsRequest.builder().includeSynonyms(true)
+        return client.call(Api.DESCRIBE_CONFIGS, 4, DescribeConfigsRequest.builder().includeSynonyms(true)
                 .resources(List.of(DescribeConfigsRequest.DescribeConfigsResource.builder().resourceType(BROKER)
                         .resourceName(broker).build()))
                 .build(), DescribeConfigsResponse::read)

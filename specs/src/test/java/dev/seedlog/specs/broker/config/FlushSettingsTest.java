@@ -3,23 +3,18 @@ package dev.seedlog.specs.broker.config;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.seedlog.simworld.SimNode;
-import dev.seedlog.specs.broker.BrokerTest;
 import dev.seedlog.specs.broker.DataPath;
-import dev.seedlog.specs.broker.SimNodeWorld;
+import dev.seedlog.specs.broker.SingleNodeTest;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** {@code flush.messages} and {@code flush.ms}: flushes that are independent of acknowledgements. */
-class FlushSettingsTest extends BrokerTest {
+class FlushSettingsTest extends SingleNodeTest {
 
     private static final int RECORDS = 30;
     private static final int TOPICS = 4;
-
-    private SimNode process() {
-        return ((SimNodeWorld.Node) node()).process();
-    }
 
     /**
      * Creates topics with these configurations, produces, waits and cuts the power. Returns the number of remaining
@@ -31,15 +26,15 @@ class FlushSettingsTest extends BrokerTest {
         }
         for (int i = 0; i < RECORDS; i++) {
             for (int topic = 0; topic < TOPICS; topic++) {
-                assertEquals(0, DataPath.produce(client(), "t" + topic, 0, DataPath.batch(1)).errorCode());
+                assertEquals(0, DataPath.produce(client, "t" + topic, 0, DataPath.batch(1)).errorCode());
             }
         }
-        world().runFor(waitMs * 1_000_000);
-        process().powerCut();
+        cluster.runFor(Duration.ofMillis(waitMs));
+        node.powerCut();
         startAgain();
         List<Long> ends = new ArrayList<>();
         for (int topic = 0; topic < TOPICS; topic++) {
-            ends.add(DataPath.fetch(client(), "t" + topic, 0, 0).highWatermark());
+            ends.add(DataPath.fetch(client, "t" + topic, 0, 0).highWatermark());
         }
         return ends;
     }

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.base.config.ConfigDefinition;
 import dev.seedlog.base.config.ConfigKey;
-import dev.seedlog.specs.broker.BrokerTest;
+import dev.seedlog.specs.broker.SingleNodeTest;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.message.DescribeConfigsRequest;
@@ -24,7 +24,7 @@ import org.apache.kafka.server.metrics.ClientMetricsConfigs;
 import org.junit.jupiter.api.Test;
 
 /** Configurations of groups and client metrics are stored and described. */
-class GroupConfigsTest extends BrokerTest {
+class GroupConfigsTest extends SingleNodeTest {
 
     private static final byte CLIENT_METRICS = 16;
     private static final byte GROUP = 32;
@@ -49,8 +49,7 @@ class GroupConfigsTest extends BrokerTest {
     void groupSettingsAreShownAndSurviveARestart() {
         assertEquals("45000", shown(GROUP, "g", "consumer.session.timeout.ms", DEFAULT));
         assertEquals(0, alter(GROUP, "g", "consumer.session.timeout.ms", "50000"));
-        node().kill();
-        world().runUntil("the node is dead", () -> !node().running());
+        node.kill();
         startAgain();
         assertEquals("50000", shown(GROUP, "g", "consumer.session.timeout.ms", OF_GROUP));
         assertEquals("45000", shown(GROUP, "another", "consumer.session.timeout.ms", DEFAULT));
@@ -110,7 +109,7 @@ class GroupConfigsTest extends BrokerTest {
     }
 
     private short alter(byte type, String name, String key, String value) {
-        return client().call(Api.INCREMENTAL_ALTER_CONFIGS, 1, IncrementalAlterConfigsRequest.builder().resources(
+        return client.call(Api.INCREMENTAL_ALTER_CONFIGS, 1, IncrementalAlterConfigsRequest.builder().resources(
                 List.of(IncrementalAlterConfigsRequest.AlterConfigsResource.builder().resourceType(type)
                         .resourceName(name).configs(List.of(IncrementalAlterConfigsRequest.AlterableConfig.builder()
                                 .name(key).value(value).build()))
@@ -128,7 +127,7 @@ class GroupConfigsTest extends BrokerTest {
     }
 
     private DescribeConfigsResponse.DescribeConfigsResult describe(byte type, String name) {
-        return client().call(Api.DESCRIBE_CONFIGS, 4, DescribeConfigsRequest.builder().resources(List.of(
+        return client.call(Api.DESCRIBE_CONFIGS, 4, DescribeConfigsRequest.builder().resources(List.of(
                 DescribeConfigsRequest.DescribeConfigsResource.builder().resourceType(type).resourceName(name)
                         .build()))
                 .build(), DescribeConfigsResponse::read).results().get(0);

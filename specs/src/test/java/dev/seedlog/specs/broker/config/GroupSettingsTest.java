@@ -4,11 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.base.BufferSlice;
-import dev.seedlog.base.Nanos;
 import dev.seedlog.record.BatchCursor;
 import dev.seedlog.record.Compression;
-import dev.seedlog.specs.broker.BrokerTest;
 import dev.seedlog.specs.broker.DataPath;
+import dev.seedlog.specs.broker.SingleNodeTest;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.Payload;
@@ -25,6 +24,7 @@ import dev.seedlog.wire.message.OffsetFetchRequest;
 import dev.seedlog.wire.message.OffsetFetchResponse;
 import dev.seedlog.wire.message.SyncGroupRequest;
 import dev.seedlog.wire.message.SyncGroupResponse;
+import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
@@ -32,7 +32,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** The effects of the settings for groups and their offsets. */
-class GroupSettingsTest extends BrokerTest {
+class GroupSettingsTest extends SingleNodeTest {
 
     private static final String OFFSETS = "__consumer_offsets";
     private static final String GROUP = "payments";
@@ -45,14 +45,14 @@ class GroupSettingsTest extends BrokerTest {
     }
 
     private int findCoordinator() {
-        return client().call(Api.FIND_COORDINATOR, 4, FindCoordinatorRequest.builder().keyType((byte) 0)
+        return client.call(Api.FIND_COORDINATOR, 4, FindCoordinatorRequest.builder().keyType((byte) 0)
                 .coordinatorKeys(List.of(GROUP)).build(), FindCoordinatorResponse::read).coordinators().get(0)
                 .errorCode();
     }
 
     private void awaitCoordinator() {
         while (findCoordinator() != 0 || offsets().errorCode() != 0) {
-            world().runFor(Nanos.ofMillis(10));
+            cluster.runFor(Duration.ofMillis(10));
         }
     }
 
@@ -65,12 +65,12 @@ class GroupSettingsTest extends BrokerTest {
     }
 
     private int join(int sessionTimeoutMs) {
-        return client().call(Api.JOIN_GROUP, JOIN_VERSION, joining(sessionTimeoutMs), JoinGroupResponse::read)
+        return client.call(Api.JOIN_GROUP, JOIN_VERSION, joining(sessionTimeoutMs), JoinGroupResponse::read)
                 .errorCode();
     }
 
     private int commit(long offset, String metadata) {
-        return client().call(Api.OFFSET_COMMIT, 8, OffsetCommitRequest.builder().groupId(GROUP)
+        return client.call(Api.OFFSET_COMMIT, 8, OffsetCommitRequest.builder().groupId(GROUP)
                 .generationIdOrMemberEpoch(-1).memberId("").topics(List.of(
                         OffsetCommitRequest.OffsetCommitRequestTopic.builder().name("t").partitions(List.of(
                                 OffsetCommitRequest.OffsetCommitRequestPartition.builder().partitionIndex(0)
@@ -86,7 +86,7 @@ class GroupSettingsTest extends BrokerTest {
     }
 
     private OffsetFetchResponse.OffsetFetchResponseGroup offsets() {
-        return client().call(Api.OFFSET_FETCH, 8, OffsetFetchRequest.builder().groups(List.of(
+        return client.call(Api.OFFSET_FETCH, 8, OffsetFetchRequest.builder().groups(List.of(
                 OffsetFetchRequest.OffsetFetchRequestGroup.builder().groupId(GROUP).topics(List.of(
                         OffsetFetchRequest.OffsetFetchRequestTopics.builder().name("t").partitionIndexes(List.of(0))
                                 .build()))
@@ -96,7 +96,7 @@ class GroupSettingsTest extends BrokerTest {
     }
 
     private MetadataResponse.MetadataResponseTopic offsetsTopic() {
-        return client().call(Api.METADATA, 12, MetadataRequest.builder().topics(List.of(
+        return client.call(Api.METADATA, 12, MetadataRequest.builder().topics(List.of(
                 MetadataRequest.MetadataRequestTopic.builder().name(OFFSETS).build())).build(), MetadataResponse::read)
                 .topics().get(0);
     }
@@ -122,11 +122,11 @@ class GroupSettingsTest extends BrokerTest {
     void anEmptyGroupWaitsForMoreMembers() {
         restartWith("group.initial.rebalance.delay.ms", "5000");
         awaitCoordinator();
-        client().send(Api.JOIN_GROUP, JOIN_VERSION, joining(10_000));
-        world().runFor(Nanos.ofMillis(4_900));
-        assertTrue(!client().hasFrame());
-        world().runFor(Nanos.ofMillis(200));
-        assertTrue(client().hasFrame());
+        client.send(Api.JOIN_GROUP, JOIN_VERSION, joining(10_000));
+        cluster.runFor(Duration.ofMillis(4_900));
+        assertTrue(!client.hasResponse());
+        cluster.runFor(Duration.ofMillis(200));
+        assertTrue(client.hasResponse());
     }
 
     @Test
@@ -134,20 +134,21 @@ class GroupSettingsTest extends BrokerTest {
         String groups = "kafka.coordinator.group:type=GroupMetadataManager,name=NumGroups";
         restartWith("group.initial.rebalance.delay.ms", "5000");
         awaitCoordinator();
-        client().send(Api.JOIN_GROUP, JOIN_VERSION, joining(10_000));
-        world().runFor(Nanos.ofMillis(4_900));
-        assertEquals(1, metrics().get(groups + "PreparingRebalance"));
-        JoinGroupResponse joined = client().response(Api.JOIN_GROUP, JOIN_VERSION, JoinGroupResponse::read);
-        assertEquals(0, metrics().get(groups + "PreparingRebalance"));
-        assertEquals(1, metrics().get(groups + "CompletingRebalance"));
-        assertEquals(0, metrics().get(groups + "Stable"));
-        assertEquals(0, client().call(Api.SYNC_GROUP, 3, SyncGroupRequest.builder().groupId(GROUP)
+        client.send(Api.JOIN_GROUP, JOIN_VERSION, joining(10_000));
+        cluster.runFor(Duration.ofMillis(4_900));
+        assertEquals(1, node.metrics().get(groups + "PreparingRebalance"));
+        JoinGroupResponse joined = client.receive(Api.JOIN_GROUP, JOIN_VERSION, JoinGroupResponse::read);
+        assertEquals(0, node.metrics().get(groups + "PreparingRebalance"));
+        assertEquals(1, node.metrics().get(groups + "CompletingRebalance"));
+        assertEquals(0, node.metrics().get(groups + "Stable"));
+        assertEquals(0, client.call(Api.SYNC_GROUP, 3, SyncGroupRequest.builder().groupId(GROUP)
                 .memberId(joined.memberId()).generationId(joined.generationId()).build(), SyncGroupResponse::read)
                 .errorCode());
-        assertEquals(0, metrics().get(groups + "CompletingRebalance"));
-        assertEquals(1, metrics().get(groups + "Stable"));
-        assertEquals(1, metrics().get("kafka.server:type=group-coordinator-metrics.group-completed-rebalance-count"));
-        assertEquals(1, metrics().get("kafka.server:type=group-coordinator-metrics,protocol=classic.group-count"));
+        assertEquals(0, node.metrics().get(groups + "CompletingRebalance"));
+        assertEquals(1, node.metrics().get(groups + "Stable"));
+        assertEquals(1,
+                node.metrics().get("kafka.server:type=group-coordinator-metrics.group-completed-rebalance-count"));
+        assertEquals(1, node.metrics().get("kafka.server:type=group-coordinator-metrics,protocol=classic.group-count"));
     }
 
     @Test
@@ -163,9 +164,9 @@ class GroupSettingsTest extends BrokerTest {
         restartWith("offsets.retention.minutes", "2", "offsets.retention.check.interval.ms", "1000");
         awaitCoordinator();
         assertEquals(0, commit(7, ""));
-        world().runFor(Nanos.ofSeconds(115));
+        cluster.runFor(Duration.ofSeconds(115));
         assertEquals(7, committed());
-        world().runFor(Nanos.ofSeconds(7));
+        cluster.runFor(Duration.ofSeconds(7));
         assertEquals(-1, committed(), "expired offsets are removed within a second");
     }
 
@@ -174,9 +175,9 @@ class GroupSettingsTest extends BrokerTest {
         restartWith("offsets.retention.minutes", "1", "offsets.retention.check.interval.ms", "200000");
         awaitCoordinator();
         assertEquals(0, commit(7, ""));
-        world().runFor(Nanos.ofSeconds(150));
+        cluster.runFor(Duration.ofSeconds(150));
         assertEquals(7, committed());
-        world().runFor(Nanos.ofSeconds(60));
+        cluster.runFor(Duration.ofSeconds(60));
         assertEquals(-1, committed());
     }
 
@@ -215,7 +216,7 @@ class GroupSettingsTest extends BrokerTest {
 
     private Set<Compression> compressions() {
         Set<Compression> found = EnumSet.noneOf(Compression.class);
-        FetchResponse.PartitionData data = DataPath.fetch(client(), OFFSETS, 0, 0);
+        FetchResponse.PartitionData data = DataPath.fetch(client, OFFSETS, 0, 0);
         BufferSlice bytes = ((Payload.Bytes) data.records()).slice();
         BatchCursor cursor = new BatchCursor().wrap(bytes.buffer(), bytes.offset(), bytes.lengthBytes());
         while (cursor.next() == BatchCursor.Step.BATCH) {

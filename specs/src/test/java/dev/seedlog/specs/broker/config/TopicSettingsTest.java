@@ -3,34 +3,30 @@ package dev.seedlog.specs.broker.config;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.seedlog.base.Nanos;
 import dev.seedlog.log.Batches;
-import dev.seedlog.simworld.SimDisk;
-import dev.seedlog.specs.broker.BrokerTest;
 import dev.seedlog.specs.broker.DataPath;
-import dev.seedlog.specs.broker.SimNodeWorld;
+import dev.seedlog.specs.broker.SingleNodeTest;
 import dev.seedlog.specs.broker.Texts;
+import dev.seedlog.testkit.SimulatedCluster;
 import dev.seedlog.wire.ErrorCode;
+import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** The effect of each topic setting on the log: two topics differ in one setting, and in their files on the disk. */
-class TopicSettingsTest extends BrokerTest {
+class TopicSettingsTest extends SingleNodeTest {
 
     private static final int PARTITIONS = 40;
 
     @Override
-    protected Map<String, String> config() {
-        return Map.of("log.retention.check.interval.ms", "500", "log.cleaner.backoff.ms", "200");
-    }
-
-    private SimDisk disk() {
-        return ((SimNodeWorld.Node) node()).process().disk();
+    protected void configure(SimulatedCluster.Builder builder) {
+        builder.config("log.retention.check.interval.ms", "500")
+                .config("log.cleaner.backoff.ms", "200");
     }
 
     private List<String> files(String topic, int partition, String ending) {
-        return disk().names("/data/" + topic + "-" + partition, false).stream().filter(name -> name.endsWith(ending))
+        return node.disk().names("/data/" + topic + "-" + partition, false).stream()
+                .filter(name -> name.endsWith(ending))
                 .toList();
     }
 
@@ -39,15 +35,15 @@ class TopicSettingsTest extends BrokerTest {
     }
 
     private long start(String topic) {
-        return DataPath.listOffset(client(), 7, topic, -2).offset();
+        return DataPath.listOffset(client, 7, topic, -2).offset();
     }
 
     private long sizeBytes(String topic) {
-        return disk().size("/data/" + topic + "-0/00000000000000000000.log");
+        return node.disk().size("/data/" + topic + "-0/00000000000000000000.log");
     }
 
     private int produce(String topic, int partition, long timestampMs, int records, int valueBytes) {
-        return DataPath.produce(client(), topic, partition,
+        return DataPath.produce(client, topic, partition,
                 DataPath.bytes(Batches.at(timestampMs).records(records, valueBytes))).errorCode();
     }
 
@@ -62,7 +58,7 @@ class TopicSettingsTest extends BrokerTest {
         if (describe("clock", "message.timestamp.type") == null) {
             createTopic("clock", 1, "message.timestamp.type", "LogAppendTime");
         }
-        return DataPath.produce(client(), "clock", 0, DataPath.batch(1)).logAppendTimeMs();
+        return DataPath.produce(client, "clock", 0, DataPath.batch(1)).logAppendTimeMs();
     }
 
     @Test
@@ -91,7 +87,7 @@ class TopicSettingsTest extends BrokerTest {
         for (int i = 0; i < 2; i++) {
             produceBatches("quick", 1);
             produceBatches("slow", 1);
-            world().runFor(Nanos.ofMillis(3_000));
+            cluster.runFor(Duration.ofMillis(3_000));
         }
         assertEquals(2, segments("quick"));
         assertEquals(1, segments("slow"));
@@ -107,7 +103,7 @@ class TopicSettingsTest extends BrokerTest {
                 assertEquals(0, produce("spread", partition, now, 1, 1));
                 assertEquals(0, produce("together", partition, now, 1, 1));
             }
-            world().runFor(Nanos.ofMillis(2_000));
+            cluster.runFor(Duration.ofMillis(2_000));
         }
         assertEquals(0, rolled("together"));
         assertTrue(rolled("spread") > 0 && rolled("spread") < PARTITIONS, rolled("spread") + " have rolled");
@@ -136,8 +132,8 @@ class TopicSettingsTest extends BrokerTest {
         produceBatches("sparse", 10);
         // An index is written when its segment is closed.
         restartWith();
-        assertTrue(disk().size("/data/dense-0/00000000000000000000.index") >= 16);
-        assertEquals(0, disk().size("/data/sparse-0/00000000000000000000.index"));
+        assertTrue(node.disk().size("/data/dense-0/00000000000000000000.index") >= 16);
+        assertEquals(0, node.disk().size("/data/sparse-0/00000000000000000000.index"));
     }
 
     @Test
@@ -146,9 +142,9 @@ class TopicSettingsTest extends BrokerTest {
         createTopic("long", 1, "retention.ms", "300000", "internal.segment.bytes", "200");
         produceBatches("short", 5);
         produceBatches("long", 5);
-        world().runFor(Nanos.ofMillis(1_000));
+        cluster.runFor(Duration.ofMillis(1_000));
         assertEquals(0, start("short"));
-        world().runFor(Nanos.ofMillis(4_000));
+        cluster.runFor(Duration.ofMillis(4_000));
         assertEquals(5, start("short"));
         assertEquals(0, start("long"));
     }
@@ -159,7 +155,7 @@ class TopicSettingsTest extends BrokerTest {
         createTopic("all", 1, "internal.segment.bytes", "200");
         produceBatches("few", 9);
         produceBatches("all", 9);
-        world().runFor(Nanos.ofMillis(1_500));
+        cluster.runFor(Duration.ofMillis(1_500));
         assertTrue(start("few") > 3 && start("few") < 8, "it begins at " + start("few"));
         assertEquals(0, start("all"));
     }
@@ -171,10 +167,10 @@ class TopicSettingsTest extends BrokerTest {
                 "5000");
         produceBatches("gone", 3);
         produceBatches("kept", 3);
-        world().runFor(Nanos.ofMillis(2_000));
+        cluster.runFor(Duration.ofMillis(2_000));
         assertEquals(0, files("gone", 0, ".deleted").size());
         assertTrue(files("kept", 0, ".deleted").size() > 0);
-        world().runFor(Nanos.ofMillis(6_000));
+        cluster.runFor(Duration.ofMillis(6_000));
         assertEquals(0, files("kept", 0, ".deleted").size());
     }
 
@@ -211,7 +207,7 @@ class TopicSettingsTest extends BrokerTest {
             for (int i = 0; i < 3_000; i++) {
                 text.append((i * 7_919L) % 1_013).append(i % 5 == 0 ? " and " : " or ");
             }
-            assertEquals(0, DataPath.produce(client(), topic, 0, Texts.batch(nowMs(), text.toString())).errorCode());
+            assertEquals(0, DataPath.produce(client, topic, 0, Texts.batch(nowMs(), text.toString())).errorCode());
         }
         assertTrue(sizeBytes("strong") < sizeBytes("weak"), sizeBytes("strong") + " of " + sizeBytes("weak"));
     }

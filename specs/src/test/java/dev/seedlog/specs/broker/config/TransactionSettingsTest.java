@@ -2,20 +2,20 @@ package dev.seedlog.specs.broker.config;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.seedlog.base.Nanos;
 import dev.seedlog.logging.CollectedLog;
-import dev.seedlog.specs.broker.BrokerTest;
+import dev.seedlog.specs.broker.SingleNodeTest;
 import dev.seedlog.specs.broker.TransactionalId;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.message.MetadataRequest;
 import dev.seedlog.wire.message.MetadataResponse;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** The settings of a node for transactions. */
-class TransactionSettingsTest extends BrokerTest {
+class TransactionSettingsTest extends SingleNodeTest {
 
     private static final String TOPIC = "__transaction_state";
 
@@ -24,7 +24,7 @@ class TransactionSettingsTest extends BrokerTest {
     @BeforeEach
     void createTopic() {
         createTopic("t", 1);
-        payments = new TransactionalId(this::client, world(), "payments");
+        payments = new TransactionalId(() -> client, cluster, "payments");
     }
 
     @Test
@@ -39,9 +39,9 @@ class TransactionSettingsTest extends BrokerTest {
         restartWith("transaction.abort.timed.out.transaction.cleanup.interval.ms", "60000");
         payments.awaitInit(1_000);
         assertEquals(ErrorCode.NONE, payments.add("t", 0));
-        world().runFor(Nanos.ofSeconds(50));
+        cluster.runFor(Duration.ofSeconds(50));
         assertEquals("Ongoing", payments.describe().transactionState());
-        world().runFor(Nanos.ofSeconds(15));
+        cluster.runFor(Duration.ofSeconds(15));
         assertEquals(1, payments.describe().producerEpoch(), "the producer is fenced");
     }
 
@@ -50,9 +50,9 @@ class TransactionSettingsTest extends BrokerTest {
         restartWith("transactional.id.expiration.ms", "60000",
                 "transaction.remove.expired.transaction.cleanup.interval.ms", "1000");
         payments.awaitInit(1_000);
-        world().runFor(Nanos.ofSeconds(55));
+        cluster.runFor(Duration.ofSeconds(55));
         assertEquals("Empty", payments.describe().transactionState());
-        world().runFor(Nanos.ofSeconds(7));
+        cluster.runFor(Duration.ofSeconds(7));
         assertEquals(ErrorCode.TRANSACTIONAL_ID_NOT_FOUND.code(), payments.describe().errorCode());
     }
 
@@ -61,9 +61,9 @@ class TransactionSettingsTest extends BrokerTest {
         restartWith("transactional.id.expiration.ms", "1000",
                 "transaction.remove.expired.transaction.cleanup.interval.ms", "60000");
         payments.awaitInit(1_000);
-        world().runFor(Nanos.ofSeconds(50));
+        cluster.runFor(Duration.ofSeconds(50));
         assertEquals("Empty", payments.describe().transactionState());
-        world().runFor(Nanos.ofSeconds(15));
+        cluster.runFor(Duration.ofSeconds(15));
         assertEquals(ErrorCode.TRANSACTIONAL_ID_NOT_FOUND.code(), payments.describe().errorCode());
     }
 
@@ -103,7 +103,7 @@ class TransactionSettingsTest extends BrokerTest {
     }
 
     private MetadataResponse.MetadataResponseTopic topic() {
-        return client().call(Api.METADATA, 12, MetadataRequest.builder().topics(List.of(
+        return client.call(Api.METADATA, 12, MetadataRequest.builder().topics(List.of(
                 MetadataRequest.MetadataRequestTopic.builder().name(TOPIC).build())).build(), MetadataResponse::read)
                 .topics().get(0);
     }

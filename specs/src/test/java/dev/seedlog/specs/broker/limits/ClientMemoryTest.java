@@ -4,11 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.seedlog.base.Nanos;
 import dev.seedlog.base.Uuid;
 import dev.seedlog.metadata.ConfigResource;
-import dev.seedlog.specs.broker.BrokerTest;
 import dev.seedlog.specs.broker.DataPath;
+import dev.seedlog.specs.broker.SingleNodeTest;
+import dev.seedlog.testkit.SimulatedCluster;
+import dev.seedlog.testkit.WireClient;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.message.ApiVersionsRequest;
@@ -25,40 +26,40 @@ import dev.seedlog.wire.message.OffsetCommitRequest;
 import dev.seedlog.wire.message.OffsetCommitResponse;
 import dev.seedlog.wire.message.OffsetFetchRequest;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Clients that stall, never read or ask for much, on a node with a small memory budget. */
-class ClientMemoryTest extends BrokerTest {
+class ClientMemoryTest extends SingleNodeTest {
 
     private static final int BUDGET_BYTES = 1_000_000;
     private static final int MAX_FRAME_BYTES = 200_000;
     private static final String METRIC = "kafka.network:type=SocketServer,name=MemoryPool";
 
     @Override
-    protected Map<String, String> config() {
-        return Map.of("socket.request.max.bytes", String.valueOf(MAX_FRAME_BYTES),
-                "queued.max.request.bytes", String.valueOf(BUDGET_BYTES * shards()),
-                "auto.create.topics.enable", "false");
+    protected void configure(SimulatedCluster.Builder builder) {
+        builder.config("socket.request.max.bytes", String.valueOf(MAX_FRAME_BYTES))
+                .config("queued.max.request.bytes", String.valueOf(BUDGET_BYTES * shards()))
+                .config("auto.create.topics.enable", "false");
     }
 
     @Test
     void anAnnouncedFrameTakesNoMemory() {
-        List<TestClient> stalled = connect(20, start(1));
+        List<WireClient> stalled = connect(20, start(1));
         assertTrue(metric("Used") < 300_000 * shards(), "used: " + metric("Used"));
-        assertIsServedInPieces(client());
+        assertIsServedInPieces(client);
         assertEquals(0, closed(stalled));
     }
 
     @Test
     void stalledFramesAreEvictedForOneThatWaits() {
-        List<TestClient> stalled = connect(5, start(20_000));
-        assertIsServedInPieces(client());
+        List<WireClient> stalled = connect(5, start(20_000));
+        assertIsServedInPieces(client);
         assertTrue(closed(stalled) > 0 && closed(stalled) < stalled.size(), "closed: " + closed(stalled));
         assertEquals(closed(stalled), metric("Evictions"));
     }
@@ -66,41 +67,41 @@ class ClientMemoryTest extends BrokerTest {
     @Test
     void slowClientsWaitForEachOtherAndNoneIsClosed() {
         byte[] request = largeRequest();
-        List<TestClient> slow = connect(8, new byte[0]);
+        List<WireClient> slow = connect(8, new byte[0]);
         for (int at = 0; at < request.length; at += 10_000) {
             byte[] piece = Arrays.copyOfRange(request, at, Math.min(request.length, at + 10_000));
             slow.forEach(each -> each.sendRaw(piece));
-            world().runFor(Nanos.ofMillis(500));
+            cluster.runFor(Duration.ofMillis(500));
             assertTrue(metric("Used") <= BUDGET_BYTES * shards());
         }
-        slow.forEach(TestClient::nextFrame);
-        assertTrue(metrics().get("kafka.server:type=socket-server-metrics.MemoryPoolDepletedTimeTotal") > 0
+        slow.forEach(WireClient::receiveFrame);
+        assertTrue(node.metrics().get("kafka.server:type=socket-server-metrics.MemoryPoolDepletedTimeTotal") > 0
                 || shards() > 1);
     }
 
     @Test
     void aFrameHasADeadlineThatSingleBytesDoNotExtend() {
         restartWith("seedlog.request.receive.timeout.ms", "5000");
-        TestClient trickling = connect(1, start(100)).get(0);
-        TestClient slow = connect(1, start(100)).get(0);
+        WireClient trickling = connect(1, start(100)).get(0);
+        WireClient slow = connect(1, start(100)).get(0);
         for (int second = 0; second < 10; second++) {
             trickling.sendRaw(new byte[1]);
             slow.sendRaw(new byte[2_000]);
-            world().runFor(Nanos.ofSeconds(1));
+            cluster.runFor(Duration.ofSeconds(1));
         }
-        assertTrue(trickling.closed());
-        assertFalse(slow.closed());
-        assertFalse(client().closed(), "a connection between requests has no such deadline");
+        assertTrue(trickling.isClosed());
+        assertFalse(slow.isClosed());
+        assertFalse(client.isClosed(), "a connection between requests has no such deadline");
     }
 
     @Test
     void unreadResponsesHaveADeadline() {
         restartWith("seedlog.response.send.timeout.ms", "5000", "queued.max.request.bytes", "100000000");
         double before = metric("Used");
-        TestClient deaf = neverReading(describeBroker(1), 40);
-        world().runFor(Nanos.ofSeconds(3));
+        WireClient deaf = neverReading(describeBroker(1), 40);
+        cluster.runFor(Duration.ofSeconds(3));
         assertTrue(metric("Used") > before + 100_000);
-        world().runFor(Nanos.ofSeconds(4));
+        cluster.runFor(Duration.ofSeconds(4));
         assertEquals(before, metric("Used"));
         deaf.resumeReads();
         deaf.awaitClosed();
@@ -110,37 +111,37 @@ class ClientMemoryTest extends BrokerTest {
     void clientsThatNeverReadAreEvicted() {
         for (int i = 0; i < 3 * shards(); i++) {
             neverReading(describeBroker(1), 40);
-            world().runFor(Nanos.ofMillis(100));
+            cluster.runFor(Duration.ofMillis(100));
             assertTrue(metric("Used") <= BUDGET_BYTES * shards());
         }
         assertTrue(metric("Evictions") > 0);
-        assertIsServedInPieces(client());
+        assertIsServedInPieces(client);
     }
 
     @Test
     void responsesBehindAWaitingRequestAreCharged() {
         createTopic("t", 1);
-        TestClient hoarding = connect();
+        WireClient hoarding = node.connect();
         hoarding.send(Api.FETCH, DataPath.FETCH_VERSION, waitingFetch().build());
         for (int i = 0; i < 20; i++) {
             hoarding.send(Api.DESCRIBE_CONFIGS, 4, describeBroker(1));
         }
-        world().runFor(Nanos.ofSeconds(1));
-        assertTrue(metric("Used") > BUDGET_BYTES / 2 || hoarding.closed());
-        assertIsServedInPieces(client());
+        cluster.runFor(Duration.ofSeconds(1));
+        assertTrue(metric("Used") > BUDGET_BYTES / 2 || hoarding.isClosed());
+        assertIsServedInPieces(client);
     }
 
     @Test
     void aSmallFrameThatDecodesIntoManyObjectsIsRejected() {
-        client().send(Api.LIST_GROUPS, 4,
+        client.send(Api.LIST_GROUPS, 4,
                 ListGroupsRequest.builder().statesFilter(Collections.nCopies(2_000, "")).build());
-        client().awaitClosed();
-        assertFalse(client().hasFrame());
+        client.awaitClosed();
+        assertFalse(client.hasResponse());
     }
 
     @Test
     void aSmallRequestForAHugeResponseGetsAPartOfIt() {
-        List<DescribeConfigsResponse.DescribeConfigsResult> results = client().call(Api.DESCRIBE_CONFIGS, 1,
+        List<DescribeConfigsResponse.DescribeConfigsResult> results = client.call(Api.DESCRIBE_CONFIGS, 1,
                 describeBroker(100).toBuilder().includeDocumentation(false).build(),
                 DescribeConfigsResponse::read).results();
         assertEquals(0, results.get(0).errorCode());
@@ -156,16 +157,16 @@ class ClientMemoryTest extends BrokerTest {
                                 .build()))
                         .build()))
                 .build();
-        client().call(Api.FIND_COORDINATOR, 1, FindCoordinatorRequest.builder().key("g").build(),
+        client.call(Api.FIND_COORDINATOR, 1, FindCoordinatorRequest.builder().key("g").build(),
                 FindCoordinatorResponse::read);
-        world().runFor(Nanos.ofSeconds(1));
-        client().call(Api.OFFSET_COMMIT, 8, commit, OffsetCommitResponse::read);
-        client().send(Api.OFFSET_FETCH, 7, OffsetFetchRequest.builder().groupId("g").topics(List.of(
+        cluster.runFor(Duration.ofSeconds(1));
+        client.call(Api.OFFSET_COMMIT, 8, commit, OffsetCommitResponse::read);
+        client.send(Api.OFFSET_FETCH, 7, OffsetFetchRequest.builder().groupId("g").topics(List.of(
                 OffsetFetchRequest.OffsetFetchRequestTopic.builder().name("t")
                         .partitionIndexes(Collections.nCopies(100, 0)).build()))
                 .build());
-        client().awaitClosed();
-        assertFalse(client().hasFrame());
+        client.awaitClosed();
+        assertFalse(client.hasResponse());
     }
 
     @Test
@@ -175,7 +176,7 @@ class ClientMemoryTest extends BrokerTest {
                 .mapToObj(
                         number -> MetadataRequest.MetadataRequestTopic.builder().topicId(id).name("n" + number).build())
                 .toList();
-        assertEquals(1, client().call(Api.METADATA, 12, MetadataRequest.builder().topics(topics).build(),
+        assertEquals(1, client.call(Api.METADATA, 12, MetadataRequest.builder().topics(topics).build(),
                 MetadataResponse::read).topics().size());
     }
 
@@ -186,39 +187,39 @@ class ClientMemoryTest extends BrokerTest {
                 .mapToObj(partition -> DataPath.from(partition, 0)).toArray(FetchRequest.FetchPartition[]::new))
                 .sessionEpoch(0).build();
         for (int i = 0; i < 20; i++) {
-            connect().call(Api.FETCH, 12, request, FetchResponse::read);
+            node.connect().call(Api.FETCH, 12, request, FetchResponse::read);
         }
         String sessions = "kafka.server:type=FetchSessionCache,name=NumIncrementalFetchSessions";
-        assertTrue(metrics().get(sessions) > 0 && metrics().get(sessions) < 10 * shards());
-        world().runFor(Nanos.ofSeconds(20));
-        assertEquals(0, metrics().get(sessions));
+        assertTrue(node.metrics().get(sessions) > 0 && node.metrics().get(sessions) < 10 * shards());
+        cluster.runFor(Duration.ofSeconds(20));
+        assertEquals(0, node.metrics().get(sessions));
     }
 
     @Test
     void aFollowerIsNotEvictedForClients() {
         createTopic("t", 1);
-        TestClient follower = connect();
+        WireClient follower = node.connect();
         follower.call(Api.FETCH, 12, waitingFetch().maxWaitMs(0).replicaId(7).build(), FetchResponse::read);
         follower.sendRaw(start(150_000));
         connect(4, start(20_000));
-        assertIsServedInPieces(client());
+        assertIsServedInPieces(client);
         assertTrue(metric("Evictions") > 0);
-        assertFalse(follower.closed());
+        assertFalse(follower.isClosed());
     }
 
     @Test
     void allMemoryOfRequestsIsReturned() {
         createTopic("t", 3);
-        client().call(Api.DESCRIBE_CONFIGS, 4, describeBroker(1), DescribeConfigsResponse::read);
+        client.call(Api.DESCRIBE_CONFIGS, 4, describeBroker(1), DescribeConfigsResponse::read);
         for (int partition = 0; partition < 3; partition++) {
-            DataPath.produce(client(), "t", partition, DataPath.batch(100));
+            DataPath.produce(client, "t", partition, DataPath.batch(100));
         }
-        assertIsServedInPieces(client());
+        assertIsServedInPieces(client);
         assertEquals(0, metric("UsedByRequests"));
     }
 
     private double metric(String name) {
-        return metrics().get(METRIC + name);
+        return node.metrics().get(METRIC + name);
     }
 
     private static FetchRequest.Builder waitingFetch() {
@@ -239,22 +240,22 @@ class ClientMemoryTest extends BrokerTest {
 
     /** A valid request with ignored bytes after it. */
     private static byte[] largeRequest() {
-        byte[] request = frame(Api.API_VERSIONS, 0, 1, ApiVersionsRequest.builder().build());
+        byte[] request = WireClient.frame(Api.API_VERSIONS, 0, 1, ApiVersionsRequest.builder().build());
         return ByteBuffer.wrap(Arrays.copyOf(request, Integer.BYTES + MAX_FRAME_BYTES)).putInt(MAX_FRAME_BYTES).array();
     }
 
-    private List<TestClient> connect(int count, byte[] firstBytes) {
-        List<TestClient> all = new ArrayList<>();
+    private List<WireClient> connect(int count, byte[] firstBytes) {
+        List<WireClient> all = new ArrayList<>();
         for (int i = 0; i < count * shards(); i++) {
-            all.add(connect());
+            all.add(node.connect());
             all.get(i).sendRaw(firstBytes);
         }
-        world().runFor(Nanos.ofMillis(100));
+        cluster.runFor(Duration.ofMillis(100));
         return all;
     }
 
-    private TestClient neverReading(DescribeConfigsRequest request, int times) {
-        TestClient deaf = connect();
+    private WireClient neverReading(DescribeConfigsRequest request, int times) {
+        WireClient deaf = node.connect();
         deaf.pauseReads();
         for (int i = 0; i < times; i++) {
             deaf.send(Api.DESCRIBE_CONFIGS, 4, request);
@@ -262,17 +263,17 @@ class ClientMemoryTest extends BrokerTest {
         return deaf;
     }
 
-    private static long closed(List<TestClient> clients) {
-        return clients.stream().filter(TestClient::closed).count();
+    private static long closed(List<WireClient> clients) {
+        return clients.stream().filter(WireClient::isClosed).count();
     }
 
-    private void assertIsServedInPieces(TestClient client) {
+    private void assertIsServedInPieces(WireClient client) {
         byte[] request = largeRequest();
         client.sendRaw(Arrays.copyOf(request, 30));
-        world().runFor(Nanos.ofMillis(10));
+        cluster.runFor(Duration.ofMillis(10));
         client.sendRaw(Arrays.copyOfRange(request, 30, request.length));
-        world().runFor(Nanos.ofSeconds(3));
-        assertTrue(client.hasFrame(), "the request is served long before any deadline");
-        client.nextFrame();
+        cluster.runFor(Duration.ofSeconds(3));
+        assertTrue(client.hasResponse(), "the request is served long before any deadline");
+        client.receiveFrame();
     }
 }

@@ -4,10 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.seedlog.base.Nanos;
 import dev.seedlog.base.Uuid;
-import dev.seedlog.specs.broker.BrokerTest;
 import dev.seedlog.specs.broker.DataPath;
+import dev.seedlog.specs.broker.SingleNodeTest;
+import dev.seedlog.testkit.WireClient;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.message.AddPartitionsToTxnRequest;
@@ -27,6 +27,7 @@ import dev.seedlog.wire.message.MetadataRequest;
 import dev.seedlog.wire.message.MetadataResponse;
 import dev.seedlog.wire.message.ProduceRequest;
 import dev.seedlog.wire.message.ProduceResponse;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -34,9 +35,8 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 /** Client quotas: they are validated, described, and limit clients while they work. */
-class ClientQuotasTest extends BrokerTest {
+class ClientQuotasTest extends SingleNodeTest {
 
-    private static final long MILLI = 1_000_000;
     private static final int BATCH_RECORDS = 1_000;
     private static final String CLIENT_ID = "test";
 
@@ -44,29 +44,29 @@ class ClientQuotasTest extends BrokerTest {
     void aProducerAboveItsQuotaIsThrottledAndMuted() {
         createTopic("t", 1);
         alter("client-id", CLIENT_ID, "producer_byte_rate", 1_000);
-        assertEquals(0, produce(client()).throttleTimeMs(), "the quota of the last windows is available");
-        int throttledMs = produce(client()).throttleTimeMs();
+        assertEquals(0, produce(client).throttleTimeMs(), "the quota of the last windows is available");
+        int throttledMs = produce(client).throttleTimeMs();
         assertTrue(throttledMs > 1_000, () -> throttledMs + " ms");
-        client().send(Api.PRODUCE, DataPath.PRODUCE_VERSION, request());
-        world().runFor((throttledMs - 100) * MILLI);
-        assertFalse(client().hasFrame(), "the connection is muted");
-        world().runFor(200 * MILLI);
-        assertTrue(client().hasFrame());
+        client.send(Api.PRODUCE, DataPath.PRODUCE_VERSION, request());
+        cluster.runFor(Duration.ofMillis(throttledMs - 100));
+        assertFalse(client.hasResponse(), "the connection is muted");
+        cluster.runFor(Duration.ofMillis(200));
+        assertTrue(client.hasResponse());
     }
 
     @Test
     void quotasChangeWhileClientsWork() {
         createTopic("t", 1);
-        TestClient operator = connect();
+        WireClient operator = node.connect();
         alter(operator, "client-id", CLIENT_ID, "producer_byte_rate", 1_000.0);
-        produce(client());
-        assertTrue(produce(client()).throttleTimeMs() > 0);
+        produce(client);
+        assertTrue(produce(client).throttleTimeMs() > 0);
         alter(operator, "client-id", CLIENT_ID, "producer_byte_rate", 1_000_000.0);
-        assertTrue(produce(client()).throttleTimeMs() < 100, "the higher rate shortens the throttle time");
+        assertTrue(produce(client).throttleTimeMs() < 100, "the higher rate shortens the throttle time");
         alter(operator, "client-id", CLIENT_ID, "producer_byte_rate", 500.0);
-        assertTrue(produce(client()).throttleTimeMs() > 0);
+        assertTrue(produce(client).throttleTimeMs() > 0);
         alter(operator, "client-id", CLIENT_ID, "producer_byte_rate", null);
-        assertEquals(0, produce(client()).throttleTimeMs());
+        assertEquals(0, produce(client).throttleTimeMs());
         assertEquals(Map.of(), describe(operator));
     }
 
@@ -74,15 +74,15 @@ class ClientQuotasTest extends BrokerTest {
     void consumersAreThrottledAndFollowersAreExempt() {
         createTopic("t", 1);
         for (int i = 0; i < 20; i++) {
-            produce(client());
+            produce(client);
         }
         alter("user", "ANONYMOUS", "consumer_byte_rate", 1_000);
-        FetchResponse first = DataPath.fetch(client(), DataPath.fetchRequest("t", DataPath.from(0, 0)));
+        FetchResponse first = DataPath.fetch(client, DataPath.fetchRequest("t", DataPath.from(0, 0)));
         int bytes = DataPath.partitions(first).get(0).records().sizeBytes();
         assertTrue(bytes <= 10_000 && bytes > 0, () -> bytes + " bytes");
-        FetchResponse second = DataPath.fetch(client(), DataPath.fetchRequest("t", DataPath.from(0, 2)));
+        FetchResponse second = DataPath.fetch(client, DataPath.fetchRequest("t", DataPath.from(0, 2)));
         assertTrue(second.throttleTimeMs() > 0, second::toString);
-        FetchResponse ofFollower = DataPath.fetch(connect(), DataPath.fetchRequest("t", DataPath.from(0, 0))
+        FetchResponse ofFollower = DataPath.fetch(node.connect(), DataPath.fetchRequest("t", DataPath.from(0, 0))
                 .replicaState(FetchRequest.ReplicaState.builder().build()).replicaId(7));
         assertEquals(0, ofFollower.throttleTimeMs());
     }
@@ -92,12 +92,12 @@ class ClientQuotasTest extends BrokerTest {
         alter("client-id", CLIENT_ID, "request_percentage", 0.01);
         int throttled = 0;
         for (int i = 0; i < 1_000 && throttled == 0; i++) {
-            throttled = client().call(Api.METADATA, 12, MetadataRequest.builder().topics(List.of()).build(),
+            throttled = client.call(Api.METADATA, 12, MetadataRequest.builder().topics(List.of()).build(),
                     MetadataResponse::read).throttleTimeMs();
         }
         assertTrue(throttled > 0);
         assertTrue(throttled <= 1_000, "no longer than a window");
-        TestClient next = connect();
+        WireClient next = node.connect();
         assertEquals(0, listOffsets(next, 7).throttleTimeMs(), "a follower also fetches with this connection");
         assertEquals(0, next.call(Api.ADD_PARTITIONS_TO_TXN, 5, AddPartitionsToTxnRequest.builder().transactions(
                 List.of(AddPartitionsToTxnRequest.AddPartitionsToTxnTransaction.builder().transactionalId("id")
@@ -106,7 +106,7 @@ class ClientQuotasTest extends BrokerTest {
         assertTrue(listOffsets(next, -1).throttleTimeMs() > 0);
     }
 
-    private static ListOffsetsResponse listOffsets(TestClient from, int replicaId) {
+    private static ListOffsetsResponse listOffsets(WireClient from, int replicaId) {
         return from.call(Api.LIST_OFFSETS, 7, ListOffsetsRequest.builder().replicaId(replicaId).build(),
                 ListOffsetsResponse::read);
     }
@@ -118,35 +118,35 @@ class ClientQuotasTest extends BrokerTest {
         alter("client-id", null, "producer_byte_rate", 1_000);
         restartWith("quota.window.num", "2", "quota.window.size.seconds", "1");
         int size = request().sizeBytes((short) DataPath.PRODUCE_VERSION);
-        int shortMs = produce(client()).throttleTimeMs();
+        int shortMs = produce(client).throttleTimeMs();
         assertTrue(shortMs > size - 2_000 && shortMs < size, () -> shortMs + " ms for " + size + " bytes");
         restartWith("quota.window.num", "2", "quota.window.size.seconds", "60");
-        assertEquals(0, produce(client()).throttleTimeMs());
+        assertEquals(0, produce(client).throttleTimeMs());
     }
 
     @Test
     void anAddressAboveItsConnectionRateIsRejected() {
         restartWith("quota.window.num", "2", "quota.window.size.seconds", "1");
-        TestClient operator = client();
+        WireClient operator = client;
         alter("ip", null, "connection_creation_rate", 2);
         int open = 0;
         for (int i = 0; i < 8; i++) {
-            TestClient next = connect();
-            world().runFor(10 * MILLI);
-            open += next.closed() ? 0 : 1;
+            WireClient next = node.connect();
+            cluster.runFor(Duration.ofMillis(10));
+            open += next.isClosed() ? 0 : 1;
             next.send(Api.API_VERSIONS, 0, ApiVersionsRequest.builder().build());
-            world().runFor(10 * MILLI);
-            open -= next.hasFrame() ? 0 : 1;
+            cluster.runFor(Duration.ofMillis(10));
+            open -= next.hasResponse() ? 0 : 1;
         }
         assertEquals(3, open);
-        world().runFor(1_000 * MILLI);
-        assertTrue(metrics().get("kafka.server:type=socket-server-metrics,listener=PLAINTEXT"
+        cluster.runFor(Duration.ofMillis(1_000));
+        assertTrue(node.metrics().get("kafka.server:type=socket-server-metrics,listener=PLAINTEXT"
                 + ".ip-connection-accept-throttle-time") > 0);
         alter(operator, "ip", null, "connection_creation_rate", null);
-        assertEquals(0, produceTo(connect()));
+        assertEquals(0, produceTo(node.connect()));
     }
 
-    private int produceTo(TestClient from) {
+    private int produceTo(WireClient from) {
         createTopic("t", 1);
         return produce(from).throttleTimeMs();
     }
@@ -171,7 +171,7 @@ class ClientQuotasTest extends BrokerTest {
     void partitionsAboveTheRateAreNotPlaced() {
         alter("client-id", CLIENT_ID, "controller_mutation_rate", 1);
         assertEquals(0, create("a", 20, 7).topics().get(0).errorCode());
-        assertEquals(ErrorCode.THROTTLING_QUOTA_EXCEEDED.code(), connect().call(Api.CREATE_TOPICS, 7,
+        assertEquals(ErrorCode.THROTTLING_QUOTA_EXCEEDED.code(), node.connect().call(Api.CREATE_TOPICS, 7,
                 CreateTopicsRequest.builder().topics(List.of(CreateTopicsRequest.CreatableTopic.builder().name("b")
                         .numPartitions(1).replicationFactor((short) 2).build())).timeoutMs(1_000).build(),
                 CreateTopicsResponse::read).topics().get(0).errorCode());
@@ -184,10 +184,10 @@ class ClientQuotasTest extends BrokerTest {
             alter("client-id", CLIENT_ID, key, 1);
         }
         alter("user", "ANONYMOUS", "request_percentage", 0.000_001);
-        int throttledMs = produce(client()).throttleTimeMs();
-        DataPath.fetch(connect(), DataPath.fetchRequest("t", DataPath.from(0, 0)));
-        create(connect(), "other", 3, 7);
-        Map<String, Double> metrics = metrics();
+        int throttledMs = produce(client).throttleTimeMs();
+        DataPath.fetch(node.connect(), DataPath.fetchRequest("t", DataPath.from(0, 0)));
+        create(node.connect(), "other", 3, 7);
+        Map<String, Double> metrics = node.metrics();
         assertEquals(throttledMs, metrics.get("kafka.server:type=Produce,client-id=test.throttle-time"));
         for (String name : List.of("Produce,client-id=test.byte-rate", "Fetch,client-id=test.byte-rate",
                 "Fetch,client-id=test.throttle-time", "Request,user=ANONYMOUS.request-time",
@@ -195,16 +195,16 @@ class ClientQuotasTest extends BrokerTest {
                 "ControllerMutation,client-id=test.tokens")) {
             assertTrue(metrics.getOrDefault("kafka.server:type=" + name, 0.0) > 0, () -> name + " in " + metrics);
         }
-        world().runFor(Nanos.ofSeconds(60));
-        assertEquals(List.of(), metrics().keySet().stream().filter(name -> name.contains("ControllerMutation"))
+        cluster.runFor(Duration.ofSeconds(60));
+        assertEquals(List.of(), node.metrics().keySet().stream().filter(name -> name.contains("ControllerMutation"))
                 .toList(), "an idle client is not reported");
     }
 
     private CreateTopicsResponse create(String topic, int partitions, int version) {
-        return create(client(), topic, partitions, version);
+        return create(client, topic, partitions, version);
     }
 
-    private static CreateTopicsResponse create(TestClient from, String topic, int partitions, int version) {
+    private static CreateTopicsResponse create(WireClient from, String topic, int partitions, int version) {
         return from.call(Api.CREATE_TOPICS, version, CreateTopicsRequest.builder().timeoutMs(30_000)
                 .topics(List.of(CreateTopicsRequest.CreatableTopic.builder().name(topic).numPartitions(partitions)
                         .replicationFactor((short) 1).build()))
@@ -223,33 +223,33 @@ class ClientQuotasTest extends BrokerTest {
         assertRejected("ip", "no address", "connection_creation_rate", 1.0);
         assertRejected("ip", "10.0.0.1", "connection_creation_rate", 3e9);
         assertRejected("group", "g", "producer_byte_rate", 1.0);
-        assertEquals(Map.of(), describe(client()));
+        assertEquals(Map.of(), describe(client));
     }
 
     private void assertRejected(String type, String name, String key, Double value) {
-        assertEquals(ErrorCode.INVALID_REQUEST.code(), change(client(), type, name, key, value).errorCode());
+        assertEquals(ErrorCode.INVALID_REQUEST.code(), change(client, type, name, key, value).errorCode());
     }
 
     private static ProduceRequest request() {
         return DataPath.produceRequest("t", Uuid.ZERO, 0, DataPath.ALL, DataPath.batch(BATCH_RECORDS));
     }
 
-    private static ProduceResponse produce(TestClient from) {
+    private static ProduceResponse produce(WireClient from) {
         ProduceResponse response = from.call(Api.PRODUCE, DataPath.PRODUCE_VERSION, request(), ProduceResponse::read);
         assertEquals(0, DataPath.only(response).errorCode());
         return response;
     }
 
     private void alter(String type, String name, String key, double value) {
-        alter(client(), type, name, key, value);
+        alter(client, type, name, key, value);
     }
 
-    private static void alter(TestClient operator, String type, String name, String key, Double value) {
+    private static void alter(WireClient operator, String type, String name, String key, Double value) {
         AlterClientQuotasResponse.EntryData result = change(operator, type, name, key, value);
         assertEquals(0, result.errorCode(), result.errorMessage());
     }
 
-    private static AlterClientQuotasResponse.EntryData change(TestClient operator, String type, String name,
+    private static AlterClientQuotasResponse.EntryData change(WireClient operator, String type, String name,
             String key, Double value) {
         return operator.call(Api.ALTER_CLIENT_QUOTAS, 1, AlterClientQuotasRequest.builder().entries(List.of(
                 AlterClientQuotasRequest.EntryData.builder().entity(List.of(
@@ -261,7 +261,7 @@ class ClientQuotasTest extends BrokerTest {
                 AlterClientQuotasResponse::read).entries().get(0);
     }
 
-    private static Map<String, Double> describe(TestClient operator) {
+    private static Map<String, Double> describe(WireClient operator) {
         DescribeClientQuotasResponse response = operator.call(Api.DESCRIBE_CLIENT_QUOTAS, 1,
                 DescribeClientQuotasRequest.builder().build(), DescribeClientQuotasResponse::read);
         Map<String, Double> all = new TreeMap<>();

@@ -5,11 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.base.BufferSlice;
-import dev.seedlog.base.Nanos;
 import dev.seedlog.log.Batches;
-import dev.seedlog.specs.broker.BrokerTest;
 import dev.seedlog.specs.broker.DataPath;
+import dev.seedlog.specs.broker.SingleNodeTest;
 import dev.seedlog.specs.broker.UsedHeap;
+import dev.seedlog.testkit.WireClient;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.UnknownTaggedField;
 import dev.seedlog.wire.message.ApiVersionsRequest;
@@ -22,13 +22,14 @@ import dev.seedlog.wire.message.GetTelemetrySubscriptionsRequest;
 import dev.seedlog.wire.message.GetTelemetrySubscriptionsResponse;
 import dev.seedlog.wire.message.JoinGroupRequest;
 import dev.seedlog.wire.message.JoinGroupResponse;
+import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** No account is charged for a closed connection, so the node must not keep its memory. */
-class DepartedClientsTest extends BrokerTest {
+class DepartedClientsTest extends SingleNodeTest {
 
     private static final int MAX_KEPT_BYTES = 16_000_000;
     private static final int LONG_MS = 600_000;
@@ -46,15 +47,15 @@ class DepartedClientsTest extends BrokerTest {
 
     @Test
     void aRebalanceDoesNotKeepTheRequestsOfClosedConnections() {
-        client().call(Api.FIND_COORDINATOR, 2, FindCoordinatorRequest.builder().key("g").build(),
+        client.call(Api.FIND_COORDINATOR, 2, FindCoordinatorRequest.builder().key("g").build(),
                 FindCoordinatorResponse::read);
-        world().runFor(Nanos.ofSeconds(2));
-        client().call(Api.JOIN_GROUP, 6, join("slow").build(), JoinGroupResponse::read);
+        cluster.runFor(Duration.ofSeconds(2));
+        client.call(Api.JOIN_GROUP, 6, join("slow").build(), JoinGroupResponse::read);
         List<UnknownTaggedField> large = List.of(new UnknownTaggedField(99, BufferSlice.of(new byte[1_000_000])));
         int[] members = {0};
         assertKeepsLittle(32, client -> {
             client.send(Api.JOIN_GROUP, 6, join("member" + members[0]++).unknownTaggedFields(large).build());
-            world().runFor(Nanos.ofMillis(500));
+            cluster.runFor(Duration.ofMillis(500));
         });
     }
 
@@ -72,12 +73,12 @@ class DepartedClientsTest extends BrokerTest {
         createTopic("t", 300);
         List<FetchRequest.FetchPartition> all = IntStream.range(0, 300).mapToObj(i -> DataPath.from(i, 0)).toList();
         for (int i = 0; i < 60; i++) {
-            TestClient waiting = connect();
+            WireClient waiting = node.connect();
             for (int j = 0; j < 10; j++) {
                 waiting.send(Api.FETCH, 12, fetch(all.subList(0, 1)).maxWaitMs(LONG_MS).build());
             }
         }
-        world().runFor(Nanos.ofSeconds(1));
+        cluster.runFor(Duration.ofSeconds(1));
         assertKeepsLittle(400, client -> client.call(Api.FETCH, 12, fetch(all).maxWaitMs(1).build(),
                 FetchResponse::read));
     }
@@ -85,9 +86,9 @@ class DepartedClientsTest extends BrokerTest {
     @Test
     void aSearchByTimestampDoesNotKeepItsCopyOfALargeBatch() {
         createTopic("t", 1, "max.message.bytes", "30000000");
-        assertEquals(0, DataPath.produce(client(), "t", 0,
+        assertEquals(0, DataPath.produce(client, "t", 0,
                 DataPath.bytes(Batches.at(DataPath.NOW).records(1, 20_000_000))).errorCode());
-        world().runFor(Nanos.ofSeconds(1));
+        cluster.runFor(Duration.ofSeconds(1));
         assertKeepsLittle(1, client -> assertEquals(0, DataPath.listOffset(client, 7, "t", DataPath.NOW).offset()));
     }
 
@@ -103,14 +104,14 @@ class DepartedClientsTest extends BrokerTest {
                                 .build()));
     }
 
-    private void assertKeepsLittle(int clients, Consumer<TestClient> visit) {
+    private void assertKeepsLittle(int clients, Consumer<WireClient> visit) {
         long before = UsedHeap.bytes();
         for (int i = 0; i < clients; i++) {
-            TestClient client = connect();
+            WireClient client = node.connect();
             visit.accept(client);
             client.close();
         }
-        world().runFor(Nanos.ofSeconds(1));
+        cluster.runFor(Duration.ofSeconds(1));
         long keptBytes = UsedHeap.bytes() - before;
         assertTrue(keptBytes < MAX_KEPT_BYTES, keptBytes + " bytes are kept");
     }

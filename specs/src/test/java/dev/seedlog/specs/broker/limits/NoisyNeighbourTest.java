@@ -3,19 +3,20 @@ package dev.seedlog.specs.broker.limits;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.base.Uuid;
-import dev.seedlog.env.contract.TestWorld;
+import dev.seedlog.simworld.LogObserver;
 import dev.seedlog.simworld.SimOptions;
-import dev.seedlog.specs.broker.BrokerTest;
 import dev.seedlog.specs.broker.DataPath;
-import dev.seedlog.specs.broker.SimNodeWorld;
+import dev.seedlog.specs.broker.SingleNodeTest;
+import dev.seedlog.testkit.SimulatedCluster;
+import dev.seedlog.testkit.WireClient;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.message.AlterClientQuotasRequest;
 import dev.seedlog.wire.message.AlterClientQuotasResponse;
 import dev.seedlog.wire.message.ProduceRequest;
 import dev.seedlog.wire.message.ProduceResponse;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -23,7 +24,7 @@ import org.junit.jupiter.api.Test;
  * A quota keeps a client with a high load from delaying the others. The node needs some time for each received byte.
  */
 @Tag("slow")
-class NoisyNeighbourTest extends BrokerTest {
+class NoisyNeighbourTest extends SingleNodeTest {
 
     private static final long SECOND = 1_000_000_000L;
     private static final long SERVICE_NANOS_PER_BYTE = 50;
@@ -34,39 +35,35 @@ class NoisyNeighbourTest extends BrokerTest {
     private static final int WILD_RECORDS = 1_000;
     private static final double RATE = 50_000;
 
-    private SimNodeWorld world;
-    private TestClient wild;
+    private WireClient wild;
     private long wildBytes;
     private int wildInFlight;
 
     @Override
-    protected TestWorld newWorld() {
-        world = new SimNodeWorld(5, SimOptions.calm().withServiceNanosPerByte(SERVICE_NANOS_PER_BYTE));
-        return world;
-    }
-
-    @Override
-    protected Map<String, String> config() {
-        return Map.of("quota.window.num", "2");
+    protected void configure(SimulatedCluster.Builder builder) {
+        builder.config("quota.window.num", "2")
+                .options(SimOptions.calm().withServiceNanosPerByte(SERVICE_NANOS_PER_BYTE));
     }
 
     @Test
     void aQuotaProtectsOtherClientsFromABusyOne() {
         createTopic("t", 1);
+        // The oracle would read the whole segment after each commit.
+        cluster.world().probes().observeLogs(LogObserver.NONE);
         long alone = p99();
-        wild = connect();
+        wild = node.connect();
         long unlimited = p99();
         assertTrue(unlimited > 2 * alone, () -> "the node is not busy: " + alone + " ns, then " + unlimited + " ns");
         limit();
         p99();
         long bytesBefore = wildBytes;
-        long beginNanos = world.nowNanos();
+        long beginNanos = cluster.nowNanos();
         long limited = p99();
         assertTrue(4 * limited <= 5 * alone, () -> alone + " ns alone, " + limited + " ns beside a throttled client");
         for (int i = 0; i < 10; i++) {
             p99();
         }
-        double seconds = (world.nowNanos() - beginNanos) / (double) SECOND;
+        double seconds = (cluster.nowNanos() - beginNanos) / (double) SECOND;
         long used = wildBytes - bytesBefore;
         int burst = WILD_IN_FLIGHT * request(WILD_RECORDS).sizeBytes((short) DataPath.PRODUCE_VERSION);
         assertTrue(used > 0 && used <= RATE * (seconds + 1) + burst, () -> used + " bytes in " + seconds + " s");
@@ -77,10 +74,10 @@ class NoisyNeighbourTest extends BrokerTest {
         long[] nanos = new long[SAMPLES];
         for (int i = 0; i < SAMPLES; i++) {
             goWild();
-            long sent = world.nowNanos();
-            client().call(Api.PRODUCE, DataPath.PRODUCE_VERSION, request(1), ProduceResponse::read);
-            nanos[i] = world.nowNanos() - sent;
-            world.runFor(PAUSE_NANOS);
+            long sent = cluster.nowNanos();
+            client.call(Api.PRODUCE, DataPath.PRODUCE_VERSION, request(1), ProduceResponse::read);
+            nanos[i] = cluster.nowNanos() - sent;
+            cluster.runFor(Duration.ofNanos(PAUSE_NANOS));
         }
         Arrays.sort(nanos);
         return nanos[SAMPLES * PERCENT / 100];
@@ -88,13 +85,13 @@ class NoisyNeighbourTest extends BrokerTest {
 
     /** Starts the high load: a constant number of requests in flight. */
     private void goWild() {
-        while (wild != null && wild.hasFrame()) {
-            wild.nextFrame();
+        while (wild != null && wild.hasResponse()) {
+            wild.receiveFrame();
             wildInFlight--;
             wildBytes += request(WILD_RECORDS).sizeBytes((short) DataPath.PRODUCE_VERSION);
         }
         for (; wild != null && wildInFlight < WILD_IN_FLIGHT; wildInFlight++) {
-            wild.sendAs("wild", Api.PRODUCE, DataPath.PRODUCE_VERSION, request(WILD_RECORDS));
+            wild.clientId("wild").send(Api.PRODUCE, DataPath.PRODUCE_VERSION, request(WILD_RECORDS));
         }
     }
 
@@ -103,7 +100,7 @@ class NoisyNeighbourTest extends BrokerTest {
     }
 
     private void limit() {
-        AlterClientQuotasResponse response = client().call(Api.ALTER_CLIENT_QUOTAS, 1,
+        AlterClientQuotasResponse response = client.call(Api.ALTER_CLIENT_QUOTAS, 1,
                 AlterClientQuotasRequest.builder().entries(List.of(AlterClientQuotasRequest.EntryData.builder()
                         .entity(List.of(AlterClientQuotasRequest.EntityData.builder().entityType("client-id")
                                 .entityName("wild").build()))

@@ -6,12 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.base.BufferSlice;
-import dev.seedlog.base.Nanos;
 import dev.seedlog.log.Batches;
 import dev.seedlog.metadata.ConfigResource;
-import dev.seedlog.specs.broker.BrokerTest;
 import dev.seedlog.specs.broker.DataPath;
+import dev.seedlog.specs.broker.SingleNodeTest;
 import dev.seedlog.specs.broker.TransactionalId;
+import dev.seedlog.testkit.SimulatedCluster;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.Payload;
@@ -33,6 +33,7 @@ import dev.seedlog.wire.message.OffsetDeleteRequest;
 import dev.seedlog.wire.message.OffsetDeleteResponse;
 import dev.seedlog.wire.message.ProduceRequest;
 import dev.seedlog.wire.message.ProduceResponse;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -41,18 +42,22 @@ import java.util.function.IntFunction;
 import org.junit.jupiter.api.Test;
 
 /** Clients cannot make a node keep more than its budgets, and a node starts with whatever it has. */
-class StoredStateBudgetsTest extends BrokerTest {
+class StoredStateBudgetsTest extends SingleNodeTest {
     private static final int MAX_ATTEMPTS = 500;
     private static final int TIMEOUT_MS = 60_000;
 
     @Override
-    protected Map<String, String> config() {
-        return Map.of("offsets.topic.num.partitions", "2", "transaction.state.log.num.partitions", "2",
-                "seedlog.metadata.max.bytes", "64000", "seedlog.group.state.max.bytes", "20000",
-                "seedlog.transaction.state.max.bytes", "10000", "seedlog.producer.state.max.bytes", "10240",
-                "seedlog.broker.max.replicas", "20", "seedlog.max.open.files", "256",
-                "authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer",
-                "super.users", "User:ANONYMOUS");
+    protected void configure(SimulatedCluster.Builder builder) {
+        builder.config("offsets.topic.num.partitions", "2")
+                .config("transaction.state.log.num.partitions", "2")
+                .config("seedlog.metadata.max.bytes", "64000")
+                .config("seedlog.group.state.max.bytes", "20000")
+                .config("seedlog.transaction.state.max.bytes", "10000")
+                .config("seedlog.producer.state.max.bytes", "10240")
+                .config("seedlog.broker.max.replicas", "20")
+                .config("seedlog.max.open.files", "256")
+                .config("authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer")
+                .config("super.users", "User:ANONYMOUS");
     }
 
     @Override
@@ -74,7 +79,7 @@ class StoredStateBudgetsTest extends BrokerTest {
     }
 
     private double metric(String name, String resource) {
-        return metrics().get("kafka.server:type=Budget,name=" + name + ",resource=" + resource);
+        return node.metrics().get("kafka.server:type=Budget,name=" + name + ",resource=" + resource);
     }
 
     private void assertFull(String resource) {
@@ -84,7 +89,7 @@ class StoredStateBudgetsTest extends BrokerTest {
     }
 
     private ErrorCode create(String topic, int partitions) {
-        return ErrorCode.forCode(client().call(Api.CREATE_TOPICS, 7, CreateTopicsRequest.builder().timeoutMs(TIMEOUT_MS)
+        return ErrorCode.forCode(client.call(Api.CREATE_TOPICS, 7, CreateTopicsRequest.builder().timeoutMs(TIMEOUT_MS)
                 .topics(List.of(CreateTopicsRequest.CreatableTopic.builder().name(topic).numPartitions(partitions)
                         .replicationFactor((short) 1).build()))
                 .build(), CreateTopicsResponse::read)
@@ -92,12 +97,12 @@ class StoredStateBudgetsTest extends BrokerTest {
     }
 
     private void delete(String topic) {
-        assertEquals(0, client().call(Api.DELETE_TOPICS, 5, DeleteTopicsRequest.builder().timeoutMs(TIMEOUT_MS)
+        assertEquals(0, client.call(Api.DELETE_TOPICS, 5, DeleteTopicsRequest.builder().timeoutMs(TIMEOUT_MS)
                 .topicNames(List.of(topic)).build(), DeleteTopicsResponse::read).responses().get(0).errorCode());
     }
 
     private ErrorCode configure(byte type, String name, String key, String value) {
-        return ErrorCode.forCode(client().call(Api.ALTER_CONFIGS, 2, AlterConfigsRequest.builder().resources(List.of(
+        return ErrorCode.forCode(client.call(Api.ALTER_CONFIGS, 2, AlterConfigsRequest.builder().resources(List.of(
                 AlterConfigsRequest.AlterConfigsResource.builder().resourceType(type).resourceName(name)
                         .configs(value == null ? List.of() : List.of(
                                 AlterConfigsRequest.AlterableConfig.builder().name(key).value(value).build()))
@@ -110,7 +115,7 @@ class StoredStateBudgetsTest extends BrokerTest {
     }
 
     private ErrorCode allow(int user) {
-        return ErrorCode.forCode(client().call(Api.CREATE_ACLS, 3, CreateAclsRequest.builder().creations(List.of(
+        return ErrorCode.forCode(client.call(Api.CREATE_ACLS, 3, CreateAclsRequest.builder().creations(List.of(
                 CreateAclsRequest.AclCreation.builder().resourceType((byte) 2).resourceName("t").host("*")
                         .resourcePatternType((byte) 3).principal("User:" + user).operation((byte) 3)
                         .permissionType((byte) 3).build()))
@@ -119,7 +124,7 @@ class StoredStateBudgetsTest extends BrokerTest {
     }
 
     private ErrorCode commit(String group, int partition, String metadata) {
-        return ErrorCode.forCode(client().call(Api.OFFSET_COMMIT, 8, OffsetCommitRequest.builder().groupId(group)
+        return ErrorCode.forCode(client.call(Api.OFFSET_COMMIT, 8, OffsetCommitRequest.builder().groupId(group)
                 .generationIdOrMemberEpoch(-1).memberId("").topics(List.of(
                         OffsetCommitRequest.OffsetCommitRequestTopic.builder().name("t").partitions(List.of(
                                 OffsetCommitRequest.OffsetCommitRequestPartition.builder().partitionIndex(partition)
@@ -130,7 +135,7 @@ class StoredStateBudgetsTest extends BrokerTest {
     }
 
     private ErrorCode join(String group, int protocols, int metadataBytes) {
-        return ErrorCode.forCode(client().call(Api.JOIN_GROUP, 3, JoinGroupRequest.builder().groupId(group)
+        return ErrorCode.forCode(client.call(Api.JOIN_GROUP, 3, JoinGroupRequest.builder().groupId(group)
                 .sessionTimeoutMs(10_000).rebalanceTimeoutMs(TIMEOUT_MS).memberId("").protocolType("any")
                 .protocols(Collections.nCopies(protocols, JoinGroupRequest.JoinGroupRequestProtocol.builder()
                         .name("range").metadata(BufferSlice.of(new byte[metadataBytes])).build()))
@@ -139,13 +144,13 @@ class StoredStateBudgetsTest extends BrokerTest {
     }
 
     private void awaitGroupCoordinators() {
-        client().call(Api.FIND_COORDINATOR, 2, FindCoordinatorRequest.builder().key("any").build(),
+        client.call(Api.FIND_COORDINATOR, 2, FindCoordinatorRequest.builder().key("any").build(),
                 FindCoordinatorResponse::read);
-        world().runFor(Nanos.ofSeconds(2));
+        cluster.runFor(Duration.ofSeconds(2));
     }
 
     private ErrorCode produce(String topic, int producerId, int sequence) {
-        return ErrorCode.forCode(DataPath.produce(client(), topic, 0, DataPath.bytes(
+        return ErrorCode.forCode(DataPath.produce(client, topic, 0, DataPath.bytes(
                 Batches.at(DataPath.NOW).producer(producerId, 0, sequence).records(1, 1))).errorCode());
     }
 
@@ -215,15 +220,15 @@ class StoredStateBudgetsTest extends BrokerTest {
     @Test
     void transactionsEndWhenNewIdsAreRejected() {
         createTopic("t", 1);
-        TransactionalId first = new TransactionalId(this::client, world(), "first");
+        TransactionalId first = new TransactionalId(() -> client, cluster, "first");
         assertEquals(NONE, first.awaitInit(TIMEOUT_MS));
         fill(POLICY_VIOLATION,
-                number -> new TransactionalId(this::client, world(), "b".repeat(number + 1)).awaitInit(TIMEOUT_MS));
+                number -> new TransactionalId(() -> client, cluster, "b".repeat(number + 1)).awaitInit(TIMEOUT_MS));
         assertFull("transaction-bytes");
         assertEquals(NONE, first.add("t", 0));
 
         restartWith("seedlog.transaction.state.max.bytes", "2");
-        world().runFor(Nanos.ofSeconds(2));
+        cluster.runFor(Duration.ofSeconds(2));
         assertEquals(NONE, first.end(true));
         assertEquals(NONE, first.awaitInit(TIMEOUT_MS));
     }
@@ -245,12 +250,12 @@ class StoredStateBudgetsTest extends BrokerTest {
             batches.add(ProduceRequest.PartitionProduceData.builder().index(i).records(
                     Payload.of(BufferSlice.of(DataPath.bytes(Batches.at(timestampMs).records(1, 1))))).build());
         }
-        client().call(Api.PRODUCE, DataPath.PRODUCE_VERSION, ProduceRequest.builder().acks(DataPath.ALL)
+        client.call(Api.PRODUCE, DataPath.PRODUCE_VERSION, ProduceRequest.builder().acks(DataPath.ALL)
                 .timeoutMs(TIMEOUT_MS).topicData(List.of(ProduceRequest.TopicProduceData.builder().name("t")
                         .partitionData(batches).build()))
                 .build(), ProduceResponse::read);
-        world().runFor(Nanos.ofSeconds(1));
-        return metrics().entrySet().stream().filter(metric -> metric.getKey().contains("NumLogSegments,topic=t,"))
+        cluster.runFor(Duration.ofSeconds(1));
+        return node.metrics().entrySet().stream().filter(metric -> metric.getKey().contains("NumLogSegments,topic=t,"))
                 .mapToDouble(Map.Entry::getValue).sum();
     }
 
@@ -266,9 +271,9 @@ class StoredStateBudgetsTest extends BrokerTest {
     void connectionsLeaveTheDescriptorsOfLogs() {
         createTopic("t", 1);
         for (int i = 0; i < 100; i++) {
-            connect();
+            node.connect();
         }
-        world().runFor(Nanos.ofSeconds(1));
+        cluster.runFor(Duration.ofSeconds(1));
         assertFull("broker-connections");
         assertEquals(metric("Max", "broker-connections"), metric("Used", "broker-connections"));
         assertEquals(NONE, produce("t", 1, 0));
@@ -287,19 +292,19 @@ class StoredStateBudgetsTest extends BrokerTest {
         assertEquals(NONE, create("t", 1));
         awaitGroupCoordinators();
         assertEquals(NONE, commit("g", 0, ""));
-        client().call(Api.OFFSET_COMMIT, 8, OffsetCommitRequest.builder().groupId("g").generationIdOrMemberEpoch(-1)
+        client.call(Api.OFFSET_COMMIT, 8, OffsetCommitRequest.builder().groupId("g").generationIdOrMemberEpoch(-1)
                 .memberId("").topics(List.of(OffsetCommitRequest.OffsetCommitRequestTopic.builder().name("t")
                         .partitions(Collections.nCopies(100,
                                 OffsetCommitRequest.OffsetCommitRequestPartition.builder().build()))
                         .build()))
                 .build(),
                 OffsetCommitResponse::read);
-        client().call(Api.OFFSET_DELETE, 0, OffsetDeleteRequest.builder().groupId("g").topics(List.of(
+        client.call(Api.OFFSET_DELETE, 0, OffsetDeleteRequest.builder().groupId("g").topics(List.of(
                 OffsetDeleteRequest.OffsetDeleteRequestTopic.builder().name("t").partitions(Collections.nCopies(100,
                         OffsetDeleteRequest.OffsetDeleteRequestPartition.builder().build())).build()))
                 .build(),
                 OffsetDeleteResponse::read);
-        assertEquals(2, metrics().get("kafka.server:type=group-coordinator-metrics.offset-commit-count"));
-        assertEquals(1, metrics().get("kafka.server:type=group-coordinator-metrics.offset-deletion-count"));
+        assertEquals(2, node.metrics().get("kafka.server:type=group-coordinator-metrics.offset-commit-count"));
+        assertEquals(1, node.metrics().get("kafka.server:type=group-coordinator-metrics.offset-deletion-count"));
     }
 }

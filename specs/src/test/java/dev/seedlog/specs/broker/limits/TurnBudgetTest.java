@@ -6,16 +6,16 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.base.BufferSlice;
 import dev.seedlog.base.Uuid;
-import dev.seedlog.env.contract.TestWorld;
 import dev.seedlog.metadata.ConfigResource;
 import dev.seedlog.record.BatchBuilder;
 import dev.seedlog.record.CodecInstances;
 import dev.seedlog.record.Codecs;
 import dev.seedlog.record.Compression;
 import dev.seedlog.record.CompressionLevels;
-import dev.seedlog.specs.broker.BrokerTest;
 import dev.seedlog.specs.broker.DataPath;
-import dev.seedlog.specs.broker.SimNodeWorld;
+import dev.seedlog.specs.broker.SingleNodeTest;
+import dev.seedlog.testkit.SimulatedCluster;
+import dev.seedlog.testkit.WireClient;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.message.DeleteTopicsRequest;
 import dev.seedlog.wire.message.DeleteTopicsResponse;
@@ -25,23 +25,21 @@ import dev.seedlog.wire.message.ListGroupsRequest;
 import dev.seedlog.wire.message.ProduceResponse;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Requests that need much work continue in later turns, in order, and other clients are served meanwhile. */
-class TurnBudgetTest extends BrokerTest {
+class TurnBudgetTest extends SingleNodeTest {
     private static final int LARGE_BYTES = 1_000_000;
 
     @Override
-    protected Map<String, String> config() {
-        return Map.of("seedlog.turn.max.work", "1000");
+    protected void configure(SimulatedCluster.Builder builder) {
+        builder.config("seedlog.turn.max.work", "1000");
     }
 
-    @Override
-    protected TestWorld newWorld() {
-        SimNodeWorld world = new SimNodeWorld(1);
-        world.faults().force("turn.slow", 1_000);
-        return world;
+    @BeforeEach
+    void slowDownTurns() {
+        cluster.world().faults().force("turn.slow", 1_000);
     }
 
     /** One record for each size, a millisecond apart. */
@@ -55,29 +53,29 @@ class TurnBudgetTest extends BrokerTest {
         }
     }
 
-    private static void send(TestClient client, short acks, byte[] batch) {
+    private static void send(WireClient client, short acks, byte[] batch) {
         client.send(Api.PRODUCE, DataPath.PRODUCE_VERSION, DataPath.produceRequest("t", Uuid.ZERO, 0, acks, batch));
     }
 
-    private static ProduceResponse.PartitionProduceResponse response(TestClient client) {
-        return DataPath.only(client.response(Api.PRODUCE, DataPath.PRODUCE_VERSION, ProduceResponse::read));
+    private static ProduceResponse.PartitionProduceResponse response(WireClient client) {
+        return DataPath.only(client.receive(Api.PRODUCE, DataPath.PRODUCE_VERSION, ProduceResponse::read));
     }
 
     private double metric(String name) {
-        return metrics().get("kafka.server:type=Budget,name=" + name + ",resource=turn-work");
+        return node.metrics().get("kafka.server:type=Budget,name=" + name + ",resource=turn-work");
     }
 
     @Test
     void laterBatchesOfAPartitionWaitBehindALongOne() {
         createTopic("t", 1);
-        send(client(), DataPath.ALL, gzip(DataPath.NOW, LARGE_BYTES, 1));
-        send(client(), DataPath.ALL, DataPath.batch(3));
-        send(client(), DataPath.ALL, gzip(DataPath.NOW, LARGE_BYTES));
-        send(client(), DataPath.ALL, DataPath.batch(1));
-        world().runUntil("a batch waits", () -> metric("Waiting") > 0);
+        send(client, DataPath.ALL, gzip(DataPath.NOW, LARGE_BYTES, 1));
+        send(client, DataPath.ALL, DataPath.batch(3));
+        send(client, DataPath.ALL, gzip(DataPath.NOW, LARGE_BYTES));
+        send(client, DataPath.ALL, DataPath.batch(1));
+        cluster.stepUntil("a batch waits", () -> metric("Waiting") > 0);
 
         for (long offset : new long[] {0, 2, 5, 6}) {
-            assertEquals(offset, response(client()).baseOffset());
+            assertEquals(offset, response(client).baseOffset());
         }
         assertEquals(0, metric("Waiting"));
         assertTrue(metric("Deferrals") > 0);
@@ -87,22 +85,22 @@ class TurnBudgetTest extends BrokerTest {
     void anotherPartitionIsServedDuringLongWork() {
         createTopic("t", 1);
         createTopic("other", 1);
-        TestClient hostile = connect();
+        WireClient hostile = node.connect();
         byte[] batch = gzip(DataPath.NOW, LARGE_BYTES);
         for (int i = 0; i < 80; i++) {
             send(hostile, DataPath.ALL, batch);
         }
-        world().runUntil("a batch waits", () -> metric("Waiting") > 0);
+        cluster.stepUntil("a batch waits", () -> metric("Waiting") > 0);
 
-        assertEquals(0, DataPath.produce(client(), "other", 0, DataPath.batch(1)).errorCode());
-        assertTrue(DataPath.listOffset(client(), 7, "t", -1).offset() < 80);
+        assertEquals(0, DataPath.produce(client, "other", 0, DataPath.batch(1)).errorCode());
+        assertTrue(DataPath.listOffset(client, 7, "t", -1).offset() < 80);
     }
 
     @Test
     void aRequestWithTooManyElementsClosesItsConnection() {
-        client().send(Api.LIST_GROUPS, 4, ListGroupsRequest.builder().statesFilter(Collections.nCopies(250_001, ""))
+        client.send(Api.LIST_GROUPS, 4, ListGroupsRequest.builder().statesFilter(Collections.nCopies(250_001, ""))
                 .build());
-        client().awaitClosed();
+        client.awaitClosed();
     }
 
     /** The response is small, so the memory budget does not limit the work. */
@@ -110,7 +108,7 @@ class TurnBudgetTest extends BrokerTest {
     void configurationsAreDescribedInSeveralTurns() {
         createTopic("t", 1, "retention.ms", "7");
         double deferrals = metric("Deferrals");
-        DescribeConfigsResponse response = client().call(Api.DESCRIBE_CONFIGS, 4, DescribeConfigsRequest.builder()
+        DescribeConfigsResponse response = client.call(Api.DESCRIBE_CONFIGS, 4, DescribeConfigsRequest.builder()
                 .resources(Collections.nCopies(100, DescribeConfigsRequest.DescribeConfigsResource.builder()
                         .resourceType(ConfigResource.TOPIC).resourceName("t")
                         .configurationKeys(List.of("retention.ms")).build()))
@@ -124,41 +122,41 @@ class TurnBudgetTest extends BrokerTest {
     @Test
     void aBatchIsRecompressedInSlices() {
         createTopic("t", 1, "compression.type", "lz4");
-        assertEquals(0, DataPath.produce(client(), "t", 0, gzip(DataPath.NOW, LARGE_BYTES, 0, 1)).errorCode());
-        assertEquals(2, DataPath.listOffset(client(), 7, "t", DataPath.NOW + 2).offset());
+        assertEquals(0, DataPath.produce(client, "t", 0, gzip(DataPath.NOW, LARGE_BYTES, 0, 1)).errorCode());
+        assertEquals(2, DataPath.listOffset(client, 7, "t", DataPath.NOW + 2).offset());
     }
 
     @Test
     void aTimestampIsSearchedInSlices() {
         createTopic("t", 1);
-        DataPath.produce(client(), "t", 0, gzip(DataPath.NOW, LARGE_BYTES, LARGE_BYTES, 1));
+        DataPath.produce(client, "t", 0, gzip(DataPath.NOW, LARGE_BYTES, LARGE_BYTES, 1));
         double deferrals = metric("Deferrals");
 
-        assertEquals(1, DataPath.listOffset(client(), 7, "t", DataPath.NOW + 1).offset());
-        assertEquals(2, DataPath.listOffset(client(), 7, "t", -3).offset());
+        assertEquals(1, DataPath.listOffset(client, 7, "t", DataPath.NOW + 1).offset());
+        assertEquals(2, DataPath.listOffset(client, 7, "t", -3).offset());
         assertEquals(deferrals + 2, metric("Deferrals"));
     }
 
     @Test
     void aProducerWithoutAcksMayDisconnectAtOnce() {
         createTopic("t", 1);
-        TestClient leaving = connect();
+        WireClient leaving = node.connect();
         send(leaving, (short) 0, gzip(DataPath.NOW, LARGE_BYTES, LARGE_BYTES, LARGE_BYTES));
-        world().runUntil("the batch waits", () -> metric("Waiting") > 0);
+        cluster.stepUntil("the batch waits", () -> metric("Waiting") > 0);
         leaving.close();
 
-        assertEquals(3, DataPath.produce(client(), "t", 0, DataPath.batch(1)).baseOffset());
+        assertEquals(3, DataPath.produce(client, "t", 0, DataPath.batch(1)).baseOffset());
     }
 
     @Test
     void batchesOfADeletedTopicEnd() {
         createTopic("t", 1);
-        TestClient producer = connect();
+        WireClient producer = node.connect();
         byte[] batch = gzip(DataPath.NOW, 20 * LARGE_BYTES);
         for (int i = 0; i < 40; i++) {
             send(producer, DataPath.ALL, batch);
         }
-        client().call(Api.DELETE_TOPICS, 5, DeleteTopicsRequest.builder().timeoutMs(10_000).topicNames(List.of("t"))
+        client.call(Api.DELETE_TOPICS, 5, DeleteTopicsRequest.builder().timeoutMs(10_000).topicNames(List.of("t"))
                 .build(), DeleteTopicsResponse::read);
 
         for (int i = 0; i < 39; i++) {

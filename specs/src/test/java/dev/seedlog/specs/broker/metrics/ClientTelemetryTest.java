@@ -8,7 +8,9 @@ import dev.seedlog.base.BufferSlice;
 import dev.seedlog.base.Nanos;
 import dev.seedlog.base.Uuid;
 import dev.seedlog.metadata.ConfigResource;
-import dev.seedlog.specs.broker.BrokerTest;
+import dev.seedlog.specs.broker.SingleNodeTest;
+import dev.seedlog.testkit.SimulatedCluster;
+import dev.seedlog.testkit.WireClient;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.message.ApiVersionsRequest;
@@ -21,9 +23,9 @@ import dev.seedlog.wire.message.PushTelemetryRequest;
 import dev.seedlog.wire.message.PushTelemetryResponse;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import org.apache.kafka.common.record.internal.CompressionType;
 import org.apache.kafka.common.telemetry.internals.ClientTelemetryUtils;
 import org.apache.kafka.shaded.io.opentelemetry.proto.metrics.v1.Gauge;
@@ -35,15 +37,15 @@ import org.apache.kafka.shaded.io.opentelemetry.proto.metrics.v1.ScopeMetrics;
 import org.junit.jupiter.api.Test;
 
 /** Clients request their telemetry subscription and push metrics (KIP-714). */
-class ClientTelemetryTest extends BrokerTest {
+class ClientTelemetryTest extends SingleNodeTest {
 
     private static final int INTERVAL_MS = 10_000;
     private static final long INTERVAL_NANOS = Nanos.ofMillis(INTERVAL_MS);
     private static final int LARGEST_BYTES = 2_000;
 
     @Override
-    protected Map<String, String> config() {
-        return Map.of("telemetry.max.bytes", String.valueOf(LARGEST_BYTES));
+    protected void configure(SimulatedCluster.Builder builder) {
+        builder.config("telemetry.max.bytes", String.valueOf(LARGEST_BYTES));
     }
 
     private void subscribe(String name, String... settings) {
@@ -52,31 +54,31 @@ class ClientTelemetryTest extends BrokerTest {
             configs.add(IncrementalAlterConfigsRequest.AlterableConfig.builder().name(settings[i])
                     .value(settings[i + 1]).build());
         }
-        assertEquals(0, client().call(Api.INCREMENTAL_ALTER_CONFIGS, 1, IncrementalAlterConfigsRequest.builder()
+        assertEquals(0, client.call(Api.INCREMENTAL_ALTER_CONFIGS, 1, IncrementalAlterConfigsRequest.builder()
                 .resources(List.of(IncrementalAlterConfigsRequest.AlterConfigsResource.builder()
                         .resourceType(ConfigResource.CLIENT_METRICS).resourceName(name).configs(configs).build()))
                 .build(), IncrementalAlterConfigsResponse::read).responses().get(0).errorCode());
     }
 
-    private static GetTelemetrySubscriptionsResponse ask(TestClient client, String clientId, Uuid instance) {
-        client.sendAs(clientId, Api.GET_TELEMETRY_SUBSCRIPTIONS, 0,
+    private static GetTelemetrySubscriptionsResponse ask(WireClient client, String clientId, Uuid instance) {
+        client.clientId(clientId).send(Api.GET_TELEMETRY_SUBSCRIPTIONS, 0,
                 GetTelemetrySubscriptionsRequest.builder().clientInstanceId(instance).build());
-        return client.response(Api.GET_TELEMETRY_SUBSCRIPTIONS, 0, GetTelemetrySubscriptionsResponse::read);
+        return client.receive(Api.GET_TELEMETRY_SUBSCRIPTIONS, 0, GetTelemetrySubscriptionsResponse::read);
     }
 
     /** A client that has a subscription to all metrics. */
-    private GetTelemetrySubscriptionsResponse subscribed(TestClient client) {
+    private GetTelemetrySubscriptionsResponse subscribed(WireClient client) {
         subscribe("all", "metrics", "*", "interval.ms", String.valueOf(INTERVAL_MS));
         return ask(client, "app", Uuid.ZERO);
     }
 
-    private static ErrorCode push(TestClient client, GetTelemetrySubscriptionsResponse subscription,
+    private static ErrorCode push(WireClient client, GetTelemetrySubscriptionsResponse subscription,
             CompressionType compression, byte[] metrics, boolean terminating) {
-        client.sendAs("app", Api.PUSH_TELEMETRY, 0, PushTelemetryRequest.builder()
+        client.clientId("app").send(Api.PUSH_TELEMETRY, 0, PushTelemetryRequest.builder()
                 .clientInstanceId(subscription.clientInstanceId()).subscriptionId(subscription.subscriptionId())
                 .compressionType(compression.id).metrics(BufferSlice.of(metrics)).terminating(terminating)
                 .build());
-        return ErrorCode.forCode(client.response(Api.PUSH_TELEMETRY, 0, PushTelemetryResponse::read).errorCode());
+        return ErrorCode.forCode(client.receive(Api.PUSH_TELEMETRY, 0, PushTelemetryResponse::read).errorCode());
     }
 
     private static byte[] gauge(String name, double value, CompressionType compression) {
@@ -95,7 +97,7 @@ class ClientTelemetryTest extends BrokerTest {
     }
 
     private List<String> shown(String name) {
-        return metrics().entrySet().stream().filter(each -> each.getKey().startsWith(name))
+        return node.metrics().entrySet().stream().filter(each -> each.getKey().startsWith(name))
                 .map(each -> each.getKey().substring(name.length()) + " " + each.getValue()).toList();
     }
 
@@ -104,7 +106,7 @@ class ClientTelemetryTest extends BrokerTest {
         subscribe("apps", "metrics", "org.apache.kafka.producer", "interval.ms", "60000", "match", "client_id=app-.*");
         subscribe("java", "metrics", "org.apache.kafka.consumer", "match",
                 "client_software_name=java,client_software_version=4\\..*,client_source_address=.*");
-        TestClient client = connect();
+        WireClient client = node.connect();
         client.call(Api.API_VERSIONS, 3, ApiVersionsRequest.builder().clientSoftwareName("java")
                 .clientSoftwareVersion("4.3.1").build(), ApiVersionsResponse::read);
         GetTelemetrySubscriptionsResponse both = ask(client, "app-1", Uuid.ZERO);
@@ -113,17 +115,17 @@ class ClientTelemetryTest extends BrokerTest {
         assertEquals(60_000, both.pushIntervalMs());
         assertEquals(LARGEST_BYTES, both.telemetryMaxBytes());
         assertEquals(List.of((byte) 4, (byte) 3, (byte) 1, (byte) 2), both.acceptedCompressionTypes());
-        GetTelemetrySubscriptionsResponse none = ask(connect(), "other", Uuid.ZERO);
+        GetTelemetrySubscriptionsResponse none = ask(node.connect(), "other", Uuid.ZERO);
         assertEquals(List.of(), none.requestedMetrics());
         assertEquals(300_000, none.pushIntervalMs());
         assertNotEquals(both.clientInstanceId(), none.clientInstanceId());
-        assertEquals(none.subscriptionId(), ask(connect(), "other", none.clientInstanceId()).subscriptionId(),
+        assertEquals(none.subscriptionId(), ask(node.connect(), "other", none.clientInstanceId()).subscriptionId(),
                 "it is the same after a reconnection");
     }
 
     @Test
     void pushedMetricsAreShownWithTheirLabels() {
-        TestClient client = connect();
+        WireClient client = node.connect();
         GetTelemetrySubscriptionsResponse subscription = subscribed(client);
         double value = 0;
         for (CompressionType compression : CompressionType.values()) {
@@ -135,7 +137,7 @@ class ClientTelemetryTest extends BrokerTest {
             assertEquals(List.of(true, true, true), List.of(all.get(0).contains("client_id, app, "),
                     all.get(0).contains("client_instance_id, " + subscription.clientInstanceId()),
                     all.get(0).endsWith(" " + value)), all.get(0));
-            world().runFor(INTERVAL_NANOS);
+            cluster.runFor(Duration.ofNanos(INTERVAL_NANOS));
         }
         assertEquals(List.of(" 1.0"), shown("kafka.server:type=client-metrics.instance-count"));
         assertEquals(List.of(" 5.0"), shown("kafka.server:type=client-metrics.plugin-export-count"));
@@ -143,7 +145,7 @@ class ClientTelemetryTest extends BrokerTest {
 
     @Test
     void pushesThatAreTooFrequentOrForAnOldSubscriptionAreRejected() {
-        TestClient client = connect();
+        WireClient client = node.connect();
         GetTelemetrySubscriptionsResponse old = subscribed(client);
         byte[] metrics = gauge("x", 1, CompressionType.NONE);
         assertEquals(ErrorCode.NONE, push(client, old, CompressionType.NONE, metrics, false));
@@ -164,17 +166,17 @@ class ClientTelemetryTest extends BrokerTest {
 
     @Test
     void aPushThatIsTooLargeIsRejected() {
-        TestClient client = connect();
+        WireClient client = node.connect();
         GetTelemetrySubscriptionsResponse subscription = subscribed(client);
         assertEquals(ErrorCode.TELEMETRY_TOO_LARGE,
                 push(client, subscription, CompressionType.NONE, new byte[LARGEST_BYTES + 1], false));
-        world().runFor(INTERVAL_NANOS);
+        cluster.runFor(Duration.ofNanos(INTERVAL_NANOS));
         byte[] bomb = gauge("x".repeat(LARGEST_BYTES), 1, CompressionType.GZIP);
         assertEquals(ErrorCode.TELEMETRY_TOO_LARGE, push(client, subscription, CompressionType.GZIP, bomb, false));
-        world().runFor(INTERVAL_NANOS);
+        cluster.runFor(Duration.ofNanos(INTERVAL_NANOS));
         assertEquals(ErrorCode.INVALID_RECORD,
                 push(client, subscription, CompressionType.ZSTD, new byte[] {1, 2, 3}, false));
-        world().runFor(INTERVAL_NANOS);
+        cluster.runFor(Duration.ofNanos(INTERVAL_NANOS));
         assertEquals(ErrorCode.INVALID_RECORD,
                 push(client, subscription, CompressionType.NONE, new byte[] {1, 2, 3}, false));
         assertEquals(List.of(" 4.0"), shown("kafka.server:type=client-metrics.plugin-error-count"));
@@ -182,9 +184,9 @@ class ClientTelemetryTest extends BrokerTest {
 
     @Test
     void metricsDisappearAfterTheirClientDisconnects() {
-        TestClient leaves = connect();
-        TestClient dies = connect();
-        TestClient stays = connect();
+        WireClient leaves = node.connect();
+        WireClient dies = node.connect();
+        WireClient stays = node.connect();
         GetTelemetrySubscriptionsResponse first = subscribed(leaves);
         GetTelemetrySubscriptionsResponse second = subscribed(dies);
         GetTelemetrySubscriptionsResponse third = subscribed(stays);
@@ -194,7 +196,7 @@ class ClientTelemetryTest extends BrokerTest {
         for (int i = 0; i < 13; i++) {
             assertFalse(i == 0 && (shown("leaves").isEmpty() || shown("dies").isEmpty()), "they can be scraped");
             push(stays, third, CompressionType.NONE, gauge("stays", i, CompressionType.NONE), false);
-            world().runFor(INTERVAL_NANOS);
+            cluster.runFor(Duration.ofNanos(INTERVAL_NANOS));
         }
         assertEquals(List.of(), shown("leaves"));
         assertEquals(List.of(), shown("dies"));

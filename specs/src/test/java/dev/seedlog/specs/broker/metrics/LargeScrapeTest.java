@@ -5,14 +5,16 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.sun.management.ThreadMXBean;
 import dev.seedlog.metric.MetricReport;
 import dev.seedlog.metric.PrometheusText;
-import dev.seedlog.specs.broker.BrokerTest;
+import dev.seedlog.specs.broker.SingleNodeTest;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.lang.management.ManagementFactory;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A scrape of a node with many partitions. Its cost is counted in bytes, because times differ between machines. */
-class LargeScrapeTest extends BrokerTest {
+@Tag("slow")
+class LargeScrapeTest extends SingleNodeTest {
 
     private static final int PARTITIONS = 10_000;
 
@@ -29,7 +31,7 @@ class LargeScrapeTest extends BrokerTest {
         createTopic("one", PARTITIONS / 2);
         createTopic("two", PARTITIONS / 2);
         long startBytes = thread.getCurrentThreadAllocatedBytes();
-        MetricReport report = metricReport();
+        MetricReport report = node.metricReport();
         assertBytesPerPartition(1_000, startBytes, "the report");
         startBytes = thread.getCurrentThreadAllocatedBytes();
         PrometheusText.write(report, OutputStream.nullOutputStream());

@@ -7,9 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.base.Uuid;
-import dev.seedlog.specs.broker.BrokerTest;
 import dev.seedlog.specs.broker.DataPath;
 import dev.seedlog.specs.broker.OnOneAndThreeShards;
+import dev.seedlog.specs.broker.SingleNodeTest;
+import dev.seedlog.testkit.SimulatedCluster;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.message.ApiVersionsRequest;
@@ -25,18 +26,17 @@ import dev.seedlog.wire.message.InitProducerIdResponse;
 import dev.seedlog.wire.message.MetadataRequest;
 import dev.seedlog.wire.message.MetadataResponse;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 @OnOneAndThreeShards
-class ClusterQueriesTest extends BrokerTest {
+class ClusterQueriesTest extends SingleNodeTest {
 
     private Uuid ordersId;
 
     @Override
-    protected Map<String, String> config() {
-        return Map.of("max.request.partition.size.limit", "4");
+    protected void configure(SimulatedCluster.Builder builder) {
+        builder.config("max.request.partition.size.limit", "4");
     }
 
     @BeforeEach
@@ -49,7 +49,7 @@ class ClusterQueriesTest extends BrokerTest {
     @Test
     void everyVersionOfApiVersionsListsTheServedApis() {
         for (int version = 0; version <= 4; version++) {
-            ApiVersionsResponse response = client().call(Api.API_VERSIONS, version, ApiVersionsRequest.builder()
+            ApiVersionsResponse response = client.call(Api.API_VERSIONS, version, ApiVersionsRequest.builder()
                     .clientSoftwareName("test").clientSoftwareVersion("1.0").build(), ApiVersionsResponse::read);
             assertEquals(0, response.errorCode(), "version " + version);
             ApiVersionsResponse.ApiVersion produce = response.apiKeys().get(0);
@@ -61,19 +61,19 @@ class ClusterQueriesTest extends BrokerTest {
 
     @Test
     void apiVersionsInAnUnknownVersionIsAnsweredInVersionZero() {
-        client().sendRaw(java.nio.ByteBuffer.allocate(14).putInt(10).putShort(Api.API_VERSIONS.id())
+        client.sendRaw(java.nio.ByteBuffer.allocate(14).putInt(10).putShort(Api.API_VERSIONS.id())
                 .putShort((short) 77)
                 .putInt(5).putShort((short) -1).array());
-        ApiVersionsResponse response = client().response(Api.API_VERSIONS, 0, ApiVersionsResponse::read);
+        ApiVersionsResponse response = client.receive(Api.API_VERSIONS, 0, ApiVersionsResponse::read);
         assertEquals(ErrorCode.UNSUPPORTED_VERSION.code(), response.errorCode());
         assertEquals(List.of(Api.API_VERSIONS.id()), response.apiKeys().stream().map(each -> each.apiKey()).toList());
-        assertFalse(client().closed());
+        assertFalse(client.isClosed());
     }
 
     @Test
     void aClientThatDoesNotNameItselfIsRejected() {
         for (String name : List.of("", "-x", "a b", "x".repeat(10) + "-", "ü")) {
-            assertEquals(ErrorCode.INVALID_REQUEST.code(), client()
+            assertEquals(ErrorCode.INVALID_REQUEST.code(), client
                     .call(Api.API_VERSIONS, 4, ApiVersionsRequest.builder()
                             .clientSoftwareName(name).clientSoftwareVersion("1").build(), ApiVersionsResponse::read)
                     .errorCode());
@@ -87,7 +87,7 @@ class ClusterQueriesTest extends BrokerTest {
             assertEquals(List.of("alerts", "orders", "users"),
                     response.topics().stream().map(each -> each.name()).sorted().toList(), "version " + version);
             assertEquals(1, response.brokers().size());
-            assertEquals(node().bootstrap().port(), response.brokers().get(0).port());
+            assertEquals(node.address().port(), response.brokers().get(0).port());
             response.topics().forEach(topic -> topic.partitions().forEach(partition -> {
                 assertEquals(0, partition.errorCode());
                 assertEquals(1, partition.leaderId());
@@ -128,7 +128,7 @@ class ClusterQueriesTest extends BrokerTest {
     void metadataRequestsCreateTopicsUnlessDisabled() {
         MetadataRequest.MetadataRequestTopic fresh = MetadataRequest.MetadataRequestTopic.builder().name("fresh")
                 .build();
-        MetadataResponse forbidden = client().call(Api.METADATA, 9, MetadataRequest.builder().topics(List.of(fresh))
+        MetadataResponse forbidden = client.call(Api.METADATA, 9, MetadataRequest.builder().topics(List.of(fresh))
                 .allowAutoTopicCreation(false).build(), MetadataResponse::read);
         assertEquals(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION.code(), forbidden.topics().get(0).errorCode());
 
@@ -136,7 +136,7 @@ class ClusterQueriesTest extends BrokerTest {
         assertEquals(1, created.topics().size());
         assertEquals(0, created.topics().get(0).errorCode());
         assertEquals(1, created.topics().get(0).partitions().get(0).leaderId());
-        assertEquals(0, DataPath.produce(client(), "fresh", 0, DataPath.batch(1)).errorCode());
+        assertEquals(0, DataPath.produce(client, "fresh", 0, DataPath.batch(1)).errorCode());
     }
 
     @Test
@@ -169,7 +169,7 @@ class ClusterQueriesTest extends BrokerTest {
 
     @Test
     void aCursorThatWasNotGivenOutIsRejected() {
-        DescribeTopicPartitionsResponse response = client().call(Api.DESCRIBE_TOPIC_PARTITIONS, 0,
+        DescribeTopicPartitionsResponse response = client.call(Api.DESCRIBE_TOPIC_PARTITIONS, 0,
                 DescribeTopicPartitionsRequest.builder().topics(List.of(
                         DescribeTopicPartitionsRequest.TopicRequest.builder().name("users").build()))
                         .cursor(cursor("orders", 0)).build(),
@@ -182,7 +182,7 @@ class ClusterQueriesTest extends BrokerTest {
     @Test
     void everyVersionOfDescribeClusterNamesTheBroker() {
         for (int version = 0; version <= Api.DESCRIBE_CLUSTER.highestVersion(); version++) {
-            DescribeClusterResponse response = client().call(Api.DESCRIBE_CLUSTER, version,
+            DescribeClusterResponse response = client.call(Api.DESCRIBE_CLUSTER, version,
                     DescribeClusterRequest.builder().includeClusterAuthorizedOperations(true).build(),
                     DescribeClusterResponse::read);
             assertEquals(0, response.errorCode(), "version " + version);
@@ -191,7 +191,7 @@ class ClusterQueriesTest extends BrokerTest {
             assertFalse(response.clusterId().isEmpty());
         }
         for (int type : new int[] {2, 3, 0, -1}) {
-            DescribeClusterResponse rejected = client().call(Api.DESCRIBE_CLUSTER, 1, DescribeClusterRequest.builder()
+            DescribeClusterResponse rejected = client.call(Api.DESCRIBE_CLUSTER, 1, DescribeClusterRequest.builder()
                     .endpointType((byte) type).build(), DescribeClusterResponse::read);
             assertEquals((type == 2 ? ErrorCode.MISMATCHED_ENDPOINT_TYPE : ErrorCode.UNSUPPORTED_ENDPOINT_TYPE).code(),
                     rejected.errorCode());
@@ -200,9 +200,9 @@ class ClusterQueriesTest extends BrokerTest {
 
     @Test
     void everyVersionOfDescribeLogDirsReturnsTheSizes() {
-        DataPath.produce(client(), "orders", 1, DataPath.batch(10));
+        DataPath.produce(client, "orders", 1, DataPath.batch(10));
         for (int version = 1; version <= Api.DESCRIBE_LOG_DIRS.highestVersion(); version++) {
-            DescribeLogDirsResponse response = client().call(Api.DESCRIBE_LOG_DIRS, version,
+            DescribeLogDirsResponse response = client.call(Api.DESCRIBE_LOG_DIRS, version,
                     DescribeLogDirsRequest.builder().topics(List.of(
                             DescribeLogDirsRequest.DescribableLogDirTopic.builder().topic("orders")
                                     .partitions(List.of(1)).build()))
@@ -224,8 +224,7 @@ class ClusterQueriesTest extends BrokerTest {
             assertTrue(response.producerId() > last);
             last = response.producerId();
         }
-        node().kill();
-        world().runUntil("the node is dead", () -> !node().running());
+        node.kill();
         startAgain();
         assertTrue(initProducerId(4, null, -1, -1).producerId() > last, "no id is reused after a kill");
         assertEquals(ErrorCode.INVALID_REQUEST.code(), initProducerId(4, null, 5, -1).errorCode());
@@ -234,14 +233,14 @@ class ClusterQueriesTest extends BrokerTest {
     }
 
     private InitProducerIdResponse initProducerId(int version, String transactionalId, long id, int epoch) {
-        return client()
+        return client
                 .call(Api.INIT_PRODUCER_ID, version, InitProducerIdRequest.builder().transactionalId(transactionalId)
                         .transactionTimeoutMs(1_000).producerId(id).producerEpoch((short) epoch).build(),
                         InitProducerIdResponse::read);
     }
 
     private MetadataResponse metadata(int version, List<MetadataRequest.MetadataRequestTopic> topics) {
-        MetadataResponse response = client().call(Api.METADATA, version,
+        MetadataResponse response = client.call(Api.METADATA, version,
                 MetadataRequest.builder().topics(topics).allowAutoTopicCreation(true).build(), MetadataResponse::read);
         assertNotNull(response.topics());
         return response;
@@ -253,7 +252,7 @@ class ClusterQueriesTest extends BrokerTest {
 
     private DescribeTopicPartitionsResponse describePartitions(DescribeTopicPartitionsRequest.Cursor cursor,
             int limit) {
-        return client().call(Api.DESCRIBE_TOPIC_PARTITIONS, 0, DescribeTopicPartitionsRequest.builder().cursor(cursor)
+        return client.call(Api.DESCRIBE_TOPIC_PARTITIONS, 0, DescribeTopicPartitionsRequest.builder().cursor(cursor)
                 .responsePartitionLimit(limit).build(), DescribeTopicPartitionsResponse::read);
     }
 

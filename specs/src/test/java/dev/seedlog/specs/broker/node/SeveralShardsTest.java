@@ -7,11 +7,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.base.BufferSlice;
 import dev.seedlog.base.Uuid;
-import dev.seedlog.env.contract.TestWorld;
 import dev.seedlog.simworld.SimOptions;
-import dev.seedlog.specs.broker.BrokerTest;
 import dev.seedlog.specs.broker.DataPath;
-import dev.seedlog.specs.broker.SimNodeWorld;
+import dev.seedlog.specs.broker.SingleNodeTest;
+import dev.seedlog.testkit.SimulatedCluster;
+import dev.seedlog.testkit.WireClient;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.Payload;
@@ -37,29 +37,22 @@ import dev.seedlog.wire.message.OffsetFetchRequest;
 import dev.seedlog.wire.message.OffsetFetchResponse;
 import dev.seedlog.wire.message.ProduceRequest;
 import dev.seedlog.wire.message.ProduceResponse;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.TreeSet;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Clients cannot notice that the partitions, groups and connections of a node are spread over several shards. */
-class SeveralShardsTest extends BrokerTest {
+class SeveralShardsTest extends SingleNodeTest {
 
     private static final long MILLI = 1_000_000;
     private static final int PARTITIONS = 6;
     private static final int MAX_CONNECTIONS = 8;
     private static final List<String> GROUPS = List.of("a", "b", "c", "d", "e", "f", "g");
 
-    private final List<TestClient> everyShard = new ArrayList<>();
-
-    /** Messages between shards are sometimes slow, and mailboxes are small. */
-    @Override
-    protected TestWorld newWorld() {
-        return new SimNodeWorld(3, SimOptions.calm()
-                .withTurns(new SimOptions.TurnOptions(2_000, MILLI / 2, MILLI / 10, 50, 2)));
-    }
+    private final List<WireClient> everyShard = new ArrayList<>();
 
     @Override
     protected int shards() {
@@ -67,27 +60,30 @@ class SeveralShardsTest extends BrokerTest {
     }
 
     @Override
-    protected Map<String, String> config() {
-        return Map.of("max.connections", String.valueOf(MAX_CONNECTIONS), "offsets.topic.num.partitions", "5");
+    protected void configure(SimulatedCluster.Builder builder) {
+        builder.config("max.connections", String.valueOf(MAX_CONNECTIONS))
+                .config("offsets.topic.num.partitions", "5")
+                // Messages between shards are sometimes slow, and mailboxes are small.
+                .options(SimOptions.calm().withTurns(new SimOptions.TurnOptions(2_000, MILLI / 2, MILLI / 10, 50, 2)));
     }
 
     /** Opens a connection to each shard, because the node assigns connections in turn. */
     @BeforeEach
     void connectToEveryShard() {
-        everyShard.add(client());
-        everyShard.add(connect());
-        everyShard.add(connect());
+        everyShard.add(client);
+        everyShard.add(node.connect());
+        everyShard.add(node.connect());
         createTopic("t", PARTITIONS);
-        world().runFor(100 * MILLI);
+        cluster.runFor(Duration.ofMillis(100));
     }
 
     @Test
     void everyConnectionReachesEveryPartition() {
         long offset = 0;
-        for (TestClient client : everyShard) {
+        for (WireClient client : everyShard) {
             assertEquals(repeated(offset++), baseOffsets(produceToAll(client, 1, DataPath.ALL)));
         }
-        for (TestClient client : everyShard) {
+        for (WireClient client : everyShard) {
             FetchResponse all = DataPath.fetch(client, fetchAll(0, 0));
             for (FetchResponse.PartitionData partition : DataPath.partitions(all)) {
                 assertEquals(List.of(0L, 1L, 2L), DataPath.baseOffsets(partition), partition::toString);
@@ -110,23 +106,23 @@ class SeveralShardsTest extends BrokerTest {
 
     @Test
     void aFailureWithAcksZeroClosesTheConnection() {
-        TestClient client = everyShard.get(2);
+        WireClient client = everyShard.get(2);
         client.send(Api.PRODUCE, DataPath.PRODUCE_VERSION, produceTo(List.of(0, 1, 2), 1, (short) 0));
         assertEquals(List.of(0L), DataPath.baseOffsets(eventually(everyShard.get(0), 1)));
         client.send(Api.PRODUCE, DataPath.PRODUCE_VERSION, produceTo(List.of(0, PARTITIONS, 2), 1, (short) 0));
-        world().runUntil("the connection is closed", client::closed);
+        cluster.awaitUntil("the connection is closed", client::isClosed);
     }
 
     @Test
     void minBytesCountsTheBytesOfAllShards() {
-        TestClient reader = everyShard.get(0);
+        WireClient reader = everyShard.get(0);
         int size = DataPath.batch(1).length;
         reader.send(Api.FETCH, DataPath.FETCH_VERSION, fetchAll(2 * size, 30_000).build());
         produceOne(everyShard.get(1), 0);
-        world().runFor(200 * MILLI);
-        assertFalse(reader.hasFrame(), "one batch is not enough");
+        cluster.runFor(Duration.ofMillis(200));
+        assertFalse(reader.hasResponse(), "one batch is not enough");
         produceOne(everyShard.get(2), 1);
-        FetchResponse response = reader.response(Api.FETCH, DataPath.FETCH_VERSION, FetchResponse::read);
+        FetchResponse response = reader.receive(Api.FETCH, DataPath.FETCH_VERSION, FetchResponse::read);
         assertEquals(List.of(0, 1), withRecords(response));
     }
 
@@ -160,12 +156,12 @@ class SeveralShardsTest extends BrokerTest {
         String name = "kafka.server:type=BrokerTopicMetrics,name=BytesOutPerSec";
         for (int i = 0; i < everyShard.size(); i++) {
             DataPath.fetch(everyShard.get(i), fetchAll(0, 0).maxBytes(2 * size + 1));
-            assertEquals(2 * size * (i + 1), metrics().get(name));
-            assertEquals(2 * size * (i + 1), metrics().get(name + ",topic=t"));
+            assertEquals(2 * size * (i + 1), node.metrics().get(name));
+            assertEquals(2 * size * (i + 1), node.metrics().get(name + ",topic=t"));
         }
         deleteTopic("t");
-        world().runFor(100 * MILLI);
-        assertEquals(null, metrics().get(name + ",topic=t"));
+        cluster.runFor(Duration.ofMillis(100));
+        assertEquals(null, node.metrics().get(name + ",topic=t"));
     }
 
     @Test
@@ -173,7 +169,7 @@ class SeveralShardsTest extends BrokerTest {
         FetchResponse first = DataPath.fetch(everyShard.get(0), fetchAll(0, 0).sessionId(0).sessionEpoch(0));
         assertNotEquals(0, first.sessionId());
         int epoch = 1;
-        for (TestClient client : everyShard) {
+        for (WireClient client : everyShard) {
             FetchResponse next = DataPath.fetch(client, FetchRequest.builder().maxBytes(1_000)
                     .sessionId(first.sessionId()).sessionEpoch(epoch++));
             assertEquals(0, next.errorCode());
@@ -181,7 +177,7 @@ class SeveralShardsTest extends BrokerTest {
         FetchResponse anew = DataPath.fetch(everyShard.get(1),
                 fetchAll(0, 0).sessionId(first.sessionId()).sessionEpoch(0));
         assertNotEquals(first.sessionId(), anew.sessionId());
-        world().runFor(100 * MILLI);
+        cluster.runFor(Duration.ofMillis(100));
         assertEquals(ErrorCode.FETCH_SESSION_ID_NOT_FOUND.code(), DataPath.fetch(everyShard.get(0),
                 FetchRequest.builder().maxBytes(1_000).sessionId(first.sessionId()).sessionEpoch(epoch)).errorCode());
     }
@@ -190,15 +186,15 @@ class SeveralShardsTest extends BrokerTest {
     void aRecreatedTopicStartsEmpty() {
         for (int i = 0; i < 5; i++) {
             createTopic("again", PARTITIONS);
-            world().runFor(100 * MILLI);
-            TestClient client = everyShard.get(i % everyShard.size());
+            cluster.runFor(Duration.ofMillis(100));
+            WireClient client = everyShard.get(i % everyShard.size());
             for (int partition = 0; partition < PARTITIONS; partition++) {
                 assertEquals(0, DataPath.produce(client, "again", partition, DataPath.batch(1)).baseOffset());
             }
             deleteTopic("again");
         }
         createTopic("again", PARTITIONS);
-        world().runFor(100 * MILLI);
+        cluster.runFor(Duration.ofMillis(100));
         assertEquals(0, DataPath.produce(everyShard.get(1), "again", 3, DataPath.batch(1)).baseOffset());
     }
 
@@ -242,7 +238,7 @@ class SeveralShardsTest extends BrokerTest {
     @Test
     void groupsAreWhereTheirPartitionsAre() {
         commitAsEachGroup();
-        for (TestClient client : everyShard) {
+        for (WireClient client : everyShard) {
             ListGroupsResponse listed = client.call(Api.LIST_GROUPS, 4, ListGroupsRequest.builder().build(),
                     ListGroupsResponse::read);
             assertEquals(0, listed.errorCode());
@@ -269,44 +265,43 @@ class SeveralShardsTest extends BrokerTest {
 
     @Test
     void connectionsAreCountedForTheWholeNode() {
-        List<TestClient> more = new ArrayList<>();
+        List<WireClient> more = new ArrayList<>();
         for (int i = everyShard.size(); i < MAX_CONNECTIONS; i++) {
-            more.add(connect());
+            more.add(node.connect());
         }
-        for (TestClient client : more) {
+        for (WireClient client : more) {
             assertEquals(0, DataPath.fetch(client, "t", 0, 0).errorCode());
         }
         for (int i = 0; i < 3; i++) {
-            TestClient tooMany = connect();
-            world().runUntil("it is rejected", tooMany::closed);
+            WireClient tooMany = node.connect();
+            cluster.awaitUntil("it is rejected", tooMany::isClosed);
         }
         more.get(0).close();
-        world().runFor(100 * MILLI);
-        assertEquals(0, DataPath.fetch(connect(), "t", 0, 0).errorCode());
+        cluster.runFor(Duration.ofMillis(100));
+        assertEquals(0, DataPath.fetch(node.connect(), "t", 0, 0).errorCode());
     }
 
     @Test
     void recordsSurviveACleanStopAndAKill() {
         produceToAll(everyShard.get(0), 2, DataPath.ALL);
         commitAsEachGroup();
-        node().stop();
-        world().runUntil("the node has stopped", () -> !node().running());
-        assertEquals(0, node().exitStatus());
+        node.stop();
+        assertEquals(0, node.exitStatus());
         startAgain();
-        assertEquals(repeated(2), baseOffsets(produceToAll(client(), 1, DataPath.ALL)));
-        assertEquals(offsetsOfGroups(), committed(client()));
-        node().kill();
+        assertEquals(repeated(2), baseOffsets(produceToAll(client, 1, DataPath.ALL)));
+        assertEquals(offsetsOfGroups(), committed(client));
+        node.kill();
         startAgain();
-        assertEquals(repeated(3), baseOffsets(produceToAll(client(), 1, DataPath.ALL)));
-        assertEquals(offsetsOfGroups(), committed(client()));
+        assertEquals(repeated(3), baseOffsets(produceToAll(client, 1, DataPath.ALL)));
+        assertEquals(offsetsOfGroups(), committed(client));
     }
 
-    private ProduceResponse produceToAll(TestClient client, int records, short acks) {
+    private ProduceResponse produceToAll(WireClient client, int records, short acks) {
         return client.call(Api.PRODUCE, DataPath.PRODUCE_VERSION, produceTo(List.of(0, 1, 2, 3, 4, 5), records, acks),
                 ProduceResponse::read);
     }
 
-    private static void produceOne(TestClient client, int partition) {
+    private static void produceOne(WireClient client, int partition) {
         assertEquals(0, DataPath.produce(client, "t", partition, DataPath.batch(1)).errorCode());
     }
 
@@ -327,7 +322,7 @@ class SeveralShardsTest extends BrokerTest {
         return DataPath.fetchRequest("t", all).minBytes(minBytes).maxWaitMs(maxWaitMs);
     }
 
-    private FetchResponse.PartitionData eventually(TestClient client, int partition) {
+    private FetchResponse.PartitionData eventually(WireClient client, int partition) {
         FetchResponse.PartitionData[] found = new FetchResponse.PartitionData[1];
         while (found[0] == null || DataPath.baseOffsets(found[0]).isEmpty()) {
             found[0] = DataPath.fetch(client, "t", partition, 0);
@@ -350,7 +345,7 @@ class SeveralShardsTest extends BrokerTest {
     }
 
     private void deleteTopic(String name) {
-        DeleteTopicsResponse deleted = client().call(Api.DELETE_TOPICS, 6, DeleteTopicsRequest.builder()
+        DeleteTopicsResponse deleted = client.call(Api.DELETE_TOPICS, 6, DeleteTopicsRequest.builder()
                 .timeoutMs(30_000).topics(List.of(DeleteTopicsRequest.DeleteTopicState.builder().name(name).build()))
                 .build(), DeleteTopicsResponse::read);
         assertEquals(0, deleted.responses().get(0).errorCode());
@@ -358,10 +353,10 @@ class SeveralShardsTest extends BrokerTest {
 
     /** Each group commits its own number for partition 0. */
     private void commitAsEachGroup() {
-        FindCoordinatorResponse found = client().call(Api.FIND_COORDINATOR, 4, FindCoordinatorRequest.builder()
+        FindCoordinatorResponse found = client.call(Api.FIND_COORDINATOR, 4, FindCoordinatorRequest.builder()
                 .keyType((byte) 0).coordinatorKeys(GROUPS).build(), FindCoordinatorResponse::read);
         assertTrue(found.coordinators().stream().allMatch(each -> each.errorCode() == 0), found::toString);
-        world().runFor(1_000 * MILLI);
+        cluster.runFor(Duration.ofMillis(1_000));
         for (int i = 0; i < GROUPS.size(); i++) {
             OffsetCommitResponse response = everyShard.get(i % everyShard.size()).call(Api.OFFSET_COMMIT, 8,
                     commit(GROUPS.get(i), i), OffsetCommitResponse::read);
@@ -382,7 +377,7 @@ class SeveralShardsTest extends BrokerTest {
         return List.of(0L, 1L, 2L, 3L, 4L, 5L, 6L);
     }
 
-    private List<Long> committed(TestClient client) {
+    private List<Long> committed(WireClient client) {
         List<OffsetFetchRequest.OffsetFetchRequestGroup> groups = GROUPS.stream()
                 .map(each -> OffsetFetchRequest.OffsetFetchRequestGroup.builder().groupId(each).topics(List.of(
                         OffsetFetchRequest.OffsetFetchRequestTopics.builder().name("t").partitionIndexes(List.of(0))

@@ -4,19 +4,19 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.seedlog.simworld.DiskFaults;
-import dev.seedlog.specs.broker.BrokerTest;
 import dev.seedlog.specs.broker.DataPath;
-import dev.seedlog.specs.broker.SimNodeWorld;
+import dev.seedlog.specs.broker.SingleNodeTest;
+import dev.seedlog.testkit.WireClient;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.message.FetchRequest;
 import dev.seedlog.wire.message.FetchResponse;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Fetches of bytes that are not in memory wait for the disk, and delay no other request. */
-class ColdFetchTest extends BrokerTest {
+class ColdFetchTest extends SingleNodeTest {
 
     private static final int ALWAYS = 1_000;
     private static final long MS_NANOS = 1_000_000;
@@ -25,23 +25,15 @@ class ColdFetchTest extends BrokerTest {
     void produce() {
         createTopic("t", 2);
         for (int partition = 0; partition < 2; partition++) {
-            assertEquals(0, DataPath.produce(client(), "t", partition, DataPath.batch(3)).errorCode());
+            assertEquals(0, DataPath.produce(client, "t", partition, DataPath.batch(3)).errorCode());
         }
     }
 
     private void allIsCold(boolean cold) {
-        ((SimNodeWorld) world()).faults().force("log.read.cold", cold ? ALWAYS : 0);
+        cluster.world().faults().force("log.read.cold", cold ? ALWAYS : 0);
     }
 
-    private long now() {
-        return ((SimNodeWorld) world()).nowNanos();
-    }
-
-    private DiskFaults disk() {
-        return ((SimNodeWorld.Node) node()).process().disk().faults();
-    }
-
-    private void sendFetch(TestClient consumer, int maxWaitMs, int... partitions) {
+    private void sendFetch(WireClient consumer, int maxWaitMs, int... partitions) {
         var wanted = new FetchRequest.FetchPartition[partitions.length];
         for (int i = 0; i < partitions.length; i++) {
             wanted[i] = DataPath.from(partitions[i], 0);
@@ -50,50 +42,50 @@ class ColdFetchTest extends BrokerTest {
                 DataPath.fetchRequest("t", wanted).minBytes(1).maxWaitMs(maxWaitMs).build());
     }
 
-    private static List<FetchResponse.PartitionData> response(TestClient consumer) {
-        return DataPath.partitions(consumer.response(Api.FETCH, DataPath.FETCH_VERSION, FetchResponse::read));
+    private static List<FetchResponse.PartitionData> response(WireClient consumer) {
+        return DataPath.partitions(consumer.receive(Api.FETCH, DataPath.FETCH_VERSION, FetchResponse::read));
     }
 
     @Test
     void aColdFetchWaitsForTheDiskDespiteAZeroWait() {
         allIsCold(true);
-        long begun = now();
-        sendFetch(client(), 0, 0);
-        assertEquals(List.of(0L), DataPath.baseOffsets(response(client()).get(0)));
-        assertTrue(now() - begun < 50 * MS_NANOS, "by the disk, not by a deadline");
+        long begun = cluster.nowNanos();
+        sendFetch(client, 0, 0);
+        assertEquals(List.of(0L), DataPath.baseOffsets(response(client).get(0)));
+        assertTrue(cluster.nowNanos() - begun < 50 * MS_NANOS, "by the disk, not by a deadline");
     }
 
     @Test
     void aStuckDiskDelaysNoOtherFetch() {
-        TestClient stuck = connect();
-        TestClient other = connect();
-        disk().stick();
+        WireClient stuck = node.connect();
+        WireClient other = node.connect();
+        node.disk().faults().stick();
         allIsCold(true);
         sendFetch(stuck, 20_000, 0);
-        world().runFor(50 * MS_NANOS);
-        assertFalse(stuck.hasFrame());
+        cluster.runFor(Duration.ofMillis(50));
+        assertFalse(stuck.hasResponse());
 
         allIsCold(false);
         sendFetch(other, 20_000, 1);
         assertEquals(List.of(0L), DataPath.baseOffsets(response(other).get(0)));
-        assertFalse(stuck.hasFrame());
+        assertFalse(stuck.hasResponse());
 
-        long unstuck = now();
-        disk().unstick();
+        long unstuck = cluster.nowNanos();
+        node.disk().faults().unstick();
         assertEquals(List.of(0L), DataPath.baseOffsets(response(stuck).get(0)));
-        assertTrue(now() - unstuck < 50 * MS_NANOS, "by the disk, not by the deadline");
+        assertTrue(cluster.nowNanos() - unstuck < 50 * MS_NANOS, "by the disk, not by the deadline");
     }
 
     @Test
     void aFetchWithEnoughWarmBytesDoesNotWaitForColdOnes() {
-        disk().stick();
+        node.disk().faults().stick();
         allIsCold(true);
-        TestClient first = connect();
+        WireClient first = node.connect();
         sendFetch(first, 20_000, 0);
-        world().runFor(50 * MS_NANOS);
+        cluster.runFor(Duration.ofMillis(50));
         allIsCold(false);
-        sendFetch(client(), 20_000, 0, 1);
-        List<FetchResponse.PartitionData> found = response(client());
+        sendFetch(client, 20_000, 0, 1);
+        List<FetchResponse.PartitionData> found = response(client);
         assertEquals(List.of(), DataPath.baseOffsets(found.get(0)), "still on its way");
         assertEquals(3, found.get(0).highWatermark());
         assertEquals(List.of(0L), DataPath.baseOffsets(found.get(1)));
@@ -101,19 +93,19 @@ class ColdFetchTest extends BrokerTest {
 
     @Test
     void anExpiredFetchReturnsWithoutColdBytes() {
-        disk().stick();
+        node.disk().faults().stick();
         allIsCold(true);
-        long begun = now();
-        sendFetch(client(), 300, 0);
-        FetchResponse.PartitionData found = response(client()).get(0);
-        long waitedNanos = now() - begun;
+        long begun = cluster.nowNanos();
+        sendFetch(client, 300, 0);
+        FetchResponse.PartitionData found = response(client).get(0);
+        long waitedNanos = cluster.nowNanos() - begun;
         assertEquals(0, found.errorCode());
         assertEquals(List.of(), DataPath.baseOffsets(found));
         assertEquals(3, found.highWatermark());
         assertTrue(waitedNanos >= 300 * MS_NANOS && waitedNanos < 400 * MS_NANOS, waitedNanos + " ns");
 
-        disk().unstick();
-        sendFetch(client(), 20_000, 0);
-        assertEquals(List.of(0L), DataPath.baseOffsets(response(client()).get(0)));
+        node.disk().faults().unstick();
+        sendFetch(client, 20_000, 0);
+        assertEquals(List.of(0L), DataPath.baseOffsets(response(client).get(0)));
     }
 }

@@ -3,9 +3,9 @@ package dev.seedlog.specs.broker.partition;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.seedlog.log.Batches;
-import dev.seedlog.specs.broker.BrokerTest;
 import dev.seedlog.specs.broker.DataPath;
 import dev.seedlog.specs.broker.OnOneAndThreeShards;
+import dev.seedlog.specs.broker.SingleNodeTest;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.message.DeleteRecordsRequest;
@@ -21,7 +21,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 @OnOneAndThreeShards
-class OffsetsTest extends BrokerTest {
+class OffsetsTest extends SingleNodeTest {
 
     private static final long LATEST = -1;
     private static final long EARLIEST = -2;
@@ -32,16 +32,16 @@ class OffsetsTest extends BrokerTest {
     void produceThreeBatches() {
         createTopic("t", 1);
         for (long timestamp : new long[] {1_000, 3_000, 2_000}) {
-            DataPath.produce(client(), "t", 0, DataPath.bytes(Batches.at(timestamp).records(5, 1)));
+            DataPath.produce(client, "t", 0, DataPath.bytes(Batches.at(timestamp).records(5, 1)));
         }
     }
 
     @Test
     void everyVersionFindsBothEndsOfTheLog() {
         for (int version = 1; version <= Api.LIST_OFFSETS.highestVersion(); version++) {
-            assertEquals(0, DataPath.listOffset(client(), version, "t", EARLIEST).offset(), "version " + version);
+            assertEquals(0, DataPath.listOffset(client, version, "t", EARLIEST).offset(), "version " + version);
             ListOffsetsResponse.ListOffsetsPartitionResponse latest =
-                    DataPath.listOffset(client(), version, "t", LATEST);
+                    DataPath.listOffset(client, version, "t", LATEST);
             assertEquals(15, latest.offset(), "version " + version);
             assertEquals(-1, latest.timestamp(), "version " + version);
             assertEquals(version >= 4 ? 0 : -1, latest.leaderEpoch(), "version " + version);
@@ -63,8 +63,8 @@ class OffsetsTest extends BrokerTest {
     void theLargestTimestampIsFound() {
         assertFound(9, 3_004, MAX_TIMESTAMP);
         createTopic("empty", 1);
-        assertEquals(-1, DataPath.listOffset(client(), 9, "empty", MAX_TIMESTAMP).offset());
-        assertEquals(0, DataPath.listOffset(client(), 9, "empty", MAX_TIMESTAMP).errorCode());
+        assertEquals(-1, DataPath.listOffset(client, 9, "empty", MAX_TIMESTAMP).offset());
+        assertEquals(0, DataPath.listOffset(client, 9, "empty", MAX_TIMESTAMP).errorCode());
     }
 
     @Test
@@ -72,21 +72,21 @@ class OffsetsTest extends BrokerTest {
         int[][] firstVersions = {{-3, 7}, {-4, 8}, {-5, 9}, {-6, 11}};
         for (int[] each : firstVersions) {
             for (int version = 1; version <= Api.LIST_OFFSETS.highestVersion(); version++) {
-                int error = DataPath.listOffset(client(), version, "t", each[0]).errorCode();
+                int error = DataPath.listOffset(client, version, "t", each[0]).errorCode();
                 assertEquals(version < each[1] ? ErrorCode.UNSUPPORTED_VERSION.code() : 0, error,
                         each[0] + " in version " + version);
             }
         }
-        assertEquals(ErrorCode.UNSUPPORTED_VERSION.code(), DataPath.listOffset(client(), 11, "t", -7).errorCode());
+        assertEquals(ErrorCode.UNSUPPORTED_VERSION.code(), DataPath.listOffset(client, 11, "t", -7).errorCode());
         assertEquals(ErrorCode.UNSUPPORTED_VERSION.code(),
-                DataPath.listOffset(client(), 11, "t", Long.MIN_VALUE).errorCode());
+                DataPath.listOffset(client, 11, "t", Long.MIN_VALUE).errorCode());
     }
 
     @Test
     void aDuplicatePartitionIsRejected() {
         ListOffsetsRequest.ListOffsetsPartition once = ListOffsetsRequest.ListOffsetsPartition.builder()
                 .partitionIndex(0).currentLeaderEpoch(-1).timestamp(LATEST).build();
-        ListOffsetsResponse response = client().call(Api.LIST_OFFSETS, 7, ListOffsetsRequest.builder().topics(List.of(
+        ListOffsetsResponse response = client.call(Api.LIST_OFFSETS, 7, ListOffsetsRequest.builder().topics(List.of(
                 ListOffsetsRequest.ListOffsetsTopic.builder().name("t").partitions(List.of(once, once)).build()))
                 .build(),
                 ListOffsetsResponse::read);
@@ -96,16 +96,17 @@ class OffsetsTest extends BrokerTest {
 
     @Test
     void theLogStartsAfterTheDeletedRecords() {
+        cluster.allowDeleteRecords("t");
         assertDeleted(7, ErrorCode.NONE, 7);
         assertFound(7, 3_002, 0);
-        assertEquals(7, DataPath.listOffset(client(), 7, "t", EARLIEST).offset());
-        assertEquals(ErrorCode.OFFSET_OUT_OF_RANGE.code(), DataPath.fetch(client(), "t", 0, 6).errorCode());
-        assertEquals(List.of(5L, 10L), DataPath.baseOffsets(DataPath.fetch(client(), "t", 0, 7)));
+        assertEquals(7, DataPath.listOffset(client, 7, "t", EARLIEST).offset());
+        assertEquals(ErrorCode.OFFSET_OUT_OF_RANGE.code(), DataPath.fetch(client, "t", 0, 6).errorCode());
+        assertEquals(List.of(5L, 10L), DataPath.baseOffsets(DataPath.fetch(client, "t", 0, 7)));
         assertDeleted(3, ErrorCode.NONE, 7);
         assertDeleted(16, ErrorCode.OFFSET_OUT_OF_RANGE, -1);
         assertDeleted(-2, ErrorCode.OFFSET_OUT_OF_RANGE, -1);
         assertDeleted(-1, ErrorCode.NONE, 15);
-        assertEquals(15, DataPath.produce(client(), "t", 0, DataPath.batch(1)).baseOffset());
+        assertEquals(15, DataPath.produce(client, "t", 0, DataPath.batch(1)).baseOffset());
     }
 
     @Test
@@ -129,18 +130,17 @@ class OffsetsTest extends BrokerTest {
 
     @Test
     void anEpochEndsWhereTheNextBegan() {
-        node().stop();
-        world().runUntil("the node has stopped", () -> !node().running());
+        node.stop();
         startAgain();
-        DataPath.produce(client(), "t", 0, DataPath.batch(2));
+        DataPath.produce(client, "t", 0, DataPath.batch(2));
         assertEquals(15, epochEnd(4, -1, 0).endOffset());
         assertEquals(ErrorCode.FENCED_LEADER_EPOCH.code(), epochEnd(4, 0, 0).errorCode());
     }
 
     @Test
     void theProducersOfAPartitionAreDescribed() {
-        DataPath.produce(client(), "t", 0, DataPath.bytes(Batches.at(5_000).producer(77, 2, 0).records(4, 1)));
-        DescribeProducersResponse.PartitionResponse partition = client().call(Api.DESCRIBE_PRODUCERS, 0,
+        DataPath.produce(client, "t", 0, DataPath.bytes(Batches.at(5_000).producer(77, 2, 0).records(4, 1)));
+        DescribeProducersResponse.PartitionResponse partition = client.call(Api.DESCRIBE_PRODUCERS, 0,
                 DescribeProducersRequest.builder()
                         .topics(List.of(DescribeProducersRequest.TopicRequest.builder().name("t")
                                 .partitionIndexes(List.of(0)).build()))
@@ -154,7 +154,7 @@ class OffsetsTest extends BrokerTest {
     }
 
     private void assertFound(long offset, long timestamp, long askedFor) {
-        ListOffsetsResponse.ListOffsetsPartitionResponse found = DataPath.listOffset(client(), 7, "t", askedFor);
+        ListOffsetsResponse.ListOffsetsPartitionResponse found = DataPath.listOffset(client, 7, "t", askedFor);
         assertEquals(0, found.errorCode());
         assertEquals(offset, found.offset(), "the offset for " + askedFor);
         assertEquals(timestamp, found.timestamp(), "the timestamp for " + askedFor);
@@ -167,7 +167,7 @@ class OffsetsTest extends BrokerTest {
     }
 
     private DeleteRecordsResponse.DeleteRecordsPartitionResult delete(String topic, long offset) {
-        return client().call(Api.DELETE_RECORDS, 2, DeleteRecordsRequest.builder().timeoutMs(1_000).topics(List.of(
+        return client.call(Api.DELETE_RECORDS, 2, DeleteRecordsRequest.builder().timeoutMs(1_000).topics(List.of(
                 DeleteRecordsRequest.DeleteRecordsTopic.builder().name(topic).partitions(List.of(
                         DeleteRecordsRequest.DeleteRecordsPartition.builder().partitionIndex(0).offset(offset).build()))
                         .build()))
@@ -175,7 +175,7 @@ class OffsetsTest extends BrokerTest {
     }
 
     private OffsetForLeaderEpochResponse.EpochEndOffset epochEnd(int version, int currentEpoch, int epoch) {
-        return client().call(Api.OFFSET_FOR_LEADER_EPOCH, version, OffsetForLeaderEpochRequest.builder().topics(List.of(
+        return client.call(Api.OFFSET_FOR_LEADER_EPOCH, version, OffsetForLeaderEpochRequest.builder().topics(List.of(
                 OffsetForLeaderEpochRequest.OffsetForLeaderTopic.builder().topic("t").partitions(List.of(
                         OffsetForLeaderEpochRequest.OffsetForLeaderPartition.builder().partition(0)
                                 .currentLeaderEpoch(currentEpoch).leaderEpoch(epoch).build()))

@@ -5,8 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.management.ThreadMXBean;
 import dev.seedlog.log.Batches;
-import dev.seedlog.specs.broker.BrokerTest;
+import dev.seedlog.simworld.LogObserver;
 import dev.seedlog.specs.broker.DataPath;
+import dev.seedlog.specs.broker.SingleNodeTest;
+import dev.seedlog.testkit.WireClient;
 import java.lang.management.ManagementFactory;
 import java.util.Arrays;
 import org.junit.jupiter.api.Test;
@@ -16,7 +18,7 @@ import org.junit.jupiter.api.Test;
  * thousand records have the same size here, so that the simulated network and disk and the client allocate alike. Node
  * and client run on this thread.
  */
-class RecordCountAllocationTest extends BrokerTest {
+class RecordCountAllocationTest extends SingleNodeTest {
 
     private static final int MANY = 1_000;
     private static final int ROUNDS = 40;
@@ -29,6 +31,8 @@ class RecordCountAllocationTest extends BrokerTest {
         byte[] one = ofSize(many.length);
         createTopic("many", 1);
         createTopic("one", 1);
+        // The oracle allocates for each committed record, on this thread.
+        cluster.world().probes().observeLogs(LogObserver.NONE);
         bytesPerRound("many", many);
         bytesPerRound("one", one);
         double[] differences = new double[ATTEMPTS];
@@ -42,7 +46,7 @@ class RecordCountAllocationTest extends BrokerTest {
     }
 
     private double bytesPerRound(String topic, byte[] batch) {
-        TestClient each = connect();
+        WireClient each = node.connect();
         long before = THREADS.getCurrentThreadAllocatedBytes();
         for (int i = 0; i < ROUNDS; i++) {
             long offset = DataPath.produce(each, topic, 0, batch).baseOffset();

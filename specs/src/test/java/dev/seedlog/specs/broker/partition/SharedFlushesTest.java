@@ -4,18 +4,17 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.base.Uuid;
-import dev.seedlog.simworld.SimNode;
-import dev.seedlog.specs.broker.BrokerTest;
 import dev.seedlog.specs.broker.DataPath;
 import dev.seedlog.specs.broker.OnOneAndThreeShards;
-import dev.seedlog.specs.broker.SimNodeWorld;
+import dev.seedlog.specs.broker.SingleNodeTest;
+import dev.seedlog.testkit.SimulatedCluster;
+import dev.seedlog.testkit.WireClient;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.message.ListOffsetsResponse;
 import dev.seedlog.wire.message.ProduceResponse;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -23,7 +22,7 @@ import org.junit.jupiter.api.Test;
  * requests.
  */
 @OnOneAndThreeShards
-class SharedFlushesTest extends BrokerTest {
+class SharedFlushesTest extends SingleNodeTest {
 
     private static final int CLIENTS = 40;
     private static final int ROUNDS = 5;
@@ -33,51 +32,47 @@ class SharedFlushesTest extends BrokerTest {
     private static final long FLUSH_NANOS = 2_000_000L * SLOW;
 
     @Override
-    protected Map<String, String> config() {
-        return Map.of("seedlog.fsync.acks", "true");
+    protected void configure(SimulatedCluster.Builder builder) {
+        builder.config("seedlog.fsync.acks", "true");
     }
 
     private int unknown;
 
-    private SimNode process() {
-        return ((SimNodeWorld.Node) node()).process();
-    }
-
     @Test
     void acknowledgedRecordsSurviveAPowerCutAndShareFlushes() {
         createTopic("t", 1);
-        List<TestClient> clients = new ArrayList<>();
+        List<WireClient> clients = new ArrayList<>();
         for (int i = 0; i < CLIENTS; i++) {
-            clients.add(connect());
+            clients.add(node.connect());
         }
-        process().disk().faults().slow(SLOW);
-        long begin = ((SimNodeWorld) world()).nowNanos();
+        node.disk().faults().slow(SLOW);
+        long begin = cluster.nowNanos();
         for (int round = 0; round < ROUNDS; round++) {
-            for (TestClient each : clients) {
+            for (WireClient each : clients) {
                 each.send(Api.PRODUCE, DataPath.PRODUCE_VERSION, DataPath.produceRequest("t", Uuid.ZERO, 0, (short) 1,
                         DataPath.batch(1)));
             }
-            for (TestClient each : clients) {
+            for (WireClient each : clients) {
                 assertEquals(0,
-                        DataPath.only(each.response(Api.PRODUCE, DataPath.PRODUCE_VERSION, ProduceResponse::read))
+                        DataPath.only(each.receive(Api.PRODUCE, DataPath.PRODUCE_VERSION, ProduceResponse::read))
                                 .errorCode());
             }
         }
-        long tookNanos = ((SimNodeWorld) world()).nowNanos() - begin;
+        long tookNanos = cluster.nowNanos() - begin;
         assertTrue(tookNanos > ROUNDS * FLUSH_NANOS / 20, "acknowledged without a flush, in " + tookNanos + " ns");
         assertTrue(tookNanos < 3 * ROUNDS * FLUSH_NANOS, "a flush for each record: " + tookNanos + " ns");
-        process().powerCut();
+        node.powerCut();
         startAgain();
         // Until the node has flushed the recovered records, it returns an error instead of an older end offset.
-        ListOffsetsResponse.ListOffsetsPartitionResponse latest = DataPath.listOffset(client(), 7, "t", LATEST);
+        ListOffsetsResponse.ListOffsetsPartitionResponse latest = DataPath.listOffset(client, 7, "t", LATEST);
         for (; latest.errorCode() == ErrorCode.OFFSET_NOT_AVAILABLE.code(); latest =
-                DataPath.listOffset(client(), 7, "t", LATEST)) {
+                DataPath.listOffset(client, 7, "t", LATEST)) {
             unknown++;
         }
         assertTrue(unknown > 0, "the end offset was available before the flush");
         assertEquals(0, latest.errorCode());
         assertEquals(CLIENTS * ROUNDS, latest.offset());
-        assertEquals(CLIENTS * ROUNDS, DataPath.fetch(client(), "t", 0, 0).highWatermark());
-        assertEquals(CLIENTS * ROUNDS, DataPath.baseOffsets(DataPath.fetch(client(), "t", 0, 0)).size());
+        assertEquals(CLIENTS * ROUNDS, DataPath.fetch(client, "t", 0, 0).highWatermark());
+        assertEquals(CLIENTS * ROUNDS, DataPath.baseOffsets(DataPath.fetch(client, "t", 0, 0)).size());
     }
 }

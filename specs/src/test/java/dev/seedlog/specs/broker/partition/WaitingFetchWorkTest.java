@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.management.ThreadMXBean;
 import dev.seedlog.base.BufferSlice;
-import dev.seedlog.base.Nanos;
-import dev.seedlog.specs.broker.BrokerTest;
 import dev.seedlog.specs.broker.DataPath;
+import dev.seedlog.specs.broker.SingleNodeTest;
+import dev.seedlog.testkit.WireClient;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.Payload;
 import dev.seedlog.wire.message.FetchRequest;
@@ -16,12 +16,13 @@ import dev.seedlog.wire.message.FetchResponse;
 import dev.seedlog.wire.message.ProduceRequest;
 import dev.seedlog.wire.message.ProduceResponse;
 import java.lang.management.ManagementFactory;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** A waiting fetch does not read all its partitions again for each one that changes. Allocations count the reads. */
-class WaitingFetchWorkTest extends BrokerTest {
+class WaitingFetchWorkTest extends SingleNodeTest {
 
     private static final ThreadMXBean THREADS = (ThreadMXBean) ManagementFactory.getThreadMXBean();
     private static final int PARTITIONS = 200;
@@ -37,25 +38,25 @@ class WaitingFetchWorkTest extends BrokerTest {
         createTopic("t", PARTITIONS);
         produceToAll();
         long aloneBytes = produceToAll();
-        TestClient consumer = connect();
+        WireClient consumer = node.connect();
         consumer.send(Api.FETCH, DataPath.FETCH_VERSION, DataPath.fetchRequest("t", IntStream.range(0, PARTITIONS)
                 .mapToObj(partition -> DataPath.from(partition, 0)).toArray(FetchRequest.FetchPartition[]::new))
                 .minBytes(ROUNDS * PARTITIONS * DataPath.batch(1).length).maxWaitMs(Integer.MAX_VALUE).build());
-        world().runFor(Nanos.ofSeconds(1));
+        cluster.runFor(Duration.ofSeconds(1));
 
         long moreBytes = produceToAll() - aloneBytes;
 
         assertTrue(moreBytes < 20_000 * PARTITIONS, moreBytes + " more bytes were allocated");
-        assertFalse(consumer.hasFrame());
+        assertFalse(consumer.hasResponse());
         produceToAll();
-        FetchResponse response = consumer.response(Api.FETCH, DataPath.FETCH_VERSION, FetchResponse::read);
+        FetchResponse response = consumer.receive(Api.FETCH, DataPath.FETCH_VERSION, FetchResponse::read);
         DataPath.partitions(response).forEach(partition -> assertEquals(ROUNDS, partition.highWatermark()));
     }
 
     /** Returns the bytes that were allocated. */
     private long produceToAll() {
         long before = THREADS.getCurrentThreadAllocatedBytes();
-        client().call(Api.PRODUCE, DataPath.PRODUCE_VERSION, ProduceRequest.builder().acks(DataPath.ALL)
+        client.call(Api.PRODUCE, DataPath.PRODUCE_VERSION, ProduceRequest.builder().acks(DataPath.ALL)
                 .timeoutMs(10_000).topicData(List.of(ProduceRequest.TopicProduceData.builder().name("t")
                         .partitionData(IntStream.range(0, PARTITIONS)
                                 .mapToObj(partition -> ProduceRequest.PartitionProduceData.builder().index(partition)
@@ -63,7 +64,7 @@ class WaitingFetchWorkTest extends BrokerTest {
                                 .toList())
                         .build()))
                 .build(), ProduceResponse::read);
-        world().runFor(Nanos.ofMillis(100));
+        cluster.runFor(Duration.ofMillis(100));
         return THREADS.getCurrentThreadAllocatedBytes() - before;
     }
 }

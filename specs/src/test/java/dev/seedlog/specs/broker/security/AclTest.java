@@ -4,13 +4,15 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import dev.seedlog.base.BufferSlice;
-import dev.seedlog.base.Nanos;
 import dev.seedlog.base.Uuid;
 import dev.seedlog.log.Batches;
-import dev.seedlog.specs.broker.BrokerTest;
 import dev.seedlog.specs.broker.DataPath;
 import dev.seedlog.specs.broker.OnOneAndThreeShards;
+import dev.seedlog.specs.broker.SaslListeners;
+import dev.seedlog.specs.broker.SingleNodeTest;
 import dev.seedlog.specs.broker.TransactionalId;
+import dev.seedlog.testkit.SimulatedCluster;
+import dev.seedlog.testkit.WireClient;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.Payload;
@@ -41,15 +43,14 @@ import dev.seedlog.wire.message.SyncGroupResponse;
 import dev.seedlog.wire.message.TxnOffsetCommitRequest;
 import dev.seedlog.wire.message.TxnOffsetCommitResponse;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.Arrays;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** Permissions by the settings of the authorizer and by ACLs, which change while the node runs. */
 @OnOneAndThreeShards
-class AclTest extends BrokerTest {
+class AclTest extends SingleNodeTest {
 
     private static final String AUTHORIZER = "org.apache.kafka.metadata.authorizer.StandardAuthorizer";
     private static final int DENIED = ErrorCode.TOPIC_AUTHORIZATION_FAILED.code();
@@ -63,21 +64,15 @@ class AclTest extends BrokerTest {
     private static final byte CREATE = 5;
 
     @Override
-    protected Map<String, String> config() {
-        String host = "://" + node().host() + ":0";
-        Map<String, String> config = new LinkedHashMap<>();
-        config.put("listeners", "CLIENTS" + host + ",NODES" + host + ",CONTROLLER" + host);
-        config.put("advertised.listeners", "CLIENTS" + host + ",NODES" + host);
-        config.put("listener.security.protocol.map", "CLIENTS:SASL_PLAINTEXT,NODES:PLAINTEXT,CONTROLLER:PLAINTEXT");
-        config.put("inter.broker.listener.name", "NODES");
-        config.put("listener.name.clients.sasl.enabled.mechanisms", "PLAIN");
-        config.put("listener.name.clients.plain.sasl.jaas.config",
-                "org.apache.kafka.common.security.plain.PlainLoginModule required user_admin=x user_alice=x;");
-        return config;
+    protected void configure(SimulatedCluster.Builder builder) {
+        SaslListeners.addTo(builder)
+                .config("listener.name.clients.sasl.enabled.mechanisms", "PLAIN")
+                .config("listener.name.clients.plain.sasl.jaas.config",
+                        "org.apache.kafka.common.security.plain.PlainLoginModule required user_admin=x user_alice=x;");
     }
 
-    private TestClient login(String user) {
-        TestClient client = connect();
+    private WireClient login(String user) {
+        WireClient client = node.connect();
         client.call(Api.SASL_HANDSHAKE, 1, SaslHandshakeRequest.builder().mechanism("PLAIN").build(),
                 SaslHandshakeResponse::read);
         assertEquals(0, client.call(Api.SASL_AUTHENTICATE, 2, SaslAuthenticateRequest.builder().authBytes(
@@ -86,7 +81,7 @@ class AclTest extends BrokerTest {
         return client;
     }
 
-    private int create(TestClient client, String topic) {
+    private int create(WireClient client, String topic) {
         return client.call(Api.CREATE_TOPICS, 7, CreateTopicsRequest.builder().timeoutMs(30_000).topics(List.of(
                 CreateTopicsRequest.CreatableTopic.builder().name(topic).numPartitions(4)
                         .replicationFactor((short) 1).build()))
@@ -94,11 +89,11 @@ class AclTest extends BrokerTest {
                 .topics().get(0).errorCode();
     }
 
-    private void allow(TestClient admin, String topic, byte operation) {
+    private void allow(WireClient admin, String topic, byte operation) {
         allow(admin, TOPIC, topic, operation);
     }
 
-    private void allow(TestClient admin, byte type, String name, byte operation) {
+    private void allow(WireClient admin, byte type, String name, byte operation) {
         assertEquals(0, admin.call(Api.CREATE_ACLS, 3, CreateAclsRequest.builder().creations(List.of(
                 CreateAclsRequest.AclCreation.builder().resourceType(type).resourceName(name)
                         .resourcePatternType((byte) 3).principal("User:alice").host("*").operation(operation)
@@ -107,7 +102,7 @@ class AclTest extends BrokerTest {
                 .results().get(0).errorCode());
     }
 
-    private void forbid(TestClient admin, String name) {
+    private void forbid(WireClient admin, String name) {
         assertEquals(1, admin.call(Api.DELETE_ACLS, 3, DeleteAclsRequest.builder().filters(List.of(
                 DeleteAclsRequest.DeleteAclsFilter.builder().resourceTypeFilter((byte) 1).resourceNameFilter(name)
                         .patternTypeFilter((byte) 3).principalFilter(null).hostFilter(null).operation((byte) 1)
@@ -120,9 +115,9 @@ class AclTest extends BrokerTest {
     void withAnAuthorizerUsersNeedAclsExceptSuperUsers() {
         assertEquals(0, create(login("alice"), "before"));
         restartWith("authorizer.class.name", AUTHORIZER, "super.users", "User:admin;User:ANONYMOUS");
-        TestClient alice = login("alice");
+        WireClient alice = login("alice");
         assertEquals(DENIED, create(alice, "a"));
-        TestClient admin = login("admin");
+        WireClient admin = login("admin");
         assertEquals(0, create(admin, "b"));
         allow(admin, "a", CREATE);
         assertEquals(0, create(alice, "a"));
@@ -144,7 +139,7 @@ class AclTest extends BrokerTest {
     void resourcesWithoutAclsAreAllowedIfConfigured() {
         restartWith("authorizer.class.name", AUTHORIZER, "super.users", "User:admin;User:ANONYMOUS",
                 "allow.everyone.if.no.acl.found", "true");
-        TestClient alice = login("alice");
+        WireClient alice = login("alice");
         assertEquals(0, create(alice, "a"));
         allow(login("admin"), "b", READ);
         // The cluster has no ACLs, so CREATE on it is still allowed.
@@ -157,22 +152,24 @@ class AclTest extends BrokerTest {
     /** A forged record can be far larger than a coordinator's budget, and is loaded at each start. */
     @Test
     void writingToAnInternalTopicNeedsAlterOnTheCluster() {
+        // The oracle cannot check transactions against a forged record.
+        cluster.allowDataLoss();
         restartWith("authorizer.class.name", AUTHORIZER, "super.users", "User:admin;User:ANONYMOUS",
                 "seedlog.internal.topics.writable", "true");
-        TestClient admin = login("admin");
+        WireClient admin = login("admin");
         assertEquals(0, create(admin, "__transaction_state"));
         allow(admin, "*", WRITE);
         assertEquals(ErrorCode.INVALID_TOPIC_EXCEPTION.code(), produceAsTool(login("alice")));
         assertEquals(0, produceAsTool(admin));
     }
 
-    private static int produceAsTool(TestClient client) {
-        client.sendAs("__admin_client", Api.PRODUCE, 9,
+    private static int produceAsTool(WireClient client) {
+        client.clientId("__admin_client").send(Api.PRODUCE, 9,
                 DataPath.produceRequest("__transaction_state", Uuid.ZERO, 0, DataPath.ALL, DataPath.batch(1)));
-        return DataPath.only(client.response(Api.PRODUCE, 9, ProduceResponse::read)).errorCode();
+        return DataPath.only(client.receive(Api.PRODUCE, 9, ProduceResponse::read)).errorCode();
     }
 
-    private List<Integer> produce(TestClient client, String... topics) {
+    private List<Integer> produce(WireClient client, String... topics) {
         return client.call(Api.PRODUCE, 9, ProduceRequest.builder().acks((short) -1).timeoutMs(1_000)
                 .topicData(Arrays.stream(topics).map(topic -> ProduceRequest.TopicProduceData.builder()
                         .name(topic).partitionData(List.of(ProduceRequest.PartitionProduceData.builder().index(0)
@@ -183,7 +180,7 @@ class AclTest extends BrokerTest {
                 .map(topic -> (int) topic.partitionResponses().get(0).errorCode()).toList();
     }
 
-    private FetchResponse fetch(TestClient client, int session, int epoch, String... topics) {
+    private FetchResponse fetch(WireClient client, int session, int epoch, String... topics) {
         return client.call(Api.FETCH, 12, fetchRequest(session, epoch, topics).build(), FetchResponse::read);
     }
 
@@ -196,8 +193,8 @@ class AclTest extends BrokerTest {
     @Test
     void eachTopicOfARequestIsCheckedAlsoThoseOfAFetchSession() {
         restartWith("authorizer.class.name", AUTHORIZER, "super.users", "User:admin;User:ANONYMOUS");
-        TestClient admin = login("admin");
-        TestClient alice = login("alice");
+        WireClient admin = login("admin");
+        WireClient alice = login("alice");
         for (String topic : List.of("a", "b", "c", "d")) {
             assertEquals(0, create(admin, topic));
         }
@@ -216,9 +213,9 @@ class AclTest extends BrokerTest {
     }
 
     /** Restarts with an authorizer and creates topics, of which Alice may read "a" to "d". Returns a super user. */
-    private TestClient withReadableTopics() {
+    private WireClient withReadableTopics() {
         restartWith("authorizer.class.name", AUTHORIZER, "super.users", "User:admin;User:ANONYMOUS");
-        TestClient admin = login("admin");
+        WireClient admin = login("admin");
         assertEquals(0, create(admin, "secret"));
         for (String topic : READABLE) {
             assertEquals(0, create(admin, topic));
@@ -228,9 +225,9 @@ class AclTest extends BrokerTest {
     }
 
     /** Sends a fetch that waits a second for more bytes than any test appends. */
-    private void sendWaitingFetch(TestClient client, int session, int epoch, String... topics) {
+    private void sendWaitingFetch(WireClient client, int session, int epoch, String... topics) {
         client.send(Api.FETCH, 12, fetchRequest(session, epoch, topics).maxWaitMs(1_000).minBytes(1_000).build());
-        world().runFor(Nanos.ofMillis(100));
+        cluster.runFor(Duration.ofMillis(100));
     }
 
     private static List<String> topicsWithRecords(FetchResponse response) {
@@ -241,26 +238,26 @@ class AclTest extends BrokerTest {
     @Test
     void aWaitingFetchDoesNotReadADeniedTopicThatALaterRequestAddsToItsSession() {
         assertEquals(List.of(0), produce(withReadableTopics(), "secret"));
-        TestClient alice = login("alice");
+        WireClient alice = login("alice");
         for (String topic : READABLE) {
             int session = fetch(alice, 0, 0, topic).sessionId();
             sendWaitingFetch(alice, session, 1);
             sendWaitingFetch(alice, session, 2, "secret");
-            assertEquals(List.of(), topicsWithRecords(alice.response(Api.FETCH, 12, FetchResponse::read)));
-            assertEquals(List.of(DENIED), errors(alice.response(Api.FETCH, 12, FetchResponse::read)));
+            assertEquals(List.of(), topicsWithRecords(alice.receive(Api.FETCH, 12, FetchResponse::read)));
+            assertEquals(List.of(DENIED), errors(alice.receive(Api.FETCH, 12, FetchResponse::read)));
         }
     }
 
     /** With several shards, some of the records were read before the ACL was removed. */
     @Test
     void aWaitingFetchIsDeniedAfterItsAclWasRemoved() {
-        TestClient admin = withReadableTopics();
-        TestClient alice = login("alice");
+        WireClient admin = withReadableTopics();
+        WireClient alice = login("alice");
         for (String topic : READABLE) {
             assertEquals(List.of(0), produce(admin, topic));
             sendWaitingFetch(alice, 0, -1, topic);
             forbid(admin, topic);
-            FetchResponse response = alice.response(Api.FETCH, 12, FetchResponse::read);
+            FetchResponse response = alice.receive(Api.FETCH, 12, FetchResponse::read);
             assertEquals(List.of(DENIED), errors(response));
             assertEquals(List.of(), topicsWithRecords(response));
             assertEquals(-1, DataPath.partitions(response).get(0).highWatermark());
@@ -269,11 +266,11 @@ class AclTest extends BrokerTest {
 
     @Test
     void anotherUserCanNeitherContinueNorCloseAFetchSession() {
-        TestClient admin = withReadableTopics();
+        WireClient admin = withReadableTopics();
         int session = fetch(admin, 0, 0, "secret").sessionId();
         // Connections are spread over the shards.
         for (int i = 0; i < shards(); i++) {
-            TestClient alice = login("alice");
+            WireClient alice = login("alice");
             for (int epoch : List.of(1, 2)) {
                 assertEquals(ErrorCode.FETCH_SESSION_ID_NOT_FOUND.code(), fetch(alice, session, epoch).errorCode());
             }
@@ -287,15 +284,15 @@ class AclTest extends BrokerTest {
     void aDeferredJoinIsDeniedAfterItsAclWasRemoved() {
         restartWith("authorizer.class.name", AUTHORIZER, "super.users", "User:admin;User:ANONYMOUS",
                 "group.initial.rebalance.delay.ms", "3000", "offsets.topic.num.partitions", "1");
-        TestClient admin = login("admin");
+        WireClient admin = login("admin");
         allow(admin, GROUP, "g", READ);
         loadGroupCoordinator(admin);
-        TestClient alice = login("alice");
+        WireClient alice = login("alice");
         alice.send(Api.JOIN_GROUP, 3, join());
-        world().runFor(Nanos.ofSeconds(1));
-        assertFalse(alice.hasFrame());
+        cluster.runFor(Duration.ofSeconds(1));
+        assertFalse(alice.hasResponse());
         forbid(admin, "g");
-        JoinGroupResponse response = alice.response(Api.JOIN_GROUP, 3, JoinGroupResponse::read);
+        JoinGroupResponse response = alice.receive(Api.JOIN_GROUP, 3, JoinGroupResponse::read);
         assertEquals(ErrorCode.GROUP_AUTHORIZATION_FAILED.code(), response.errorCode());
         assertEquals(List.of(), response.members());
     }
@@ -304,33 +301,33 @@ class AclTest extends BrokerTest {
     void aDeferredSyncIsDeniedAfterItsAclWasRemoved() {
         restartWith("authorizer.class.name", AUTHORIZER, "super.users", "User:admin;User:ANONYMOUS",
                 "group.initial.rebalance.delay.ms", "3000", "offsets.topic.num.partitions", "1");
-        TestClient admin = login("admin");
+        WireClient admin = login("admin");
         allow(admin, GROUP, "g", READ);
         loadGroupCoordinator(admin);
-        TestClient alice = login("alice");
+        WireClient alice = login("alice");
         admin.send(Api.JOIN_GROUP, 3, join());
-        world().runFor(Nanos.ofSeconds(1));
+        cluster.runFor(Duration.ofSeconds(1));
         JoinGroupResponse follower = alice.call(Api.JOIN_GROUP, 3, join(), JoinGroupResponse::read);
-        JoinGroupResponse leader = admin.response(Api.JOIN_GROUP, 3, JoinGroupResponse::read);
+        JoinGroupResponse leader = admin.receive(Api.JOIN_GROUP, 3, JoinGroupResponse::read);
         SyncGroupRequest.Builder sync = SyncGroupRequest.builder().groupId("g").generationId(leader.generationId());
         alice.send(Api.SYNC_GROUP, 3, sync.memberId(follower.memberId()).build());
-        world().runFor(Nanos.ofSeconds(1));
-        assertFalse(alice.hasFrame());
+        cluster.runFor(Duration.ofSeconds(1));
+        assertFalse(alice.hasResponse());
         forbid(admin, "g");
         assertEquals(0, admin.call(Api.SYNC_GROUP, 3, sync.memberId(leader.memberId()).assignments(List.of(
                 SyncGroupRequest.SyncGroupRequestAssignment.builder().memberId(follower.memberId())
                         .assignment(BufferSlice.of(new byte[8])).build()))
                 .build(), SyncGroupResponse::read)
                 .errorCode());
-        SyncGroupResponse response = alice.response(Api.SYNC_GROUP, 3, SyncGroupResponse::read);
+        SyncGroupResponse response = alice.receive(Api.SYNC_GROUP, 3, SyncGroupResponse::read);
         assertEquals(ErrorCode.GROUP_AUTHORIZATION_FAILED.code(), response.errorCode());
         assertEquals(0, response.assignment().lengthBytes());
     }
 
-    private void loadGroupCoordinator(TestClient admin) {
+    private void loadGroupCoordinator(WireClient admin) {
         admin.call(Api.FIND_COORDINATOR, 1, FindCoordinatorRequest.builder().key("g").build(),
                 FindCoordinatorResponse::read);
-        world().runFor(Nanos.ofSeconds(1));
+        cluster.runFor(Duration.ofSeconds(1));
     }
 
     private static JoinGroupRequest join() {
@@ -354,22 +351,22 @@ class AclTest extends BrokerTest {
     private int errorOfWaitingCommitWithout(String resource) {
         restartWith("authorizer.class.name", AUTHORIZER, "super.users", "User:admin;User:ANONYMOUS",
                 "add.partitions.to.txn.retry.backoff.max.ms", "2000", "offsets.topic.num.partitions", "1");
-        TestClient admin = login("admin");
+        WireClient admin = login("admin");
         assertEquals(0, create(admin, "a"));
         allow(admin, "a", READ);
         allow(admin, GROUP, "g", READ);
         allow(admin, TRANSACTIONAL_ID, "t", WRITE);
         loadGroupCoordinator(admin);
-        TestClient alice = login("alice");
+        WireClient alice = login("alice");
         alice.send(Api.TXN_OFFSET_COMMIT, 5, TxnOffsetCommitRequest.builder().transactionalId("t").groupId("g")
                 .producerId(7).topics(List.of(TxnOffsetCommitRequest.TxnOffsetCommitRequestTopic.builder().name("a")
                         .partitions(List.of(TxnOffsetCommitRequest.TxnOffsetCommitRequestPartition.builder().build()))
                         .build()))
                 .build());
-        world().runFor(Nanos.ofSeconds(1));
-        assertFalse(alice.hasFrame());
+        cluster.runFor(Duration.ofSeconds(1));
+        assertFalse(alice.hasResponse());
         forbid(admin, resource);
-        return alice.response(Api.TXN_OFFSET_COMMIT, 5, TxnOffsetCommitResponse::read).topics().get(0).partitions()
+        return alice.receive(Api.TXN_OFFSET_COMMIT, 5, TxnOffsetCommitResponse::read).topics().get(0).partitions()
                 .get(0).errorCode();
     }
 
@@ -378,35 +375,35 @@ class AclTest extends BrokerTest {
     void aProduceThatWaitsForItsVerificationIsDeniedAfterItsAclWasRemoved() {
         restartWith("authorizer.class.name", AUTHORIZER, "super.users", "User:admin;User:ANONYMOUS",
                 "add.partitions.to.txn.retry.backoff.max.ms", "2000");
-        TestClient admin = login("admin");
+        WireClient admin = login("admin");
         assertEquals(0, create(admin, "a"));
         allow(admin, "a", WRITE);
         allow(admin, TRANSACTIONAL_ID, "t", WRITE);
-        TestClient alice = login("alice");
+        WireClient alice = login("alice");
         byte[] batch = DataPath.bytes(Batches.at(DataPath.NOW).producer(7, 0, 0).transactional().records(1, 1));
         alice.send(Api.PRODUCE, 12, DataPath.produceRequest("a", Uuid.ZERO, 0, DataPath.ALL, batch).toBuilder()
                 .transactionalId("t").build());
-        world().runFor(Nanos.ofSeconds(1));
-        assertFalse(alice.hasFrame());
+        cluster.runFor(Duration.ofSeconds(1));
+        assertFalse(alice.hasResponse());
         forbid(admin, "a");
-        assertEquals(DENIED, DataPath.only(alice.response(Api.PRODUCE, 12, ProduceResponse::read)).errorCode());
+        assertEquals(DENIED, DataPath.only(alice.receive(Api.PRODUCE, 12, ProduceResponse::read)).errorCode());
     }
 
     @Test
     void aTransactionCompletesAfterTheAclOfItsTopicWasRemoved() {
         restartWith("authorizer.class.name", AUTHORIZER, "super.users", "User:admin;User:ANONYMOUS",
                 "transaction.state.log.num.partitions", "1");
-        TestClient admin = login("admin");
+        WireClient admin = login("admin");
         assertEquals(0, create(admin, "a"));
         allow(admin, "a", WRITE);
         allow(admin, TRANSACTIONAL_ID, "t", WRITE);
-        TestClient alice = login("alice");
-        TransactionalId transaction = new TransactionalId(() -> alice, world(), "t");
+        WireClient alice = login("alice");
+        TransactionalId transaction = new TransactionalId(() -> alice, cluster, "t");
         assertEquals(ErrorCode.NONE, transaction.awaitInit(60_000));
         assertEquals(ErrorCode.NONE, transaction.add("a", 0));
         forbid(admin, "a");
         assertEquals(ErrorCode.NONE, transaction.end(true));
-        world().runFor(Nanos.ofSeconds(1));
+        cluster.runFor(Duration.ofSeconds(1));
         assertEquals("CompleteCommit", transaction.describe().transactionState());
         assertEquals(1, DataPath.fetch(admin, "a", 0, 0).lastStableOffset(), "the marker");
     }
@@ -415,16 +412,16 @@ class AclTest extends BrokerTest {
     @Test
     void onlyNodesMayAskAsAFollower() {
         restartWith("authorizer.class.name", AUTHORIZER, "super.users", "User:admin;User:ANONYMOUS");
-        TestClient admin = login("admin");
+        WireClient admin = login("admin");
         assertEquals(0, create(admin, "a"));
         allow(admin, "a", READ);
-        TestClient alice = login("alice");
+        WireClient alice = login("alice");
         assertEquals(0, end(alice, -1));
         assertEquals(ErrorCode.CLUSTER_AUTHORIZATION_FAILED.code(), end(alice, 1));
         assertEquals(0, end(admin, 1));
     }
 
-    private static int end(TestClient client, int replicaId) {
+    private static int end(WireClient client, int replicaId) {
         return client.call(Api.LIST_OFFSETS, 7, ListOffsetsRequest.builder().replicaId(replicaId).topics(List.of(
                 ListOffsetsRequest.ListOffsetsTopic.builder().name("a").partitions(List.of(
                         ListOffsetsRequest.ListOffsetsPartition.builder().partitionIndex(0).timestamp(-1)
@@ -441,8 +438,8 @@ class AclTest extends BrokerTest {
     @Test
     void aTopicThatAClientMayNotDescribeCannotBeFound() {
         restartWith("authorizer.class.name", AUTHORIZER, "super.users", "User:admin;User:ANONYMOUS");
-        TestClient admin = login("admin");
-        TestClient alice = login("alice");
+        WireClient admin = login("admin");
+        WireClient alice = login("alice");
         assertEquals(0, create(admin, "secret"));
         assertEquals(0, create(admin, "known"));
         allow(admin, "known", READ);
@@ -468,11 +465,11 @@ class AclTest extends BrokerTest {
         return MetadataRequest.MetadataRequestTopic.builder().name(topic).build();
     }
 
-    private static MetadataResponse metadata(TestClient client, List<MetadataRequest.MetadataRequestTopic> topics) {
+    private static MetadataResponse metadata(WireClient client, List<MetadataRequest.MetadataRequestTopic> topics) {
         return metadata(client, 12, topics);
     }
 
-    private static MetadataResponse metadata(TestClient client, int version,
+    private static MetadataResponse metadata(WireClient client, int version,
             List<MetadataRequest.MetadataRequestTopic> topics) {
         return client.call(Api.METADATA, version, MetadataRequest.builder().topics(topics).allowAutoTopicCreation(true)
                 .build(), MetadataResponse::read);

@@ -5,9 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.base.BufferSlice;
-import dev.seedlog.base.Nanos;
-import dev.seedlog.specs.broker.BrokerTest;
 import dev.seedlog.specs.broker.DataPath;
+import dev.seedlog.specs.broker.SaslListeners;
+import dev.seedlog.specs.broker.SingleNodeTest;
+import dev.seedlog.testkit.SimulatedCluster;
+import dev.seedlog.testkit.WireClient;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.message.CreateAclsRequest;
@@ -32,9 +34,9 @@ import dev.seedlog.wire.message.SaslAuthenticateResponse;
 import dev.seedlog.wire.message.SaslHandshakeRequest;
 import dev.seedlog.wire.message.SaslHandshakeResponse;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.Base64;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import javax.security.auth.callback.Callback;
@@ -46,7 +48,7 @@ import org.apache.kafka.common.security.scram.internals.ScramSaslClient;
 import org.junit.jupiter.api.Test;
 
 /** Delegation tokens: their permissions, expiry and logins. */
-class DelegationTokenTest extends BrokerTest {
+class DelegationTokenTest extends SingleNodeTest {
 
     private static final long MINUTE_MS = 60_000;
     private static final byte USER = 7;
@@ -54,39 +56,33 @@ class DelegationTokenTest extends BrokerTest {
     private static final byte DESCRIBE_TOKENS = 14;
 
     @Override
-    protected Map<String, String> config() {
-        String host = "://" + node().host() + ":0";
-        Map<String, String> config = new LinkedHashMap<>();
-        config.put("listeners", "CLIENTS" + host + ",NODES" + host + ",CONTROLLER" + host);
-        config.put("advertised.listeners", "CLIENTS" + host + ",NODES" + host);
-        config.put("listener.security.protocol.map", "CLIENTS:SASL_PLAINTEXT,NODES:PLAINTEXT,CONTROLLER:PLAINTEXT");
-        config.put("inter.broker.listener.name", "NODES");
-        config.put("listener.name.clients.sasl.enabled.mechanisms", "PLAIN,SCRAM-SHA-256");
-        config.put("listener.name.clients.plain.sasl.jaas.config", "org.apache.kafka.common.security.plain"
-                + ".PlainLoginModule required user_admin=x user_alice=x user_bob=x user_carol=x;");
-        config.put("delegation.token.secret.key", "secret");
-        return config;
+    protected void configure(SimulatedCluster.Builder builder) {
+        SaslListeners.addTo(builder)
+                .config("listener.name.clients.sasl.enabled.mechanisms", "PLAIN,SCRAM-SHA-256")
+                .config("listener.name.clients.plain.sasl.jaas.config", "org.apache.kafka.common.security.plain"
+                        + ".PlainLoginModule required user_admin=x user_alice=x user_bob=x user_carol=x;")
+                .config("delegation.token.secret.key", "secret");
     }
 
-    private static SaslAuthenticateResponse say(TestClient client, byte[] message) {
+    private static SaslAuthenticateResponse say(WireClient client, byte[] message) {
         return client.call(Api.SASL_AUTHENTICATE, 2, SaslAuthenticateRequest.builder()
                 .authBytes(BufferSlice.of(message)).build(), SaslAuthenticateResponse::read);
     }
 
-    private static void choose(TestClient client, String mechanism) {
+    private static void choose(WireClient client, String mechanism) {
         assertEquals(0, client.call(Api.SASL_HANDSHAKE, 1, SaslHandshakeRequest.builder().mechanism(mechanism).build(),
                 SaslHandshakeResponse::read).errorCode());
     }
 
-    private TestClient login(String user) {
-        TestClient client = connect();
+    private WireClient login(String user) {
+        WireClient client = node.connect();
         choose(client, "PLAIN");
         assertEquals(0, say(client, ("\u0000" + user + "\u0000x").getBytes(StandardCharsets.UTF_8)).errorCode());
         return client;
     }
 
     /** Logs in with a token, as Kafka's client does. */
-    private static SaslAuthenticateResponse login(TestClient client, String tokenId, byte[] hmac) throws Exception {
+    private static SaslAuthenticateResponse login(WireClient client, String tokenId, byte[] hmac) throws Exception {
         ScramSaslClient sasl = new ScramSaslClient(ScramMechanism.SCRAM_SHA_256, callbacks -> {
             for (Callback callback : callbacks) {
                 if (callback instanceof NameCallback name) {
@@ -107,7 +103,7 @@ class DelegationTokenTest extends BrokerTest {
         return response;
     }
 
-    private static CreateDelegationTokenResponse create(TestClient client, String owner, long lifetimeMs,
+    private static CreateDelegationTokenResponse create(WireClient client, String owner, long lifetimeMs,
             String... renewers) {
         return client.call(Api.CREATE_DELEGATION_TOKEN, 3, CreateDelegationTokenRequest.builder()
                 .ownerPrincipalType(owner == null ? null : "User").ownerPrincipalName(owner).maxLifetimeMs(lifetimeMs)
@@ -116,7 +112,7 @@ class DelegationTokenTest extends BrokerTest {
                 .build(), CreateDelegationTokenResponse::read);
     }
 
-    private static CreateDelegationTokenResponse create(TestClient client) {
+    private static CreateDelegationTokenResponse create(WireClient client) {
         CreateDelegationTokenResponse token = create(client, null, -1);
         assertEquals(0, token.errorCode());
         return token;
@@ -126,16 +122,16 @@ class DelegationTokenTest extends BrokerTest {
         return RenewDelegationTokenRequest.builder().hmac(hmac).renewPeriodMs(periodMs).build();
     }
 
-    private static RenewDelegationTokenResponse renew(TestClient client, BufferSlice hmac, long periodMs) {
+    private static RenewDelegationTokenResponse renew(WireClient client, BufferSlice hmac, long periodMs) {
         return client.call(Api.RENEW_DELEGATION_TOKEN, 2, renewal(hmac, periodMs), RenewDelegationTokenResponse::read);
     }
 
-    private static ExpireDelegationTokenResponse expire(TestClient client, BufferSlice hmac, long periodMs) {
+    private static ExpireDelegationTokenResponse expire(WireClient client, BufferSlice hmac, long periodMs) {
         return client.call(Api.EXPIRE_DELEGATION_TOKEN, 2, ExpireDelegationTokenRequest.builder().hmac(hmac)
                 .expiryTimePeriodMs(periodMs).build(), ExpireDelegationTokenResponse::read);
     }
 
-    private static DescribeDelegationTokenResponse describe(TestClient client, String... users) {
+    private static DescribeDelegationTokenResponse describe(WireClient client, String... users) {
         return client.call(Api.DESCRIBE_DELEGATION_TOKEN, 3, DescribeDelegationTokenRequest.builder()
                 .owners(users.length == 0 ? null : Arrays.stream(users).map(name -> DescribeDelegationTokenOwner
                         .builder().principalType("User").principalName(name).build()).toList())
@@ -149,10 +145,10 @@ class DelegationTokenTest extends BrokerTest {
 
     @Test
     void aTokenLogsInItsOwnerUntilItExpires() throws Exception {
-        TestClient alice = login("alice");
+        WireClient alice = login("alice");
         CreateDelegationTokenResponse token = create(alice, null, MINUTE_MS);
         byte[] hmac = token.hmac().toByteArray();
-        TestClient worker = connect();
+        WireClient worker = node.connect();
         SaslAuthenticateResponse login = login(worker, token.tokenId(), hmac);
         assertEquals(0, login.errorCode());
         assertTrue(login.sessionLifetimeMs() > 0 && login.sessionLifetimeMs() <= MINUTE_MS);
@@ -161,44 +157,44 @@ class DelegationTokenTest extends BrokerTest {
         assertError(ErrorCode.DELEGATION_TOKEN_REQUEST_NOT_ALLOWED, describe(worker).errorCode());
 
         hmac[0]++;
-        assertError(ErrorCode.SASL_AUTHENTICATION_FAILED, login(connect(), token.tokenId(), hmac).errorCode());
-        assertError(ErrorCode.SASL_AUTHENTICATION_FAILED, login(connect(), "unknown", hmac).errorCode());
+        assertError(ErrorCode.SASL_AUTHENTICATION_FAILED, login(node.connect(), token.tokenId(), hmac).errorCode());
+        assertError(ErrorCode.SASL_AUTHENTICATION_FAILED, login(node.connect(), "unknown", hmac).errorCode());
         hmac[0]--;
         assertEquals(0, expire(alice, token.hmac(), -1).errorCode());
-        assertError(ErrorCode.SASL_AUTHENTICATION_FAILED, login(connect(), token.tokenId(), hmac).errorCode());
-        world().runFor(Nanos.ofMillis(MINUTE_MS));
+        assertError(ErrorCode.SASL_AUTHENTICATION_FAILED, login(node.connect(), token.tokenId(), hmac).errorCode());
+        cluster.runFor(Duration.ofMillis(MINUTE_MS));
         worker.send(Api.LIST_GROUPS, 1, ListGroupsRequest.builder().build());
         worker.awaitClosed();
-        assertFalse(worker.hasFrame());
+        assertFalse(worker.hasResponse());
     }
 
     @Test
     void aRevokedTokenDeniesAWaitingFetchAndEndsItsSession() throws Exception {
-        TestClient alice = login("alice");
+        WireClient alice = login("alice");
         assertEquals(0, alice.call(Api.CREATE_TOPICS, 7, CreateTopicsRequest.builder().timeoutMs(30_000).topics(List.of(
                 CreateTopicsRequest.CreatableTopic.builder().name("a").numPartitions(1).replicationFactor((short) 1)
                         .build()))
                 .build(), CreateTopicsResponse::read).topics().get(0).errorCode());
         CreateDelegationTokenResponse token = create(alice);
-        TestClient worker = connect();
+        WireClient worker = node.connect();
         assertEquals(0, login(worker, token.tokenId(), token.hmac().toByteArray()).errorCode());
         worker.send(Api.FETCH, DataPath.FETCH_VERSION,
                 DataPath.fetchRequest("a", DataPath.from(0, 0)).minBytes(1).maxWaitMs(10_000).build());
-        world().runFor(Nanos.ofMillis(100));
+        cluster.runFor(Duration.ofMillis(100));
 
         assertEquals(0, expire(alice, token.hmac(), -1).errorCode());
         assertEquals(0, DataPath.produce(alice, "a", 0, DataPath.batch(1)).errorCode());
         assertError(ErrorCode.TOPIC_AUTHORIZATION_FAILED, DataPath.partitions(
-                worker.response(Api.FETCH, DataPath.FETCH_VERSION, FetchResponse::read)).get(0).errorCode());
+                worker.receive(Api.FETCH, DataPath.FETCH_VERSION, FetchResponse::read)).get(0).errorCode());
         worker.send(Api.LIST_GROUPS, 1, ListGroupsRequest.builder().build());
         worker.awaitClosed();
-        assertFalse(worker.hasFrame());
+        assertFalse(worker.hasResponse());
     }
 
     @Test
     void aTokenIsRenewedUntilItsLifetimeEnds() {
         restartWith("delegation.token.max.lifetime.ms", "10000", "delegation.token.expiry.time.ms", "4000");
-        TestClient alice = login("alice");
+        WireClient alice = login("alice");
         CreateDelegationTokenResponse token = create(alice);
         assertEquals(10_000, token.maxTimestampMs() - token.issueTimestampMs());
         assertEquals(4_000, token.expiryTimestampMs() - token.issueTimestampMs());
@@ -206,14 +202,14 @@ class DelegationTokenTest extends BrokerTest {
         assertEquals(brief.issueTimestampMs() + 2_000, brief.maxTimestampMs());
         assertEquals(brief.maxTimestampMs(), brief.expiryTimestampMs());
 
-        world().runFor(Nanos.ofMillis(3_000));
+        cluster.runFor(Duration.ofMillis(3_000));
         assertError(ErrorCode.DELEGATION_TOKEN_EXPIRED, renew(alice, brief.hmac(), -1).errorCode());
         long once = renew(alice, token.hmac(), Long.MAX_VALUE).expiryTimestampMs();
         assertTrue(once >= token.issueTimestampMs() + 7_000 && once < token.maxTimestampMs());
-        world().runFor(Nanos.ofMillis(3_900));
+        cluster.runFor(Duration.ofMillis(3_900));
         assertEquals(token.maxTimestampMs(), renew(alice, token.hmac(), -1).expiryTimestampMs());
         assertEquals(token.maxTimestampMs(), expire(alice, token.hmac(), Long.MAX_VALUE).expiryTimestampMs());
-        world().runFor(Nanos.ofMillis(3_900));
+        cluster.runFor(Duration.ofMillis(3_900));
         assertError(ErrorCode.DELEGATION_TOKEN_EXPIRED, renew(alice, token.hmac(), -1).errorCode());
         assertError(ErrorCode.DELEGATION_TOKEN_EXPIRED, expire(alice, token.hmac(), 1).errorCode());
         assertEquals(0, expire(alice, token.hmac(), -1).errorCode());
@@ -223,19 +219,19 @@ class DelegationTokenTest extends BrokerTest {
     @Test
     void expiredTokensAreRemovedFromTimeToTime() {
         restartWith("delegation.token.expiry.check.interval.ms", "60000");
-        TestClient alice = login("alice");
+        WireClient alice = login("alice");
         create(alice, null, 1_000);
         CreateDelegationTokenResponse kept = create(alice);
-        world().runFor(Nanos.ofMillis(30_000));
+        cluster.runFor(Duration.ofMillis(30_000));
         assertEquals(2, describe(alice).tokens().size());
-        world().runFor(Nanos.ofMillis(60_000));
+        cluster.runFor(Duration.ofMillis(60_000));
         assertEquals(List.of(kept.tokenId()),
                 describe(alice).tokens().stream().map(DescribedDelegationToken::tokenId).toList());
     }
 
     @Test
     void onlyTheOwnerAndRenewersChangeAToken() {
-        TestClient alice = login("alice");
+        WireClient alice = login("alice");
         CreateDelegationTokenResponse token = create(alice, null, -1, "bob");
         assertEquals(0, renew(login("bob"), token.hmac(), -1).errorCode());
         assertError(ErrorCode.DELEGATION_TOKEN_OWNER_MISMATCH, renew(login("carol"), token.hmac(), -1).errorCode());
@@ -252,24 +248,24 @@ class DelegationTokenTest extends BrokerTest {
     void withoutAKeyThereAreNoTokens() throws Exception {
         CreateDelegationTokenResponse token = create(login("alice"));
         restartWith("delegation.token.secret.key", "");
-        TestClient alice = login("alice");
+        WireClient alice = login("alice");
         assertError(ErrorCode.DELEGATION_TOKEN_AUTH_DISABLED, create(alice, null, -1).errorCode());
         assertError(ErrorCode.DELEGATION_TOKEN_AUTH_DISABLED, renew(alice, token.hmac(), -1).errorCode());
         assertError(ErrorCode.DELEGATION_TOKEN_AUTH_DISABLED, expire(alice, token.hmac(), -1).errorCode());
         assertError(ErrorCode.DELEGATION_TOKEN_AUTH_DISABLED, describe(alice).errorCode());
         assertError(ErrorCode.SASL_AUTHENTICATION_FAILED,
-                login(connect(), token.tokenId(), token.hmac().toByteArray()).errorCode());
+                login(node.connect(), token.tokenId(), token.hmac().toByteArray()).errorCode());
         restartWith("delegation.token.secret.key", "secret");
-        assertEquals(0, login(connect(), token.tokenId(), token.hmac().toByteArray()).errorCode());
+        assertEquals(0, login(node.connect(), token.tokenId(), token.hmac().toByteArray()).errorCode());
     }
 
     @Test
     void tokensOfOtherUsersNeedPermissions() {
         restartWith("authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer",
                 "super.users", "User:admin;User:ANONYMOUS");
-        TestClient admin = login("admin");
+        WireClient admin = login("admin");
         assertEquals(0, create(admin, "alice", -1).errorCode());
-        TestClient bob = login("bob");
+        WireClient bob = login("bob");
         assertError(ErrorCode.DELEGATION_TOKEN_AUTHORIZATION_FAILED, create(bob, "alice", -1).errorCode());
         assertEquals(0, create(bob, "bob", -1).errorCode());
         assertEquals(1, describe(bob).tokens().size());
@@ -285,7 +281,7 @@ class DelegationTokenTest extends BrokerTest {
     @Test
     void oneUserCannotUseUpTheRoomForTokens() {
         restartWith("seedlog.metadata.max.bytes", "640000");
-        TestClient alice = login("alice");
+        WireClient alice = login("alice");
         assertError(ErrorCode.POLICY_VIOLATION, create(alice, null, -1, "x".repeat(30_000)).errorCode());
         CreateDelegationTokenResponse first = create(alice);
         int tokens = 1;
@@ -300,7 +296,7 @@ class DelegationTokenTest extends BrokerTest {
         assertError(ErrorCode.NONE, create(alice).errorCode());
     }
 
-    private static void allow(TestClient admin, byte operation) {
+    private static void allow(WireClient admin, byte operation) {
         assertEquals(0, admin.call(Api.CREATE_ACLS, 3, CreateAclsRequest.builder().creations(List.of(
                 CreateAclsRequest.AclCreation.builder().resourceType(USER).resourceName("User:alice")
                         .resourcePatternType((byte) 3).principal("User:bob").host("*").operation(operation)
@@ -315,15 +311,15 @@ class DelegationTokenTest extends BrokerTest {
     @Test
     void aRequestThatWaitsForTheControllerKeepsItsBytes() {
         restartWith("controller.quorum.append.linger.ms", "1000");
-        TestClient alice = login("alice");
+        WireClient alice = login("alice");
         CreateDelegationTokenResponse token = create(alice);
         byte[] other = token.hmac().toByteArray();
         other[0]++;
         alice.send(Api.RENEW_DELEGATION_TOKEN, 2, renewal(token.hmac(), -1));
-        world().runFor(Nanos.ofMillis(500));
+        cluster.runFor(Duration.ofMillis(500));
         alice.send(Api.RENEW_DELEGATION_TOKEN, 2, renewal(BufferSlice.of(other), -1));
-        assertEquals(0, alice.response(Api.RENEW_DELEGATION_TOKEN, 2, RenewDelegationTokenResponse::read).errorCode());
+        assertEquals(0, alice.receive(Api.RENEW_DELEGATION_TOKEN, 2, RenewDelegationTokenResponse::read).errorCode());
         assertError(ErrorCode.DELEGATION_TOKEN_NOT_FOUND,
-                alice.response(Api.RENEW_DELEGATION_TOKEN, 2, RenewDelegationTokenResponse::read).errorCode());
+                alice.receive(Api.RENEW_DELEGATION_TOKEN, 2, RenewDelegationTokenResponse::read).errorCode());
     }
 }

@@ -5,8 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.base.BufferSlice;
-import dev.seedlog.base.Nanos;
-import dev.seedlog.specs.broker.BrokerTest;
+import dev.seedlog.specs.broker.SaslListeners;
+import dev.seedlog.specs.broker.SingleNodeTest;
+import dev.seedlog.testkit.SimulatedCluster;
+import dev.seedlog.testkit.WireClient;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.message.ApiVersionsRequest;
@@ -21,14 +23,14 @@ import dev.seedlog.wire.message.SaslHandshakeRequest;
 import dev.seedlog.wire.message.SaslHandshakeResponse;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** A listener with SASL before, during and after a login. */
-class SaslLoginTest extends BrokerTest {
+class SaslLoginTest extends SingleNodeTest {
 
     private static final String USERS = "listener.name.clients.plain.sasl.jaas.config";
     private static final String LISTENER =
@@ -36,22 +38,18 @@ class SaslLoginTest extends BrokerTest {
     private static final String MODULE = "org.apache.kafka.common.security.plain.PlainLoginModule required ";
 
     @Override
-    protected Map<String, String> config() {
-        String host = "://" + node().host() + ":0";
-        return Map.of("listeners", "CLIENTS" + host + ",NODES" + host + ",CONTROLLER" + host,
-                "advertised.listeners", "CLIENTS" + host + ",NODES" + host,
-                "listener.security.protocol.map", "CLIENTS:SASL_PLAINTEXT,NODES:PLAINTEXT,CONTROLLER:PLAINTEXT",
-                "inter.broker.listener.name", "NODES",
-                "listener.name.clients.sasl.enabled.mechanisms", "PLAIN,SCRAM-SHA-256",
-                USERS, MODULE + "user_alice=\"secret\" user_bob=\"other\";");
+    protected void configure(SimulatedCluster.Builder builder) {
+        SaslListeners.addTo(builder)
+                .config("listener.name.clients.sasl.enabled.mechanisms", "PLAIN,SCRAM-SHA-256")
+                .config(USERS, MODULE + "user_alice=\"secret\" user_bob=\"other\";");
     }
 
-    private static SaslHandshakeResponse choose(TestClient client, int version, String mechanism) {
+    private static SaslHandshakeResponse choose(WireClient client, int version, String mechanism) {
         return client.call(Api.SASL_HANDSHAKE, version, SaslHandshakeRequest.builder().mechanism(mechanism).build(),
                 SaslHandshakeResponse::read);
     }
 
-    private static SaslAuthenticateResponse say(TestClient client, String message) {
+    private static SaslAuthenticateResponse say(WireClient client, String message) {
         return client.call(Api.SASL_AUTHENTICATE, 2, SaslAuthenticateRequest.builder()
                 .authBytes(BufferSlice.of(bytes(message))).build(), SaslAuthenticateResponse::read);
     }
@@ -64,221 +62,221 @@ class SaslLoginTest extends BrokerTest {
         return "\u0000" + name + "\u0000" + password;
     }
 
-    private static SaslAuthenticateResponse login(TestClient client, String name, String password) {
+    private static SaslAuthenticateResponse login(WireClient client, String name, String password) {
         assertEquals(0, choose(client, 1, "PLAIN").errorCode());
         return say(client, plain(name, password));
     }
 
-    private static boolean isServed(TestClient client) {
+    private static boolean isServed(WireClient client) {
         return client.call(Api.LIST_GROUPS, 1, ListGroupsRequest.builder().build(), ListGroupsResponse::read)
                 .errorCode() == 0;
     }
 
     @Test
     void onlyApiVersionsIsServedBeforeTheLogin() {
-        ApiVersionsResponse versions = client().call(Api.API_VERSIONS, 0, ApiVersionsRequest.builder().build(),
+        ApiVersionsResponse versions = client.call(Api.API_VERSIONS, 0, ApiVersionsRequest.builder().build(),
                 ApiVersionsResponse::read);
         assertTrue(versions.apiKeys().size() > 20);
-        client().send(Api.LIST_GROUPS, 1, ListGroupsRequest.builder().build());
-        client().awaitClosed();
-        assertFalse(client().hasFrame());
+        client.send(Api.LIST_GROUPS, 1, ListGroupsRequest.builder().build());
+        client.awaitClosed();
+        assertFalse(client.hasResponse());
     }
 
     @Test
     void aClientThatHasLoggedInIsServed() {
-        assertEquals(0, login(client(), "alice", "secret").errorCode());
-        assertTrue(isServed(client()));
-        assertEquals(ErrorCode.ILLEGAL_SASL_STATE.code(), choose(client(), 1, "PLAIN").errorCode());
-        assertEquals(ErrorCode.ILLEGAL_SASL_STATE.code(), say(client(), plain("bob", "other")).errorCode());
-        assertTrue(isServed(client()));
+        assertEquals(0, login(client, "alice", "secret").errorCode());
+        assertTrue(isServed(client));
+        assertEquals(ErrorCode.ILLEGAL_SASL_STATE.code(), choose(client, 1, "PLAIN").errorCode());
+        assertEquals(ErrorCode.ILLEGAL_SASL_STATE.code(), say(client, plain("bob", "other")).errorCode());
+        assertTrue(isServed(client));
     }
 
     @Test
     void oldClientsSendMessagesWithoutHeaders() {
-        assertEquals(0, choose(client(), 0, "PLAIN").errorCode());
+        assertEquals(0, choose(client, 0, "PLAIN").errorCode());
         byte[] message = bytes(plain("alice", "secret"));
-        client().sendRaw(ByteBuffer.allocate(4 + message.length).putInt(message.length).put(message).array());
-        assertEquals(0, client().nextFrame().length);
-        assertTrue(isServed(client()));
+        client.sendRaw(ByteBuffer.allocate(4 + message.length).putInt(message.length).put(message).array());
+        assertEquals(0, client.receiveFrame().length);
+        assertTrue(isServed(client));
 
-        TestClient wrong = connect();
+        WireClient wrong = node.connect();
         choose(wrong, 0, "PLAIN");
         wrong.sendRaw(ByteBuffer.allocate(5).putInt(1).put((byte) 1).array());
         wrong.awaitClosed();
-        assertFalse(wrong.hasFrame());
+        assertFalse(wrong.hasResponse());
     }
 
     @Test
     void clientsChooseAmongTheEnabledMechanisms() {
-        SaslHandshakeResponse rejected = choose(client(), 1, "GSSAPI");
+        SaslHandshakeResponse rejected = choose(client, 1, "GSSAPI");
         assertEquals(ErrorCode.UNSUPPORTED_SASL_MECHANISM.code(), rejected.errorCode());
         assertEquals(List.of("PLAIN", "SCRAM-SHA-256"), rejected.mechanisms());
-        client().awaitClosed();
+        client.awaitClosed();
         restartWith("listener.name.clients.sasl.enabled.mechanisms", "PLAIN");
-        assertEquals(List.of("PLAIN"), choose(client(), 1, "SCRAM-SHA-256").mechanisms());
+        assertEquals(List.of("PLAIN"), choose(client, 1, "SCRAM-SHA-256").mechanisms());
     }
 
     @Test
     void aFailedLoginIsAnsweredLate() {
         restartWith("connection.failed.authentication.delay.ms", "7000");
-        choose(client(), 1, "PLAIN");
-        client().send(Api.SASL_AUTHENTICATE, 2, SaslAuthenticateRequest.builder()
+        choose(client, 1, "PLAIN");
+        client.send(Api.SASL_AUTHENTICATE, 2, SaslAuthenticateRequest.builder()
                 .authBytes(BufferSlice.of(bytes(plain("alice", "guess")))).build());
         // Later requests are not read, and do not speed up the response.
-        client().send(Api.SASL_AUTHENTICATE, 2, SaslAuthenticateRequest.builder()
+        client.send(Api.SASL_AUTHENTICATE, 2, SaslAuthenticateRequest.builder()
                 .authBytes(BufferSlice.of(bytes(plain("alice", "secret")))).build());
-        world().runFor(Nanos.ofMillis(6_500));
-        assertFalse(client().hasFrame());
+        cluster.runFor(Duration.ofMillis(6_500));
+        assertFalse(client.hasResponse());
         assertEquals(ErrorCode.SASL_AUTHENTICATION_FAILED.code(),
-                client().response(Api.SASL_AUTHENTICATE, 2, SaslAuthenticateResponse::read).errorCode());
-        client().awaitClosed();
-        assertFalse(client().hasFrame());
+                client.receive(Api.SASL_AUTHENTICATE, 2, SaslAuthenticateResponse::read).errorCode());
+        client.awaitClosed();
+        assertFalse(client.hasResponse());
     }
 
     @Test
     void passwordsCanBeSetForEachListener() {
-        assertEquals(ErrorCode.SASL_AUTHENTICATION_FAILED.code(), login(client(), "carol", "x").errorCode());
+        assertEquals(ErrorCode.SASL_AUTHENTICATION_FAILED.code(), login(client, "carol", "x").errorCode());
         restartWith(USERS, MODULE + "user_carol=x;");
-        assertEquals(0, login(client(), "carol", "x").errorCode());
+        assertEquals(0, login(client, "carol", "x").errorCode());
     }
 
     @Test
     void aRequestBeforeTheLoginIsSmall() {
         restartWith("sasl.server.max.receive.size", "100");
-        TestClient large = connect();
+        WireClient large = node.connect();
         large.sendRaw(ByteBuffer.allocate(4).putInt(101).array());
         large.awaitClosed();
-        assertEquals(0, login(client(), "alice", "secret").errorCode());
-        assertTrue(client().call(Api.LIST_GROUPS, 4, ListGroupsRequest.builder()
+        assertEquals(0, login(client, "alice", "secret").errorCode());
+        assertTrue(client.call(Api.LIST_GROUPS, 4, ListGroupsRequest.builder()
                 .statesFilter(List.of("a".repeat(1_000))).build(), ListGroupsResponse::read).groups().isEmpty());
     }
 
     @Test
     void clientsBeforeTheirLoginDoNotUseUpTheMemoryOfOthers() {
         restartWith("socket.request.max.bytes", "1000000", "queued.max.request.bytes", "1000000");
-        assertEquals(0, login(client(), "alice", "secret").errorCode());
+        assertEquals(0, login(client, "alice", "secret").errorCode());
         for (int i = 0; i < 40; i++) {
-            connect().sendRaw(ByteBuffer.allocate(4).putInt(60_000).array());
+            node.connect().sendRaw(ByteBuffer.allocate(4).putInt(60_000).array());
         }
-        byte[] request = frame(Api.LIST_GROUPS, 4, 1, ListGroupsRequest.builder()
+        byte[] request = WireClient.frame(Api.LIST_GROUPS, 4, 1, ListGroupsRequest.builder()
                 .statesFilter(List.of("a".repeat(20_000))).build());
-        client().sendRaw(Arrays.copyOf(request, 5_000));
-        world().runFor(Nanos.ofMillis(100));
-        client().sendRaw(Arrays.copyOfRange(request, 5_000, request.length));
-        assertTrue(client().response(Api.LIST_GROUPS, 4, ListGroupsResponse::read).groups().isEmpty());
+        client.sendRaw(Arrays.copyOf(request, 5_000));
+        cluster.runFor(Duration.ofMillis(100));
+        client.sendRaw(Arrays.copyOfRange(request, 5_000, request.length));
+        assertTrue(client.receive(Api.LIST_GROUPS, 4, ListGroupsResponse::read).groups().isEmpty());
 
         // A login can be as large as a token of OAUTHBEARER.
-        TestClient inPieces = connect();
+        WireClient inPieces = node.connect();
         choose(inPieces, 1, "PLAIN");
-        byte[] login = frame(Api.SASL_AUTHENTICATE, 2, 1, SaslAuthenticateRequest.builder()
+        byte[] login = WireClient.frame(Api.SASL_AUTHENTICATE, 2, 1, SaslAuthenticateRequest.builder()
                 .authBytes(BufferSlice.of(bytes(plain("alice", "x".repeat(16 * 1024))))).build());
         inPieces.sendRaw(Arrays.copyOf(login, 10));
-        world().runFor(Nanos.ofMillis(100));
+        cluster.runFor(Duration.ofMillis(100));
         inPieces.sendRaw(Arrays.copyOfRange(login, 10, login.length));
         assertEquals(ErrorCode.SASL_AUTHENTICATION_FAILED.code(),
-                inPieces.response(Api.SASL_AUTHENTICATE, 2, SaslAuthenticateResponse::read).errorCode());
+                inPieces.receive(Api.SASL_AUTHENTICATE, 2, SaslAuthenticateResponse::read).errorCode());
     }
 
     @Test
     void unfinishedLoginsStayWithinTheBudget() {
         restartWith("socket.request.max.bytes", "1000000", "queued.max.request.bytes", "1000000");
-        assertEquals(0, login(client(), "alice", "secret").errorCode());
-        List<TestClient> unfinished = new ArrayList<>();
+        assertEquals(0, login(client, "alice", "secret").errorCode());
+        List<WireClient> unfinished = new ArrayList<>();
         for (int i = 0; i < 20 * shards(); i++) {
-            unfinished.add(connect());
+            unfinished.add(node.connect());
             choose(unfinished.get(i), 1, "SCRAM-SHA-256");
             unfinished.get(i).send(Api.SASL_AUTHENTICATE, 2, SaslAuthenticateRequest.builder()
                     .authBytes(BufferSlice.of(bytes("n,,n=unknown,r=" + "x".repeat(30_000)))).build());
         }
-        world().runFor(Nanos.ofMillis(100));
-        assertTrue(unfinished.stream().filter(each -> !each.closed()).count() <= 4L * shards());
-        assertTrue(isServed(client()));
-        assertEquals(0, login(connect(), "bob", "other").errorCode());
+        cluster.runFor(Duration.ofMillis(100));
+        assertTrue(unfinished.stream().filter(each -> !each.isClosed()).count() <= 4L * shards());
+        assertTrue(isServed(client));
+        assertEquals(0, login(node.connect(), "bob", "other").errorCode());
     }
 
     @Test
     void theDecisionsAboutDeniedNamesStayWithinAPartOfTheBudget() {
         restartWith("socket.request.max.bytes", "1000000", "queued.max.request.bytes", "1000000", "super.users",
                 "User:ANONYMOUS", "authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer");
-        login(client(), "alice", "secret");
+        login(client, "alice", "secret");
         String used = "kafka.network:type=SocketServer,name=MemoryPoolUsed";
-        double before = metrics().get(used);
+        double before = node.metrics().get(used);
         for (int i = 0; i < 30; i++) {
-            client().call(Api.METADATA, 4, MetadataRequest.builder()
+            client.call(Api.METADATA, 4, MetadataRequest.builder()
                     .topics(List.of(MetadataRequest.MetadataRequestTopic.builder().name(i + "x".repeat(5_000)).build()))
                     .build(),
                     MetadataResponse::read);
-            assertTrue(i > 0 || metrics().get(used) > before + 5_000, "a decision is charged");
+            assertTrue(i > 0 || node.metrics().get(used) > before + 5_000, "a decision is charged");
         }
-        assertTrue(metrics().get(used) < before + 100_000);
+        assertTrue(node.metrics().get(used) < before + 100_000);
     }
 
     @Test
     void aLoginHasADeadline() {
         restartWith("seedlog.login.timeout.ms", "5000");
-        login(client(), "alice", "secret");
-        TestClient silent = connect();
-        TestClient talking = connect();
+        login(client, "alice", "secret");
+        WireClient silent = node.connect();
+        WireClient talking = node.connect();
         for (int second = 0; second < 4; second++) {
             talking.call(Api.API_VERSIONS, 0, ApiVersionsRequest.builder().build(), ApiVersionsResponse::read);
-            world().runFor(Nanos.ofSeconds(1));
+            cluster.runFor(Duration.ofSeconds(1));
         }
-        assertFalse(silent.closed());
-        world().runFor(Nanos.ofSeconds(3));
-        assertTrue(silent.closed() && talking.closed());
-        assertTrue(isServed(client()));
+        assertFalse(silent.isClosed());
+        cluster.runFor(Duration.ofSeconds(3));
+        assertTrue(silent.isClosed() && talking.isClosed());
+        assertTrue(isServed(client));
     }
 
     @Test
     void aSessionEndsUnlessTheClientLogsInAgain() {
         restartWith("connections.max.reauth.ms", "10000");
-        TestClient idle = connect();
+        WireClient idle = node.connect();
         assertEquals(10_000, login(idle, "alice", "secret").sessionLifetimeMs());
-        login(client(), "alice", "secret");
-        world().runFor(Nanos.ofMillis(9_000));
-        assertEquals(0, login(client(), "alice", "secret").errorCode());
-        world().runFor(Nanos.ofMillis(2_000));
-        assertTrue(isServed(client()));
+        login(client, "alice", "secret");
+        cluster.runFor(Duration.ofMillis(9_000));
+        assertEquals(0, login(client, "alice", "secret").errorCode());
+        cluster.runFor(Duration.ofMillis(2_000));
+        assertTrue(isServed(client));
         idle.send(Api.LIST_GROUPS, 1, ListGroupsRequest.builder().build());
         idle.awaitClosed();
-        assertFalse(idle.hasFrame());
-        assertEquals(1, metrics().get("kafka.network:type=SocketServer,name=ExpiredConnectionsKilledCount"));
-        assertEquals(1, metrics().get(LISTENER + "expired-connections-killed-count"));
+        assertFalse(idle.hasResponse());
+        assertEquals(1, node.metrics().get("kafka.network:type=SocketServer,name=ExpiredConnectionsKilledCount"));
+        assertEquals(1, node.metrics().get(LISTENER + "expired-connections-killed-count"));
     }
 
     @Test
     void loginsAreCounted() {
         restartWith("connections.max.reauth.ms", "10000");
-        login(client(), "alice", "secret");
-        TestClient old = connect();
+        login(client, "alice", "secret");
+        WireClient old = node.connect();
         choose(old, 1, "PLAIN");
         old.call(Api.SASL_AUTHENTICATE, 0, SaslAuthenticateRequest.builder()
                 .authBytes(BufferSlice.of(bytes(plain("bob", "other")))).build(), SaslAuthenticateResponse::read);
-        login(connect(), "alice", "guess");
+        login(node.connect(), "alice", "guess");
         assertLogins("successful-authentication", 2);
         assertLogins("successful-authentication-no-reauth", 1);
         assertLogins("failed-authentication", 1);
-        world().runFor(Nanos.ofMillis(2_000));
-        assertEquals(0, login(client(), "alice", "secret").errorCode());
-        world().runFor(Nanos.ofMillis(2_000));
-        login(client(), "bob", "other");
+        cluster.runFor(Duration.ofMillis(2_000));
+        assertEquals(0, login(client, "alice", "secret").errorCode());
+        cluster.runFor(Duration.ofMillis(2_000));
+        login(client, "bob", "other");
         assertLogins("successful-authentication", 2);
         assertLogins("failed-authentication", 1);
         assertLogins("successful-reauthentication", 1);
         assertLogins("failed-reauthentication", 1);
-        assertTrue(metrics().get(LISTENER + "reauthentication-latency-max") > 0);
+        assertTrue(node.metrics().get(LISTENER + "reauthentication-latency-max") > 0);
     }
 
     private void assertLogins(String event, int count) {
-        assertEquals(count, metrics().get(LISTENER + event + "-total"), event);
+        assertEquals(count, node.metrics().get(LISTENER + event + "-total"), event);
     }
 
     @Test
     void aSessionKeepsItsUser() {
         restartWith("connections.max.reauth.ms", "10000");
-        login(client(), "alice", "secret");
-        world().runFor(Nanos.ofMillis(2_000));
-        assertEquals(ErrorCode.SASL_AUTHENTICATION_FAILED.code(), login(client(), "bob", "other").errorCode());
-        client().awaitClosed();
+        login(client, "alice", "secret");
+        cluster.runFor(Duration.ofMillis(2_000));
+        assertEquals(ErrorCode.SASL_AUTHENTICATION_FAILED.code(), login(client, "bob", "other").errorCode());
+        client.awaitClosed();
     }
 }

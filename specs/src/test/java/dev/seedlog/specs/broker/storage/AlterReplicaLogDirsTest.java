@@ -5,11 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.env.SeededRandom;
 import dev.seedlog.log.Batches;
-import dev.seedlog.simworld.SimDisk;
-import dev.seedlog.simworld.SimNode;
-import dev.seedlog.specs.broker.BrokerTest;
 import dev.seedlog.specs.broker.DataPath;
-import dev.seedlog.specs.broker.SimNodeWorld;
+import dev.seedlog.specs.broker.SingleNodeTest;
+import dev.seedlog.testkit.SimulatedCluster;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.message.AlterReplicaLogDirsRequest;
@@ -19,14 +17,16 @@ import dev.seedlog.wire.message.AlterReplicaLogDirsResponse;
 import dev.seedlog.wire.message.DescribeLogDirsRequest;
 import dev.seedlog.wire.message.DescribeLogDirsResponse;
 import dev.seedlog.wire.message.DescribeLogDirsResponse.DescribeLogDirsPartition;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Replicas that move between the two log directories of a node. */
-class AlterReplicaLogDirsTest extends BrokerTest {
+class AlterReplicaLogDirsTest extends SingleNodeTest {
 
     private static final String FIRST = "/data/first";
     private static final String SECOND = "/data/second";
@@ -34,23 +34,15 @@ class AlterReplicaLogDirsTest extends BrokerTest {
     private static final int LIVES = 60;
 
     @Override
-    protected Map<String, String> config() {
-        disk().provide(FIRST);
-        disk().provide(SECOND);
-        return Map.of("log.dirs", FIRST + "," + SECOND, "metadata.log.dir", FIRST, "seedlog.fsync.acks", "true",
-                "log.roll.ms", "10");
-    }
-
-    private SimNode process() {
-        return ((SimNodeWorld.Node) node()).process();
-    }
-
-    private SimDisk disk() {
-        return process().disk();
+    protected void configure(SimulatedCluster.Builder builder) {
+        builder.config("log.dirs", FIRST + "," + SECOND)
+                .config("metadata.log.dir", FIRST)
+                .config("seedlog.fsync.acks", "true")
+                .config("log.roll.ms", "10");
     }
 
     private ErrorCode move(String topic, int partition, String directory) {
-        AlterReplicaLogDirsResponse response = client().call(Api.ALTER_REPLICA_LOG_DIRS, VERSION,
+        AlterReplicaLogDirsResponse response = client.call(Api.ALTER_REPLICA_LOG_DIRS, VERSION,
                 AlterReplicaLogDirsRequest.builder().dirs(List.of(AlterReplicaLogDir.builder().path(directory)
                         .topics(List.of(AlterReplicaLogDirTopic.builder().name(topic).partitions(List.of(partition))
                                 .build()))
@@ -62,7 +54,7 @@ class AlterReplicaLogDirsTest extends BrokerTest {
     /** The replica of partition 0 of a topic in each log directory. */
     private Map<String, DescribeLogDirsPartition> describe(String topic) {
         Map<String, DescribeLogDirsPartition> found = new TreeMap<>();
-        client().call(Api.DESCRIBE_LOG_DIRS, 4, DescribeLogDirsRequest.builder().topics(null).build(),
+        client.call(Api.DESCRIBE_LOG_DIRS, 4, DescribeLogDirsRequest.builder().topics(null).build(),
                 DescribeLogDirsResponse::read).results().forEach(result -> result.topics().forEach(each -> {
                     if (each.name().equals(topic)) {
                         found.put(result.logDir(), each.partitions().get(0));
@@ -86,7 +78,7 @@ class AlterReplicaLogDirsTest extends BrokerTest {
             if (found.size() == 1 && found.containsKey(directory)) {
                 return;
             }
-            world().runFor(100_000_000);
+            cluster.runFor(Duration.ofMillis(100));
         }
         throw new AssertionError(topic + " is not in " + directory + " within a minute: " + describe(topic));
     }
@@ -95,7 +87,7 @@ class AlterReplicaLogDirsTest extends BrokerTest {
     private List<Long> read(String topic, long count) {
         List<Long> found = readAll(topic);
         for (int tries = 0; tries < 600 && found.size() < count; tries++) {
-            world().runFor(100_000_000);
+            cluster.runFor(Duration.ofMillis(100));
             found = readAll(topic);
         }
         return found;
@@ -104,7 +96,7 @@ class AlterReplicaLogDirsTest extends BrokerTest {
     private List<Long> readAll(String topic) {
         List<Long> all = new ArrayList<>();
         for (long next = 0;;) {
-            List<Long> found = DataPath.baseOffsets(DataPath.fetch(client(), topic, 0, next));
+            List<Long> found = DataPath.baseOffsets(DataPath.fetch(client, topic, 0, next));
             if (found.isEmpty()) {
                 return all;
             }
@@ -117,22 +109,23 @@ class AlterReplicaLogDirsTest extends BrokerTest {
     void aReplicaIsServedFromTheOtherDirectoryAfterTheMove() {
         createTopic("orders", 1, "message.timestamp.type", "LogAppendTime");
         for (int i = 0; i < 50; i++) {
-            DataPath.produce(client(), "orders", 0, DataPath.bytes(Batches.at(DataPath.NOW + i).producer(7, 0, i)
+            DataPath.produce(client, "orders", 0, DataPath.bytes(Batches.at(DataPath.NOW + i).producer(7, 0, i)
                     .records(1, 100)));
         }
         String from = directoryOf("orders");
         assertEquals(ErrorCode.NONE, move("orders", 0, other(from)));
-        world().runUntil("the controller is told",
-                () -> metrics().get("kafka.server:type=AssignmentsManager,name=QueuedReplicaToDirAssignments") == 1);
+        cluster.stepUntil("the controller is told",
+                () -> node.metrics()
+                        .get("kafka.server:type=AssignmentsManager,name=QueuedReplicaToDirAssignments") == 1);
         awaitMoved("orders", other(from));
         assertEquals(50, read("orders", 50).size());
         byte[] again = DataPath.bytes(Batches.at(DataPath.NOW + 49).producer(7, 0, 49).records(1, 100));
-        assertEquals(49, DataPath.produce(client(), "orders", 0, again).baseOffset(), "the retry is recognized");
-        world().runFor(100_000_000);
-        assertTrue(disk().names(from, true).stream().noneMatch("orders-0"::equals));
+        assertEquals(49, DataPath.produce(client, "orders", 0, again).baseOffset(), "the retry is recognized");
+        cluster.runFor(Duration.ofMillis(100));
+        assertTrue(node.disk().names(from, true).stream().noneMatch("orders-0"::equals));
         restartWith();
         assertEquals(other(from), directoryOf("orders"));
-        assertEquals(49, DataPath.produce(client(), "orders", 0, again).baseOffset(), "the retry is recognized");
+        assertEquals(49, DataPath.produce(client, "orders", 0, again).baseOffset(), "the retry is recognized");
         assertEquals(50, read("orders", 50).size());
     }
 
@@ -141,16 +134,16 @@ class AlterReplicaLogDirsTest extends BrokerTest {
         restartWith("replica.alter.log.dirs.io.max.bytes.per.second", "1000");
         createTopic("orders", 1);
         for (int i = 0; i < 40; i++) {
-            DataPath.produce(client(), "orders", 0, DataPath.bytes(Batches.at(DataPath.NOW).records(1, 10_000)));
+            DataPath.produce(client, "orders", 0, DataPath.bytes(Batches.at(DataPath.NOW).records(1, 10_000)));
         }
         String from = directoryOf("orders");
         assertEquals(ErrorCode.NONE, move("orders", 0, other(from)));
-        world().runFor(5_000_000_000L);
+        cluster.runFor(Duration.ofSeconds(5));
         DescribeLogDirsPartition copy = describe("orders").get(other(from));
         assertTrue(copy.isFutureKey() && copy.offsetLag() > 20 && copy.offsetLag() < 40, copy.toString());
-        assertEquals(copy.offsetLag(), metrics().get(
+        assertEquals(copy.offsetLag(), node.metrics().get(
                 "kafka.server:type=ReplicaAlterLogDirsManager,name=MaxLag,clientId=ReplicaAlterLogDirs"), 5);
-        assertTrue(disk().names(other(from), true).stream().anyMatch(name -> name.matches(
+        assertTrue(node.disk().names(other(from), true).stream().anyMatch(name -> name.matches(
                 "orders-0\\.[0-9a-f]{32}-future")));
         assertEquals(ErrorCode.NONE, move("orders", 0, from));
         assertEquals(1, describe("orders").size());
@@ -166,20 +159,20 @@ class AlterReplicaLogDirsTest extends BrokerTest {
         createTopic("orders", 1);
         createTopic("payments", 1);
         for (int i = 0; i < 100; i++) {
-            DataPath.produce(client(), "payments", 0, DataPath.bytes(Batches.at(DataPath.NOW + 20 * i).records(1, 10)));
+            DataPath.produce(client, "payments", 0, DataPath.bytes(Batches.at(DataPath.NOW + 20 * i).records(1, 10)));
         }
         for (int i = 0; i < 40; i++) {
-            DataPath.produce(client(), "orders", 0, DataPath.bytes(Batches.at(DataPath.NOW).records(1, 10_000)));
+            DataPath.produce(client, "orders", 0, DataPath.bytes(Batches.at(DataPath.NOW).records(1, 10_000)));
         }
         assertEquals(ErrorCode.NONE, move("orders", 0, SECOND));
-        world().runFor(5_000_000_000L);
-        process().kill();
-        String copy = disk().names(SECOND, true).stream().filter(name -> name.startsWith("orders-0")).findFirst()
+        cluster.runFor(Duration.ofSeconds(5));
+        node.kill();
+        String copy = node.disk().names(SECOND, true).stream().filter(name -> name.startsWith("orders-0")).findFirst()
                 .orElseThrow();
-        disk().lose(SECOND + "/" + copy + "/partition.metadata");
-        String last = disk().names(SECOND + "/payments-0", true).stream().filter(name -> name.endsWith(".log"))
+        node.disk().lose(SECOND + "/" + copy + "/partition.metadata");
+        String last = node.disk().names(SECOND + "/payments-0", true).stream().filter(name -> name.endsWith(".log"))
                 .max(String::compareTo).orElseThrow();
-        disk().faults().where(path -> path.endsWith("payments-0/" + last)).failReads(1_000);
+        node.disk().faults().where(path -> path.endsWith("payments-0/" + last)).failReads(1_000);
         startAgain();
         createTopic("invoices", 1);
         assertEquals(40, read("orders", 40).size());
@@ -201,12 +194,13 @@ class AlterReplicaLogDirsTest extends BrokerTest {
         assertEquals(ErrorCode.REPLICA_NOT_AVAILABLE, move("orders", 1, FIRST));
         assertEquals(ErrorCode.INVALID_TOPIC_EXCEPTION, move("x".repeat(249), 0, FIRST));
         createTopic("other", 1);
-        disk().faults().where(path -> path.startsWith(SECOND)).failWrites(1_000);
-        DataPath.produce(client(), directoryOf("orders").equals(SECOND) ? "orders" : "other", 0, DataPath.batch(1));
+        node.disk().faults().where(path -> path.startsWith(SECOND)).failWrites(1_000);
+        DataPath.produce(client, directoryOf("orders").equals(SECOND) ? "orders" : "other", 0, DataPath.batch(1));
         assertEquals(ErrorCode.KAFKA_STORAGE_ERROR, move("orders", 0, SECOND));
     }
 
     /** After each power failure, every acknowledged record exists once, and the move continues. */
+    @Tag("slow")
     @Test
     void noRecordIsLostOrDoubledByACrashDuringMoves() {
         createTopic("orders", 1);
@@ -217,21 +211,21 @@ class AlterReplicaLogDirsTest extends BrokerTest {
         for (int life = 0; life < LIVES; life++) {
             while (move("orders", 0, other(directoryOf("orders"))) != ErrorCode.NONE) {
                 // The former files of the last move are not deleted yet.
-                world().runFor(1_000_000);
+                cluster.runFor(Duration.ofMillis(1));
             }
             for (int i = random.nextInt(4); i > 0; i--) {
-                var response = DataPath.produce(client(), "orders", 0, DataPath.bytes(
+                var response = DataPath.produce(client, "orders", 0, DataPath.bytes(
                         Batches.at(DataPath.NOW + acknowledged).producer(7, 0, (int) acknowledged).records(1, 100)));
                 assertEquals(0, response.errorCode());
                 assertEquals(acknowledged++, response.baseOffset());
             }
-            world().runFor(random.nextInt(4_000_000));
+            cluster.runFor(Duration.ofNanos(random.nextInt(4_000_000)));
             if (random.nextInt(2) == 0) {
-                process().killInWritingTurn();
+                node.machine().killInWritingTurn();
             } else {
-                process().powerCutInWritingTurn();
+                node.machine().powerCutInWritingTurn();
             }
-            world().runUntil("the process is gone", () -> !node().running());
+            node.awaitExit();
             startAgain();
             List<Long> found = read("orders", acknowledged);
             assertEquals(acknowledged, found.size(), "life " + life);

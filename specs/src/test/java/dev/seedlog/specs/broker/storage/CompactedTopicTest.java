@@ -11,20 +11,20 @@ import dev.seedlog.record.Codecs;
 import dev.seedlog.record.Compression;
 import dev.seedlog.record.CompressionLevels;
 import dev.seedlog.record.RecordReader;
-import dev.seedlog.simworld.SimNode;
-import dev.seedlog.specs.broker.BrokerTest;
 import dev.seedlog.specs.broker.DataPath;
-import dev.seedlog.specs.broker.SimNodeWorld;
+import dev.seedlog.specs.broker.SingleNodeTest;
+import dev.seedlog.testkit.SimulatedCluster;
 import dev.seedlog.wire.Payload;
 import dev.seedlog.wire.message.FetchResponse;
 import dev.seedlog.wire.message.ProduceResponse;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 /** A topic is compacted while its node is killed and loses power. */
-class CompactedTopicTest extends BrokerTest {
+class CompactedTopicTest extends SingleNodeTest {
 
     private static final String TOPIC = "table";
     private static final int LIVES = 12;
@@ -39,9 +39,10 @@ class CompactedTopicTest extends BrokerTest {
     private long end;
 
     @Override
-    protected Map<String, String> config() {
-        return Map.of("log.cleaner.backoff.ms", "200", "seedlog.fsync.acks", "true",
-                "metadata.log.max.record.bytes.between.snapshots", "5000");
+    protected void configure(SimulatedCluster.Builder builder) {
+        builder.config("log.cleaner.backoff.ms", "200")
+                .config("seedlog.fsync.acks", "true")
+                .config("metadata.log.max.record.bytes.between.snapshots", "5000");
     }
 
     /**
@@ -51,20 +52,18 @@ class CompactedTopicTest extends BrokerTest {
     @Test
     void aTopicThatIsNewerThanTheLastSnapshotIsRecoveredAsACompactedOne() {
         createTopic("filler", 100);
-        world().runFor(1_000_000_000L);
+        cluster.runFor(Duration.ofSeconds(1));
         createTopic(TOPIC, 1, "cleanup.policy", "compact", "min.cleanable.dirty.ratio", "0.01",
                 "internal.segment.bytes", "700", "file.delete.delay.ms", "100");
-        SimNode process = ((SimNodeWorld.Node) node()).process();
-        assertTrue(process.disk().names("/data/__cluster_metadata-0", false).stream()
+        assertTrue(node.disk().names("/data/__cluster_metadata-0", false).stream()
                 .anyMatch(name -> name.endsWith(".checkpoint") && !name.startsWith("00000000000000000000-")),
                 "there is no snapshot");
         for (int i = 0; i < BATCHES; i++) {
             put("k" + i % KEYS, "value " + i);
         }
-        world().runFor(3_000_000_000L);
-        process.kill();
-        world().runUntil("the node is dead", () -> !node().running());
-        process.disk().lose("/data/cleaner-offset-checkpoint");
+        cluster.runFor(Duration.ofSeconds(3));
+        node.kill();
+        node.disk().lose("/data/cleaner-offset-checkpoint");
         startAgain();
         assertEquals(newest, read());
     }
@@ -73,7 +72,6 @@ class CompactedTopicTest extends BrokerTest {
     void everyAcknowledgedValueThatIsTheNewestOfItsKeyIsThere() {
         createTopic(TOPIC, 1, "cleanup.policy", "compact", "min.cleanable.dirty.ratio", "0.01",
                 "internal.segment.bytes", "700", "file.delete.delay.ms", "100", "delete.retention.ms", "0");
-        SimNode process = ((SimNodeWorld.Node) node()).process();
         int written = 0;
         for (int life = 0; life < LIVES; life++) {
             for (int batch = 0; batch < BATCHES; batch++) {
@@ -82,17 +80,17 @@ class CompactedTopicTest extends BrokerTest {
                 written++;
             }
             // Kills the node within a compaction, at another time in each run.
-            world().runFor(200_000_000L + life * 3_100_000L);
+            cluster.runFor(Duration.ofNanos(200_000_000L + life * 3_100_000L));
             if (life % 2 == 0) {
-                process.kill();
+                node.kill();
             } else {
-                process.powerCut();
+                node.powerCut();
             }
-            world().runUntil("the node is dead", () -> !node().running());
+            node.awaitExit();
             startAgain();
             assertEquals(newest, read());
         }
-        world().runFor(2_000_000_000L);
+        cluster.runFor(Duration.ofSeconds(2));
         assertEquals(newest, read());
         assertTrue(recordsRead < written / 4, recordsRead + " of " + written + " records are left");
     }
@@ -100,7 +98,7 @@ class CompactedTopicTest extends BrokerTest {
     private void put(String key, String value) {
         builder.begin(0, Compression.NONE).append(DataPath.NOW, slice(key), value == null ? null : slice(value));
         ProduceResponse.PartitionProduceResponse response =
-                DataPath.produce(client(), TOPIC, 0, builder.build().toByteArray());
+                DataPath.produce(client, TOPIC, 0, builder.build().toByteArray());
         assertEquals(0, response.errorCode());
         end = response.baseOffset() + 1;
         newest.put(key, value);
@@ -115,15 +113,15 @@ class CompactedTopicTest extends BrokerTest {
 
     private Map<String, String> read() {
         // After a start, records are only committed when they were flushed again.
-        for (int i = 0; DataPath.fetch(client(), TOPIC, 0, 0).highWatermark() < end; i++) {
+        for (int i = 0; DataPath.fetch(client, TOPIC, 0, 0).highWatermark() < end; i++) {
             assertTrue(i < 1_000, "nothing is committed");
-            world().runFor(1_000_000);
+            cluster.runFor(Duration.ofMillis(1));
         }
         Map<String, String> view = new TreeMap<>();
         recordsRead = 0;
         long offset = 0;
         while (true) {
-            FetchResponse.PartitionData found = DataPath.fetch(client(), TOPIC, 0, offset);
+            FetchResponse.PartitionData found = DataPath.fetch(client, TOPIC, 0, offset);
             assertEquals(0, found.errorCode());
             BufferSlice bytes = found.records() instanceof Payload.Bytes records ? records.slice() : BufferSlice.EMPTY;
             if (bytes.lengthBytes() == 0) {

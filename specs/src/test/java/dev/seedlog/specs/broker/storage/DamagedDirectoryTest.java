@@ -6,65 +6,56 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.logging.CollectedLog;
-import dev.seedlog.simworld.SimDisk;
-import dev.seedlog.specs.broker.BrokerTest;
 import dev.seedlog.specs.broker.DataPath;
-import dev.seedlog.specs.broker.SimNodeWorld;
+import dev.seedlog.specs.broker.SingleNodeTest;
+import dev.seedlog.testkit.SimulatedCluster;
 import dev.seedlog.wire.ErrorCode;
-import java.util.LinkedHashMap;
-import java.util.Map;
+import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Damaged files are repaired if that is safe. Otherwise the error names them. */
-class DamagedDirectoryTest extends BrokerTest {
+class DamagedDirectoryTest extends SingleNodeTest {
 
     private static final int BATCHES = 50;
     private static final int PARTITIONS = 2;
     private static final String FIRST = "00000000000000000000";
 
-    private final Map<String, String> settings = new LinkedHashMap<>(Map.of("log.index.interval.bytes", "100"));
-
     @Override
-    protected Map<String, String> config() {
-        return settings;
-    }
-
-    private SimDisk disk() {
-        return ((SimNodeWorld.Node) node()).process().disk();
+    protected void configure(SimulatedCluster.Builder builder) {
+        builder.config("log.index.interval.bytes", "100");
     }
 
     private void produceAndStop() {
         createTopic("t", PARTITIONS, "flush.messages", "1");
         for (int i = 0; i < BATCHES; i++) {
             for (int partition = 0; partition < PARTITIONS; partition++) {
-                assertEquals(0, DataPath.produce(client(), "t", partition, DataPath.batch(2)).errorCode());
+                assertEquals(0, DataPath.produce(client, "t", partition, DataPath.batch(2)).errorCode());
             }
         }
-        world().runFor(70_000_000_000L);
-        node().stop();
-        world().runUntil("the node ends", () -> !node().running());
-        assertEquals(0, node().exitStatus());
+        cluster.runFor(Duration.ofSeconds(70));
+        node.stop();
+        assertEquals(0, node.exitStatus());
     }
 
     /** Changes every byte. */
     private void damage(String file) {
-        int size = disk().content(file).length;
+        int size = node.disk().content(file).length;
         assertTrue(size > 0, file + " is empty");
         for (int i = 0; i < size; i++) {
-            disk().corrupt(file, i, 0xA5);
+            node.disk().corrupt(file, i, 0xA5);
         }
     }
 
     private void assertServes(int partition) {
-        var found = DataPath.fetch(client(), "t", partition, 0);
+        var found = DataPath.fetch(client, "t", partition, 0);
         assertEquals(0, found.errorCode(), "partition " + partition);
         assertEquals(0, found.logStartOffset());
         assertEquals(2 * BATCHES, found.highWatermark());
         assertEquals(BATCHES, DataPath.baseOffsets(found).size());
-        assertEquals(2 * 20, DataPath.baseOffsets(DataPath.fetch(client(), "t", partition, 41)).get(0));
-        assertEquals(0, DataPath.produce(client(), "t", partition, DataPath.batch(2)).errorCode());
+        assertEquals(2 * 20, DataPath.baseOffsets(DataPath.fetch(client, "t", partition, 41)).get(0));
+        assertEquals(0, DataPath.produce(client, "t", partition, DataPath.batch(2)).errorCode());
     }
 
     @ParameterizedTest
@@ -88,9 +79,9 @@ class DamagedDirectoryTest extends BrokerTest {
     void aDamagedIdentityFilePreventsTheStart(String file) {
         produceAndStop();
         damage(file);
-        assertFalse(mayStartAgain(), file);
-        assertNotEquals(0, node().exitStatus());
-        assertTrue(node().fatalReason().contains(file), node().fatalReason());
+        assertFalse(tryStartAgain(), file);
+        assertNotEquals(0, node.exitStatus());
+        assertTrue(node.exitReason().contains(file), node.exitReason());
         damage(file);
         startAgain();
         assertServes(0);
@@ -98,34 +89,36 @@ class DamagedDirectoryTest extends BrokerTest {
 
     @Test
     void aLogWhoseTopicIdIsDamagedIsSetAside() {
+        cluster.allowDataLoss();
         produceAndStop();
         damage("/data/t-0/partition.metadata");
         startAgain();
         assertServes(1);
-        assertEquals(0, DataPath.fetch(client(), "t", 0, 0).highWatermark());
-        assertTrue(disk().names("/data", true).stream().anyMatch(name -> name.startsWith("t-0.no-topic-id-")));
+        assertEquals(0, DataPath.fetch(client, "t", 0, 0).highWatermark());
+        assertTrue(node.disk().names("/data", true).stream().anyMatch(name -> name.startsWith("t-0.no-topic-id-")));
     }
 
     @Test
     void damagedRecordsAreNotServedAndAllOthersAre() {
+        cluster.allowDataLoss();
         produceAndStop();
-        disk().corrupt("/data/t-0/" + FIRST + ".log", 200, 0x01);
+        node.disk().corrupt("/data/t-0/" + FIRST + ".log", 200, 0x01);
         startAgain();
         assertServes(1);
-        assertEquals(0, DataPath.produce(client(), "t", 0, DataPath.batch(2)).errorCode());
-        assertEquals(2 * BATCHES + 2, DataPath.fetch(client(), "t", 0, 0).highWatermark());
+        assertEquals(0, DataPath.produce(client, "t", 0, DataPath.batch(2)).errorCode());
+        assertEquals(2 * BATCHES + 2, DataPath.fetch(client, "t", 0, 0).highWatermark());
     }
 
     @Test
     void damagedMetadataIsNotTruncated() {
         produceAndStop();
         String log = "/data/__cluster_metadata-0/" + FIRST + ".log";
-        int middle = disk().content(log).length / 3;
-        disk().corrupt(log, middle, 0x01);
-        assertFalse(mayStartAgain());
-        assertNotEquals(0, node().exitStatus());
-        assertTrue(node().fatalReason().contains("/data/__cluster_metadata-0"), node().fatalReason());
-        disk().corrupt(log, middle, 0x01);
+        int middle = node.disk().content(log).length / 3;
+        node.disk().corrupt(log, middle, 0x01);
+        assertFalse(tryStartAgain());
+        assertNotEquals(0, node.exitStatus());
+        assertTrue(node.exitReason().contains("/data/__cluster_metadata-0"), node.exitReason());
+        node.disk().corrupt(log, middle, 0x01);
         startAgain();
         assertServes(0);
     }
@@ -133,12 +126,12 @@ class DamagedDirectoryTest extends BrokerTest {
     @Test
     void anotherNodesDirectoryIsRejected() {
         produceAndStop();
-        settings.put("node.id", "2");
-        assertFalse(mayStartAgain());
-        assertEquals(2, node().exitStatus());
-        assertTrue(node().fatalReason().contains("/data") && node().fatalReason().contains("node 1"),
-                node().fatalReason());
-        settings.remove("node.id");
+        node.config("node.id", "2");
+        assertFalse(tryStartAgain());
+        assertEquals(2, node.exitStatus());
+        assertTrue(node.exitReason().contains("/data") && node.exitReason().contains("node 1"),
+                node.exitReason());
+        node.config("node.id", "1");
         startAgain();
         assertServes(0);
     }
@@ -146,8 +139,8 @@ class DamagedDirectoryTest extends BrokerTest {
     @Test
     void aFetchBehindADamagedBatchFailsAndIsCounted() {
         damageTheFirstBatch();
-        assertEquals(ErrorCode.CORRUPT_MESSAGE.code(), DataPath.fetch(client(), "t", 0, 4).errorCode());
-        assertEquals(1, metrics().get("kafka.server:type=BrokerTopicMetrics,name=FailedFetchRequestsPerSec"));
+        assertEquals(ErrorCode.CORRUPT_MESSAGE.code(), DataPath.fetch(client, "t", 0, 4).errorCode());
+        assertEquals(1, node.metrics().get("kafka.server:type=BrokerTopicMetrics,name=FailedFetchRequestsPerSec"));
     }
 
     @Test
@@ -155,7 +148,7 @@ class DamagedDirectoryTest extends BrokerTest {
         damageTheFirstBatch();
         try (CollectedLog log = new CollectedLog("PartitionLookup")) {
             for (int i = 0; i < 3; i++) {
-                DataPath.fetch(client(), "t", 0, 4);
+                DataPath.fetch(client, "t", 0, 4);
             }
             assertEquals(1, log.lines().size(), log.lines()::toString);
         }
@@ -163,10 +156,11 @@ class DamagedDirectoryTest extends BrokerTest {
 
     /** Moves the last offset of the first batch into the second one. */
     private void damageTheFirstBatch() {
+        cluster.allowDataLoss();
         createTopic("t", 1);
         for (int i = 0; i < 3; i++) {
-            DataPath.produce(client(), "t", 0, DataPath.batch(2));
+            DataPath.produce(client, "t", 0, DataPath.batch(2));
         }
-        disk().corrupt("/data/t-0/" + FIRST + ".log", 11, 0x04);
+        node.disk().corrupt("/data/t-0/" + FIRST + ".log", 11, 0x04);
     }
 }

@@ -8,12 +8,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.seedlog.base.Uuid;
 import dev.seedlog.coordinator.CoordinatorRuntime;
 import dev.seedlog.simworld.DiskFaults;
-import dev.seedlog.simworld.SimDisk;
-import dev.seedlog.specs.broker.BrokerTest;
 import dev.seedlog.specs.broker.DataPath;
 import dev.seedlog.specs.broker.OnOneAndThreeShards;
-import dev.seedlog.specs.broker.SimNodeWorld;
+import dev.seedlog.specs.broker.SingleNodeTest;
 import dev.seedlog.specs.broker.TransactionalId;
+import dev.seedlog.testkit.SimulatedCluster;
+import dev.seedlog.testkit.WireClient;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.IntList;
@@ -25,6 +25,7 @@ import dev.seedlog.wire.message.FetchResponse;
 import dev.seedlog.wire.message.MetadataRequest;
 import dev.seedlog.wire.message.MetadataResponse;
 import dev.seedlog.wire.message.ProduceResponse;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -35,11 +36,11 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** A node with failing disks reports the errors, still serves other partitions, and loses no acknowledged records. */
 @OnOneAndThreeShards
-class DiskErrorsTest extends BrokerTest {
+class DiskErrorsTest extends SingleNodeTest {
 
+    private static final String OTHER_DIRECTORY = "/other";
     private static final int PARTITIONS = 6;
     private static final short STORAGE_ERROR = ErrorCode.KAFKA_STORAGE_ERROR.code();
-    private static final long SECOND_NANOS = 1_000_000_000L;
 
     private final Map<Integer, Integer> acknowledged = new TreeMap<>();
 
@@ -56,17 +57,14 @@ class DiskErrorsTest extends BrokerTest {
     }
 
     @Override
-    protected Map<String, String> config() {
-        return Map.of("log.dirs", "/data," + SimNodeWorld.OTHER_DIRECTORY, "seedlog.fsync.acks", "true");
-    }
-
-    private SimDisk disk() {
-        return ((SimNodeWorld.Node) node()).process().disk();
+    protected void configure(SimulatedCluster.Builder builder) {
+        builder.config("log.dirs", "/data," + OTHER_DIRECTORY)
+                .config("seedlog.fsync.acks", "true");
     }
 
     private ProduceResponse.PartitionProduceResponse produce(int partition) {
         ProduceResponse.PartitionProduceResponse response =
-                DataPath.produce(client(), "t", partition, DataPath.batch(3));
+                DataPath.produce(client, "t", partition, DataPath.batch(3));
         if (response.errorCode() == 0) {
             acknowledged.merge(partition, 3, Integer::sum);
         }
@@ -78,11 +76,11 @@ class DiskErrorsTest extends BrokerTest {
             assertEquals(0, produce(partition).errorCode());
         }
         // Waits until the checkpoints are durable, so that only the next request meets the failing disk.
-        world().runFor(SECOND_NANOS);
+        cluster.runFor(Duration.ofSeconds(1));
     }
 
     private boolean isOnOther(int partition) {
-        return disk().names(SimNodeWorld.OTHER_DIRECTORY, true).contains("t-" + partition);
+        return node.disk().names(OTHER_DIRECTORY, true).contains("t-" + partition);
     }
 
     private void assertNothingAcknowledgedIsLost() {
@@ -96,10 +94,10 @@ class DiskErrorsTest extends BrokerTest {
 
     /** Consumers read flushed records only. Recovered records are flushed again when the partition gets a leader. */
     private FetchResponse.PartitionData fetchWhenShown(int partition, int count) {
-        FetchResponse.PartitionData found = DataPath.fetch(client(), "t", partition, 0);
+        FetchResponse.PartitionData found = DataPath.fetch(client, "t", partition, 0);
         for (int i = 0; i < 100 && found.highWatermark() < count; i++) {
-            world().runFor(SECOND_NANOS / 100);
-            found = DataPath.fetch(client(), "t", partition, 0);
+            cluster.runFor(Duration.ofMillis(10));
+            found = DataPath.fetch(client, "t", partition, 0);
         }
         return found;
     }
@@ -109,7 +107,7 @@ class DiskErrorsTest extends BrokerTest {
     void aFailedDirectoryDoesNotAffectTheOther(Trouble trouble) {
         createTopic("t", PARTITIONS);
         produceToAll();
-        trouble.begin.accept(disk().faults().where(path -> path.startsWith(SimNodeWorld.OTHER_DIRECTORY)));
+        trouble.begin.accept(node.disk().faults().where(path -> path.startsWith(OTHER_DIRECTORY)));
         int offline = 0;
         for (int partition = 0; partition < PARTITIONS; partition++) {
             boolean fails = isOnOther(partition);
@@ -118,20 +116,19 @@ class DiskErrorsTest extends BrokerTest {
         }
         assertTrue(offline > 0 && offline < PARTITIONS, offline + " partitions are offline");
         String logManager = "kafka.log:type=LogManager,name=";
-        assertEquals(1, metrics().get(logManager + "OfflineLogDirectoryCount"));
-        assertEquals(1, metrics().get(
-                logManager + "LogDirectoryOffline,logDirectory=" + SimNodeWorld.OTHER_DIRECTORY));
-        assertEquals(offline, metrics().get("kafka.server:type=ReplicaManager,name=OfflineReplicaCount"));
-        world().runFor(5 * SECOND_NANOS);
+        assertEquals(1, node.metrics().get(logManager + "OfflineLogDirectoryCount"));
+        assertEquals(1, node.metrics().get(
+                logManager + "LogDirectoryOffline,logDirectory=" + OTHER_DIRECTORY));
+        assertEquals(offline, node.metrics().get("kafka.server:type=ReplicaManager,name=OfflineReplicaCount"));
+        cluster.runFor(Duration.ofSeconds(5));
         for (int partition = 0; partition < PARTITIONS; partition++) {
             short expected = isOnOther(partition) ? STORAGE_ERROR : 0;
             assertEquals(expected, produce(partition).errorCode(), "partition " + partition);
-            assertEquals(expected, DataPath.fetch(client(), "t", partition, 0).errorCode(), "partition " + partition);
+            assertEquals(expected, DataPath.fetch(client, "t", partition, 0).errorCode(), "partition " + partition);
         }
-        assertTrue(node().running());
-        disk().faults().clear();
-        node().stop();
-        world().runUntil("the node ends", () -> !node().running());
+        assertTrue(node.isRunning());
+        node.disk().faults().clear();
+        node.stop();
         startAgain();
         assertNothingAcknowledgedIsLost();
         produceToAll();
@@ -140,14 +137,14 @@ class DiskErrorsTest extends BrokerTest {
     @Test
     void replicasInAFailedDirectoryAreOffline() {
         createTopic("t", PARTITIONS);
-        disk().faults().where(path -> path.startsWith(SimNodeWorld.OTHER_DIRECTORY)).failWrites(1000);
+        node.disk().faults().where(path -> path.startsWith(OTHER_DIRECTORY)).failWrites(1000);
         for (int partition = 0; partition < PARTITIONS; partition++) {
             produce(partition);
         }
-        world().runFor(5 * SECOND_NANOS);
-        var topic = client().call(Api.METADATA, 12, MetadataRequest.builder().topics(null).build(),
+        cluster.runFor(Duration.ofSeconds(5));
+        var topic = client.call(Api.METADATA, 12, MetadataRequest.builder().topics(null).build(),
                 MetadataResponse::read).topics().get(0);
-        var described = client().call(Api.DESCRIBE_TOPIC_PARTITIONS, 0, DescribeTopicPartitionsRequest.builder()
+        var described = client.call(Api.DESCRIBE_TOPIC_PARTITIONS, 0, DescribeTopicPartitionsRequest.builder()
                 .build(), DescribeTopicPartitionsResponse::read).topics().get(0);
         for (int partition = 0; partition < PARTITIONS; partition++) {
             IntList expected = isOnOther(partition) ? IntList.of(1) : IntList.empty();
@@ -161,20 +158,20 @@ class DiskErrorsTest extends BrokerTest {
     void aFailedMetadataDirectoryStopsTheNodeAfterItsResponses(Trouble trouble) {
         createTopic("t", PARTITIONS);
         produceToAll();
-        trouble.begin.accept(disk().faults().where(path -> path.startsWith("/data")));
+        trouble.begin.accept(node.disk().faults().where(path -> path.startsWith("/data")));
         int onFirst = 0;
         while (isOnOther(onFirst)) {
             onFirst++;
         }
-        client().send(Api.PRODUCE, DataPath.PRODUCE_VERSION, DataPath.produceRequest("t", Uuid.ZERO, onFirst,
+        client.send(Api.PRODUCE, DataPath.PRODUCE_VERSION, DataPath.produceRequest("t", Uuid.ZERO, onFirst,
                 DataPath.ALL, DataPath.batch(3)));
         ProduceResponse.PartitionProduceResponse response =
-                DataPath.only(client().response(Api.PRODUCE, DataPath.PRODUCE_VERSION, ProduceResponse::read));
+                DataPath.only(client.receive(Api.PRODUCE, DataPath.PRODUCE_VERSION, ProduceResponse::read));
         assertEquals(STORAGE_ERROR, response.errorCode());
-        world().runUntil("the node ends", () -> !node().running());
-        assertNotEquals(0, node().exitStatus());
-        assertTrue(node().fatalReason().contains("/data"), node().fatalReason());
-        disk().faults().clear();
+        node.awaitExit();
+        assertNotEquals(0, node.exitStatus());
+        assertTrue(node.exitReason().contains("/data"), node.exitReason());
+        node.disk().faults().clear();
         startAgain();
         assertNothingAcknowledgedIsLost();
         produceToAll();
@@ -182,30 +179,30 @@ class DiskErrorsTest extends BrokerTest {
 
     @Test
     void aTopicThatWaitsForItsCommitIsAnsweredWhenTheMetadataLogFails() {
-        disk().faults().where(path -> path.contains("__cluster_metadata")).failFlushes(1000);
-        client().send(Api.CREATE_TOPICS, 7, CreateTopicsRequest.builder().timeoutMs(30_000)
+        node.disk().faults().where(path -> path.contains("__cluster_metadata")).failFlushes(1000);
+        client.send(Api.CREATE_TOPICS, 7, CreateTopicsRequest.builder().timeoutMs(30_000)
                 .topics(List.of(CreateTopicsRequest.CreatableTopic.builder().name("u")
                         .numPartitions(1).replicationFactor((short) 1).build()))
                 .build());
-        var response = client().response(Api.CREATE_TOPICS, 7, CreateTopicsResponse::read);
+        var response = client.receive(Api.CREATE_TOPICS, 7, CreateTopicsResponse::read);
         assertNotEquals(0, response.topics().get(0).errorCode());
-        world().runUntil("the node ends", () -> !node().running());
-        assertNotEquals(0, node().exitStatus());
-        assertTrue(node().fatalReason().contains("/data"), node().fatalReason());
+        node.awaitExit();
+        assertNotEquals(0, node.exitStatus());
+        assertTrue(node.exitReason().contains("/data"), node.exitReason());
     }
 
     @Test
     void aFullDiskRejectsAndLosesNothing() {
+        node.allowExit();
         createTopic("t", PARTITIONS);
         produceToAll();
-        disk().setCapacity(disk().usedBytes() + 10);
+        node.disk().setCapacity(node.disk().usedBytes() + 10);
         assertEquals(STORAGE_ERROR, produce(0).errorCode());
-        world().runUntil("the node ends, or says so", () -> !node().running()
+        cluster.awaitUntil("the node ends, or says so", () -> !node.isRunning()
                 || produceNowFails());
-        disk().setCapacity(1L << 33);
-        if (node().running()) {
-            node().stop();
-            world().runUntil("the node ends", () -> !node().running());
+        node.disk().setCapacity(1L << 33);
+        if (node.isRunning()) {
+            node.stop();
         }
         startAgain();
         assertNothingAcknowledgedIsLost();
@@ -220,17 +217,15 @@ class DiskErrorsTest extends BrokerTest {
     void aDirectoryThatCannotBeReadAtStartLeavesTheOtherToServe() {
         createTopic("t", PARTITIONS);
         produceToAll();
-        node().stop();
-        world().runUntil("the node ends", () -> !node().running());
-        disk().faults().where(path -> path.startsWith(SimNodeWorld.OTHER_DIRECTORY)).failReads(1000);
+        node.stop();
+        node.disk().faults().where(path -> path.startsWith(OTHER_DIRECTORY)).failReads(1000);
         startAgain();
         for (int partition = 0; partition < PARTITIONS; partition++) {
             assertEquals(isOnOther(partition) ? STORAGE_ERROR : 0,
-                    DataPath.fetch(client(), "t", partition, 0).errorCode(), "partition " + partition);
+                    DataPath.fetch(client, "t", partition, 0).errorCode(), "partition " + partition);
         }
-        disk().faults().clear();
-        node().stop();
-        world().runUntil("the node ends", () -> !node().running());
+        node.disk().faults().clear();
+        node.stop();
         startAgain();
         assertNothingAcknowledgedIsLost();
         assertFalse(acknowledged.isEmpty());
@@ -244,29 +239,28 @@ class DiskErrorsTest extends BrokerTest {
         while (!isOnOther(partition)) {
             partition++;
         }
-        TestClient reader = connect();
+        WireClient reader = node.connect();
         reader.send(Api.FETCH, DataPath.FETCH_VERSION, DataPath.fetchRequest("t", DataPath.from(partition, 3))
                 .minBytes(1).maxWaitMs(60_000).build());
-        world().runFor(SECOND_NANOS);
-        assertFalse(reader.hasFrame(), "the fetch waits");
-        disk().faults().where(path -> path.startsWith(SimNodeWorld.OTHER_DIRECTORY)).failReads(1000);
-        client().send(Api.PRODUCE, DataPath.PRODUCE_VERSION, DataPath.produceRequest("t", Uuid.ZERO, partition,
+        cluster.runFor(Duration.ofSeconds(1));
+        assertFalse(reader.hasResponse(), "the fetch waits");
+        node.disk().faults().where(path -> path.startsWith(OTHER_DIRECTORY)).failReads(1000);
+        client.send(Api.PRODUCE, DataPath.PRODUCE_VERSION, DataPath.produceRequest("t", Uuid.ZERO, partition,
                 DataPath.ALL, DataPath.batch(3)));
-        FetchResponse response = reader.response(Api.FETCH, DataPath.FETCH_VERSION, FetchResponse::read);
+        FetchResponse response = reader.receive(Api.FETCH, DataPath.FETCH_VERSION, FetchResponse::read);
         assertEquals(STORAGE_ERROR, DataPath.partitions(response).get(0).errorCode());
-        world().runFor(SECOND_NANOS);
-        assertFalse(reader.hasFrame(), "there was one response");
-        assertTrue(node().running());
+        cluster.runFor(Duration.ofSeconds(1));
+        assertFalse(reader.hasResponse(), "there was one response");
+        assertTrue(node.isRunning());
     }
 
     @Test
     void anUnreadableIdentityPreventsTheStart() {
-        node().stop();
-        world().runUntil("the node ends", () -> !node().running());
-        disk().faults().where(path -> path.endsWith("meta.properties")).failReads(1000).atMost(2);
-        assertFalse(mayStartAgain());
-        assertEquals(5, node().exitStatus(), node().fatalReason());
-        disk().faults().clear();
+        node.stop();
+        node.disk().faults().where(path -> path.endsWith("meta.properties")).failReads(1000).atMost(2);
+        assertFalse(tryStartAgain());
+        assertEquals(5, node.exitStatus(), node.exitReason());
+        node.disk().faults().clear();
         startAgain();
     }
 
@@ -277,33 +271,32 @@ class DiskErrorsTest extends BrokerTest {
         TransactionalId transaction = idWithCoordinatorOnFirst();
         assertEquals(ErrorCode.NONE, transaction.awaitInit(60_000));
         assertEquals(ErrorCode.NONE, transaction.add("t", 0, 1, 2, 3, 4, 5));
-        disk().faults().where(path -> path.startsWith(SimNodeWorld.OTHER_DIRECTORY)).failWrites(1000);
+        node.disk().faults().where(path -> path.startsWith(OTHER_DIRECTORY)).failWrites(1000);
         assertEquals(ErrorCode.NONE, transaction.end(true));
-        world().runFor(5 * SECOND_NANOS);
+        cluster.runFor(Duration.ofSeconds(5));
         for (int partition = 0; partition < PARTITIONS; partition++) {
-            var found = DataPath.fetch(client(), "t", partition, 0);
+            var found = DataPath.fetch(client, "t", partition, 0);
             assertEquals(isOnOther(partition) ? STORAGE_ERROR : 0, found.errorCode(), "partition " + partition);
             assertEquals(isOnOther(partition) ? -1 : 1, found.highWatermark(), "partition " + partition);
         }
         assertEquals("PrepareCommit", transaction.describe().transactionState());
         assertEquals(ErrorCode.CONCURRENT_TRANSACTIONS, transaction.add("t", 0));
-        disk().faults().clear();
-        node().stop();
-        world().runUntil("the node ends", () -> !node().running());
+        node.disk().faults().clear();
+        node.stop();
         startAgain();
         assertEquals(ErrorCode.NONE, transaction.awaitInit(60_000));
         for (int partition = 0; partition < PARTITIONS; partition++) {
-            assertTrue(DataPath.fetch(client(), "t", partition, 0).highWatermark() > 0, "partition " + partition);
+            assertTrue(DataPath.fetch(client, "t", partition, 0).highWatermark() > 0, "partition " + partition);
         }
     }
 
     private TransactionalId idWithCoordinatorOnFirst() {
-        assertEquals(ErrorCode.NONE, new TransactionalId(this::client, world(), "any").awaitInit(60_000));
+        assertEquals(ErrorCode.NONE, new TransactionalId(() -> client, cluster, "any").awaitInit(60_000));
         int i = 0;
-        while (!disk().names("/data", true).contains("__transaction_state-"
+        while (!node.disk().names("/data", true).contains("__transaction_state-"
                 + CoordinatorRuntime.partitionFor("id" + i, 50))) {
             i++;
         }
-        return new TransactionalId(this::client, world(), "id" + i);
+        return new TransactionalId(() -> client, cluster, "id" + i);
     }
 }

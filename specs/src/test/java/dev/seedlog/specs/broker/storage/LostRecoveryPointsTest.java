@@ -8,25 +8,25 @@ import dev.seedlog.record.CodecInstances;
 import dev.seedlog.record.Codecs;
 import dev.seedlog.record.Compression;
 import dev.seedlog.record.CompressionLevels;
-import dev.seedlog.simworld.SimNode;
-import dev.seedlog.specs.broker.BrokerTest;
 import dev.seedlog.specs.broker.DataPath;
-import dev.seedlog.specs.broker.SimNodeWorld;
+import dev.seedlog.specs.broker.SingleNodeTest;
+import dev.seedlog.testkit.SimulatedCluster;
 import java.nio.charset.StandardCharsets;
-import java.util.Map;
+import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 /**
  * The recovery points of a directory are lost, and later its machine loses power. The gaps of compaction must not look
  * like lost segments, because recovery would truncate the log there.
  */
-class LostRecoveryPointsTest extends BrokerTest {
+class LostRecoveryPointsTest extends SingleNodeTest {
 
     private static final int KEYS = 10;
 
     @Override
-    protected Map<String, String> config() {
-        return Map.of("log.cleaner.backoff.ms", "200", "log.flush.offset.checkpoint.interval.ms", "100");
+    protected void configure(SimulatedCluster.Builder builder) {
+        builder.config("log.cleaner.backoff.ms", "200")
+                .config("log.flush.offset.checkpoint.interval.ms", "100");
     }
 
     @Test
@@ -37,21 +37,20 @@ class LostRecoveryPointsTest extends BrokerTest {
         for (int i = 0; i < 6 * KEYS; i++) {
             put("key" + i % KEYS);
         }
-        world().runFor(3_000_000_000L);
-        SimNode process = ((SimNodeWorld.Node) node()).process();
-        process.kill();
-        process.disk().lose("/data/recovery-point-offset-checkpoint");
+        cluster.runFor(Duration.ofSeconds(3));
+        node.kill();
+        node.disk().lose("/data/recovery-point-offset-checkpoint");
         startAgain();
-        world().runFor(1_000_000_000L);
-        process.powerCut();
+        cluster.runFor(Duration.ofSeconds(1));
+        node.powerCut();
         startAgain();
-        assertEquals(1 + 6 * KEYS, DataPath.fetch(client(), "t", 0, 0).highWatermark());
+        assertEquals(1 + 6 * KEYS, DataPath.fetch(client, "t", 0, 0).highWatermark());
     }
 
     private void put(String key) {
         BufferSlice bytes = BufferSlice.of(key.getBytes(StandardCharsets.UTF_8));
         BatchBuilder batch = new BatchBuilder(new Codecs(CodecInstances.pureJava()), CompressionLevels.DEFAULT);
         batch.begin(0, Compression.NONE).append(DataPath.NOW, bytes, bytes);
-        assertEquals(0, DataPath.produce(client(), "t", 0, batch.build().toByteArray()).errorCode());
+        assertEquals(0, DataPath.produce(client, "t", 0, batch.build().toByteArray()).errorCode());
     }
 }

@@ -14,16 +14,16 @@ import dev.seedlog.record.CodecInstances;
 import dev.seedlog.record.Codecs;
 import dev.seedlog.record.Compression;
 import dev.seedlog.record.CompressionLevels;
-import dev.seedlog.specs.broker.BrokerTest;
 import dev.seedlog.specs.broker.DataPath;
-import dev.seedlog.specs.broker.SimNodeWorld;
+import dev.seedlog.specs.broker.SingleNodeTest;
 import dev.seedlog.specs.broker.TransactionalId;
+import dev.seedlog.testkit.SimulatedCluster;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.message.ProduceResponse;
+import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -31,7 +31,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Records of {@code __transaction_state} that the transaction coordinator cannot read. */
-class UnreadableTransactionsTest extends BrokerTest {
+class UnreadableTransactionsTest extends SingleNodeTest {
 
     private static final String TOPIC = "__transaction_state";
     private static final String KEY_OF_REFUNDS = "0000" + "0007" + "726566756e6473";
@@ -44,17 +44,17 @@ class UnreadableTransactionsTest extends BrokerTest {
     private TransactionalId invoices;
 
     @Override
-    protected Map<String, String> config() {
-        return Map.of("transaction.state.log.num.partitions", String.valueOf(PARTITIONS),
-                "seedlog.internal.topics.writable", "true");
+    protected void configure(SimulatedCluster.Builder builder) {
+        builder.config("transaction.state.log.num.partitions", String.valueOf(PARTITIONS))
+                .config("seedlog.internal.topics.writable", "true");
     }
 
     @BeforeEach
     void beginTwoTransactionalIds() {
         assertEquals(1 - DAMAGED, CoordinatorRuntime.partitionFor("invoices", PARTITIONS));
         createTopic("t", 1);
-        payments = new TransactionalId(this::client, world(), "payments");
-        invoices = new TransactionalId(this::client, world(), "invoices");
+        payments = new TransactionalId(() -> client, cluster, "payments");
+        invoices = new TransactionalId(() -> client, cluster, "invoices");
         assertEpoch(0, payments);
         assertEpoch(0, invoices);
     }
@@ -69,35 +69,38 @@ class UnreadableTransactionsTest extends BrokerTest {
     @CsvSource({"0009, TransactionLogValue has versions 0 to 1", "000001, TransactionLogValue.producerId at byte 2",
         "'', value version at byte 0"})
     void aCorruptRecordStopsOnlyTheCoordinatorOfItsPartition(String value, String cause) {
+        // The oracle cannot check transactions against a forged record.
+        cluster.allowDataLoss();
         append(KEY_OF_REFUNDS, value);
         restartWith();
         assertEpoch(1, invoices);
         assertUnavailable(payments);
-        world().runFor(Nanos.ofSeconds(30));
-        assertTrue(node().running());
+        cluster.runFor(Duration.ofSeconds(30));
+        assertTrue(node.isRunning());
         String expected = "ERROR Partition __transaction_state-" + DAMAGED + ": coordinator unavailable, because the"
                 + " log cannot be read from offset 1 on: " + cause;
         assertFalse(log.lines().isEmpty());
         log.lines().forEach(line -> assertTrue(line.startsWith(expected), line));
-        assertEquals(List.of(0L, 1L), DataPath.baseOffsets(DataPath.fetch(client(), TOPIC, DAMAGED, 0)));
+        assertEquals(List.of(0L, 1L), DataPath.baseOffsets(DataPath.fetch(client, TOPIC, DAMAGED, 0)));
         assertEpoch(2, invoices);
     }
 
     @Test
     void theCoordinatorLoadsAgainAfterTheFileIsRestored() {
-        node().stop();
-        world().runUntil("the node ends", () -> !node().running());
+        // The oracle reads the file while it is damaged.
+        cluster.allowDataLoss();
+        node.stop();
         flipBit();
         startAgain();
         assertEpoch(1, invoices);
         assertUnavailable(payments);
         flipBit();
-        world().runFor(Nanos.ofSeconds(11));
+        cluster.runFor(Duration.ofSeconds(11));
         assertEpoch(1, payments);
     }
 
     private void flipBit() {
-        ((SimNodeWorld.Node) node()).process().disk()
+        node.disk()
                 .corrupt("/data/" + TOPIC + "-" + DAMAGED + "/00000000000000000000.log", 70, 0x01);
     }
 
@@ -113,12 +116,12 @@ class UnreadableTransactionsTest extends BrokerTest {
 
     /** Each request gets an error at once, after which clients search for the coordinator again. */
     private void assertUnavailable(TransactionalId id) {
-        long startNanos = ((SimNodeWorld) world()).nowNanos();
+        long startNanos = cluster.nowNanos();
         assertEquals(ErrorCode.NONE, id.findCoordinator());
         assertEquals(ErrorCode.NOT_COORDINATOR, id.init(TIMEOUT_MS));
         assertEquals(ErrorCode.NOT_COORDINATOR, id.add("t", 0));
         assertEquals(ErrorCode.NOT_COORDINATOR, id.end(true));
-        assertTrue(((SimNodeWorld) world()).nowNanos() - startNanos < Nanos.ofMillis(100));
+        assertTrue(cluster.nowNanos() - startNanos < Nanos.ofMillis(100));
     }
 
     private void assertEpoch(int epoch, TransactionalId id) {
@@ -131,9 +134,9 @@ class UnreadableTransactionsTest extends BrokerTest {
                 .begin(0, Compression.NONE);
         batch.append(DataPath.NOW, bytes(key), bytes(value));
         // Kafka's tools have this client id, and may write to internal topics.
-        client().sendAs("__admin_client", Api.PRODUCE, DataPath.PRODUCE_VERSION, DataPath.produceRequest(TOPIC,
+        client.clientId("__admin_client").send(Api.PRODUCE, DataPath.PRODUCE_VERSION, DataPath.produceRequest(TOPIC,
                 Uuid.ZERO, DAMAGED, DataPath.ALL, batch.build().toByteArray()));
-        assertEquals(0, DataPath.only(client().response(Api.PRODUCE, DataPath.PRODUCE_VERSION, ProduceResponse::read))
+        assertEquals(0, DataPath.only(client.receive(Api.PRODUCE, DataPath.PRODUCE_VERSION, ProduceResponse::read))
                 .errorCode());
     }
 
