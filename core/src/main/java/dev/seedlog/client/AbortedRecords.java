@@ -7,6 +7,7 @@ import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The aborted transactions of a fetched partition. Each reaches from its first offset to the next marker of its
@@ -18,7 +19,7 @@ final class AbortedRecords {
     private final TreeSet<Long> producers = new TreeSet<>();
 
     /** The list of a Fetch response; null with {@code isolation.level=read_uncommitted}. */
-    AbortedRecords(List<AbortedTransaction> transactions) {
+    AbortedRecords(@Nullable List<AbortedTransaction> transactions) {
         this.later = new ArrayDeque<>(transactions == null ? List.of() : transactions.stream()
                 .sorted(Comparator.comparingLong(AbortedTransaction::firstOffset)).toList());
     }

@@ -5,6 +5,7 @@ import dev.seedlog.wire.Api;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.WireMessage;
 import dev.seedlog.wire.WireReader;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A request of the admin client about one resource. {@link TopicCalls}, {@link ConfigCalls}, {@link RecordCalls} and
@@ -34,13 +35,13 @@ public interface AdminCall<T> {
      * The content of a response.
      *
      * @param error the error code, or {@code NONE}
-     * @param message the broker's error message, or null
+     * @param message the broker's error message
      * @param value the result; null if there is an error
      */
-    record Response<T>(ErrorCode error, String message, T value) {
+    record Response<T>(ErrorCode error, @Nullable String message, @Nullable T value) {
 
         /** A response without a result. */
-        public static <T> Response<T> failed(short errorCode, String message) {
+        public static <T> Response<T> failed(short errorCode, @Nullable String message) {
             return new Response<>(ErrorCode.forCode(errorCode), message, null);
         }
 

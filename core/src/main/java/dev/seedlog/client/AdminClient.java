@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /** Sends admin calls and retries them until they are answered or time out. */
 public final class AdminClient {
@@ -125,7 +126,7 @@ public final class AdminClient {
             }
         }
 
-        private ClientChannel channel() {
+        private @Nullable ClientChannel channel() {
             if (call.target() instanceof AdminCall.LeaderOf leader) {
                 return cluster.leaderChannel(leader.partition());
             }

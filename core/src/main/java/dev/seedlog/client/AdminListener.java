@@ -1,6 +1,7 @@
 package dev.seedlog.client;
 
 import dev.seedlog.wire.ErrorCode;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Receives the result of an admin call: exactly one of its methods is called, once.
@@ -10,14 +11,14 @@ import dev.seedlog.wire.ErrorCode;
 public interface AdminListener<T> {
 
     /** The call succeeded. */
-    void onDone(T result);
+    void onDone(@Nullable T result);
 
     /**
      * The call failed.
      *
      * @param error the last error from a broker, or REQUEST_TIMED_OUT if no broker answered in time
-     * @param message the broker's error message, or null
+     * @param message the broker's error message
      * @param certain true if the call certainly had no effect: every attempt was answered
      */
-    void onFailed(ErrorCode error, String message, boolean certain);
+    void onFailed(ErrorCode error, @Nullable String message, boolean certain);
 }

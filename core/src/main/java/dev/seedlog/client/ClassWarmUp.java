@@ -1,7 +1,10 @@
 package dev.seedlog.client;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.base.BufferSlice;
 import dev.seedlog.base.HostPort;
+import dev.seedlog.base.LateInit;
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.base.Uuid;
 import dev.seedlog.env.NodeControl;
@@ -21,6 +24,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.SortedSet;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Runs what clients do first: it creates a topic, produces a record, consumes it in a group and commits the offset. The
@@ -70,9 +74,10 @@ public final class ClassWarmUp implements NodeProgram {
         private final NodeControl control;
         private final Codecs ownCodecs = new Codecs(codecs);
         private final Timer limit;
+        @LateInit
         private ClusterClient cluster;
-        private Producer producer;
-        private GroupConsumer member;
+        private @Nullable Producer producer;
+        private @Nullable GroupConsumer member;
         private boolean ended;
 
         private Shard(ShardEnv env, NodeControl control) {
@@ -91,12 +96,12 @@ public final class ClassWarmUp implements NodeProgram {
                     Collections.emptySortedMap());
             new AdminClient(env, cluster, TIMEOUT_MS * MILLI).call(creation, new AdminListener<>() {
                 @Override
-                public void onDone(Uuid topicId) {
+                public void onDone(@Nullable Uuid topicId) {
                     send();
                 }
 
                 @Override
-                public void onFailed(ErrorCode error, String message, boolean certain) {
+                public void onFailed(ErrorCode error, @Nullable String message, boolean certain) {
                     end(false);
                 }
             });
@@ -124,7 +129,7 @@ public final class ClassWarmUp implements NodeProgram {
         public void onFetched(TopicPartition partition, ClientChannel channel, long position, long nextPosition,
                 long highWatermark) {
             if (nextPosition > position) {
-                member.commit();
+                requireNonNull(member).commit();
             }
         }
 

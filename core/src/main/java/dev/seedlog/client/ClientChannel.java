@@ -1,5 +1,7 @@
 package dev.seedlog.client;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.base.HostPort;
 import dev.seedlog.base.Invariant;
 import dev.seedlog.env.CloseReason;
@@ -17,6 +19,7 @@ import dev.seedlog.wire.message.ApiVersionsRequest;
 import dev.seedlog.wire.message.ApiVersionsResponse;
 import java.util.EnumMap;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The connection to one broker. It asks for the supported API versions first, and reconnects with a backoff until it is
@@ -58,7 +61,7 @@ public final class ClientChannel {
     private final Map<Api, Short> versions = new EnumMap<>(Api.class);
     private FinalizedFeatures features = FinalizedFeatures.UNKNOWN;
     private ChannelState state = ChannelState.WAITING;
-    private RequestChannel channel;
+    private @Nullable RequestChannel channel;
     private long connections;
     private boolean rejecting;
     private long refusingSinceNanos;
@@ -122,7 +125,7 @@ public final class ClientChannel {
 
     private boolean send(Api api, short version, WireMessage request, long waitNanos, ResponseHandler handler) {
         return ready() && version >= 0 && taken(
-                channel.send(api, version, request, settings.requestTimeoutNanos() + waitNanos, handler));
+                requireChannel().send(api, version, request, settings.requestTimeoutNanos() + waitNanos, handler));
     }
 
     /**
@@ -131,7 +134,7 @@ public final class ClientChannel {
      * @return false if nothing was sent
      */
     public boolean sendWithoutResponse(Api api, WireMessage request) {
-        return ready() && version(api) >= 0 && taken(channel.sendWithoutResponse(api, version(api), request));
+        return ready() && version(api) >= 0 && taken(requireChannel().sendWithoutResponse(api, version(api), request));
     }
 
     /** Closes the current connection and connects again after the backoff. */
@@ -182,7 +185,7 @@ public final class ClientChannel {
         ApiVersionsRequest request = ApiVersionsRequest.builder().clientSoftwareName(SOFTWARE_NAME)
                 .clientSoftwareVersion("1").build();
         if (state == ChannelState.ASKING_VERSIONS) {
-            channel.send(Api.API_VERSIONS, API_VERSIONS_VERSION, request, settings.requestTimeoutNanos(),
+            requireChannel().send(Api.API_VERSIONS, API_VERSIONS_VERSION, request, settings.requestTimeoutNanos(),
                     new Versions());
         }
     }
@@ -246,5 +249,10 @@ public final class ClientChannel {
         public void onLost(CloseReason why) {
             // The channel's close callback handles this case.
         }
+    }
+
+    /** The channel, while this client is connected or connecting. */
+    private RequestChannel requireChannel() {
+        return requireNonNull(channel);
     }
 }

@@ -1,5 +1,7 @@
 package dev.seedlog.client;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.base.HostPort;
 import dev.seedlog.base.Nanos;
 import dev.seedlog.base.TopicPartition;
@@ -18,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The connections and the metadata that the producer, the fetcher and the admin calls of one client share. It has one
@@ -118,14 +121,14 @@ public final class ClusterClient {
      * @param address the leader's address; null if the response has none
      * @return true if the leader is new, so that the request can be sent there at once
      */
-    boolean learnLeader(TopicPartition partition, ClusterView.Leader leader, HostPort address) {
+    boolean learnLeader(TopicPartition partition, ClusterView.Leader leader, @Nullable HostPort address) {
         return view.learnLeader(partition, leader, address);
     }
 
     /**
      * The channel to the leader of a partition. If it is not ready, returns null and connects or refreshes metadata.
      */
-    public ClientChannel leaderChannel(TopicPartition partition) {
+    public @Nullable ClientChannel leaderChannel(TopicPartition partition) {
         ClusterView.Leader leader = view.leader(partition);
         HostPort address = leader == null ? null : view.broker(leader.nodeId());
         if (address == null) {
@@ -142,8 +145,9 @@ public final class ClusterClient {
     }
 
     /** The channel to a broker. If it is not ready, returns null and connects. */
+    @Nullable
     ClientChannel brokerChannel(int nodeId) {
-        ClientChannel channel = channel(view.broker(nodeId));
+        ClientChannel channel = channel(requireNonNull(view.broker(nodeId)));
         return channel.ready() ? channel : null;
     }
 
@@ -151,7 +155,7 @@ public final class ClusterClient {
      * The channel to a coordinator. If it is not ready, returns null and connects. It is separate from the channel that
      * fetches from the same broker: responses come in order, so a waiting fetch would delay heartbeats.
      */
-    public ClientChannel coordinatorChannel(HostPort address) {
+    public @Nullable ClientChannel coordinatorChannel(HostPort address) {
         ClientChannel channel = coordinators.get(address);
         if (channel == null) {
             channel = new ClientChannel(env, buffers, address, settings, new Watch());
@@ -164,7 +168,7 @@ public final class ClusterClient {
      * A ready channel to any broker; null if there is none. The choice changes after each metadata refresh that was
      * requested, because a broker that is partitioned from the cluster keeps returning stale metadata.
      */
-    public ClientChannel anyChannel() {
+    public @Nullable ClientChannel anyChannel() {
         List<ClientChannel> ready = new ArrayList<>();
         for (ClientChannel channel : channels.values()) {
             if (channel.ready()) {

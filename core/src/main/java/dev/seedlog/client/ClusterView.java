@@ -1,5 +1,7 @@
 package dev.seedlog.client;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.base.HostPort;
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.base.Uuid;
@@ -10,6 +12,7 @@ import dev.seedlog.wire.message.MetadataResponse.MetadataResponsePartition;
 import dev.seedlog.wire.message.MetadataResponse.MetadataResponseTopic;
 import java.util.Map;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /** The client's copy of the cluster metadata: brokers, topics and partition leaders. */
 public final class ClusterView {
@@ -37,8 +40,8 @@ public final class ClusterView {
     ClusterView() {
     }
 
-    /** The address of a broker, or null. */
-    public HostPort broker(int nodeId) {
+    /** The address of a broker. */
+    public @Nullable HostPort broker(int nodeId) {
         return brokers.get(nodeId);
     }
 
@@ -47,8 +50,8 @@ public final class ClusterView {
         return topicIds.getOrDefault(topic, Uuid.ZERO);
     }
 
-    /** The name of a topic id, or null. */
-    public String topicName(Uuid topicId) {
+    /** The name of a topic id. */
+    public @Nullable String topicName(Uuid topicId) {
         return topicNames.get(topicId);
     }
 
@@ -75,7 +78,7 @@ public final class ClusterView {
     }
 
     /** The leader of a partition, or null if it is unknown. */
-    public Leader leader(TopicPartition partition) {
+    public @Nullable Leader leader(TopicPartition partition) {
         return leaders.get(partition);
     }
 
@@ -124,7 +127,7 @@ public final class ClusterView {
      * @param address the leader's address; null if the response has none
      * @return true if the leader is newer than the known one and its address is known
      */
-    boolean learnLeader(TopicPartition partition, Leader leader, HostPort address) {
+    boolean learnLeader(TopicPartition partition, Leader leader, @Nullable HostPort address) {
         Leader before = leaders.get(partition);
         boolean newer = before == null ? knows(partition.topic()) : leader.epoch() > before.epoch();
         if (!newer || leader.nodeId() < 0 || address == null && !brokers.containsKey(leader.nodeId())) {
@@ -148,13 +151,13 @@ public final class ClusterView {
         boolean sameTopic = topic.topicId().equals(known);
         boolean news = !sameTopic;
         if (!sameTopic) {
-            forget(topic.name());
+            forget(requireNonNull(topic.name()));
         }
         topicIds.put(topic.name(), topic.topicId());
         partitionCounts.put(topic.name(), topic.partitions().size());
         topicNames.put(topic.topicId(), topic.name());
         for (MetadataResponsePartition partition : topic.partitions()) {
-            TopicPartition key = new TopicPartition(topic.name(), partition.partitionIndex());
+            TopicPartition key = new TopicPartition(requireNonNull(topic.name()), partition.partitionIndex());
             Leader before = leaders.get(key);
             boolean hasLeader = ErrorCode.forCode(partition.errorCode()) != ErrorCode.LEADER_NOT_AVAILABLE;
             if (before == null || !sameTopic || partition.leaderEpoch() >= before.epoch()) {

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Transforms records from topic to topic exactly once. A member of a group fetches the input. A transactional producer
@@ -55,10 +56,10 @@ public final class ConsumeTransformProduce {
      * A record of the output.
      *
      * @param partition the partition of the record
-     * @param key the key, or null
+     * @param key the key
      * @param value the value
      */
-    public record Output(TopicPartition partition, BufferSlice key, BufferSlice value) {
+    public record Output(TopicPartition partition, @Nullable BufferSlice key, BufferSlice value) {
     }
 
     /**

@@ -1,5 +1,7 @@
 package dev.seedlog.client;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.base.TopicPartition;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -9,6 +11,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Assigns partitions evenly and moves as few as possible. No member gets two partitions more than another member that
@@ -23,13 +26,13 @@ final class CooperativeStickyAssignor implements GroupAssignor {
         Map<TopicPartition, String> owners = owners(partitionCounts, members);
         Map<String, TreeSet<TopicPartition>> assigned = new TreeMap<>();
         members.keySet().forEach(member -> assigned.put(member, new TreeSet<>()));
-        owners.forEach((partition, owner) -> assigned.get(owner).add(partition));
+        owners.forEach((partition, owner) -> requireNonNull(assigned.get(owner)).add(partition));
         partitionCounts.forEach((topic, partitions) -> {
             for (int i = 0; i < partitions; i++) {
                 TopicPartition partition = new TopicPartition(topic, i);
                 String taker = owners.containsKey(partition) ? null : poorest(topic, members, assigned);
                 if (taker != null) {
-                    assigned.get(taker).add(partition);
+                    requireNonNull(assigned.get(taker)).add(partition);
                 }
             }
         });
@@ -67,12 +70,13 @@ final class CooperativeStickyAssignor implements GroupAssignor {
         return owners;
     }
 
-    private static String poorest(String topic, SortedMap<String, ConsumerProtocol.Subscription> members,
+    private static @Nullable String poorest(String topic, SortedMap<String, ConsumerProtocol.Subscription> members,
             Map<String, TreeSet<TopicPartition>> assigned) {
         String poorest = null;
         for (Map.Entry<String, ConsumerProtocol.Subscription> member : members.entrySet()) {
             if (member.getValue().topics().contains(topic) && (poorest == null
-                    || assigned.get(member.getKey()).size() < assigned.get(poorest).size())) {
+                    || requireNonNull(assigned.get(member.getKey())).size() < requireNonNull(assigned.get(poorest))
+                            .size())) {
                 poorest = member.getKey();
             }
         }
@@ -86,7 +90,7 @@ final class CooperativeStickyAssignor implements GroupAssignor {
             while (last.hasNext()) {
                 TopicPartition partition = last.next();
                 String poorest = poorest(partition.topic(), members, assigned);
-                if (assigned.get(poorest).size() + 1 < rich.size()) {
+                if (requireNonNull(assigned.get(poorest)).size() + 1 < rich.size()) {
                     last.remove();
                     assigned.get(poorest).add(partition);
                     return true;

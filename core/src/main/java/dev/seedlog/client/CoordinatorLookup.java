@@ -12,6 +12,7 @@ import dev.seedlog.wire.message.FindCoordinatorRequest;
 import dev.seedlog.wire.message.FindCoordinatorResponse;
 import dev.seedlog.wire.message.FindCoordinatorResponse.Coordinator;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Finds the coordinator of a group or of a transactional id, and connects to it. */
 final class CoordinatorLookup {
@@ -25,7 +26,7 @@ final class CoordinatorLookup {
     private final long retryBackoffNanos;
     private final Listener listener;
     private final Timer retry;
-    private HostPort address;
+    private @Nullable HostPort address;
     private boolean asking;
 
     /** The type of a coordinator's key. */
@@ -68,6 +69,7 @@ final class CoordinatorLookup {
     }
 
     /** The channel to the coordinator. If it is not ready, returns null and connects or sends FindCoordinator. */
+    @Nullable
     ClientChannel channel() {
         if (address == null) {
             ask();

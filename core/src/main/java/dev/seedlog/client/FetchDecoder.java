@@ -8,6 +8,7 @@ import dev.seedlog.record.RecordBatch;
 import dev.seedlog.record.RecordReader;
 import dev.seedlog.wire.Payload;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Decodes the batches of a Fetch response and passes on the records from the requested position on. Earlier records of
@@ -44,7 +45,7 @@ final class FetchDecoder {
      *
      * @return the position after the last record
      */
-    long decode(TopicPartition partition, long position, Payload records) {
+    long decode(TopicPartition partition, long position, @Nullable Payload records) {
         if (!(records instanceof Payload.Bytes bytes)) {
             return position;
         }
@@ -93,7 +94,7 @@ final class FetchDecoder {
                 }
             }
         } catch (BadBatchException e) {
-            listener.onCorrupt(partition, position, e.getMessage());
+            listener.onCorrupt(partition, position, String.valueOf(e.getMessage()));
         }
         return batch.nextOffset();
     }

@@ -1,5 +1,7 @@
 package dev.seedlog.client;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.base.Uuid;
 import dev.seedlog.wire.message.FetchRequest;
@@ -34,7 +36,7 @@ final class FetchRequests {
     FetchRequest fetch(FetchSessionHandler session, List<FetchState> fetched, short version) {
         Map<String, List<FetchPartition>> byTopic = new TreeMap<>();
         for (FetchState state : session.changed(fetched, view)) {
-            ClusterView.Leader leader = view.leader(state.partition());
+            ClusterView.Leader leader = requireNonNull(view.leader(state.partition()));
             byTopic.computeIfAbsent(state.partition().topic(), unseen -> new ArrayList<>())
                     .add(FetchPartition.builder().partition(state.partition().partition())
                             .currentLeaderEpoch(leader.epoch()).fetchOffset(state.position())
@@ -62,7 +64,7 @@ final class FetchRequests {
         ids.forEach((partition, id) -> topicIds.put(partition.topic(), id));
         List<ForgottenTopic> forgotten = new ArrayList<>();
         ConsumerProtocol.byTopic(ids.keySet()).forEach((topic, partitions) -> forgotten.add(ForgottenTopic.builder()
-                .topic(topic).topicId(topicIds.get(topic)).partitions(partitions).build()));
+                .topic(topic).topicId(requireNonNull(topicIds.get(topic))).partitions(partitions).build()));
         return forgotten;
     }
 
@@ -71,7 +73,7 @@ final class FetchRequests {
         for (FetchState state : lost) {
             byTopic.computeIfAbsent(state.partition().topic(), unseen -> new ArrayList<>())
                     .add(ListOffsetsPartition.builder().partitionIndex(state.partition().partition())
-                            .currentLeaderEpoch(view.leader(state.partition()).epoch())
+                            .currentLeaderEpoch(requireNonNull(view.leader(state.partition())).epoch())
                             .timestamp(state.fromEarliest() ? EARLIEST : LATEST).build());
         }
         List<ListOffsetsTopic> topics = new ArrayList<>();

@@ -1,11 +1,14 @@
 package dev.seedlog.client;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.base.Uuid;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The client's side of an incremental fetch session (KIP-227). The broker remembers the partitions and positions, so
@@ -78,6 +81,7 @@ final class FetchSessionHandler {
     }
 
     /** The position that the pending request asked for; null if it did not contain the partition. */
+    @Nullable
     Long askedPosition(TopicPartition partition) {
         Asked asked = positions.get(partition);
         return asked == null ? null : asked.position;
@@ -85,7 +89,7 @@ final class FetchSessionHandler {
 
     private static Asked asked(FetchState state, ClusterView view) {
         return new Asked(view.topicId(state.partition().topic()), state.position(),
-                view.leader(state.partition()).epoch(), state.epochs().last());
+                requireNonNull(view.leader(state.partition())).epoch(), state.epochs().last());
     }
 
     /** Records a successful response. */

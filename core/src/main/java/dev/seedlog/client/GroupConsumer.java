@@ -1,6 +1,7 @@
 package dev.seedlog.client;
 
 import dev.seedlog.base.BufferSlice;
+import dev.seedlog.base.LateInit;
 import dev.seedlog.base.Nanos;
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.env.ShardEnv;
@@ -189,6 +190,7 @@ public final class GroupConsumer {
     /** Passes on the result of a commit, then continues a pending rebalance or close. */
     private static final class Commit implements CommitListener {
         private final Runnable then;
+        @LateInit
         private CommitListener listener;
 
         private Commit(Runnable then) {

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The tasks of the group's leader: it computes assignments, and requests a rebalance if the partitions of the
@@ -15,7 +16,7 @@ final class GroupLeader {
 
     private final ClusterClient cluster;
     private final GroupAssignor assignor;
-    private Map<String, Integer> dividedCounts;
+    private @Nullable Map<String, Integer> dividedCounts;
 
     GroupLeader(ClusterClient cluster, GroupAssignor assignor) {
         this.cluster = cluster;

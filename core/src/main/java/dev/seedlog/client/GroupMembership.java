@@ -1,5 +1,7 @@
 package dev.seedlog.client;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.base.BufferSlice;
 import dev.seedlog.base.Invariant;
 import dev.seedlog.base.Nanos;
@@ -18,6 +20,7 @@ import dev.seedlog.wire.message.SyncGroupResponse;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A member's side of the classic group protocol: it finds the coordinator, joins, syncs, sends heartbeats, and joins
@@ -35,7 +38,7 @@ final class GroupMembership {
     private final long backoffNanos;
     private MemberState state = MemberState.UNJOINED;
     private GroupGeneration generation = GroupGeneration.NONE;
-    private String protocolName;
+    private @Nullable String protocolName;
     private long round;
     private boolean prepared;
     private boolean beating;
@@ -89,6 +92,7 @@ final class GroupMembership {
     }
 
     /** The channel to the coordinator, or null if it is unknown or not ready. */
+    @Nullable
     ClientChannel coordinator() {
         return lookup.channel();
     }
@@ -194,7 +198,7 @@ final class GroupMembership {
     }
 
     private void join() {
-        ClientChannel channel = lookup.channel();
+        ClientChannel channel = requireNonNull(lookup.channel());
         rejoin = false;
         round++;
         become(MemberState.JOINING);

@@ -15,6 +15,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /** Commits and fetches the offsets of a group. */
 final class GroupOffsets {
@@ -109,7 +110,7 @@ final class GroupOffsets {
         return named;
     }
 
-    private String name(String name, Uuid topicId) {
+    private @Nullable String name(String name, Uuid topicId) {
         return topicId.isZero() ? name : cluster.view().topicName(topicId);
     }
 

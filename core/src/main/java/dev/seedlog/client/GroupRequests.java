@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** Builds the requests of a group member. */
 final class GroupRequests {
@@ -48,7 +49,8 @@ final class GroupRequests {
                 .build();
     }
 
-    SyncGroupRequest sync(GroupGeneration generation, String protocol, SortedMap<String, BufferSlice> assignments,
+    SyncGroupRequest sync(GroupGeneration generation, @Nullable String protocol,
+            SortedMap<String, BufferSlice> assignments,
             short version) {
         List<SyncGroupRequestAssignment> all = new ArrayList<>();
         assignments.forEach((member, assignment) -> all.add(SyncGroupRequestAssignment.builder().memberId(member)

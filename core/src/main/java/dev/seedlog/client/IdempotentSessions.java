@@ -1,5 +1,7 @@
 package dev.seedlog.client;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.env.CloseReason;
 import dev.seedlog.env.ShardEnv;
 import dev.seedlog.env.Timer;
@@ -10,6 +12,7 @@ import dev.seedlog.wire.frame.ResponseHandler;
 import dev.seedlog.wire.message.InitProducerIdRequest;
 import dev.seedlog.wire.message.InitProducerIdResponse;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The sessions of an idempotent producer without transactions. Any broker allocates the producer id. The client raises
@@ -45,8 +48,8 @@ final class IdempotentSessions implements ProducerSessions {
     }
 
     @Override
-    public ProducerSession next(ProducerSession ended, ErrorCode why) {
-        return ended.epoch() == Short.MAX_VALUE ? null
+    public @Nullable ProducerSession next(@Nullable ProducerSession ended, ErrorCode why) {
+        return requireNonNull(ended).epoch() == Short.MAX_VALUE ? null
                 : new ProducerSession(ended.producerId(), (short) (ended.epoch() + 1));
     }
 

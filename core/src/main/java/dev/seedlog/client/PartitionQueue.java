@@ -1,10 +1,13 @@
 package dev.seedlog.client;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.env.Timer;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The batches of one partition without a final result, in order. A batch is only sent while all batches before it are
@@ -30,7 +33,7 @@ final class PartitionQueue {
     private final List<ProducerBatch> batches = new ArrayList<>();
     private int nextSequence;
     private long added;
-    private ClusterView.Leader leader;
+    private ClusterView.@Nullable Leader leader;
     private boolean leaderKnowsSession;
     private int backoffFactor = 1;
 
@@ -85,18 +88,20 @@ final class PartitionQueue {
         leaderKnowsSession = false;
     }
 
-    /** The oldest batch, or null. */
+    /** The oldest batch. */
+    @Nullable
     ProducerBatch head() {
         return batches.isEmpty() ? null : batches.get(0);
     }
 
-    /** The batch to send next, or null. */
+    /** The batch to send next. */
+    @Nullable
     ProducerBatch sendable() {
         if (backoff.armed()) {
             return null;
         }
         int window = leaderKnowsSession || !settings.idempotent() ? settings.maxInFlight() : 1;
-        for (int i = 0; i < batches.size() && batches.get(i).number() < head().number() + window; i++) {
+        for (int i = 0; i < batches.size() && batches.get(i).number() < requireNonNull(head()).number() + window; i++) {
             if (!batches.get(i).inFlight()) {
                 return batches.get(i);
             }

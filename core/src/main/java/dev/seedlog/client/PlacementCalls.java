@@ -25,6 +25,7 @@ import dev.seedlog.wire.message.ListPartitionReassignmentsResponse.OngoingTopicR
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /** Admin calls that reassign replicas and elect leaders (KIP-455, KIP-460). */
 public final class PlacementCalls {
@@ -84,7 +85,7 @@ public final class PlacementCalls {
                 });
     }
 
-    private static AdminCall<Void> alter(TopicPartition partition, IntList replicas) {
+    private static AdminCall<Void> alter(TopicPartition partition, @Nullable IntList replicas) {
         AlterPartitionReassignmentsRequest request = AlterPartitionReassignmentsRequest.builder().timeoutMs(TIMEOUT_MS)
                 .topics(List.of(ReassignableTopic.builder().name(partition.topic()).partitions(List.of(
                         ReassignablePartition.builder().partitionIndex(partition.partition()).replicas(replicas)

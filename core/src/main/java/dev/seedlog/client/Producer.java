@@ -1,5 +1,7 @@
 package dev.seedlog.client;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.base.BufferSlice;
 import dev.seedlog.base.HostPort;
 import dev.seedlog.base.TopicPartition;
@@ -26,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Sends batches, and retries them until a broker returns a result. The order within a partition is kept with an
@@ -48,7 +51,7 @@ public final class Producer {
     private final Map<TopicPartition, PartitionQueue> queues = new TreeMap<>();
     private final ProducerSessions sessions;
     private final Timer delivery;
-    private ProducerSession session;
+    private @Nullable ProducerSession session;
 
     /** A producer that shares {@code cluster} with others of the same client. */
     public Producer(ShardEnv env, ClusterClient cluster, ProducerSettings settings, BatchBuilder builder,
@@ -194,10 +197,11 @@ public final class Producer {
     }
 
     private void build(ProducerBatch batch) {
-        PartitionQueue queue = queues.get(batch.partition());
+        PartitionQueue queue = requireNonNull(queues.get(batch.partition()));
         builder.begin(0, batch.compression()).transactional(sessions.transactionalId() != null);
         if (settings.idempotent()) {
-            builder.producer(session.producerId(), session.epoch(), queue.takeSequences(batch.values().size()));
+            builder.producer(requireNonNull(session).producerId(), session.epoch(),
+                    queue.takeSequences(batch.values().size()));
         }
         for (int i = 0; i < batch.values().size(); i++) {
             builder.append(batch.timestampMs(), batch.key(i), batch.values().get(i));
@@ -322,7 +326,7 @@ public final class Producer {
     private final class ProduceCall implements ResponseHandler {
 
         private final ClientChannel channel;
-        private final ProducerSession sentBy = session;
+        private final @Nullable ProducerSession sentBy = session;
         private final short version;
         private final List<ProducerBatch> batches = new ArrayList<>();
 
@@ -333,7 +337,7 @@ public final class Producer {
 
         /** Whether the batch still waits for this attempt, and not for one of a later session. */
         private boolean isLatest(ProducerBatch batch) {
-            return sentBy.equals(batch.session());
+            return requireNonNull(sentBy).equals(batch.session());
         }
 
         private boolean send() {
@@ -352,13 +356,13 @@ public final class Producer {
                             cluster.view().leader(batch.partition()));
                     listener.onSending(batch, channel);
                     if (settings.acks() == 0) {
-                        queues.get(batch.partition()).remove(batch);
+                        requireNonNull(queues.get(batch.partition())).remove(batch);
                         listener.onUnknown(batch);
                     }
                 }
             } else {
                 // The send buffer is full: retry after the backoff.
-                batches.forEach(batch -> queues.get(batch.partition()).backOff());
+                batches.forEach(batch -> requireNonNull(queues.get(batch.partition())).backOff());
             }
             return taken;
         }
@@ -409,7 +413,7 @@ public final class Producer {
             batches.clear();
         }
 
-        private PartitionProduceResponse find(ProduceResponse response, ProducerBatch batch) {
+        private @Nullable PartitionProduceResponse find(ProduceResponse response, ProducerBatch batch) {
             for (TopicProduceResponse topic : response.responses()) {
                 boolean same = batch.topicId().isZero() ? batch.partition().topic().equals(topic.name())
                         : batch.topicId().equals(topic.topicId());

@@ -1,5 +1,7 @@
 package dev.seedlog.client;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.base.BufferSlice;
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.base.Uuid;
@@ -7,6 +9,7 @@ import dev.seedlog.record.Compression;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Records that are sent together to one partition, and the state of their delivery. */
 public final class ProducerBatch {
@@ -16,10 +19,10 @@ public final class ProducerBatch {
     private final long timestampMs;
     private final List<BufferSlice> keys;
     private final List<BufferSlice> values;
-    private ProducerSession session;
+    private @Nullable ProducerSession session;
     private Uuid topicId = Uuid.ZERO;
-    private ClusterView.Leader sentTo;
-    private BufferSlice bytes;
+    private ClusterView.@Nullable Leader sentTo;
+    private @Nullable BufferSlice bytes;
     private int attempts;
     private boolean inFlight;
     private boolean mayBeAppended;
@@ -69,8 +72,8 @@ public final class ProducerBatch {
         return values;
     }
 
-    /** The key of a record, or null. */
-    public BufferSlice key(int index) {
+    /** The key of a record. */
+    public @Nullable BufferSlice key(int index) {
         return keys.isEmpty() ? null : keys.get(index);
     }
 
@@ -88,7 +91,7 @@ public final class ProducerBatch {
     }
 
     /** The session of the last attempt; null before the first one. */
-    public ProducerSession session() {
+    public @Nullable ProducerSession session() {
         return session;
     }
 
@@ -98,7 +101,7 @@ public final class ProducerBatch {
     }
 
     /** The leader of the last attempt; null before the first one. */
-    ClusterView.Leader sentTo() {
+    ClusterView.@Nullable Leader sentTo() {
         return sentTo;
     }
 
@@ -111,11 +114,11 @@ public final class ProducerBatch {
     }
 
     BufferSlice bytes() {
-        return bytes;
+        return requireNonNull(bytes);
     }
 
     /** Sets the encoded batch. Its bytes are the same in every attempt of a session. */
-    void built(ProducerSession by, BufferSlice batchBytes) {
+    void built(@Nullable ProducerSession by, BufferSlice batchBytes) {
         session = by;
         bytes = batchBytes;
     }
@@ -126,7 +129,7 @@ public final class ProducerBatch {
         bytes = null;
     }
 
-    void sent(Uuid toTopicId, ClusterView.Leader toLeader) {
+    void sent(Uuid toTopicId, ClusterView.@Nullable Leader toLeader) {
         attempts++;
         inFlight = true;
         topicId = toTopicId;

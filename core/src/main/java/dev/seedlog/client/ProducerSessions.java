@@ -2,6 +2,7 @@ package dev.seedlog.client;
 
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.wire.ErrorCode;
+import org.jspecify.annotations.Nullable;
 
 /** The source of a producer's sessions. */
 interface ProducerSessions {
@@ -14,7 +15,8 @@ interface ProducerSessions {
      *
      * @return the next session, or null if it has to be requested
      */
-    ProducerSession next(ProducerSession ended, ErrorCode why);
+    @Nullable
+    ProducerSession next(@Nullable ProducerSession ended, ErrorCode why);
 
     /** Stops all requests for sessions. */
     void stop();
@@ -25,7 +27,7 @@ interface ProducerSessions {
     }
 
     /** The transactional id, or null for a producer without transactions. */
-    default String transactionalId() {
+    default @Nullable String transactionalId() {
         return null;
     }
 

@@ -1,5 +1,7 @@
 package dev.seedlog.client;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.base.TopicPartition;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,7 +32,7 @@ final class RangeAssignor implements GroupAssignor {
                 int more = i < partitions % subscribers.size() ? 1 : 0;
                 int end = next + partitions / subscribers.size() + more;
                 while (next < end) {
-                    assigned.get(subscribers.get(i)).add(new TopicPartition(topic, next++));
+                    requireNonNull(assigned.get(subscribers.get(i))).add(new TopicPartition(topic, next++));
                 }
             }
         });

@@ -19,6 +19,7 @@ import dev.seedlog.wire.message.DeleteTopicsResponse.DeletableTopicResult;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** Admin calls that create and delete topics. */
 public final class TopicCalls {
@@ -66,7 +67,7 @@ public final class TopicCalls {
         return delete(DeleteTopicState.builder().name(null).topicId(topicId).build(), null);
     }
 
-    private static AdminCall<Void> delete(DeleteTopicState deleted, String name) {
+    private static AdminCall<Void> delete(DeleteTopicState deleted, @Nullable String name) {
         return new SimpleCall<>(Api.DELETE_TOPICS, SimpleCall.ANY, version -> {
             DeleteTopicsRequest.Builder request = DeleteTopicsRequest.builder().timeoutMs(TIMEOUT_MS);
             return version >= FIRST_DELETE_BY_ID ? request.topics(List.of(deleted)).build()

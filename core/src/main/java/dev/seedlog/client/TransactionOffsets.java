@@ -1,5 +1,7 @@
 package dev.seedlog.client;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.env.CloseReason;
 import dev.seedlog.env.ShardEnv;
@@ -13,6 +15,7 @@ import dev.seedlog.wire.message.TxnOffsetCommitResponse.TxnOffsetCommitResponseP
 import dev.seedlog.wire.message.TxnOffsetCommitResponse.TxnOffsetCommitResponseTopic;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /** Commits the offsets of one consumer group in a transaction, with retries. */
 final class TransactionOffsets {
@@ -24,9 +27,9 @@ final class TransactionOffsets {
     private final Owner owner;
     private final Timer retry;
     private final SortedMap<TopicPartition, Long> pending = new TreeMap<>();
-    private ConsumerGroupMetadata group;
-    private CoordinatorLookup lookup;
-    private Receiver awaited;
+    private @Nullable ConsumerGroupMetadata group;
+    private @Nullable CoordinatorLookup lookup;
+    private @Nullable Receiver awaited;
     /** Whether a request of this transaction got no response, because its connection was lost. */
     private boolean isUncertain;
 
@@ -65,21 +68,23 @@ final class TransactionOffsets {
         return pending.isEmpty();
     }
 
-    /** The group with pending offsets, or null. */
+    /** The group with pending offsets. */
+    @Nullable
     String pendingGroup() {
-        return pending.isEmpty() ? null : group.groupId();
+        return pending.isEmpty() ? null : requireGroup().groupId();
     }
 
     /** Sends the pending offsets, unless a request is in flight. */
     void advance(ProducerSession session, TransactionProtocol protocol) {
-        ClientChannel channel = pending.isEmpty() || awaited != null || retry.armed() ? null : lookup.channel();
+        ClientChannel channel =
+                pending.isEmpty() || awaited != null || retry.armed() ? null : requireLookup().channel();
         if (channel == null) {
             return;
         }
         short version = protocol.version(Api.TXN_OFFSET_COMMIT, channel);
         Receiver response = new Receiver(new TreeMap<>(pending));
         if (channel.send(Api.TXN_OFFSET_COMMIT, version,
-                requests.commitOffsets(session, group, response.sent, cluster.view(), version), response)) {
+                requests.commitOffsets(session, requireGroup(), response.sent, cluster.view(), version), response)) {
             awaited = response;
         } else {
             retry.startIn(retryBackoffNanos);
@@ -110,7 +115,7 @@ final class TransactionOffsets {
                 owner.advance();
                 return;
             }
-            case NOT_COORDINATOR, COORDINATOR_NOT_AVAILABLE, REQUEST_TIMED_OUT -> lookup.invalidate();
+            case NOT_COORDINATOR, COORDINATOR_NOT_AVAILABLE, REQUEST_TIMED_OUT -> requireLookup().invalidate();
             default -> {
                 if (!error.isRetriable()) {
                     clear();
@@ -169,9 +174,19 @@ final class TransactionOffsets {
             if (awaited == this) {
                 awaited = null;
                 isUncertain = true;
-                lookup.invalidate();
+                requireLookup().invalidate();
                 retry.startIn(retryBackoffNanos);
             }
         }
+    }
+
+    /** The group, while offsets are pending. */
+    private ConsumerGroupMetadata requireGroup() {
+        return requireNonNull(group);
+    }
+
+    /** The lookup of the group's coordinator, while offsets are pending. */
+    private CoordinatorLookup requireLookup() {
+        return requireNonNull(lookup);
     }
 }

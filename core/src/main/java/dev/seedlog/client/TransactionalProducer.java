@@ -1,6 +1,9 @@
 package dev.seedlog.client;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.base.Invariant;
+import dev.seedlog.base.LateInit;
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.env.CloseReason;
 import dev.seedlog.env.ShardEnv;
@@ -19,6 +22,7 @@ import dev.seedlog.wire.message.EndTxnResponse;
 import dev.seedlog.wire.message.InitProducerIdResponse;
 import java.util.SortedMap;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Sends records, and commits the offsets of a consumer, in transactions (KIP-98).
@@ -47,7 +51,7 @@ public final class TransactionalProducer {
     private TransactionState state = TransactionState.INITIALIZING;
     private TransactionProtocol protocol = TransactionProtocol.V1;
     private ProducerSession session = ProducerSession.NONE;
-    private String addedGroup;
+    private @Nullable String addedGroup;
     private boolean asking;
     /** Whether a transaction may be open at the coordinator. */
     private boolean opened;
@@ -174,7 +178,7 @@ public final class TransactionalProducer {
     }
 
     private boolean isGroupAdded() {
-        return protocol == TransactionProtocol.V2 || offsets.pendingGroup().equals(addedGroup);
+        return protocol == TransactionProtocol.V2 || requireNonNull(offsets.pendingGroup()).equals(addedGroup);
     }
 
     /** Sends AddPartitionsToTxn or AddOffsetsToTxn if protocol V1 requires it. */
@@ -338,7 +342,7 @@ public final class TransactionalProducer {
         }
 
         @Override
-        public ProducerSession next(ProducerSession ended, ErrorCode why) {
+        public @Nullable ProducerSession next(@Nullable ProducerSession ended, ErrorCode why) {
             needsNewEpoch = true;
             fail(why);
             return null;
@@ -412,6 +416,7 @@ public final class TransactionalProducer {
 
     /** Handles an InitProducerId response. */
     private final class Initialized extends Receiver {
+        @LateInit
         private ProducerSession next;
 
         @Override
@@ -491,6 +496,7 @@ public final class TransactionalProducer {
 
     /** Handles an EndTxn response. With protocol V2 it contains the next session. */
     private final class Ended extends Receiver {
+        @LateInit
         private ProducerSession next;
 
         @Override

@@ -9,4 +9,7 @@
  * <p>{@code TransactionalProducer} sends in transactions. {@code ConsumeTransformProduce} transforms records from
  * topic to topic exactly once.
  */
+@NullMarked
 package dev.seedlog.client;
+
+import org.jspecify.annotations.NullMarked;

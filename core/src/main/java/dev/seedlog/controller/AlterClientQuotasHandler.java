@@ -1,5 +1,7 @@
 package dev.seedlog.controller;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.machine.Decision;
 import dev.seedlog.machine.RejectedException;
 import dev.seedlog.machine.Rejection;
@@ -19,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
 
 /**
@@ -47,7 +50,7 @@ public final class AlterClientQuotasHandler {
         for (AlterClientQuotasRequest.EntryData entry : request.entries()) {
             QuotaEntity entity = entityOf(entry);
             if (responded.add(entity)) {
-                results.add(result(entry, timesAsked.get(entity) > 1
+                results.add(result(entry, requireNonNull(timesAsked.get(entity)) > 1
                         ? new Rejection(ErrorCode.INVALID_REQUEST, "Duplicate entity: " + entity + ".")
                         : alterOrReject(entity, entry.ops())));
             }
@@ -117,7 +120,7 @@ public final class AlterClientQuotasHandler {
         }
     }
 
-    private static void requireAddress(QuotaEntity entity, String name) {
+    private static void requireAddress(QuotaEntity entity, @Nullable String name) {
         if (entity.parts().size() > 1) {
             throw invalid("An IP address cannot be combined with a user or client id.");
         }

@@ -1,5 +1,7 @@
 package dev.seedlog.controller;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.machine.Decision;
 import dev.seedlog.machine.RejectedException;
 import dev.seedlog.machine.Rejection;
@@ -21,6 +23,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
 
 /**
@@ -63,7 +66,7 @@ public final class AlterConfigsHandler {
             Rejection result = results.get(resource);
             responses.add(IncrementalAlterConfigsResponse.AlterConfigsResourceResponse.builder()
                     .resourceType(resource.type()).resourceName(resource.name())
-                    .errorCode(result.error().code()).errorMessage(result.message()).build());
+                    .errorCode(requireNonNull(result).error().code()).errorMessage(result.message()).build());
         }
         IncrementalAlterConfigsResponse response =
                 IncrementalAlterConfigsResponse.builder().responses(responses).build();
@@ -84,7 +87,7 @@ public final class AlterConfigsHandler {
             Rejection result = results.get(resource);
             responses.add(AlterConfigsResponse.AlterConfigsResourceResponse.builder()
                     .resourceType(resource.type()).resourceName(resource.name())
-                    .errorCode(result.error().code()).errorMessage(result.message()).build());
+                    .errorCode(requireNonNull(result).error().code()).errorMessage(result.message()).build());
         }
         AlterConfigsResponse response = AlterConfigsResponse.builder().responses(responses).build();
         return request.validateOnly() ? Decision.read(response) : Decision.atomic(withClearedElr(), response);
@@ -104,7 +107,7 @@ public final class AlterConfigsHandler {
 
     private void alter(ConfigResource resource, Wanted wanted) {
         try {
-            if (timesAsked.get(resource) > 1) {
+            if (requireNonNull(timesAsked.get(resource)) > 1) {
                 throw new RejectedException(ErrorCode.INVALID_REQUEST, "Duplicate resource.");
             }
             requireAlterable(resource);
@@ -194,7 +197,7 @@ public final class AlterConfigsHandler {
         return changes;
     }
 
-    private String changed(ConfigResource resource, AlterableConfig config, ConfigOperation operation) {
+    private @Nullable String changed(ConfigResource resource, AlterableConfig config, ConfigOperation operation) {
         return switch (operation) {
             case SET -> config.value();
             case DELETE -> null;
@@ -204,7 +207,7 @@ public final class AlterConfigsHandler {
                             "Can't " + operation + " to " + config.name() + ": it is not a list.");
                 }
                 Set<String> parts = parts(resource, config.name());
-                for (String value : config.value().split(",")) {
+                for (String value : requireNonNull(config.value()).split(",")) {
                     if (operation == ConfigOperation.SUBTRACT) {
                         parts.remove(value);
                     } else {

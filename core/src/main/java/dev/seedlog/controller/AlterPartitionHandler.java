@@ -1,5 +1,7 @@
 package dev.seedlog.controller;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.base.Uuid;
 import dev.seedlog.machine.Decision;
 import dev.seedlog.metadata.BrokerImage;
@@ -91,7 +93,7 @@ public final class AlterPartitionHandler {
         MetadataRecord record = changes.changer(topic, partition, image.cluster()::isActive)
                 .election(changes.uncleanElectionEnabled(topic.name()) ? Election.UNCLEAN : Election.ONLINE)
                 .isr(isr)
-                .recovery(LeaderRecoveryState.ofCode(asked.leaderRecoveryState()))
+                .recovery(requireNonNull(LeaderRecoveryState.ofCode(asked.leaderRecoveryState())))
                 .change(topicId, id);
         PartitionImage after = partition;
         if (record == null) {
@@ -113,7 +115,7 @@ public final class AlterPartitionHandler {
             return rejected(id, ErrorCode.ELIGIBLE_LEADERS_NOT_AVAILABLE);
         }
         records.add(record);
-        return accepted(id, topic.partition(id).changedBy((PartitionChangeRecord) record.value()));
+        return accepted(id, requireNonNull(topic.partition(id)).changedBy((PartitionChangeRecord) record.value()));
     }
 
     private static PartitionData accepted(int id, PartitionImage after) {
@@ -165,7 +167,7 @@ public final class AlterPartitionHandler {
             BrokerImage registered = image.cluster().broker(member.brokerId());
             boolean sameEpoch = registered != null
                     && (member.brokerEpoch() == ANY_EPOCH || member.brokerEpoch() == registered.epoch());
-            if (!sameEpoch || !registered.isActive()) {
+            if (!sameEpoch || !requireNonNull(registered).isActive()) {
                 return ErrorCode.INELIGIBLE_REPLICA;
             }
         }

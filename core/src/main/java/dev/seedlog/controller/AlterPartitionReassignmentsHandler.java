@@ -1,5 +1,7 @@
 package dev.seedlog.controller;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.machine.Decision;
 import dev.seedlog.machine.RejectedException;
 import dev.seedlog.machine.Rejection;
@@ -25,6 +27,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.IntPredicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Handles AlterPartitionReassignments, versions 0 and 1, and ListPartitionReassignments (KIP-455). The new replicas are
@@ -83,8 +86,9 @@ public final class AlterPartitionReassignmentsHandler {
                 throw new RejectedException(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION,
                         "There is no partition " + name + "-" + asked.partitionIndex() + ".");
             }
-            MetadataRecord record = asked.replicas() == null ? cancel(topic, partition, asked.partitionIndex())
-                    : move(topic, partition, asked, mayChangeFactor);
+            MetadataRecord record =
+                    asked.replicas() == null ? cancel(requireNonNull(topic), partition, asked.partitionIndex())
+                            : move(requireNonNull(topic), partition, asked, mayChangeFactor);
             if (record != null) {
                 records.add(record);
             }
@@ -98,17 +102,17 @@ public final class AlterPartitionReassignmentsHandler {
         }
     }
 
-    private MetadataRecord move(TopicImage topic, PartitionImage partition, ReassignablePartition asked,
+    private @Nullable MetadataRecord move(TopicImage topic, PartitionImage partition, ReassignablePartition asked,
             boolean mayChangeFactor) {
-        NewPartitions.requireValid(image.cluster(), asked.replicas(), 0);
+        NewPartitions.requireValid(image.cluster(), requireNonNull(asked.replicas()), 0);
         int factor = without(partition.replicas(), partition.assignment().removing()).size();
-        if (!mayChangeFactor && asked.replicas().size() != factor) {
+        if (!mayChangeFactor && requireNonNull(asked.replicas()).size() != factor) {
             throw new RejectedException(ErrorCode.INVALID_REPLICATION_FACTOR,
                     "The replication factor would change from "
                             + factor + " to " + asked.replicas().size() + ".");
         }
-        List<Integer> removing = sorted(without(partition.replicas(), asked.replicas()));
-        List<Integer> adding = sorted(without(asked.replicas(), partition.replicas()));
+        List<Integer> removing = sorted(without(partition.replicas(), requireNonNull(asked.replicas())));
+        List<Integer> adding = sorted(without(requireNonNull(asked.replicas()), partition.replicas()));
         List<Integer> replicas = new ArrayList<>(asked.replicas());
         replicas.addAll(removing);
         return changes.changer(topic, partition, image.cluster()::isActive)
@@ -120,7 +124,7 @@ public final class AlterPartitionReassignmentsHandler {
      * online eligible one becomes the leader (KIP-966). Without one, this needs an unclean election: the new replicas
      * may be the only ones with all records.
      */
-    private MetadataRecord cancel(TopicImage topic, PartitionImage partition, int id) {
+    private @Nullable MetadataRecord cancel(TopicImage topic, PartitionImage partition, int id) {
         List<Integer> adding = partition.assignment().adding();
         if (!isMoving(partition)) {
             throw new RejectedException(ErrorCode.NO_REASSIGNMENT_IN_PROGRESS, "No reassignment is in progress.");

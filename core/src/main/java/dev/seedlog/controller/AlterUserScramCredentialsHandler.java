@@ -1,5 +1,7 @@
 package dev.seedlog.controller;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.base.BufferSlice;
 import dev.seedlog.machine.Decision;
 import dev.seedlog.machine.Rejection;
@@ -24,6 +26,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Handles AlterUserScramCredentials, version 0 (KIP-554): sets and deletes credentials of SCRAM. All changes of a user
@@ -75,7 +78,7 @@ public final class AlterUserScramCredentialsHandler {
         return Decision.atomic(records.list(), AlterUserScramCredentialsResponse.builder().results(results()).build());
     }
 
-    private void change(ScramUser user, Rejection problem, WireMessage record) {
+    private void change(ScramUser user, Rejection problem, @Nullable WireMessage record) {
         if (changes.containsKey(user)) {
             results.put(user.name(), new Rejection(ErrorCode.DUPLICATE_RESOURCE,
                     "A user credential cannot be altered twice in the same request"));
@@ -111,7 +114,7 @@ public final class AlterUserScramCredentialsHandler {
     }
 
     private static UserScramCredentialRecord record(ScramCredentialUpsertion upsertion) {
-        ScramHash hash = ScramHash.forId(upsertion.mechanism());
+        ScramHash hash = requireNonNull(ScramHash.forId(upsertion.mechanism()));
         byte[] salted = upsertion.saltedPassword().toByteArray();
         return UserScramCredentialRecord.builder().name(upsertion.name()).mechanism(upsertion.mechanism())
                 .salt(BufferSlice.of(upsertion.salt().toByteArray()))

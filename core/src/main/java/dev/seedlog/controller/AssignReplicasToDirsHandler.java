@@ -1,5 +1,7 @@
 package dev.seedlog.controller;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.base.Uuid;
 import dev.seedlog.machine.Decision;
 import dev.seedlog.machine.RejectedException;
@@ -19,6 +21,7 @@ import dev.seedlog.wire.message.AssignReplicasToDirsResponse.TopicData;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Handles AssignReplicasToDirs, version 0 (KIP-858): a broker reports the directories of its replicas, or their log
@@ -100,8 +103,8 @@ public final class AssignReplicasToDirsHandler {
         return ErrorCode.NONE;
     }
 
-    private MetadataRecord recover(TopicImage topic, int partitionId, int broker, ReplicaLogEnd logEnd) {
-        PartitionImage partition = topic.partition(partitionId);
+    private @Nullable MetadataRecord recover(TopicImage topic, int partitionId, int broker, ReplicaLogEnd logEnd) {
+        PartitionImage partition = requireNonNull(topic.partition(partitionId));
         if (!partition.needsUncleanRecovery() || logEnd.leaderEpoch() != partition.leaderEpoch()) {
             return null;
         }

@@ -1,5 +1,7 @@
 package dev.seedlog.controller;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.base.Uuid;
 import dev.seedlog.machine.Decision;
 import dev.seedlog.machine.DecisionPoint;
@@ -23,6 +25,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Handles BrokerRegistration, versions 0 to 4 (KIP-631). A new process gets a new broker epoch, which is the offset of
@@ -80,10 +83,10 @@ public final class BrokerRegistrationHandler {
             sessions.registering(at.nowNanos());
             List<Uuid> restored = existing == null ? List.of() : restoredDirectories(request, existing);
             records.addAll(hasLostNothing(request, existing) && restored.isEmpty()
-                    ? changes.brokerRestarted(existing, request.logDirs())
+                    ? changes.brokerRestarted(requireNonNull(existing), request.logDirs())
                     : changes.directoriesRestored(request.brokerId(), restored));
         }
-        long epoch = sameProcess ? existing.epoch() : at.nextOffset();
+        long epoch = sameProcess ? requireNonNull(existing).epoch() : at.nextOffset();
         RegisterBrokerRecord.Builder record = RegisterBrokerRecord.builder()
                 .brokerId(request.brokerId())
                 .incarnationId(request.incarnationId())
@@ -91,8 +94,8 @@ public final class BrokerRegistrationHandler {
                 .endPoints(endpoints(request))
                 .features(features)
                 .rack(request.rack())
-                .fenced(!sameProcess || existing.fenced())
-                .inControlledShutdown(sameProcess && existing.inControlledShutdown());
+                .fenced(!sameProcess || requireNonNull(existing).fenced())
+                .inControlledShutdown(sameProcess && requireNonNull(existing).inControlledShutdown());
         if (image.metadataVersion().hasDirectories()) {
             record.logDirs(request.logDirs());
         }
@@ -112,7 +115,7 @@ public final class BrokerRegistrationHandler {
      * before it learned of its registration. Then the broker must read the metadata and retry, because only it knows
      * whether data was lost since.
      */
-    private static boolean hasLostNothing(BrokerRegistrationRequest request, BrokerImage existing) {
+    private static boolean hasLostNothing(BrokerRegistrationRequest request, @Nullable BrokerImage existing) {
         if (existing == null || request.previousBrokerEpoch() < 0) {
             return false;
         }

@@ -4,6 +4,7 @@ import dev.seedlog.metadata.ReplicaLogEnd;
 import dev.seedlog.metadata.TopicPartitionId;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** The session of a broker, from its heartbeats. It is not in the log. */
 final class BrokerSession {
@@ -40,7 +41,8 @@ final class BrokerSession {
                 (first, repeated) -> first.logEnd().equals(logEnd) ? first : repeated);
     }
 
-    /** The report of a replica from this leader epoch, or null. */
+    /** The report of a replica from this leader epoch. */
+    @Nullable
     ReportedLogEnd logEndOf(TopicPartitionId partition, int leaderEpoch) {
         ReportedLogEnd report = logEnds.get(partition);
         return report != null && report.logEnd().leaderEpoch() == leaderEpoch ? report : null;

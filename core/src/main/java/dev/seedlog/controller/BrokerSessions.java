@@ -8,6 +8,7 @@ import dev.seedlog.metric.MetricName;
 import dev.seedlog.metric.MetricReport;
 import java.util.Map;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /** The sessions of all registered brokers on the active controller. */
 final class BrokerSessions {
@@ -60,6 +61,7 @@ final class BrokerSessions {
     }
 
     /** The session of a broker whose process has sent a heartbeat to this controller; otherwise null. */
+    @Nullable
     BrokerSession heard(int brokerId) {
         BrokerSession session = sessions.get(brokerId);
         return session != null && session.isHeard() ? session : null;
@@ -131,7 +133,7 @@ final class BrokerSessions {
                 Nanos.toMillis(nowNanos - session.lastContactNanos())));
     }
 
-    private static boolean isAwaited(BrokerImage broker, BrokerSession session) {
+    private static boolean isAwaited(@Nullable BrokerImage broker, BrokerSession session) {
         return broker != null && (!broker.fenced() || !session.isGivenUp());
     }
 

@@ -1,24 +1,27 @@
 package dev.seedlog.controller;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.machine.Decision;
 import dev.seedlog.machine.DecisionPoint;
 import dev.seedlog.metadata.MetadataRecord;
 import dev.seedlog.request.RequestContext;
 import dev.seedlog.wire.WireMessage;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** The input of a decision besides the request: the state of the controller, the time, the client and the version. */
 public final class CallContext {
 
     private final ControllerState controller;
     private final DecisionPoint at;
-    private final RequestContext client;
+    private final @Nullable RequestContext client;
     private final short version;
 
     /**
      * @param client the client's request; null if a node itself sends the request
      */
-    CallContext(ControllerState controller, DecisionPoint at, RequestContext client, short version) {
+    CallContext(ControllerState controller, DecisionPoint at, @Nullable RequestContext client, short version) {
         this.controller = controller;
         this.at = at;
         this.client = client;
@@ -40,7 +43,7 @@ public final class CallContext {
 
     /** The name of the client's principal. */
     String user() {
-        return client.client().principal().name();
+        return requireNonNull(client).client().requirePrincipal().name();
     }
 
     /**

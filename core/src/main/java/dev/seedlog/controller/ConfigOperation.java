@@ -1,5 +1,7 @@
 package dev.seedlog.controller;
 
+import org.jspecify.annotations.Nullable;
+
 /** The operations of IncrementalAlterConfigs (KIP-339). */
 enum ConfigOperation {
     /** Sets the value. */
@@ -11,8 +13,8 @@ enum ConfigOperation {
     /** Removes values from a list. */
     SUBTRACT;
 
-    /** The operation with this number, or null. */
-    static ConfigOperation ofCode(byte code) {
+    /** The operation with this number. */
+    static @Nullable ConfigOperation ofCode(byte code) {
         return code >= 0 && code < values().length ? values()[code] : null;
     }
 }

@@ -4,6 +4,7 @@ import dev.seedlog.metadata.ConfigResource;
 import dev.seedlog.metadata.ConfigsImage;
 import dev.seedlog.wire.message.CreateTopicsResponse.CreatableTopicConfigs;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
 
 /** The configuration keys of topics, brokers, groups and client metrics, with their validation and defaults. */
@@ -22,13 +23,15 @@ public interface ConfigSchema {
     /** Whether the key has a list, so that values can be appended. */
     boolean isList(byte resourceType, String key);
 
-    /** The default value of a key, or null. */
+    /** The default value of a key. */
+    @Nullable
     String defaultValue(byte resourceType, String key);
 
     /**
      * The effective value of a topic's key: the topic's own, the dynamic value of this node or of all brokers, the
      * value in this node's properties, or the default.
      */
+    @Nullable
     String effectiveTopicValue(ConfigsImage configs, String topic, String key);
 
     /** All configurations of a topic, sorted by name, for the response of CreateTopics. Sensitive values are null. */

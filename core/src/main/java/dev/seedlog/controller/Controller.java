@@ -1,5 +1,8 @@
 package dev.seedlog.controller;
 
+import static java.util.Objects.requireNonNull;
+
+import dev.seedlog.base.LateInit;
 import dev.seedlog.env.RandomSource;
 import dev.seedlog.machine.Command;
 import dev.seedlog.machine.Decision;
@@ -20,6 +23,7 @@ import dev.seedlog.wire.metadata.UnregisterBrokerRecord;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The controller: a replicated machine on {@code __cluster_metadata} with the latest image and the broker sessions.
@@ -41,8 +45,9 @@ public final class Controller implements ReplicatedMachine<MetadataRecord>, Cont
     private final MutationQuotas mutations = new MutationQuotas();
     private DelegationTokens delegationTokens = new DelegationTokens(DelegationTokenSettings.DISABLED);
     private MetadataImage image = MetadataImage.EMPTY;
-    private MetadataImage beforeTransaction;
+    private @Nullable MetadataImage beforeTransaction;
     private MetadataUsage usage = MetadataUsage.EMPTY;
+    @LateInit
     private MetadataUsage usageBeforeTransaction;
     private boolean active;
     private int predecessorId = -1;
@@ -183,7 +188,7 @@ public final class Controller implements ReplicatedMachine<MetadataRecord>, Cont
     public Decision<MetadataRecord, ?> onDeadline(DecisionPoint at) {
         for (int stale = sessions.stale(image.cluster(), at.nowNanos()); stale >= 0; stale =
                 sessions.stale(image.cluster(), at.nowNanos())) {
-            BrokerImage broker = image.cluster().broker(stale);
+            BrokerImage broker = requireNonNull(image.cluster().broker(stale));
             List<MetadataRecord> records = new BrokerHeartbeatHandler(image, schema, sessions).fenceBroker(broker, at);
             if (!records.isEmpty()) {
                 return Decision.splittable(records, null);

@@ -8,6 +8,7 @@ import dev.seedlog.request.RequestReader;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.WireMessage;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A request to the active controller: its encoding, its decision and its response if it is rejected. The handler of
@@ -41,7 +42,7 @@ public abstract class ControllerCall<Q extends WireMessage, A extends WireMessag
     }
 
     /** The client's request; null if this node itself sends the request. */
-    public RequestContext client() {
+    public @Nullable RequestContext client() {
         return null;
     }
 

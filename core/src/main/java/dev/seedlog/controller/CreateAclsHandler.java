@@ -20,6 +20,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /** Handles CreateAcls, versions 1 to 3. An ACL that exists is not created again. */
 public final class CreateAclsHandler {
@@ -72,7 +73,7 @@ public final class CreateAclsHandler {
     }
 
     /** Describes why an ACL is invalid, or returns null. */
-    private static String problem(AclCreation wanted) {
+    private static @Nullable String problem(AclCreation wanted) {
         if (wanted.resourceType() == AclFilter.ANY || filter(wanted).problem() != null) {
             return "Invalid resourceType, patternType, operation or permissionType: " + wanted;
         }

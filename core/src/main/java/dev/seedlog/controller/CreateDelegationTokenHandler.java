@@ -1,5 +1,7 @@
 package dev.seedlog.controller;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.base.BufferSlice;
 import dev.seedlog.env.RandomSource;
 import dev.seedlog.machine.Decision;
@@ -70,10 +72,11 @@ public final class CreateDelegationTokenHandler {
         if (version >= FIRST_VERSION_WITH_REQUESTER) {
             response.tokenRequesterPrincipalType(USER).tokenRequesterPrincipalName(client);
         }
-        return Decision.atomic(List.of(MetadataRecord.of(token)), response.principalType(ownerType).principalName(owner)
-                .issueTimestampMs(nowMillis).expiryTimestampMs(token.expirationTimestamp())
-                .maxTimestampMs(maxTimestamp).tokenId(token.tokenId())
-                .hmac(BufferSlice.of(tokens.settings().key().hmacOf(token.tokenId()))).build());
+        return Decision.atomic(List.of(MetadataRecord.of(token)),
+                response.principalType(ownerType).principalName(requireNonNull(owner))
+                        .issueTimestampMs(nowMillis).expiryTimestampMs(token.expirationTimestamp())
+                        .maxTimestampMs(maxTimestamp).tokenId(token.tokenId())
+                        .hmac(BufferSlice.of(requireNonNull(tokens.settings().key()).hmacOf(token.tokenId()))).build());
     }
 
     private static List<String> renewers(CreateDelegationTokenRequest request) {

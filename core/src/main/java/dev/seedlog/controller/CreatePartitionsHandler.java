@@ -1,5 +1,7 @@
 package dev.seedlog.controller;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.env.RandomSource;
 import dev.seedlog.machine.Decision;
 import dev.seedlog.machine.RejectedException;
@@ -108,7 +110,7 @@ public final class CreatePartitionsHandler {
 
     private List<IntList> assigned(TopicImage topic, CreatePartitionsTopic asked) {
         int more = asked.count() - topic.partitionCount();
-        if (asked.assignments().size() != more) {
+        if (requireNonNull(asked.assignments()).size() != more) {
             throw new RejectedException(ErrorCode.INVALID_REPLICA_ASSIGNMENT,
                     more + " partition(s) are to be added, but " + asked.assignments().size() + " are assigned.");
         }
@@ -122,7 +124,8 @@ public final class CreatePartitionsHandler {
 
     /** The number of replicas of the first partition, without those that a reassignment removes. */
     private static int replicationFactor(TopicImage topic) {
-        ReplicaAssignment assignment = topic.partitions().get(topic.partitions().firstKey()).assignment();
+        ReplicaAssignment assignment =
+                requireNonNull(topic.partitions().get(topic.partitions().firstKey())).assignment();
         return assignment.replicas().size() - assignment.removing().size();
     }
 

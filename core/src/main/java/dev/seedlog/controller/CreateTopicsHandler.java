@@ -1,5 +1,7 @@
 package dev.seedlog.controller;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.base.Uuid;
 import dev.seedlog.env.RandomSource;
 import dev.seedlog.machine.Decision;
@@ -199,7 +201,7 @@ public final class CreateTopicsHandler {
                 .name(name)
                 .topicId(id)
                 .numPartitions(partitions.size())
-                .replicationFactor((short) partitions.get(0).replicas().size())
+                .replicationFactor((short) requireNonNull(partitions.get(0)).replicas().size())
                 .configs(schema.effectiveTopicConfigs(image.configs(), configs))
                 .build();
     }

@@ -4,6 +4,7 @@ import dev.seedlog.base.Nanos;
 import dev.seedlog.base.config.BrokerConfigKeys;
 import dev.seedlog.base.config.Config;
 import dev.seedlog.wire.sasl.DelegationTokenKey;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The settings of delegation tokens.
@@ -13,7 +14,7 @@ import dev.seedlog.wire.sasl.DelegationTokenKey;
  * @param expiryTimeMs {@code delegation.token.expiry.time.ms}
  * @param checkIntervalNanos {@code delegation.token.expiry.check.interval.ms}
  */
-public record DelegationTokenSettings(DelegationTokenKey key, long maxLifetimeMs, long expiryTimeMs,
+public record DelegationTokenSettings(@Nullable DelegationTokenKey key, long maxLifetimeMs, long expiryTimeMs,
         long checkIntervalNanos) {
 
     /** Without delegation tokens. */

@@ -1,5 +1,7 @@
 package dev.seedlog.controller;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.machine.Decision;
 import dev.seedlog.machine.DecisionBuilder;
 import dev.seedlog.machine.DecisionPoint;
@@ -48,7 +50,8 @@ final class DelegationTokens {
         TreePMap<String, DelegationTokenRecord> tokens = image.security().tokens();
         hmacs.keySet().retainAll(tokens.keySet());
         for (DelegationTokenRecord token : tokens.values()) {
-            if (MessageDigest.isEqual(hmac, hmacs.computeIfAbsent(token.tokenId(), settings.key()::hmacOf))) {
+            if (MessageDigest.isEqual(hmac,
+                    hmacs.computeIfAbsent(token.tokenId(), requireNonNull(settings.key())::hmacOf))) {
                 return token;
             }
         }

@@ -1,5 +1,7 @@
 package dev.seedlog.controller;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.base.Uuid;
 import dev.seedlog.machine.Decision;
 import dev.seedlog.machine.RejectedException;
@@ -19,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Handles DeleteTopics, versions 1 to 6: by name, and since version 6 by id (KIP-516). Topics that are named twice are
@@ -90,7 +93,7 @@ public final class DeleteTopicsHandler {
     }
 
     private void deleteNamed(String name) {
-        if (timesNamed.get(name) > 1) {
+        if (requireNonNull(timesNamed.get(name)) > 1) {
             if (duplicateNames.add(name)) {
                 add(name, Uuid.ZERO, ErrorCode.INVALID_REQUEST, "Duplicate topic name.");
             }
@@ -108,7 +111,7 @@ public final class DeleteTopicsHandler {
     }
 
     private void deleteGiven(Uuid id) {
-        if (timesGiven.get(id) > 1) {
+        if (requireNonNull(timesGiven.get(id)) > 1) {
             if (duplicateIds.add(id)) {
                 add(null, id, ErrorCode.INVALID_REQUEST, "Duplicate topic id.");
             }
@@ -134,7 +137,7 @@ public final class DeleteTopicsHandler {
         add(topic.name(), topic.id(), ErrorCode.NONE, null);
     }
 
-    private void add(String name, Uuid id, ErrorCode error, String message) {
+    private void add(@Nullable String name, Uuid id, ErrorCode error, @Nullable String message) {
         results.add(DeletableTopicResult.builder().name(name).topicId(id).errorCode(error.code()).errorMessage(message)
                 .build());
     }

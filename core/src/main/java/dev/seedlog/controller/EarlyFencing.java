@@ -1,5 +1,7 @@
 package dev.seedlog.controller;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.machine.Decision;
 import dev.seedlog.machine.DecisionPoint;
 import dev.seedlog.metadata.BrokerImage;
@@ -42,6 +44,7 @@ final class EarlyFencing {
             return Decision.immediate(false);
         }
         sessions.fencedEarly(at.nowNanos());
-        return Decision.splittable(new BrokerHeartbeatHandler(image, schema, sessions).fenceBroker(broker, at), true);
+        return Decision.splittable(
+                new BrokerHeartbeatHandler(image, schema, sessions).fenceBroker(requireNonNull(broker), at), true);
     }
 }

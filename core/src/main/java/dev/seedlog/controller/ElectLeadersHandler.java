@@ -1,5 +1,7 @@
 package dev.seedlog.controller;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.machine.Decision;
 import dev.seedlog.machine.RejectedException;
 import dev.seedlog.machine.Rejection;
@@ -16,6 +18,7 @@ import dev.seedlog.wire.message.ElectLeadersResponse.PartitionResult;
 import dev.seedlog.wire.message.ElectLeadersResponse.ReplicaElectionResult;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Handles ElectLeaders, versions 0 to 2: preferred and unclean leader elections (KIP-460) for some partitions or all.
@@ -79,9 +82,10 @@ public final class ElectLeadersHandler {
         if (satisfied) {
             return result(partitionId, ErrorCode.ELECTION_NOT_NEEDED);
         }
-        MetadataRecord record = changes.changer(topic, partition, image.cluster()::isActive)
+        MetadataRecord record = changes.changer(requireNonNull(topic), partition, image.cluster()::isActive)
                 .incompleteMayLead(image.cluster()::isActive)
-                .election(type == PREFERRED ? Election.PREFERRED : Election.UNCLEAN).change(topic.id(), partitionId);
+                .election(type == PREFERRED ? Election.PREFERRED : Election.UNCLEAN)
+                .change(requireNonNull(topic).id(), partitionId);
         if (record == null) {
             return result(partitionId, type == PREFERRED ? ErrorCode.PREFERRED_LEADER_NOT_AVAILABLE
                     : ErrorCode.ELIGIBLE_LEADERS_NOT_AVAILABLE);
@@ -98,7 +102,7 @@ public final class ElectLeadersHandler {
         return result(partition, error, error.message());
     }
 
-    private static PartitionResult result(int partition, ErrorCode error, String message) {
+    private static PartitionResult result(int partition, ErrorCode error, @Nullable String message) {
         return PartitionResult.builder().partitionId(partition).errorCode(error.code()).errorMessage(message).build();
     }
 

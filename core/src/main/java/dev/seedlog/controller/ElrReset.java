@@ -8,6 +8,7 @@ import dev.seedlog.wire.IntList;
 import dev.seedlog.wire.metadata.ClearElrRecord;
 import dev.seedlog.wire.metadata.PartitionChangeRecord;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Clears the eligible leader replicas after a change of {@code min.insync.replicas} (KIP-966), because a leader that
@@ -24,7 +25,7 @@ final class ElrReset {
     }
 
     /** Clears the replicas of a topic; null for all topics, after a change of the cluster's value. */
-    void minimumChanged(String topic) {
+    void minimumChanged(@Nullable String topic) {
         boolean enabled = image.features().eligibleLeaderReplicasEnabled();
         if (mustKeepSome(topic)) {
             for (TopicImage each : image.topics().byId().values()) {
@@ -41,16 +42,16 @@ final class ElrReset {
         return records;
     }
 
-    private boolean mustKeepSome(String topic) {
+    private boolean mustKeepSome(@Nullable String topic) {
         return any(topic, true);
     }
 
     /** Such replicas may exist from a time when the feature was enabled. */
-    private boolean anyEligible(String topic) {
+    private boolean anyEligible(@Nullable String topic) {
         return any(topic, false);
     }
 
-    private boolean any(String topic, boolean leaderless) {
+    private boolean any(@Nullable String topic, boolean leaderless) {
         for (TopicImage each : image.topics().byId().values()) {
             if (topic == null || each.name().equals(topic)) {
                 for (Map.Entry<Integer, PartitionImage> partition : each.partitions().entrySet()) {

@@ -1,5 +1,7 @@
 package dev.seedlog.controller;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.base.Uuid;
 import dev.seedlog.metadata.BrokerImage;
 import dev.seedlog.metadata.DirectoryIds;
@@ -14,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /** Builds the partition changes after a broker has come or gone. */
 final class LeadershipChanges {
@@ -25,7 +28,7 @@ final class LeadershipChanges {
     private final MetadataImage image;
     private final ConfigSchema schema;
     private final PartitionChangeBuilder.Rules rules;
-    private TopicRules lastAsked;
+    private @Nullable TopicRules lastAsked;
 
     /** The configurations of a topic that leader elections depend on. */
     private record TopicRules(String topic, int minIsr, boolean uncleanElectionEnabled) {
@@ -101,7 +104,8 @@ final class LeadershipChanges {
                     // The broker will be back soon, so no unclean election is done in the meantime.
                     PartitionChangeBuilder changer = changer(topic, partition, active);
                     if (!kept) {
-                        boolean mayReturn = !DirectoryIds.isReserved(directory) || directory.equals(DirectoryIds.LOST);
+                        boolean mayReturn = !DirectoryIds.isReserved(requireNonNull(directory))
+                                || requireNonNull(directory).equals(DirectoryIds.LOST);
                         changer.election(election(topic)).isr(without(partition.isr(), broker))
                                 .uncleanShutdown(mayReturn ? List.of() : List.of(broker));
                     }
@@ -116,7 +120,7 @@ final class LeadershipChanges {
         return uncleanElectionEnabled(topic.name()) ? Election.UNCLEAN : Election.ONLINE;
     }
 
-    private static void add(List<MetadataRecord> records, MetadataRecord record) {
+    private static void add(List<MetadataRecord> records, @Nullable MetadataRecord record) {
         if (record != null) {
             records.add(record);
         }
@@ -188,9 +192,10 @@ final class LeadershipChanges {
     }
 
     /** Elects the winner of an {@link UncleanRecovery}; null if it cannot lead now. */
+    @Nullable
     MetadataRecord recover(TopicImage topic, int partitionId, int winner) {
         IntPredicate chosen = id -> id == winner && image.cluster().isActive(id);
-        return changer(topic, topic.partition(partitionId), chosen).incompleteMayLead(chosen)
+        return changer(topic, requireNonNull(topic.partition(partitionId)), chosen).incompleteMayLead(chosen)
                 .election(Election.UNCLEAN).change(topic.id(), partitionId);
     }
 
@@ -198,9 +203,10 @@ final class LeadershipChanges {
      * Moves a broker's replica to another directory. If that is offline, the replica leaves the ISR. An incomplete
      * replica leaves the ELR too.
      */
+    @Nullable
     MetadataRecord inDirectory(TopicImage topic, int partitionId, int broker, Uuid directory) {
-        PartitionImage partition = topic.partition(partitionId);
-        boolean online = image.cluster().broker(broker).hasOnlineDirectory(directory);
+        PartitionImage partition = requireNonNull(topic.partition(partitionId));
+        boolean online = requireNonNull(image.cluster().broker(broker)).hasOnlineDirectory(directory);
         IntPredicate others = inOnlineDirectory(partition, image.cluster()::isActive);
         PartitionChangeBuilder changer = new PartitionChangeBuilder(partition, rules,
                 id -> id == broker ? online && image.cluster().isActive(id) : others.test(id), minIsr(topic.name()),
@@ -217,8 +223,9 @@ final class LeadershipChanges {
      *
      * @return null if no other ISR member can lead
      */
+    @Nullable
     MetadataRecord resigned(TopicImage topic, int partitionId, int broker) {
-        PartitionImage partition = topic.partition(partitionId);
+        PartitionImage partition = requireNonNull(topic.partition(partitionId));
         IntPredicate others = id -> id != broker && image.cluster().isActive(id);
         if (partition.isr().stream().noneMatch(inOnlineDirectory(partition, others)::test)) {
             return null;

@@ -1,5 +1,7 @@
 package dev.seedlog.controller;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.base.config.BrokerConfigKeys;
 import dev.seedlog.env.Clock;
 import dev.seedlog.machine.StateBudget;
@@ -58,7 +60,7 @@ public final class MetadataBudget {
             MetadataCharges.of(image, record)
                     .forEach((account, charge) -> growth.merge(account, Math.max(0, charge), Long::sum));
         }
-        growth.forEach((account, added) -> budgets.get(account.kind()).admit(usage.of(account), added));
+        growth.forEach((account, added) -> requireNonNull(budgets.get(account.kind())).admit(usage.of(account), added));
     }
 
     private static boolean createsOnlyInternalTopics(List<MetadataRecord> records) {

@@ -1,5 +1,7 @@
 package dev.seedlog.controller;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.machine.StateBudget;
 import dev.seedlog.metadata.ConfigResource;
 import dev.seedlog.metadata.MetadataImage;
@@ -27,6 +29,7 @@ import dev.seedlog.wire.metadata.UserScramCredentialRecord;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.ObjLongConsumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Computes what a record adds to the accounts of the metadata, or frees. Sizes are estimates of the heap that an image
@@ -64,7 +67,7 @@ final class MetadataCharges {
         } else if (record instanceof PartitionChangeRecord change && change.replicas() != null) {
             replace(topics.partition(change.topicId(), change.partitionId()), change.replicas());
         } else if (record instanceof RemoveTopicRecord removed && topics.topic(removed.topicId()) != null) {
-            TopicImage topic = topics.topic(removed.topicId());
+            TopicImage topic = requireNonNull(topics.topic(removed.topicId()));
             ConfigResource resource = ConfigResource.topic(topic.name());
             topic(REMOVED, topic.name());
             topic.partitions().values().forEach(partition -> partition(REMOVED, partition.replicas()));
@@ -102,7 +105,7 @@ final class MetadataCharges {
         charges.accept(MetadataAccount.TOPICS, sign * entryBytes(name));
     }
 
-    private void replace(PartitionImage before, IntList replicas) {
+    private void replace(@Nullable PartitionImage before, IntList replicas) {
         if (before != null) {
             partition(REMOVED, before.replicas());
         }
@@ -116,7 +119,7 @@ final class MetadataCharges {
         }
     }
 
-    private void config(int sign, ConfigResource resource, String key, String value) {
+    private void config(int sign, ConfigResource resource, String key, @Nullable String value) {
         if (value != null) {
             boolean isOfUsers = resource.type() == ConfigResource.TOPIC || resource.type() == ConfigResource.GROUP;
             charges.accept(isOfUsers ? MetadataAccount.TOPICS : MetadataAccount.ADMIN,
@@ -124,13 +127,13 @@ final class MetadataCharges {
         }
     }
 
-    private void acl(int sign, AccessControlEntryRecord acl) {
+    private void acl(int sign, @Nullable AccessControlEntryRecord acl) {
         if (acl != null) {
             charges.accept(MetadataAccount.ADMIN, sign * entryBytes(acl.resourceName(), acl.principal(), acl.host()));
         }
     }
 
-    private void credential(int sign, UserScramCredentialRecord credential) {
+    private void credential(int sign, @Nullable UserScramCredentialRecord credential) {
         if (credential != null) {
             charges.accept(MetadataAccount.ADMIN, sign * (entryBytes(credential.name())
                     + credential.salt().lengthBytes() + credential.storedKey().lengthBytes()
@@ -138,7 +141,7 @@ final class MetadataCharges {
         }
     }
 
-    private void token(int sign, DelegationTokenRecord token) {
+    private void token(int sign, @Nullable DelegationTokenRecord token) {
         if (token != null) {
             long sizeBytes = entryBytes(token.tokenId(), token.owner(), token.requester())
                     + token.renewers().stream().mapToLong(StateBudget::sizeBytes).sum();

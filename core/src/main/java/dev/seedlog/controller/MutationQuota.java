@@ -1,5 +1,7 @@
 package dev.seedlog.controller;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.base.TokenBucket;
 import dev.seedlog.machine.Decision;
 import dev.seedlog.machine.RejectedException;
@@ -9,6 +11,7 @@ import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.WireMessage;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The {@code controller_mutation_rate} of the client of a request: how many partitions it may create and delete per
@@ -19,14 +22,14 @@ final class MutationQuota {
     /** The client has no such quota. */
     static final MutationQuota NONE = new MutationQuota(null, null, 0, false);
 
-    private final TokenBucket bucket;
-    private final RecentRate rate;
+    private final @Nullable TokenBucket bucket;
+    private final @Nullable RecentRate rate;
     private final long nowNanos;
     private final boolean strict;
     private int partitions;
     private boolean exceeded;
 
-    MutationQuota(TokenBucket bucket, RecentRate rate, long nowNanos, boolean strict) {
+    MutationQuota(@Nullable TokenBucket bucket, @Nullable RecentRate rate, long nowNanos, boolean strict) {
         this.bucket = bucket;
         this.rate = rate;
         this.nowNanos = nowNanos;
@@ -67,15 +70,15 @@ final class MutationQuota {
         List<Runnable> changes = new ArrayList<>(decision.changes());
         changes.add(() -> {
             bucket.take(nowNanos, partitions);
-            rate.add(nowNanos, partitions);
+            requireNonNull(rate).add(nowNanos, partitions);
         });
         int throttleMs = strict && !exceeded ? 0 : TokenBucket.toMillis(owedNanos());
         return new Decision<>(decision.kind(), decision.records(), changes, decision.commitActions(),
                 decision.deferredResponses(), decision.isDeferred(),
-                (A) decision.response().withThrottleTimeMs(throttleMs));
+                (A) requireNonNull(decision.response()).withThrottleTimeMs(throttleMs));
     }
 
     private long owedNanos() {
-        return bucket.nanosOwedAfter(nowNanos, partitions);
+        return requireNonNull(bucket).nanosOwedAfter(nowNanos, partitions);
     }
 }

@@ -1,5 +1,6 @@
 package dev.seedlog.controller;
 
+import dev.seedlog.base.LateInit;
 import dev.seedlog.base.Uuid;
 import dev.seedlog.metadata.DirectoryIds;
 import dev.seedlog.metadata.LeaderRecoveryState;
@@ -14,6 +15,7 @@ import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.IntFunction;
 import java.util.function.IntPredicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Builds the record for a change of a partition, as a pure function. It completes a reassignment whose new replicas are
@@ -44,6 +46,7 @@ final class PartitionChangeBuilder {
     private IntPredicate incompleteMayLead = broker -> false;
     private LeaderRecoveryState targetRecovery;
     private int movedReplica = PartitionImage.NO_LEADER;
+    @LateInit
     private Uuid movedTo;
 
     private List<Integer> isr;
@@ -122,6 +125,7 @@ final class PartitionChangeBuilder {
     }
 
     /** The change record, or null if nothing changes. */
+    @Nullable
     MetadataRecord change(Uuid topicId, int partitionId) {
         completeReassignment();
         chooseEligible();

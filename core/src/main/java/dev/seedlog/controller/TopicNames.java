@@ -2,6 +2,7 @@ package dev.seedlog.controller;
 
 import dev.seedlog.metadata.TopicsImage;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Validates topic names. */
 public final class TopicNames {
@@ -16,7 +17,7 @@ public final class TopicNames {
     }
 
     /** Describes the error in a name, or returns null. */
-    public static String problem(String name) {
+    public static @Nullable String problem(String name) {
         if (name.isEmpty()) {
             return "Topic name is invalid: it is empty.";
         }
@@ -40,7 +41,7 @@ public final class TopicNames {
      * An existing topic with the same name in metrics, where '.' becomes '_'; null if there is none. A topic collides
      * with itself.
      */
-    public static String colliding(TopicsImage topics, String name) {
+    public static @Nullable String colliding(TopicsImage topics, String name) {
         if (name.indexOf('.') < 0 && name.indexOf('_') < 0) {
             return null;
         }
@@ -48,7 +49,7 @@ public final class TopicNames {
     }
 
     /** Tries both characters at each place, but only as long as an existing name begins that way. */
-    private static String colliding(TopicsImage topics, String prefix, String rest) {
+    private static @Nullable String colliding(TopicsImage topics, String prefix, String rest) {
         int separator = rest.indexOf('_');
         if (separator < 0) {
             return topics.topic(prefix + rest) == null ? null : prefix + rest;

@@ -1,5 +1,7 @@
 package dev.seedlog.controller;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.machine.Decision;
 import dev.seedlog.machine.RejectedException;
 import dev.seedlog.metadata.BrokerImage;
@@ -22,6 +24,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -57,7 +60,7 @@ public final class UpdateFeaturesHandler {
         UPGRADE, SAFE_DOWNGRADE, UNSAFE_DOWNGRADE;
 
         /** The kind of an update, or null if it is unknown. */
-        static Kind of(FeatureUpdateKey update) {
+        static @Nullable Kind of(FeatureUpdateKey update) {
             if (update.allowDowngrade()) {
                 return SAFE_DOWNGRADE;
             }
@@ -169,7 +172,7 @@ public final class UpdateFeaturesHandler {
     /** Rejects a downgrade that would lose records, even an unsafe one. */
     private void checkNothingIsLost(FeatureUpdateKey update) {
         for (int level = update.maxVersionLevel() + 1; level <= image.metadataVersion().level(); level++) {
-            if (MetadataVersion.ofLevel(level).changesRecords()) {
+            if (requireNonNull(MetadataVersion.ofLevel(level)).changesRecords()) {
                 throw rejected(update, MetadataVersion.ofLevel(level) + " has brought records that it does not have");
             }
         }
@@ -194,7 +197,7 @@ public final class UpdateFeaturesHandler {
         return records;
     }
 
-    private static MetadataRecord setting(ConfigResource resource, String value) {
+    private static MetadataRecord setting(ConfigResource resource, @Nullable String value) {
         return MetadataRecord.of(ConfigRecord.builder().resourceType(resource.type()).resourceName(resource.name())
                 .name(MIN_IN_SYNC_REPLICAS).value(value).build());
     }

@@ -17,6 +17,7 @@ import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.WireWriter;
 import java.util.List;
 import org.agrona.ExpandableArrayBuffer;
+import org.jspecify.annotations.Nullable;
 
 /** The log of a coordinator's machine: a partition of an internal topic, for one leader epoch. */
 final class CoordinatorLog<T> implements MachineLog<T> {
@@ -63,7 +64,7 @@ final class CoordinatorLog<T> implements MachineLog<T> {
     }
 
     @Override
-    public Rejection admit() {
+    public @Nullable Rejection admit() {
         if (leader.isEpochEnded() || !leader.log().isAppendable()) {
             return NOT_COORDINATOR;
         }

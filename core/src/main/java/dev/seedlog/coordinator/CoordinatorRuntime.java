@@ -179,8 +179,9 @@ public final class CoordinatorRuntime<T, M extends CoordinatorMachine<T>> implem
     @Override
     public void onLeading(Replica replica) {
         if (replica.topic().equals(topic)) {
-            led.put(replica.partition(), new CoordinatorPartition<>(replica.leader(), metadata, machines.get(), codec,
-                    tools, buffer, commitWaits));
+            led.put(replica.partition(),
+                    new CoordinatorPartition<>(replica.requireLeader(), metadata, machines.get(), codec,
+                            tools, buffer, commitWaits));
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.seedlog.coordinator;
 
 import org.agrona.ExpandableArrayBuffer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The buffer for loading partitions of internal topics. One load uses it at a time, so memory does not grow with the
@@ -12,7 +13,7 @@ final class LoadBuffer {
     private static final int FIRST_BYTES = 4 * 1_024;
 
     private final ExpandableArrayBuffer bytes = new ExpandableArrayBuffer(FIRST_BYTES);
-    private LogLoad<?> holder;
+    private @Nullable LogLoad<?> holder;
 
     /**
      * Acquires the buffer.

@@ -1,5 +1,7 @@
 package dev.seedlog.coordinator;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.base.BufferSlice;
 import dev.seedlog.base.FileRegion;
 import dev.seedlog.base.Invariant;
@@ -182,7 +184,7 @@ final class LogLoad<T> {
 
     private void replayRecord(RecordBatch batch) {
         BufferSlice value = records.hasValue() ? records.value() : null;
-        T record = codec.read(records.key(), value);
+        T record = codec.read(requireNonNull(records.key()), value);
         if (record == null) {
             warnOfUnsupportedType();
             return;
@@ -196,7 +198,7 @@ final class LogLoad<T> {
             hasUnsupportedTypes = true;
             LOG.warn("Partition {}: coordinator ignores records of unsupported types; the first is at offset {}, with"
                     + " type {}", log.partition(), records.offset(),
-                    new WireReader().wrap(records.key()).readInt16("key type"));
+                    new WireReader().wrap(requireNonNull(records.key())).readInt16("key type"));
         }
     }
 

@@ -3,4 +3,7 @@
  * {@link dev.seedlog.machine.CoordinatorMachine} on any internal topic: it loads the log, appends records and holds
  * answers until they are committed. The meaning of the records is the machine's.
  */
+@NullMarked
 package dev.seedlog.coordinator;
+
+import org.jspecify.annotations.NullMarked;

@@ -3,6 +3,7 @@ package dev.seedlog.env;
 import dev.seedlog.base.HostPort;
 import dev.seedlog.base.Outbound;
 import org.agrona.MutableDirectBuffer;
+import org.jspecify.annotations.Nullable;
 
 /** One end of a byte stream. After it was closed by either side, all calls are ignored. */
 public interface Connection {
@@ -20,7 +21,7 @@ public interface Connection {
      * The distinguished name of the certificate with which the peer authenticated itself (RFC 2253); null without one.
      * It is known from the first {@link ConnectionHandler#onBytes} or {@link ConnectionHandler#onConnected()} on.
      */
-    default String peerName() {
+    default @Nullable String peerName() {
         return null;
     }
 

@@ -1,6 +1,7 @@
 package dev.seedlog.env;
 
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A file system with a page cache. Reads and writes take effect at once and survive the end of the process. Only
@@ -57,5 +58,6 @@ public interface Disk {
      *
      * @return the lock, or null if another process has it
      */
+    @Nullable
     DiskLock tryLock(String path);
 }

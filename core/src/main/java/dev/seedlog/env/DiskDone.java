@@ -1,5 +1,7 @@
 package dev.seedlog.env;
 
+import org.jspecify.annotations.Nullable;
+
 /** Receives the result of an asynchronous disk operation, in the disk phase of a later turn of the same shard. */
 @FunctionalInterface
 public interface DiskDone {
@@ -9,5 +11,5 @@ public interface DiskDone {
      *
      * @param failure null if it succeeded
      */
-    void onDone(DiskException failure);
+    void onDone(@Nullable DiskException failure);
 }

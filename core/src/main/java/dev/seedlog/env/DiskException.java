@@ -1,5 +1,7 @@
 package dev.seedlog.env;
 
+import org.jspecify.annotations.Nullable;
+
 /** An I/O error. A failed write or flush takes the log directory offline and is never retried. */
 public final class DiskException extends RuntimeException {
 
@@ -28,7 +30,7 @@ public final class DiskException extends RuntimeException {
     private final String path;
 
     /** Creates an exception. The message names the failed operation. */
-    public DiskException(Kind kind, String path, String message, Throwable cause) {
+    public DiskException(Kind kind, String path, String message, @Nullable Throwable cause) {
         super(message + ": " + path + " (" + kind + ")", cause);
         this.kind = kind;
         this.path = path;

@@ -1,5 +1,7 @@
 package dev.seedlog.env;
 
+import org.jspecify.annotations.Nullable;
+
 /** Receives the result of a file's flush, in the disk phase of a later turn of the same shard. */
 @FunctionalInterface
 public interface FlushDone {
@@ -13,5 +15,5 @@ public interface FlushDone {
      * @param failure null if the bytes are durable; otherwise their state is unknown, and no later flush of the file
      *     can be trusted
      */
-    void onFlushed(long truncationGeneration, long endPosition, DiskException failure);
+    void onFlushed(long truncationGeneration, long endPosition, @Nullable DiskException failure);
 }

@@ -3,6 +3,7 @@ package dev.seedlog.env;
 import java.util.Collections;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /** The levels of the process' loggers. Loggers are named after classes; a package is the parent of its loggers. */
 public interface LogLevels {
@@ -18,7 +19,7 @@ public interface LogLevels {
         }
 
         @Override
-        public void set(String logger, String level) {
+        public void set(String logger, @Nullable String level) {
             throw new UnsupportedOperationException("there are no loggers");
         }
     };
@@ -31,5 +32,5 @@ public interface LogLevels {
      *
      * @param level the level in upper case; null for that of the parent
      */
-    void set(String logger, String level);
+    void set(String logger, @Nullable String level);
 }

@@ -5,4 +5,7 @@
  * <p>All objects belong to one shard and are only called on its thread. No call blocks, except that file operations may
  * wait for the disk.
  */
+@NullMarked
 package dev.seedlog.env;
+
+import org.jspecify.annotations.NullMarked;

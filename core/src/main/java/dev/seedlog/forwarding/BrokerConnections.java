@@ -21,6 +21,7 @@ import dev.seedlog.wire.metadata.RegisterBrokerRecord.BrokerEndpoint;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A shard's connections to other brokers. Requests of one API to one broker share a connection. Responses arrive in the
@@ -82,7 +83,7 @@ public final class BrokerConnections implements BrokerRequests {
     }
 
     /** The address of a broker; null if it is not registered or does not have the inter-broker listener. */
-    private HostPort addressOf(int brokerId) {
+    private @Nullable HostPort addressOf(int brokerId) {
         BrokerImage broker = metadata.image().cluster().broker(brokerId);
         BrokerEndpoint endpoint = broker == null ? null : broker.endpoint(listener);
         return endpoint == null ? null : new HostPort(endpoint.host(), endpoint.port());

@@ -1,6 +1,9 @@
 package dev.seedlog.forwarding;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.base.HostPort;
+import dev.seedlog.base.LateInit;
 import dev.seedlog.env.CloseReason;
 import dev.seedlog.env.ShardEnv;
 import dev.seedlog.env.Timer;
@@ -18,6 +21,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -45,8 +49,9 @@ public final class ClusterIdLookup {
     private long retryNanos = FIRST_RETRY_NANOS;
     private final Map<HostPort, String> problems = new LinkedHashMap<>();
     private int next;
+    @LateInit
     private HostPort asking;
-    private RequestChannel channel;
+    private @Nullable RequestChannel channel;
     private boolean ended;
 
     /**
@@ -141,7 +146,7 @@ public final class ClusterIdLookup {
             if (response.errorCode() != ErrorCode.NONE.code() || response.endpointType() != CONTROLLERS) {
                 problems.put(asking, "no controller: " + ErrorCode.forCode(response.errorCode()));
                 LOG.warn("{}: the controller returned an error: {}", clientId, ErrorCode.forCode(response.errorCode()));
-                channel.close(CloseReason.DONE);
+                requireNonNull(channel).close(CloseReason.DONE);
                 return;
             }
             stop();

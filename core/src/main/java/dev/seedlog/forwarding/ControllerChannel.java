@@ -1,6 +1,9 @@
 package dev.seedlog.forwarding;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.base.HostPort;
+import dev.seedlog.base.LateInit;
 import dev.seedlog.base.Uuid;
 import dev.seedlog.controller.ControllerCall;
 import dev.seedlog.env.CloseReason;
@@ -25,6 +28,7 @@ import dev.seedlog.wire.message.EnvelopeResponse;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -64,7 +68,8 @@ public final class ControllerChannel implements ControllerGateway {
     private long retryNanos = FIRST_RETRY_NANOS;
     private long retryAtNanos = Long.MIN_VALUE;
     private long earliestDeadlineNanos = Long.MAX_VALUE;
-    private RequestChannel connection;
+    private @Nullable RequestChannel connection;
+    @LateInit
     private HostPort connectedTo;
     /** Whether the latest connection was established. */
     private boolean wasEstablished;
@@ -226,7 +231,7 @@ public final class ControllerChannel implements ControllerGateway {
     private void expire(TreeMap<Long, Pending<?, ?>> requests, long now) {
         for (Long number = requests.isEmpty() ? null : requests.firstKey(); number != null; number =
                 requests.higherKey(number)) {
-            Pending<?, ?> request = requests.get(number);
+            Pending<?, ?> request = requireNonNull(requests.get(number));
             if (request.deadlineNanos <= now) {
                 requests.remove(number);
                 if (requests == waiting) {
@@ -313,9 +318,9 @@ public final class ControllerChannel implements ControllerGateway {
         private long sentNanos;
         private int lostConnections;
         /** These three are null when the request is done. */
-        private ControllerCall<Q, A> call;
-        private Q request;
-        private Reply<A> reply;
+        private @Nullable ControllerCall<Q, A> call;
+        private @Nullable Q request;
+        private @Nullable Reply<A> reply;
 
         private Pending(long number, ControllerCall<Q, A> call, short version, Q request, long deadlineNanos,
                 Reply<A> reply) {
@@ -333,7 +338,7 @@ public final class ControllerChannel implements ControllerGateway {
          */
         void decide(ControllerGateway controller) {
             MetadataImage image = location.image();
-            if (call.client() != null
+            if (requireCall().client() != null
                     && (acls != image.security().acls() || !topicIds.equals(image.topics().idByName()))) {
                 reject(new Rejection(ErrorCode.NOT_CONTROLLER, "ACLs or topics have changed while the request waited"
                         + " for a controller. Send it again."));
@@ -342,7 +347,7 @@ public final class ControllerChannel implements ControllerGateway {
             asked.put(number, this);
             sentNanos = env.clock().nanoTime();
             long leftNanos = Math.max(0, deadlineNanos - env.clock().nanoTime());
-            controller.submit(call, version, request, leftNanos / NANOS_PER_MS, this);
+            controller.submit(requireCall(), version, requireRequest(), leftNanos / NANOS_PER_MS, this);
         }
 
         /**
@@ -353,15 +358,18 @@ public final class ControllerChannel implements ControllerGateway {
         boolean send(RequestChannel channel) {
             try {
                 sentNanos = env.clock().nanoTime();
-                return call.client() == null ? channel.send(call.api(), version, request, attemptNanos, this)
+                return requireCall().client() == null
+                        ? channel.send(requireCall().api(), version, requireRequest(), attemptNanos, this)
                         : channel.send(Api.ENVELOPE, Api.ENVELOPE.highestVersion(),
-                                Envelope.of(call.client(), call.api(), version, request), attemptNanos, this);
+                                Envelope.of(requireCall().client(), requireCall().api(), version, requireRequest()),
+                                attemptNanos, this);
             } catch (WireEncodingException e) {
-                if (call.client() == null) {
-                    LOG.error("The {} request of version {} to the controller cannot be encoded", call.api(), version,
+                if (requireCall().client() == null) {
+                    LOG.error("The {} request of version {} to the controller cannot be encoded", requireCall().api(),
+                            version,
                             e);
                 } else {
-                    call.client().fail(e);
+                    requireCall().client().fail(e);
                 }
                 reject(Rejection.of(ErrorCode.UNKNOWN_SERVER_ERROR));
                 return true;
@@ -406,7 +414,7 @@ public final class ControllerChannel implements ControllerGateway {
             call = null;
             request = null;
             reply = null;
-            return waitingReply;
+            return requireNonNull(waitingReply);
         }
 
         @Override
@@ -416,7 +424,7 @@ public final class ControllerChannel implements ControllerGateway {
                 return;
             }
             A response;
-            if (call.client() == null) {
+            if (requireCall().client() == null) {
                 response = read(body);
             } else {
                 EnvelopeResponse envelope = EnvelopeResponse.read(body, responded);
@@ -425,14 +433,14 @@ public final class ControllerChannel implements ControllerGateway {
                     pump();
                     return;
                 }
-                response = read(Envelope.bodyOf(envelope.responseData(), call.api(), version));
+                response = read(Envelope.bodyOf(envelope.responseData(), requireCall().api(), version));
             }
             if (response == null) {
                 reject(Rejection.of(ErrorCode.UNKNOWN_SERVER_ERROR));
                 pump();
                 return;
             }
-            if (call.error(response) == ErrorCode.NOT_CONTROLLER.code()) {
+            if (requireCall().error(response) == ErrorCode.NOT_CONTROLLER.code()) {
                 askAgain();
                 return;
             }
@@ -444,13 +452,13 @@ public final class ControllerChannel implements ControllerGateway {
          * Reads the response; null if it is malformed. Later responses can still be read, because their frames are
          * complete.
          */
-        private A read(WireReader body) {
+        private @Nullable A read(WireReader body) {
             try {
-                A response = call.responses().read(body, version);
-                body.requireEnd(call.api().toString());
+                A response = requireCall().responses().read(body, version);
+                body.requireEnd(requireCall().api().toString());
                 return response;
             } catch (WireFormatException e) {
-                LOG.warn("the controller's response to {} of version {} is malformed: {}", call.api(), version,
+                LOG.warn("the controller's response to {} of version {} is malformed: {}", requireCall().api(), version,
                         e.getMessage());
                 return null;
             }
@@ -463,12 +471,22 @@ public final class ControllerChannel implements ControllerGateway {
                 return;
             }
             lostConnections += wasEstablished && why != CloseReason.DONE ? 1 : 0;
-            if (lostConnections >= MAX_LOST_CONNECTIONS && !isDone() && call.client() != null) {
+            if (lostConnections >= MAX_LOST_CONNECTIONS && !isDone() && requireCall().client() != null) {
                 reject(new Rejection(ErrorCode.REQUEST_TIMED_OUT, "The connection to the controller was lost "
                         + lostConnections + " times. The request or its response may be too large for it."));
             } else {
                 askAgain();
             }
+        }
+
+        /** The call, until this request has ended. */
+        private ControllerCall<Q, A> requireCall() {
+            return requireNonNull(call);
+        }
+
+        /** The request, until it has ended. */
+        private Q requireRequest() {
+            return requireNonNull(request);
         }
     }
 }

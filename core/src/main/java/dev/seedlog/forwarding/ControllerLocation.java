@@ -3,6 +3,7 @@ package dev.seedlog.forwarding;
 import dev.seedlog.base.HostPort;
 import dev.seedlog.metadata.MetadataImage;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** The location of the active controller, which is the leader of the metadata quorum. */
 public interface ControllerLocation {
@@ -10,7 +11,8 @@ public interface ControllerLocation {
     /** The active controller, if it is on this node. */
     Optional<ControllerGateway> localController();
 
-    /** The address of the active controller on another node, or null. */
+    /** The address of the active controller on another node. */
+    @Nullable
     HostPort remoteAddress();
 
     /** The committed metadata of this node, by which it authorizes its clients. */

@@ -27,7 +27,7 @@ public final class Envelope {
 
     /** Encodes a request of a client. */
     static EnvelopeRequest of(RequestContext client, Api api, short version, WireMessage request) {
-        Principal principal = client.client().principal();
+        Principal principal = client.client().requirePrincipal();
         return EnvelopeRequest.builder()
                 .requestData(encode(out -> {
                     RequestHeader.builder().requestApiKey(api.id()).requestApiVersion(version)

@@ -2,6 +2,7 @@ package dev.seedlog.forwarding;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Converts the addresses of clients between text and network bytes: 4 for IPv4, 16 for IPv6. The clients of a simulated
@@ -48,7 +49,7 @@ final class HostBytes {
     }
 
     /** The text of an address, as in a connection's remote address; null if it is malformed. */
-    static String toText(byte[] bytes) {
+    static @Nullable String toText(byte[] bytes) {
         ByteBuffer in = ByteBuffer.wrap(bytes);
         StringBuilder text = new StringBuilder();
         if (bytes.length == IPV4_BYTES) {

@@ -8,4 +8,7 @@
  * <p>Heartbeats and the requests of partitions have a channel each, because responses arrive in order. A client's
  * request gets a channel without a pending one ({@code ForwardingChannels}).
  */
+@NullMarked
 package dev.seedlog.forwarding;
+
+import org.jspecify.annotations.NullMarked;

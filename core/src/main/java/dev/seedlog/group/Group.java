@@ -1,6 +1,7 @@
 package dev.seedlog.group;
 
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /** A group of any protocol, as far as committed offsets depend on it. */
 public interface Group {
@@ -14,6 +15,7 @@ public interface Group {
     boolean hasPendingMembers();
 
     /** The protocol type, such as "consumer"; null if the group never had a member. */
+    @Nullable
     String protocolType();
 
     /** The time of the last state change, on the wall clock. */

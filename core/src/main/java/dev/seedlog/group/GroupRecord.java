@@ -4,6 +4,7 @@ import dev.seedlog.machine.Producer;
 import dev.seedlog.wire.WireMessage;
 import dev.seedlog.wire.coordinator.CoordinatorRecordType;
 import dev.seedlog.wire.coordinator.OffsetCommitKey;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A record of {@code __consumer_offsets}.
@@ -13,11 +14,11 @@ import dev.seedlog.wire.coordinator.OffsetCommitKey;
  * @param value the new state; null for a tombstone
  * @param producer the producer if the record belongs to a transaction, otherwise null
  */
-public record GroupRecord(CoordinatorRecordType type, WireMessage key, WireMessage value,
-        Producer producer) {
+public record GroupRecord(CoordinatorRecordType type, WireMessage key, @Nullable WireMessage value,
+        @Nullable Producer producer) {
 
     /** A record outside of a transaction. */
-    public GroupRecord(CoordinatorRecordType type, WireMessage key, WireMessage value) {
+    public GroupRecord(CoordinatorRecordType type, WireMessage key, @Nullable WireMessage value) {
         this(type, key, value, null);
     }
 
@@ -28,7 +29,7 @@ public record GroupRecord(CoordinatorRecordType type, WireMessage key, WireMessa
     }
 
     /** This record as a part of a transaction. */
-    public GroupRecord in(Producer transaction) {
+    public GroupRecord in(@Nullable Producer transaction) {
         return new GroupRecord(type, key, value, transaction);
     }
 }

@@ -7,6 +7,7 @@ import dev.seedlog.wire.WireReader;
 import dev.seedlog.wire.WireWriter;
 import dev.seedlog.wire.coordinator.CoordinatorRecordType;
 import dev.seedlog.wire.coordinator.OffsetCommitValue;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Encodes the records of {@code __consumer_offsets}. A key starts with the number of its type, a value with its
@@ -24,7 +25,7 @@ public final class GroupRecordCodec implements RecordCodec<GroupRecord> {
     private static final long NO_EXPIRY = -1;
 
     @Override
-    public GroupRecord read(BufferSlice key, BufferSlice value) {
+    public @Nullable GroupRecord read(BufferSlice key, @Nullable BufferSlice value) {
         WireReader in = new WireReader().wrap(key);
         CoordinatorRecordType type =
                 CoordinatorRecordType.forId(CoordinatorRecordType.Coordinator.GROUP, in.readInt16("key type"));
@@ -67,7 +68,7 @@ public final class GroupRecordCodec implements RecordCodec<GroupRecord> {
     }
 
     @Override
-    public Producer producerOf(GroupRecord record) {
+    public @Nullable Producer producerOf(GroupRecord record) {
         return record.producer();
     }
 

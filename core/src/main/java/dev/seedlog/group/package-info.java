@@ -7,4 +7,7 @@
  * <p>Members that are about to join, and all timers, are in no record. They are lost with the coordinator, as clients
  * expect.
  */
+@NullMarked
 package dev.seedlog.group;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,7 @@
 package dev.seedlog.log;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.env.DiskException;
 import dev.seedlog.log.file.CorruptFileException;
@@ -14,6 +16,7 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -41,7 +44,7 @@ public final class DamagedRanges {
     private List<DamageMarker> markers = List.of();
     private List<Suspicion> suspicions = List.of();
     private long firstUndecidedOffset = Long.MAX_VALUE;
-    private Segment lastSuspected;
+    private @Nullable Segment lastSuspected;
     private long lastSuspectedNanos;
     private boolean overwriting;
     private Runnable onSuspected = () -> {};
@@ -111,14 +114,15 @@ public final class DamagedRanges {
         }
     }
 
-    /** The segment that an error names, or null. */
-    public Segment segmentNamedBy(CorruptFileException error) {
+    /** The segment that an error names. */
+    public @Nullable Segment segmentNamedBy(CorruptFileException error) {
         String name = error.path().substring(error.path().lastIndexOf('/') + 1);
         int number = name.endsWith(LogFileNames.LOG) ? segments.floor(LogFileNames.offsetOf(name)) : -1;
         return number < 0 ? null : segments.get(number);
     }
 
     /** Removes and returns the oldest suspicion; null if there is none. */
+    @Nullable
     Suspicion takeSuspicion() {
         return suspicions.isEmpty() ? null : suspicions.remove(0);
     }
@@ -151,7 +155,7 @@ public final class DamagedRanges {
         for (DamagedRange range : ranges) {
             if (range.isHole()) {
                 LOGGER.warn("Partition {}: no other replica has {}; readers skip them", partition, range);
-                segmentOf(range).damage().remove(range);
+                requireNonNull(segmentOf(range)).damage().remove(range);
             }
         }
         refresh();
@@ -191,6 +195,7 @@ public final class DamagedRanges {
     }
 
     /** The segment that has a range; null if the range is gone. */
+    @Nullable
     Segment segmentOf(DamagedRange range) {
         for (Segment segment : segments.all()) {
             if (segment.damage().ranges().contains(range)) {
@@ -252,7 +257,7 @@ public final class DamagedRanges {
         }
     }
 
-    private void onMarkersFlushed(DiskException failure) {
+    private void onMarkersFlushed(@Nullable DiskException failure) {
         if (failure != null && !closed.getAsBoolean()) {
             context.health().fail("marking the damage of " + directory.get(), failure);
         }

@@ -15,6 +15,7 @@ import dev.seedlog.log.producer.ProducerSnapshot;
 import dev.seedlog.log.segment.Segment;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Flushes a log and tracks how much of it is flushed.
@@ -67,11 +68,11 @@ final class FlushTracker {
     private long metadataEndOffset;
     private long metadataTruncations;
     /** The leader epochs in the checkpoint; null if they are not known. */
-    private List<EpochEntry> writtenEpochs = List.of();
+    private @Nullable List<EpochEntry> writtenEpochs = List.of();
     /** A killed process may have written files without flushing them. */
     private boolean filesUncertain;
     private final List<Runnable> onMetadataRest = new ArrayList<>(0);
-    private Runnable onClosed;
+    private @Nullable Runnable onClosed;
 
     /**
      * Creates the tracker of a log whose recovery point is set. {@code onFlushed} is called when the flushed end
@@ -338,7 +339,7 @@ final class FlushTracker {
         }
     }
 
-    private void onOperation(DiskException failure) {
+    private void onOperation(@Nullable DiskException failure) {
         if (state == State.STOPPED) {
             return;
         }
@@ -435,7 +436,7 @@ final class FlushTracker {
         }
     }
 
-    private void onMetadata(DiskException failure) {
+    private void onMetadata(@Nullable DiskException failure) {
         if (state == State.STOPPED) {
             return;
         }

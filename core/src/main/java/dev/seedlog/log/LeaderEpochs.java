@@ -7,6 +7,7 @@ import dev.seedlog.log.file.SmallFiles;
 import dev.seedlog.log.segment.LogContext;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -138,8 +139,8 @@ public final class LeaderEpochs {
         return entries.isEmpty() ? -1 : entries.get(entries.size() - 1).epoch();
     }
 
-    /** The oldest entry, or null. */
-    public EpochEntry earliest() {
+    /** The oldest entry. */
+    public @Nullable EpochEntry earliest() {
         return entries.isEmpty() ? null : entries.get(0);
     }
 

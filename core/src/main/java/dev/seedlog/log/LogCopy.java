@@ -11,6 +11,7 @@ import dev.seedlog.log.segment.BatchChunks;
 import dev.seedlog.record.BatchCursor;
 import dev.seedlog.record.RecordBatch;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -181,7 +182,7 @@ public final class LogCopy {
         }
     }
 
-    private static byte[] read(LogState from, String path) {
+    private static byte @Nullable [] read(LogState from, String path) {
         try {
             return SmallFiles.read(from.context.disk(), path);
         } catch (DiskException e) {

@@ -1,17 +1,18 @@
 package dev.seedlog.log;
 
 import dev.seedlog.base.FileRegion;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The result of a read.
  *
  * @param outOfRange whether the offset is below the log start or above the log end (OFFSET_OUT_OF_RANGE)
  * @param cold whether the bytes are not in memory; the read succeeds after {@link PartitionLog.Listener#onPrefetched}
- * @param region the batches, from the one with the requested offset on, or null. The first one is complete; the last
+ * @param region the batches, from the one with the requested offset on. The first one is complete; the last
  *     one of several may be truncated. The caller must release the reference
  * @param mayGrow whether later appends could add to the result; if not, a fetch need not wait for more
  */
-public record LogRead(boolean outOfRange, boolean cold, FileRegion region, boolean mayGrow) {
+public record LogRead(boolean outOfRange, boolean cold, @Nullable FileRegion region, boolean mayGrow) {
 
     static final LogRead OUT_OF_RANGE = new LogRead(true, false, null, false);
     static final LogRead NOTHING = new LogRead(false, false, null, true);

@@ -6,6 +6,7 @@ import dev.seedlog.log.segment.Segment;
 import dev.seedlog.record.RecordBatch;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Finds batches in a log by offset and by timestamp. */
 final class LogReader {
@@ -112,6 +113,7 @@ final class LogReader {
         return (int) log.context.scan().position();
     }
 
+    @Nullable
     BatchPosition batchByTimestamp(long timestampMs, long fromOffset) {
         for (int number = 0; number < log.segments.size(); number++) {
             Segment segment = log.segments.get(number);
@@ -129,6 +131,7 @@ final class LogReader {
         return null;
     }
 
+    @Nullable
     BatchPosition batchOfMaxTimestamp() {
         Segment latest = log.segments.first();
         for (Segment segment : log.segments.all()) {
@@ -144,6 +147,7 @@ final class LogReader {
         return located(latest);
     }
 
+    @Nullable
     BatchPosition batchAt(long offset) {
         if (offset < log.logStartOffset || offset >= log.logEndOffset) {
             return null;
@@ -153,7 +157,7 @@ final class LogReader {
         return number == log.segments.size() ? null : located(log.segments.get(number));
     }
 
-    private BatchPosition located(Segment segment) {
+    private @Nullable BatchPosition located(Segment segment) {
         BatchScan scan = log.context.scan();
         RecordBatch batch = scan.batch();
         if (batch.baseOffset() >= log.logEndOffset) {

@@ -13,6 +13,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds damage in the logs of a shard before a reader needs the records. A pass verifies all logs at a limited rate,
@@ -77,7 +78,7 @@ public final class LogScrubber {
         report.add(MetricName.of("kafka.log", "LogScrubber", "VerifiedBytesPerSec"), verifiedBytes);
     }
 
-    private ScrubJob nextInPass() {
+    private @Nullable ScrubJob nextInPass() {
         if (leftInPass.isEmpty()) {
             if (passes.job != null) {
                 passes.timer.startIn(pauseNanos);
@@ -96,7 +97,7 @@ public final class LogScrubber {
         return new ScrubJob(log.state(), log.logStartOffset(), Long.MAX_VALUE, passes::wake);
     }
 
-    private ScrubJob nextSuspected() {
+    private @Nullable ScrubJob nextSuspected() {
         while (!suspected.isEmpty()) {
             PartitionLog log = suspected.iterator().next();
             suspected.remove(log);
@@ -118,7 +119,7 @@ public final class LogScrubber {
         private final double bytesPerSecond;
         private final Supplier<ScrubJob> jobs;
         /** The current or the last job; null if {@code jobs} had none. */
-        private ScrubJob job;
+        private @Nullable ScrubJob job;
 
         private Worker(ShardEnv env, String name, double bytesPerSecond, Supplier<ScrubJob> jobs) {
             this.timer = env.timers().create(name, this::advance);

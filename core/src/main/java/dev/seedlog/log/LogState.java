@@ -14,6 +14,7 @@ import dev.seedlog.log.segment.LogContext;
 import dev.seedlog.log.segment.SegmentList;
 import java.util.List;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The state of one log: its segments, epochs, producers and offsets. Only the classes of this package see it. Recovery
@@ -69,7 +70,8 @@ final class LogState {
     long truncations;
     /** The log was truncated, but its files still have the old records after the log's end. */
     boolean truncationDeferred;
-    /** The compaction that reads the log's segments now, or null. */
+    /** The compaction that reads the log's segments now. */
+    @Nullable
     OngoingCompaction compaction;
     boolean closed;
 

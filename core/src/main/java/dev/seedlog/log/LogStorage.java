@@ -1,8 +1,10 @@
 package dev.seedlog.log;
 
+import dev.seedlog.base.LateInit;
 import dev.seedlog.env.DiskException;
 import dev.seedlog.log.file.LogDirectoryOffline;
 import dev.seedlog.log.segment.Segment;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The files of a log in one log directory, with the parts that append to, flush, truncate, read and delete them. It
@@ -19,9 +21,11 @@ final class LogStorage {
     final LogReader reader;
     final CompactableLog compactable;
     private final DelayedDeletes deletes;
+    @LateInit
     private PartitionLog log;
+    @LateInit
     private PartitionLog.Listener listener;
-    private Runnable closeWhenAppendable;
+    private @Nullable Runnable closeWhenAppendable;
 
     LogStorage(LogState state, TurnWrites turnWrites) {
         this.state = state;

@@ -1,6 +1,7 @@
 package dev.seedlog.log;
 
 import dev.seedlog.base.Invariant;
+import dev.seedlog.base.LateInit;
 import dev.seedlog.env.DiskException;
 import dev.seedlog.env.Timer;
 import dev.seedlog.log.file.CorruptFileException;
@@ -8,6 +9,7 @@ import dev.seedlog.log.file.LogDirectoryOffline;
 import dev.seedlog.log.file.TruncationMarker;
 import dev.seedlog.log.producer.ProducerReplay;
 import dev.seedlog.log.segment.Segment;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -46,10 +48,12 @@ final class LogTruncation {
     /** Whether the pending truncation removes all segments. */
     private boolean full;
     private int waitingFor;
+    @LateInit
     private ProducerReplay replay;
+    @LateInit
     private Runnable step;
-    /** The damage that the pending truncation has met, or null. */
-    private CorruptFileException obstacle;
+    /** The damage that the pending truncation has met. */
+    private @Nullable CorruptFileException obstacle;
 
     /** Creates it without a truncation. {@code onTruncated} is called when one is durable. */
     LogTruncation(LogState log, FlushTracker flushes, LogAppender appender, Retention retention, Runnable onTruncated) {
@@ -148,11 +152,11 @@ final class LogTruncation {
         }
     }
 
-    private void onLowered(long generation, DiskException failure) {
+    private void onLowered(long generation, @Nullable DiskException failure) {
         proceed(generation, failure, () -> flushes.manifest().update(problem -> onUnlisted(generation, problem)));
     }
 
-    private void onUnlisted(long generation, DiskException failure) {
+    private void onUnlisted(long generation, @Nullable DiskException failure) {
         if (truncated.isPending()) {
             proceed(generation, failure,
                     () -> truncated.flush(continuedSegment(), problem -> onSetAside(generation, problem)));
@@ -161,19 +165,19 @@ final class LogTruncation {
         }
     }
 
-    private void onSetAside(long generation, DiskException failure) {
+    private void onSetAside(long generation, @Nullable DiskException failure) {
         proceed(generation, failure,
                 () -> flushes.whenMetadataRests(() -> proceed(generation, null, () -> cut(generation))));
     }
 
     /** The segment whose file has the log's next records, or null if that is a new file. */
-    private Segment continuedSegment() {
+    private @Nullable Segment continuedSegment() {
         boolean exists = !full || log.segments.hasBase(log.logEndOffset);
         return exists ? log.segments.get(log.segments.floor(log.logEndOffset)) : null;
     }
 
     /** Runs the next step, unless the last one has failed or another truncation has begun. */
-    private void proceed(long generation, DiskException failure, Runnable next) {
+    private void proceed(long generation, @Nullable DiskException failure, Runnable next) {
         if (failure != null) {
             log.context.health().fail("truncating " + log.directory, failure);
         } else if (generation == log.truncations && log.context.health().isOnline() && !log.closed) {
@@ -262,7 +266,7 @@ final class LogTruncation {
         }
     }
 
-    private void onDone(long generation, DiskException failure) {
+    private void onDone(long generation, @Nullable DiskException failure) {
         if (log.closed) {
             // The partition was deleted meanwhile, and its directory renamed.
             return;

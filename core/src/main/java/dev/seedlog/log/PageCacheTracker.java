@@ -5,6 +5,7 @@ import dev.seedlog.env.DiskException;
 import dev.seedlog.log.segment.Segment;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Estimates which bytes of a log are in the page cache, so that reads do not block the shard on the disk. These are the
@@ -89,7 +90,7 @@ final class PageCacheTracker {
         return isRecent(segmentNumber, position) && !log.context.faults().at("log.read.cold");
     }
 
-    private Range find(Segment segment, int position) {
+    private @Nullable Range find(Segment segment, int position) {
         long now = log.context.clock().nanoTime();
         ranges.removeIf(range -> range.arrived && range.untilNanos - now < 0);
         for (Range range : ranges) {
@@ -132,7 +133,7 @@ final class PageCacheTracker {
         return false;
     }
 
-    private void arrived(Range range, DiskException failure) {
+    private void arrived(Range range, @Nullable DiskException failure) {
         if (log.closed) {
             return;
         }

@@ -18,6 +18,7 @@ import dev.seedlog.log.segment.AbortedTransaction;
 import java.util.List;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The log of one partition. It belongs to one shard.
@@ -175,22 +176,22 @@ public final class PartitionLog {
     }
 
     /**
-     * The first batch that has a record with this timestamp or a later one, or null. The search starts at {@code
+     * The first batch that has a record with this timestamp or a later one. The search starts at {@code
      * fromOffset}, or at the log start if that is higher. The caller searches the batch for the record. If the record
      * is below the log start, the caller searches again after the batch.
      */
-    public BatchPosition batchByTimestamp(long timestampMs, long fromOffset) {
+    public @Nullable BatchPosition batchByTimestamp(long timestampMs, long fromOffset) {
         return log.search(
                 () -> storage.reader.batchByTimestamp(timestampMs, Math.max(fromOffset, log.logStartOffset)));
     }
 
-    /** The first batch that has the log's largest timestamp, or null. */
-    public BatchPosition batchOfMaxTimestamp() {
+    /** The first batch that has the log's largest timestamp. */
+    public @Nullable BatchPosition batchOfMaxTimestamp() {
         return log.search(storage.reader::batchOfMaxTimestamp);
     }
 
     /** The batch with this offset or, after a compaction, the next one; null if the log has none. */
-    public BatchPosition batchAt(long offset) {
+    public @Nullable BatchPosition batchAt(long offset) {
         return log.search(() -> storage.reader.batchAt(offset));
     }
 

@@ -1,6 +1,9 @@
 package dev.seedlog.log;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.base.BufferSlice;
+import dev.seedlog.base.LateInit;
 import dev.seedlog.env.DiskException;
 import dev.seedlog.env.DiskFile;
 import dev.seedlog.env.OpenMode;
@@ -9,6 +12,7 @@ import dev.seedlog.log.segment.BatchScan;
 import dev.seedlog.log.segment.DamagedRange;
 import dev.seedlog.log.segment.Segment;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -27,17 +31,19 @@ public final class RangeRepair {
     private final LogState log;
     private final Segment segment;
     private final DamagedRange range;
+    @LateInit
     private byte[] batches;
+    @LateInit
     private String copyPath;
 
     private RangeRepair(LogState log, DamagedRange range) {
         this.log = log;
-        this.segment = log.damage.segmentOf(range);
+        this.segment = requireNonNull(log.damage.segmentOf(range));
         this.range = range;
     }
 
     /** The repair of a log's first damaged range; null if it has none. */
-    public static RangeRepair ofFirstRange(PartitionLog log) {
+    public static @Nullable RangeRepair ofFirstRange(PartitionLog log) {
         if (!log.damage().isEmpty()) {
             log.damage().refresh();
         }
@@ -136,7 +142,7 @@ public final class RangeRepair {
     }
 
     /** Takes the next step, unless the last one has failed, or a truncation or retention has changed the range. */
-    private void proceed(DiskException failure, Runnable step) {
+    private void proceed(@Nullable DiskException failure, Runnable step) {
         if (log.closed || !log.context.health().isOnline()) {
             return;
         }

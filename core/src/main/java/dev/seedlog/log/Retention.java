@@ -7,6 +7,7 @@ import dev.seedlog.log.file.LogOffsets;
 import dev.seedlog.log.segment.Segment;
 import java.util.List;
 import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Deletes segments by age, size and log start. The log start moves first and is made durable before any file is
@@ -129,7 +130,7 @@ final class Retention {
         }
     }
 
-    private void removeBelowStart(long durableStart, long durableRecoveryPoint, DiskException failure) {
+    private void removeBelowStart(long durableStart, long durableRecoveryPoint, @Nullable DiskException failure) {
         if (failure != null) {
             log.context.health().fail("writing the log start of " + log.directory, failure);
             return;

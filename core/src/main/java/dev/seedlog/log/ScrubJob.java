@@ -1,8 +1,11 @@
 package dev.seedlog.log;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.base.FileRegion;
 import dev.seedlog.env.DiskException;
 import dev.seedlog.log.segment.Segment;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Verifies a part of a loaded log, segment by segment. Each slice is prefetched, so the shard does not wait for the
@@ -18,7 +21,7 @@ final class ScrubJob {
     private final Runnable onPrefetched;
     private long nextOffset;
     private long leftBytes;
-    private SegmentVerification verification;
+    private @Nullable SegmentVerification verification;
     private long truncations;
     private boolean truncationDeferred;
     private boolean prefetching;
@@ -57,7 +60,7 @@ final class ScrubJob {
 
     private boolean isSegmentUnchanged() {
         return truncations == log.truncations && truncationDeferred == log.truncationDeferred
-                && log.segments.all().contains(verification.segment());
+                && log.segments.all().contains(requireVerification().segment());
     }
 
     private void begin() {
@@ -69,8 +72,8 @@ final class ScrubJob {
     }
 
     private int prefetch() {
-        Segment segment = verification.segment();
-        int position = verification.position();
+        Segment segment = requireVerification().segment();
+        int position = requireVerification().position();
         prefetched = true;
         if (position >= segment.sizeBytes()) {
             return 0;
@@ -92,24 +95,30 @@ final class ScrubJob {
     }
 
     private int verifySlice() {
-        int from = verification.position();
-        boolean complete = verification.advance();
-        while (verification.isSearching() && verification.position() - from < SegmentVerification.SLICE_BYTES) {
+        int from = requireVerification().position();
+        boolean complete = requireVerification().advance();
+        while (requireVerification().isSearching()
+                && requireVerification().position() - from < SegmentVerification.SLICE_BYTES) {
             // The rest of the slice is in memory, and damage should be known as early as possible.
-            complete = verification.advance();
+            complete = requireVerification().advance();
         }
         if (!log.damage.isEmpty() && log.compaction != null) {
             log.compaction.abandon();
         }
-        int sizeBytes = verification.position() - from;
+        int sizeBytes = requireVerification().position() - from;
         // A verification that starts again at the segment's beginning must still reach the suspected bytes.
         leftBytes -= sizeBytes;
         prefetched = false;
         if (complete) {
-            int number = log.segments.floor(verification.segment().baseOffset());
+            int number = log.segments.floor(requireVerification().segment().baseOffset());
             nextOffset = log.segments.endOffset(number, Long.MAX_VALUE);
             verification = null;
         }
         return Math.max(0, sizeBytes);
+    }
+
+    /** The verification, while a segment is being verified. */
+    private SegmentVerification requireVerification() {
+        return requireNonNull(verification);
     }
 }

@@ -1,5 +1,6 @@
 package dev.seedlog.log;
 
+import dev.seedlog.base.LateInit;
 import dev.seedlog.env.Disk;
 import dev.seedlog.env.DiskDone;
 import dev.seedlog.log.file.CheckpointFile;
@@ -10,6 +11,7 @@ import dev.seedlog.log.file.SmallFiles;
 import dev.seedlog.log.segment.Segment;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -26,11 +28,12 @@ public final class SegmentManifest {
     private static final Logger LOGGER = LoggerFactory.getLogger(SegmentManifest.class);
 
     private final LogState log;
-    private CheckpointFile file;
+    private @Nullable CheckpointFile file;
     private int writes;
     /** The base offset of the active segment in the last flush. */
     private long flushedBaseOffset = -1;
     /** The last flushed segment when the list was up to date. */
+    @LateInit
     private Segment lastFlushed;
     /** The base offsets of the segments that a compaction merges into the one before them. */
     private List<Long> merged = List.of();

@@ -1,5 +1,8 @@
 package dev.seedlog.log;
 
+import static java.util.Objects.requireNonNull;
+
+import dev.seedlog.base.LateInit;
 import dev.seedlog.log.segment.BatchScan;
 import dev.seedlog.log.segment.BatchSearch;
 import dev.seedlog.log.segment.DamagedRange;
@@ -7,6 +10,7 @@ import dev.seedlog.log.segment.LogContext;
 import dev.seedlog.log.segment.Segment;
 import dev.seedlog.log.segment.SegmentList;
 import dev.seedlog.record.RecordBatch;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Verifies the batches of a segment in slices, and adds each damaged range to the log's {@link DamagedRanges}. A range
@@ -29,9 +33,10 @@ public final class SegmentVerification {
     private int maxEpoch = Integer.MAX_VALUE;
     /** The end of the valid batches so far, and their end before the last one. */
     private Boundary valid;
-    private Boundary validBeforeLast;
+    private @Nullable Boundary validBeforeLast;
+    @LateInit
     private String problem;
-    private BatchSearch search;
+    private @Nullable BatchSearch search;
     /** The start and the declared end of the last batch whose checksum was wrong. */
     private long corruptPosition;
     private long corruptEndPosition;
@@ -142,7 +147,7 @@ public final class SegmentVerification {
             problem = "offset " + scan.batch().baseOffset() + " or leader epoch " + scan.batch().partitionLeaderEpoch()
                     + " is out of order";
             boolean contradictsLast = isInBounds(scan.batch()) && validBeforeLast != null;
-            valid = contradictsLast ? validBeforeLast : valid;
+            valid = requireNonNull(contradictsLast ? validBeforeLast : valid);
         }
         corruptPosition = position;
         corruptEndPosition = scan.nextPosition();

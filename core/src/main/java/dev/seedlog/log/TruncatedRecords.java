@@ -1,5 +1,8 @@
 package dev.seedlog.log;
 
+import static java.util.Objects.requireNonNull;
+
+import dev.seedlog.base.LateInit;
 import dev.seedlog.env.DiskDone;
 import dev.seedlog.env.DiskException;
 import dev.seedlog.env.DiskFile;
@@ -9,6 +12,7 @@ import dev.seedlog.log.segment.Segment;
 import dev.seedlog.log.segment.SegmentTailCopy;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -33,13 +37,14 @@ final class TruncatedRecords {
     /** The first offset that the pending truncation sets aside, or {@link #NOTHING}. */
     private long fromOffset = NOTHING;
     private long flushedEndOffset = NOTHING;
+    @LateInit
     private String ending;
-    private Flush flush;
+    private @Nullable Flush flush;
 
     TruncatedRecords(LogState log) {
         this.log = log;
         this.loadedEndOffset = log.logEndOffset;
-        this.sliceTimer = log.context.timers().create("log set aside", () -> flush.advance());
+        this.sliceTimer = log.context.timers().create("log set aside", () -> requireNonNull(flush).advance());
     }
 
     /**
@@ -79,7 +84,7 @@ final class TruncatedRecords {
      *
      * @param continued the segment whose file is truncated or replaced; null if the log continues in a new one
      */
-    void flush(Segment continued, DiskDone done) {
+    void flush(@Nullable Segment continued, DiskDone done) {
         ending = log.context.newStrayEnding(log.directory, "truncated");
         SegmentTailCopy copy = null;
         int position = continued == null ? 0 : continued.positionOf(fromOffset);
@@ -97,7 +102,7 @@ final class TruncatedRecords {
      * @param continued as in {@link #flush}; it stays
      * @return the renamed segments
      */
-    List<Segment> renameSegments(Segment continued) {
+    List<Segment> renameSegments(@Nullable Segment continued) {
         List<Segment> renamed = new ArrayList<>();
         int first = Math.max(0, log.segments.floor(fromOffset));
         for (int number = log.segments.size() - 1; isPending() && number >= first; number--) {
@@ -127,11 +132,11 @@ final class TruncatedRecords {
 
     /** Completes the copy, and then flushes it together with the unflushed segments that will be renamed. */
     private final class Flush {
-        private final SegmentTailCopy copy;
+        private final @Nullable SegmentTailCopy copy;
         private final DiskDone done;
         private int operations = 1;
 
-        private Flush(SegmentTailCopy copy, DiskDone done) {
+        private Flush(@Nullable SegmentTailCopy copy, DiskDone done) {
             this.copy = copy;
             this.done = done;
         }
@@ -158,7 +163,7 @@ final class TruncatedRecords {
             file.flush((generation, end, failure) -> onOperation(failure));
         }
 
-        private void onOperation(DiskException failure) {
+        private void onOperation(@Nullable DiskException failure) {
             if (flush == this && (failure != null || --operations == 0)) {
                 close();
                 done.onDone(failure);

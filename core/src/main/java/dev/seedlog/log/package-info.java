@@ -16,4 +16,7 @@
  *
  * <p>No call blocks on the disk's flushes. Work that takes several steps is a state and an {@code advance()} method.
  */
+@NullMarked
 package dev.seedlog.log;
+
+import org.jspecify.annotations.NullMarked;

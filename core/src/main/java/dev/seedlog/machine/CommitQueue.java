@@ -4,6 +4,7 @@ import dev.seedlog.base.Invariant;
 import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The responses that wait for a commit, in the order of their decisions. Invariant: their commit offsets never
@@ -47,7 +48,7 @@ public final class CommitQueue {
      * @param commitOffset the high watermark to wait for
      * @param deadlineNanos the timeout on the monotonic clock
      */
-    public <A> void hold(long commitOffset, long deadlineNanos, A response, Reply<A> reply) {
+    public <A> void hold(long commitOffset, long deadlineNanos, @Nullable A response, Reply<A> reply) {
         add(new PendingResponse<>(commitOffset, deadlineNanos, sequence++, response, null, reply));
     }
 

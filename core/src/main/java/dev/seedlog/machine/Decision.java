@@ -1,6 +1,7 @@
 package dev.seedlog.machine;
 
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The result of a command. The records are appended first. If that fails, nothing of the decision takes effect.
@@ -15,7 +16,7 @@ import java.util.List;
  * @param response the response to the command's request; may be null
  */
 public record Decision<T, A>(Kind kind, List<T> records, List<Runnable> changes, List<Runnable> commitActions,
-        List<DeferredResponse> deferredResponses, boolean isDeferred, A response) {
+        List<DeferredResponse> deferredResponses, boolean isDeferred, @Nullable A response) {
 
     /** The ways to execute a decision. */
     public enum Kind {
@@ -36,30 +37,30 @@ public record Decision<T, A>(Kind kind, List<T> records, List<Runnable> changes,
      * @param response null with an error
      * @param rejection null without an error
      */
-    public record DeferredResponse(long request, Object response, Rejection rejection) {
+    public record DeferredResponse(long request, @Nullable Object response, @Nullable Rejection rejection) {
     }
 
     /** A decision whose records must be in one batch. Without records it is a read. */
-    public static <T, A> Decision<T, A> atomic(List<T> records, A response) {
+    public static <T, A> Decision<T, A> atomic(List<T> records, @Nullable A response) {
         return of(records.isEmpty() ? Kind.READ : Kind.ATOMIC, records, response);
     }
 
     /** A decision whose records may be in several batches. Without records it is a read. */
-    public static <T, A> Decision<T, A> splittable(List<T> records, A response) {
+    public static <T, A> Decision<T, A> splittable(List<T> records, @Nullable A response) {
         return of(records.isEmpty() ? Kind.READ : Kind.SPLITTABLE, records, response);
     }
 
     /** A response that was read from the state. */
-    public static <T, A> Decision<T, A> read(A response) {
+    public static <T, A> Decision<T, A> read(@Nullable A response) {
         return of(Kind.READ, List.of(), response);
     }
 
     /** A response that waits for nothing. */
-    public static <T, A> Decision<T, A> immediate(A response) {
+    public static <T, A> Decision<T, A> immediate(@Nullable A response) {
         return of(Kind.IMMEDIATE, List.of(), response);
     }
 
-    private static <T, A> Decision<T, A> of(Kind kind, List<T> records, A response) {
+    private static <T, A> Decision<T, A> of(Kind kind, List<T> records, @Nullable A response) {
         return new Decision<>(kind, List.copyOf(records), List.of(), List.of(), List.of(), false, response);
     }
 }

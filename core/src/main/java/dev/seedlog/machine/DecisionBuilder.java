@@ -4,6 +4,7 @@ import dev.seedlog.wire.ErrorCode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Builds a decision that changes volatile state or responds to deferred requests. Nothing takes effect before the
@@ -65,7 +66,7 @@ public final class DecisionBuilder<T> {
     }
 
     /** Builds a decision with all records in one batch. Without records, the responses are sent at once. */
-    public <A> Decision<T, A> atomic(A response) {
+    public <A> Decision<T, A> atomic(@Nullable A response) {
         return build(records.isEmpty() ? Decision.Kind.IMMEDIATE : Decision.Kind.ATOMIC, false, response);
     }
 
@@ -75,7 +76,7 @@ public final class DecisionBuilder<T> {
     }
 
     /** Builds a decision with as many batches as needed. Without records it is a read. */
-    public <A> Decision<T, A> splittable(A response) {
+    public <A> Decision<T, A> splittable(@Nullable A response) {
         return build(records.isEmpty() ? Decision.Kind.READ : Decision.Kind.SPLITTABLE, false, response);
     }
 
@@ -89,7 +90,7 @@ public final class DecisionBuilder<T> {
         return build(records.isEmpty() ? Decision.Kind.IMMEDIATE : Decision.Kind.SPLITTABLE, false, null);
     }
 
-    private <A> Decision<T, A> build(Decision.Kind kind, boolean isDeferred, A response) {
+    private <A> Decision<T, A> build(Decision.Kind kind, boolean isDeferred, @Nullable A response) {
         return new Decision<>(kind, List.copyOf(records), List.copyOf(changes), List.copyOf(commitActions),
                 List.copyOf(responses), isDeferred, response);
     }

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** The clients of deferred requests, in order of arrival. */
 final class DeferredReplies {
@@ -20,7 +21,7 @@ final class DeferredReplies {
      * @param own the reply of the command itself; null without a client or if it is deferred
      * @return one reply for all of them, {@code own} last; null if there are none
      */
-    <A> Reply<A> take(List<Decision.DeferredResponse> responses, Reply<A> own) {
+    <A> @Nullable Reply<A> take(List<Decision.DeferredResponse> responses, @Nullable Reply<A> own) {
         if (responses.isEmpty()) {
             return own;
         }
@@ -47,7 +48,7 @@ final class DeferredReplies {
         };
     }
 
-    @SuppressWarnings("unchecked")
+    @SuppressWarnings({"unchecked", "NullAway"}) // The response is null only where its type argument allows it.
     private static void deliver(Decision.DeferredResponse response, Reply<?> reply) {
         if (response.rejection() != null) {
             reply.reject(response.rejection());

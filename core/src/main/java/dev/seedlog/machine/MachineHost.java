@@ -11,6 +11,7 @@ import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.StringTooLongException;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Runs a machine on its log. It loads the state when this node becomes the leader, decides commands, appends and
@@ -47,7 +48,7 @@ public final class MachineHost<T> {
     private long lastRequest = DecisionPoint.NO_REQUEST;
 
     /** A decision with its records in batches; they are null if a record is larger than a batch may be. */
-    private record Batched<T, A>(Decision<T, A> decision, List<List<T>> batches) {
+    private record Batched<T, A>(Decision<T, A> decision, @Nullable List<List<T>> batches) {
     }
 
     /**
@@ -185,9 +186,9 @@ public final class MachineHost<T> {
     /**
      * Executes a decision without a client.
      *
-     * @return the error, or null
+     * @return the error, if any
      */
-    private Rejection carryOut(Batched<T, ?> decided) {
+    private @Nullable Rejection carryOut(Batched<T, ?> decided) {
         Rejection rejection = queue.isFull() ? rejections.full() : append(decided);
         if (rejection == null) {
             respond(decided.decision(), ReplicatedMachine.NEVER, null);
@@ -204,7 +205,8 @@ public final class MachineHost<T> {
     }
 
     /** Sends the response of the command, unless it is deferred, and those of deferred requests. */
-    private <A> void respond(Decision<T, A> decision, long deadlineNanos, Reply<A> own) {
+    @SuppressWarnings("NullAway") // The response is null only where A allows it.
+    private <A> void respond(Decision<T, A> decision, long deadlineNanos, @Nullable Reply<A> own) {
         decision.commitActions().forEach(action -> queue.whenCommitted(log.endOffset(), action));
         Reply<A> reply = deferred.take(decision.deferredResponses(), own);
         if (reply == null) {
@@ -220,9 +222,9 @@ public final class MachineHost<T> {
     /**
      * Appends and applies the records.
      *
-     * @return the error, or null; after an error nothing has changed
+     * @return the error, if any; after an error nothing has changed
      */
-    private Rejection append(Batched<T, ?> decided) {
+    private @Nullable Rejection append(Batched<T, ?> decided) {
         Decision<T, ?> decision = decided.decision();
         if (decision.records().isEmpty()) {
             decision.changes().forEach(Runnable::run);
@@ -261,7 +263,7 @@ public final class MachineHost<T> {
      *
      * @return null if a record is larger than a batch may be
      */
-    private List<List<T>> batches(List<T> records) {
+    private @Nullable List<List<T>> batches(List<T> records) {
         List<List<T>> batches = new ArrayList<>();
         List<T> batch = new ArrayList<>();
         long batchBytes = 0;
@@ -320,7 +322,7 @@ public final class MachineHost<T> {
     }
 
     /** The decision of the expired timer; null if it has failed. */
-    private Batched<T, ?> decideDeadline() {
+    private @Nullable Batched<T, ?> decideDeadline() {
         try {
             return batched(machine.onDeadline(point(DecisionPoint.NO_REQUEST)));
         } catch (RuntimeException | StackOverflowError e) {

@@ -1,6 +1,7 @@
 package dev.seedlog.machine;
 
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** The log of a machine, for its leader. */
 public interface MachineLog<T> {
@@ -15,8 +16,9 @@ public interface MachineLog<T> {
     /**
      * Whether an append is possible: the ISR is large enough and the directory is online.
      *
-     * @return the error, or null
+     * @return the error, if any
      */
+    @Nullable
     Rejection admit();
 
     /** The largest possible size of a record in a batch. */

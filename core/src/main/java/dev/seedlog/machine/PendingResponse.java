@@ -1,5 +1,9 @@
 package dev.seedlog.machine;
 
+import static java.util.Objects.requireNonNull;
+
+import org.jspecify.annotations.Nullable;
+
 /**
  * A response that waits for a commit. It is sent once: when its offset is committed, or as an error at its deadline or
  * at the end of the leader epoch.
@@ -9,14 +13,15 @@ final class PendingResponse<A> {
     private final long commitOffset;
     private final long deadlineNanos;
     private final long sequence;
-    private final Rejection rejection;
+    private final @Nullable Rejection rejection;
     /** Both are null after a timeout or a disconnection, because the queue keeps this object until the commit. */
-    private A response;
-    private Reply<A> reply;
+    private @Nullable A response;
+    private @Nullable Reply<A> reply;
     private boolean done;
 
     /** Contains either a response, or an error that was decided on uncommitted state. */
-    PendingResponse(long commitOffset, long deadlineNanos, long sequence, A response, Rejection rejection,
+    PendingResponse(long commitOffset, long deadlineNanos, long sequence, @Nullable A response,
+            @Nullable Rejection rejection,
             Reply<A> reply) {
         this.commitOffset = commitOffset;
         this.deadlineNanos = deadlineNanos;
@@ -43,24 +48,25 @@ final class PendingResponse<A> {
         return done;
     }
 
+    @SuppressWarnings("NullAway") // The response is null only where A allows it.
     void complete() {
         done = true;
         if (rejection == null) {
-            reply.respond(response);
+            requireReply().respond(response);
         } else {
-            reply.reject(rejection);
+            requireReply().reject(rejection);
         }
     }
 
     void reject(Rejection why) {
         Reply<A> rejected = reply;
         drop();
-        rejected.reject(why);
+        requireNonNull(rejected).reject(why);
     }
 
     /** Adds an action to run if the client disconnects. */
     void whenAbandoned(Runnable action) {
-        reply.whenAbandoned(action);
+        requireReply().whenAbandoned(action);
     }
 
     /** Ends the wait without a response. */
@@ -68,5 +74,10 @@ final class PendingResponse<A> {
         done = true;
         response = null;
         reply = null;
+    }
+
+    /** The reply, until this response is dropped. */
+    private Reply<A> requireReply() {
+        return requireNonNull(reply);
     }
 }

@@ -2,6 +2,7 @@ package dev.seedlog.machine;
 
 import dev.seedlog.base.BufferSlice;
 import dev.seedlog.wire.WireWriter;
+import org.jspecify.annotations.Nullable;
 
 /** Encodes the records of a machine as keys and values of an internal topic. */
 public interface RecordCodec<T> {
@@ -13,7 +14,8 @@ public interface RecordCodec<T> {
      * @return null if the type of the key is unknown
      * @throws dev.seedlog.wire.WireFormatException if key or value is malformed
      */
-    T read(BufferSlice key, BufferSlice value);
+    @Nullable
+    T read(BufferSlice key, @Nullable BufferSlice value);
 
     /** Encodes the key. */
     void writeKey(T record, WireWriter out);
@@ -31,7 +33,7 @@ public interface RecordCodec<T> {
     }
 
     /** The producer whose transaction a record belongs to; null if it belongs to none. */
-    default Producer producerOf(T record) {
+    default @Nullable Producer producerOf(T record) {
         return null;
     }
 }

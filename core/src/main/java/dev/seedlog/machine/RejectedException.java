@@ -1,6 +1,7 @@
 package dev.seedlog.machine;
 
 import dev.seedlog.wire.ErrorCode;
+import org.jspecify.annotations.Nullable;
 
 /** Rejects a command, or a part of it. Nothing has changed. */
 public final class RejectedException extends RuntimeException {
@@ -10,7 +11,7 @@ public final class RejectedException extends RuntimeException {
     private final transient Rejection rejection;
 
     /** An exception with an error code and a message for the user. */
-    public RejectedException(ErrorCode error, String message) {
+    public RejectedException(ErrorCode error, @Nullable String message) {
         this(new Rejection(error, message));
     }
 

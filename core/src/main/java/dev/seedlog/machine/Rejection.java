@@ -1,6 +1,7 @@
 package dev.seedlog.machine;
 
 import dev.seedlog.wire.ErrorCode;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The error of a rejected command.
@@ -8,7 +9,7 @@ import dev.seedlog.wire.ErrorCode;
  * @param error the error code
  * @param message the error message; null for that of the code
  */
-public record Rejection(ErrorCode error, String message) {
+public record Rejection(ErrorCode error, @Nullable String message) {
 
     /** An error without its own message. */
     public static Rejection of(ErrorCode error) {

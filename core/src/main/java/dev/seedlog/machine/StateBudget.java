@@ -7,6 +7,7 @@ import dev.seedlog.metric.BudgetMetrics;
 import dev.seedlog.metric.MetricReport;
 import dev.seedlog.wire.ErrorCode;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -46,7 +47,7 @@ public final class StateBudget {
     }
 
     /** An upper bound for the heap that a string takes; 0 for null. */
-    public static long sizeBytes(String text) {
+    public static long sizeBytes(@Nullable String text) {
         return text == null ? 0 : STRING_OVERHEAD_BYTES + (long) Character.BYTES * text.length();
     }
 

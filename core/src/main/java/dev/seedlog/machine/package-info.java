@@ -10,4 +10,7 @@
  * <p>If the leadership or the log directory is lost, the state is dropped. The next leader reads it from the log,
  * except for volatile state.
  */
+@NullMarked
 package dev.seedlog.machine;
+
+import org.jspecify.annotations.NullMarked;

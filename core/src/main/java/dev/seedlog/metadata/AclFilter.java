@@ -1,6 +1,7 @@
 package dev.seedlog.metadata;
 
 import dev.seedlog.wire.metadata.AccessControlEntryRecord;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Selects ACLs for DescribeAcls and DeleteAcls. Null or {@link #ANY} selects all values of a field.
@@ -13,7 +14,8 @@ import dev.seedlog.wire.metadata.AccessControlEntryRecord;
  * @param operation the operation
  * @param permissionType the permission
  */
-public record AclFilter(byte resourceType, String resourceName, byte patternType, String principal, String host,
+public record AclFilter(byte resourceType, @Nullable String resourceName, byte patternType, @Nullable String principal,
+        @Nullable String host,
         byte operation, byte permissionType) {
 
     /** The code for all values of a field. */
@@ -26,7 +28,7 @@ public record AclFilter(byte resourceType, String resourceName, byte patternType
     private static final byte LAST_PERMISSION = 3;
 
     /** Describes a field with an unknown code, or returns null. */
-    public String problem() {
+    public @Nullable String problem() {
         if (!isBetween(ANY, resourceType, LAST_RESOURCE_TYPE) || !isBetween(ANY, patternType, AclResource.PREFIXED)) {
             return "Unknown patternFilter.";
         }

@@ -1,5 +1,7 @@
 package dev.seedlog.metadata;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.base.Uuid;
 import dev.seedlog.wire.metadata.AccessControlEntryRecord;
 import java.util.Map;
@@ -27,8 +29,8 @@ public record AclsImage(TreePMap<Uuid, AccessControlEntryRecord> byId,
     }
 
     AclsImage minus(Uuid id) {
-        AclResource resource = resourceOf(byId.get(id));
-        TreePMap<Uuid, AccessControlEntryRecord> left = byResource.get(resource).minus(id);
+        AclResource resource = resourceOf(requireNonNull(byId.get(id)));
+        TreePMap<Uuid, AccessControlEntryRecord> left = requireNonNull(byResource.get(resource)).minus(id);
         return new AclsImage(byId.minus(id),
                 left.isEmpty() ? byResource.minus(resource) : byResource.plus(resource, left));
     }

@@ -6,6 +6,7 @@ import dev.seedlog.wire.metadata.RegisterBrokerRecord;
 import dev.seedlog.wire.metadata.RegisterBrokerRecord.BrokerEndpoint;
 import dev.seedlog.wire.metadata.RegisterBrokerRecord.BrokerFeature;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A registered broker.
@@ -32,8 +33,8 @@ public record BrokerImage(RegisterBrokerRecord registration) {
         return registration.endPoints();
     }
 
-    /** The listener with this name, or null. */
-    public BrokerEndpoint endpoint(String listener) {
+    /** The listener with this name. */
+    public @Nullable BrokerEndpoint endpoint(String listener) {
         for (BrokerEndpoint endpoint : registration.endPoints()) {
             if (endpoint.name().equals(listener)) {
                 return endpoint;
@@ -52,8 +53,8 @@ public record BrokerImage(RegisterBrokerRecord registration) {
         return VersionRange.of(0, 0);
     }
 
-    /** The rack, or null. */
-    public String rack() {
+    /** The rack. */
+    public @Nullable String rack() {
         return registration.rack();
     }
 

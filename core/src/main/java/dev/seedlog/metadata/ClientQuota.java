@@ -1,5 +1,6 @@
 package dev.seedlog.metadata;
 
+import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
 
 /**
@@ -33,7 +34,8 @@ public record ClientQuota(QuotaKey key, String user, String clientId, double lim
      *
      * @return null if there is none
      */
-    public static ClientQuota find(TreePMap<QuotaEntity, TreePMap<String, Double>> quotas, QuotaKey key, String user,
+    public static @Nullable ClientQuota find(TreePMap<QuotaEntity, TreePMap<String, Double>> quotas, QuotaKey key,
+            String user,
             String clientId) {
         ClientQuota found = ofUser(quotas, key, user, user, clientId);
         if (found == null) {
@@ -52,8 +54,8 @@ public record ClientQuota(QuotaKey key, String user, String clientId, double lim
      *
      * @param named the user in the entity; null for the default
      */
-    private static ClientQuota ofUser(TreePMap<QuotaEntity, TreePMap<String, Double>> quotas, QuotaKey key,
-            String named, String user, String clientId) {
+    private static @Nullable ClientQuota ofUser(TreePMap<QuotaEntity, TreePMap<String, Double>> quotas, QuotaKey key,
+            @Nullable String named, String user, String clientId) {
         Double limit = clientId.isEmpty() ? null : either(quotas, key, QuotaEntity.ofUserAndClientId(named, clientId),
                 QuotaEntity.ofUserAndClientId(named, null));
         if (limit != null) {
@@ -63,14 +65,14 @@ public record ClientQuota(QuotaKey key, String user, String clientId, double lim
         return limit == null ? null : new ClientQuota(key, user, ALL, limit);
     }
 
-    private static Double either(TreePMap<QuotaEntity, TreePMap<String, Double>> quotas, QuotaKey key,
+    private static @Nullable Double either(TreePMap<QuotaEntity, TreePMap<String, Double>> quotas, QuotaKey key,
             QuotaEntity first, QuotaEntity second) {
         Double limit = limit(quotas, key, first);
         return limit == null ? limit(quotas, key, second) : limit;
     }
 
-    /** The value of an entity's own quota, or null. */
-    public static Double limit(TreePMap<QuotaEntity, TreePMap<String, Double>> quotas, QuotaKey key,
+    /** The value of an entity's own quota. */
+    public static @Nullable Double limit(TreePMap<QuotaEntity, TreePMap<String, Double>> quotas, QuotaKey key,
             QuotaEntity entity) {
         TreePMap<String, Double> values = quotas.get(entity);
         return values == null ? null : values.get(key.text());

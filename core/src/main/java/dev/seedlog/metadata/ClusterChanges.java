@@ -1,9 +1,12 @@
 package dev.seedlog.metadata;
 
+import static java.util.Objects.requireNonNull;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /** Describes the differences between two images for the log. */
 public final class ClusterChanges {
@@ -43,7 +46,7 @@ public final class ClusterChanges {
         SecurityChanges.forEachChange(delta, listener::onSetting);
         delta.brokers().forEach(id -> reportBroker(id, delta.before(), delta.after(), listener));
         for (TopicPartitionId id : delta.partitions()) {
-            TopicImage topic = delta.after().topics().topic(id.topicId());
+            TopicImage topic = requireNonNull(delta.after().topics().topic(id.topicId()));
             reportPartition(delta.before().topics().topic(id.topicId()), topic, id.partitionId(), listener);
         }
     }
@@ -66,9 +69,9 @@ public final class ClusterChanges {
         }
     }
 
-    private static void reportPartition(TopicImage known, TopicImage topic, int number, Listener listener) {
+    private static void reportPartition(@Nullable TopicImage known, TopicImage topic, int number, Listener listener) {
         PartitionImage was = known == null ? null : known.partition(number);
-        PartitionImage is = topic.partition(number);
+        PartitionImage is = requireNonNull(topic.partition(number));
         if (!is.equals(was)) {
             listener.onPartition(topic, number, describe(was, is));
         }
@@ -81,7 +84,7 @@ public final class ClusterChanges {
         }
     }
 
-    private static String describe(BrokerImage was, BrokerImage broker) {
+    private static String describe(@Nullable BrokerImage was, @Nullable BrokerImage broker) {
         if (was == broker) {
             return "";
         }
@@ -104,7 +107,7 @@ public final class ClusterChanges {
         return String.join(", ", changes);
     }
 
-    private static String describe(PartitionImage was, PartitionImage partition) {
+    private static String describe(@Nullable PartitionImage was, PartitionImage partition) {
         if (was == null) {
             return "created with replicas " + partition.replicas() + ", leader " + leader(partition) + ", ISR "
                     + partition.isr();

@@ -1,5 +1,6 @@
 package dev.seedlog.metadata;
 
+import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
 
 /**
@@ -14,8 +15,8 @@ public record ClusterImage(TreePMap<Integer, BrokerImage> brokers,
     /** No nodes. */
     public static final ClusterImage EMPTY = new ClusterImage(TreePMap.empty(), TreePMap.empty());
 
-    /** A broker, or null. */
-    public BrokerImage broker(int id) {
+    /** A broker. */
+    public @Nullable BrokerImage broker(int id) {
         return brokers.get(id);
     }
 

@@ -1,5 +1,6 @@
 package dev.seedlog.metadata;
 
+import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
 
 /**
@@ -18,13 +19,13 @@ public record ConfigsImage(TreePMap<ConfigResource, TreePMap<String, String>> by
         return configs == null ? TreePMap.empty() : configs;
     }
 
-    /** The value of a resource's key, or null. */
-    public String value(ConfigResource resource, String key) {
+    /** The value of a resource's key. */
+    public @Nullable String value(ConfigResource resource, String key) {
         return of(resource).get(key);
     }
 
     /** These configurations with another value; null deletes it. */
-    ConfigsImage with(ConfigResource resource, String key, String value) {
+    ConfigsImage with(ConfigResource resource, String key, @Nullable String value) {
         TreePMap<String, String> configs = of(resource);
         TreePMap<String, String> changed = value == null ? configs.minus(key) : configs.plus(key, value);
         return new ConfigsImage(changed.isEmpty() ? byResource.minus(resource) : byResource.plus(resource, changed));

@@ -3,6 +3,7 @@ package dev.seedlog.metadata;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
 
 /**
@@ -22,7 +23,7 @@ public record FeaturesImage(TreePMap<String, Short> finalized) {
     }
 
     /** The metadata version; null before the log contains one. */
-    public MetadataVersion metadataVersion() {
+    public @Nullable MetadataVersion metadataVersion() {
         return MetadataVersion.ofLevel(level(MetadataVersion.FEATURE));
     }
 

@@ -1,6 +1,9 @@
 package dev.seedlog.metadata;
 
+import static java.util.Objects.requireNonNull;
+
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Builds images from committed records of the metadata log. The records of a transaction (KIP-868) are published
@@ -11,7 +14,7 @@ public final class ImageLoader {
     private final SupportedFeatures supported;
     private final RecordApplier applier;
     private MetadataDelta delta;
-    private MetadataImage beforeTransaction;
+    private @Nullable MetadataImage beforeTransaction;
     private long nextOffset;
     private int lastEpoch;
     private long lastTimestampMs = -1;
@@ -64,7 +67,7 @@ public final class ImageLoader {
             }
             case ABORT_TRANSACTION -> {
                 require(beforeTransaction != null, record, offset, "there is no transaction");
-                delta = MetadataDelta.between(delta.before(), beforeTransaction, applier);
+                delta = MetadataDelta.between(delta.before(), requireNonNull(beforeTransaction), applier);
                 beforeTransaction = null;
             }
             default -> delta.apply(record, offset);
@@ -101,7 +104,7 @@ public final class ImageLoader {
      * @return null within a transaction
      * @throws UnsupportedFeatureException with all finalized features that this node does not support
      */
-    public MetadataDelta publish() {
+    public @Nullable MetadataDelta publish() {
         if (beforeTransaction != null) {
             return null;
         }

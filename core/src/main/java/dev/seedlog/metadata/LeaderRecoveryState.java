@@ -1,5 +1,7 @@
 package dev.seedlog.metadata;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * The state of a partition after an unclean leader election (KIP-704).
  *
@@ -27,8 +29,8 @@ public enum LeaderRecoveryState {
         return code;
     }
 
-    /** The state with this number, or null. */
-    public static LeaderRecoveryState ofCode(byte code) {
+    /** The state with this number. */
+    public static @Nullable LeaderRecoveryState ofCode(byte code) {
         return code == 0 ? RECOVERED : code == 1 ? RECOVERING : null;
     }
 }

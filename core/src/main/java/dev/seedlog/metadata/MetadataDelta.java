@@ -1,5 +1,7 @@
 package dev.seedlog.metadata;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.base.Uuid;
 import dev.seedlog.wire.metadata.BrokerRegistrationChangeRecord;
 import dev.seedlog.wire.metadata.ConfigRecord;
@@ -66,7 +68,7 @@ public final class MetadataDelta {
         } else if (record.value() instanceof TopicRecord created) {
             removedTopics.remove(created.topicId());
         } else if (record.value() instanceof RemoveTopicRecord removed) {
-            remove(last.topics().topic(removed.topicId()));
+            remove(requireNonNull(last.topics().topic(removed.topicId())));
         } else if (record.value() instanceof ConfigRecord config) {
             configs.add(new ConfigResource(config.resourceType(), config.resourceName()));
         } else if (last.security() != after.security()) {

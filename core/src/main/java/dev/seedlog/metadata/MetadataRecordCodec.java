@@ -64,7 +64,7 @@ public final class MetadataRecordCodec {
             in.requireEnd(type.recordName());
             return new MetadataRecord(value, (short) version);
         } catch (WireFormatException | UnsupportedVersionException e) {
-            throw new MetadataReplayException(offset, name, e.getMessage(), e);
+            throw new MetadataReplayException(offset, name, String.valueOf(e.getMessage()), e);
         }
     }
 }

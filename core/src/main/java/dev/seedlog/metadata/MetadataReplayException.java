@@ -1,5 +1,7 @@
 package dev.seedlog.metadata;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * A record of the metadata log is malformed or contradicts the image. The node must stop, because its metadata would
  * differ from the cluster's.
@@ -16,7 +18,7 @@ public final class MetadataReplayException extends RuntimeException {
     }
 
     /** An error in the record at {@code offset} with a cause. */
-    public MetadataReplayException(long offset, String record, String what, Throwable cause) {
+    public MetadataReplayException(long offset, String record, String what, @Nullable Throwable cause) {
         super("metadata record " + record + " at offset " + offset + ": " + what, cause);
         this.offset = offset;
     }

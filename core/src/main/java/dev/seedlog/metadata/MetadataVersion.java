@@ -1,5 +1,7 @@
 package dev.seedlog.metadata;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * The supported levels of the feature {@code metadata.version}, which determines the records that the controller may
  * write (KIP-778). The highest is that of Kafka 4.3, the lowest is the first that Kafka 4 supports.
@@ -77,8 +79,8 @@ public enum MetadataVersion {
         return level;
     }
 
-    /** The version of a level, or null. */
-    public static MetadataVersion ofLevel(int level) {
+    /** The version of a level. */
+    public static @Nullable MetadataVersion ofLevel(int level) {
         int index = level - LOWEST.level;
         return index >= 0 && index < values().length ? values()[index] : null;
     }

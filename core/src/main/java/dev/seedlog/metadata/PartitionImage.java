@@ -5,6 +5,7 @@ import dev.seedlog.wire.IntList;
 import dev.seedlog.wire.metadata.PartitionChangeRecord;
 import dev.seedlog.wire.metadata.PartitionRecord;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The state of a partition.
@@ -41,7 +42,7 @@ public record PartitionImage(ReplicaAssignment assignment, IntList isr, IntList 
      */
     static PartitionImage of(PartitionRecord record) {
         return new PartitionImage(
-                new ReplicaAssignment(record.replicas(), emptyToNull(record.directories()), record.removingReplicas(),
+                new ReplicaAssignment(record.replicas(), record.directories(), record.removingReplicas(),
                         record.addingReplicas()),
                 record.isr(), nullToEmpty(record.eligibleLeaderReplicas()), nullToEmpty(record.lastKnownElr()),
                 recovery(record.leaderRecoveryState()), record.leader(), record.leaderEpoch(), record.partitionEpoch());
@@ -55,10 +56,10 @@ public record PartitionImage(ReplicaAssignment assignment, IntList isr, IntList 
     public PartitionImage changedBy(PartitionChangeRecord change) {
         IntList replicas = change.replicas() == null ? assignment.replicas() : change.replicas();
         List<Uuid> directories = change.directories() == null ? assignment.directories()
-                : emptyToNull(change.directories());
+                : change.directories();
         if (change.directories() == null && directories.size() != replicas.size()) {
             // A record from before directories had ids.
-            directories = null;
+            directories = List.of();
         }
         boolean sameLeader = change.leader() == NO_LEADER_CHANGE;
         return new PartitionImage(
@@ -156,11 +157,7 @@ public record PartitionImage(ReplicaAssignment assignment, IntList isr, IntList 
         return state;
     }
 
-    private static IntList nullToEmpty(IntList list) {
+    private static IntList nullToEmpty(@Nullable IntList list) {
         return list == null ? IntList.empty() : list;
-    }
-
-    private static List<Uuid> emptyToNull(List<Uuid> list) {
-        return list == null || list.isEmpty() ? null : list;
     }
 }

@@ -4,6 +4,7 @@ import dev.seedlog.wire.metadata.ClientQuotaRecord.EntityData;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The entity of a quota: a user, a client id, an IP address, or a combination.
@@ -30,16 +31,16 @@ public record QuotaEntity(List<EntityData> parts) implements Comparable<QuotaEnt
     }
 
     /** An entity with one part; a null name is the default of the type. */
-    public static QuotaEntity of(String type, String name) {
+    public static QuotaEntity of(String type, @Nullable String name) {
         return new QuotaEntity(List.of(part(type, name)));
     }
 
     /** A user's client; null names are defaults. */
-    public static QuotaEntity ofUserAndClientId(String user, String clientId) {
+    public static QuotaEntity ofUserAndClientId(@Nullable String user, @Nullable String clientId) {
         return new QuotaEntity(List.of(part(USER, user), part(CLIENT_ID, clientId)));
     }
 
-    private static EntityData part(String type, String name) {
+    private static EntityData part(String type, @Nullable String name) {
         return EntityData.builder().entityType(type).entityName(name).build();
     }
 

@@ -1,5 +1,7 @@
 package dev.seedlog.metadata;
 
+import org.jspecify.annotations.Nullable;
+
 /** The keys of client quotas, with Kafka's names. */
 public enum QuotaKey {
     /** Produced bytes per second, of users and client ids. */
@@ -43,8 +45,8 @@ public enum QuotaKey {
         return this == CONNECTION_CREATION_RATE;
     }
 
-    /** The key of this name, or null. */
-    public static QuotaKey find(String text) {
+    /** The key of this name. */
+    public static @Nullable QuotaKey find(String text) {
         for (QuotaKey key : values()) {
             if (key.text.equals(text)) {
                 return key;

@@ -1,5 +1,7 @@
 package dev.seedlog.metadata;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.base.Uuid;
 import dev.seedlog.wire.metadata.ClearElrRecord;
 import dev.seedlog.wire.metadata.ConfigRecord;
@@ -55,7 +57,7 @@ public final class RecordApplier {
                 case NO_OP, ZK_MIGRATION_STATE, BEGIN_TRANSACTION, END_TRANSACTION, ABORT_TRANSACTION -> image;
             };
         } catch (IllegalArgumentException e) {
-            throw new MetadataReplayException(offset, record.type().recordName(), e.getMessage(), e);
+            throw new MetadataReplayException(offset, record.type().recordName(), String.valueOf(e.getMessage()), e);
         }
     }
 
@@ -78,7 +80,7 @@ public final class RecordApplier {
         }
         if (topics.topic(record.topicId()) != null) {
             throw new IllegalArgumentException("id " + record.topicId() + " is taken by topic "
-                    + topics.topic(record.topicId()).name());
+                    + requireNonNull(topics.topic(record.topicId())).name());
         }
         return topics.with(new TopicImage(record.name(), record.topicId(), TreePMap.empty()));
     }

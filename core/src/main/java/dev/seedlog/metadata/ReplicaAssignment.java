@@ -3,6 +3,7 @@ package dev.seedlog.metadata;
 import dev.seedlog.base.Uuid;
 import dev.seedlog.wire.IntList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The replicas of a partition, and its reassignment (KIP-455).
@@ -21,12 +22,9 @@ public record ReplicaAssignment(IntList replicas, List<Uuid> directories, IntLis
 
     /** Validates the sizes and normalizes missing directories. */
     public ReplicaAssignment {
-        boolean noneSet = directories == null;
-        if (!noneSet) {
-            noneSet = true;
-            for (Uuid directory : directories) {
-                noneSet &= directory.equals(DirectoryIds.MIGRATING);
-            }
+        boolean noneSet = true;
+        for (Uuid directory : directories) {
+            noneSet &= directory.equals(DirectoryIds.MIGRATING);
         }
         if (noneSet) {
             directories = DirectoryIds.allMigrating(replicas.size());
@@ -38,8 +36,8 @@ public record ReplicaAssignment(IntList replicas, List<Uuid> directories, IntLis
         }
     }
 
-    /** The directory of a broker's replica, or null. */
-    public Uuid directory(int brokerId) {
+    /** The directory of a broker's replica. */
+    public @Nullable Uuid directory(int brokerId) {
         for (int i = 0; i < replicas.size(); i++) {
             if (replicas.getInt(i) == brokerId) {
                 return directories.get(i);

@@ -1,5 +1,7 @@
 package dev.seedlog.metadata;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.base.BufferSlice;
 import dev.seedlog.base.config.SaslMechanism;
 import dev.seedlog.env.RandomSource;
@@ -72,7 +74,7 @@ public final class ScramCredentialText {
         byte[] salt = values.containsKey("salt") ? Base64.getDecoder().decode(values.get("salt"))
                 : SaslCredentials.nonce(random).getBytes(StandardCharsets.US_ASCII);
         byte[] salted = values.containsKey("saltedpassword") ? Base64.getDecoder().decode(values.get("saltedpassword"))
-                : SaltedPassword.compute(hash, values.get("password"), salt, iterations);
+                : SaltedPassword.compute(hash, requireNonNull(values.get("password")), salt, iterations);
         return MetadataRecord.of(UserScramCredentialRecord.builder().name(name).mechanism(hash.id())
                 .salt(BufferSlice.of(salt)).storedKey(BufferSlice.of(hash.storedKey(salted)))
                 .serverKey(BufferSlice.of(hash.serverKey(salted))).iterations(iterations).build());

@@ -2,6 +2,7 @@ package dev.seedlog.metadata;
 
 import dev.seedlog.wire.metadata.DelegationTokenRecord;
 import dev.seedlog.wire.metadata.UserScramCredentialRecord;
+import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
 
 /**
@@ -22,7 +23,7 @@ public record SecurityImage(TreePMap<QuotaEntity, TreePMap<String, Double>> quot
             TreePMap.empty(), TreePMap.empty());
 
     /** The delegation token with this id; null if it does not exist or has expired. */
-    public DelegationTokenRecord validToken(String tokenId, long nowMs) {
+    public @Nullable DelegationTokenRecord validToken(String tokenId, long nowMs) {
         DelegationTokenRecord token = tokens.get(tokenId);
         return token == null || token.expirationTimestamp() <= nowMs ? null : token;
     }

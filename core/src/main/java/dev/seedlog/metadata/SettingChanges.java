@@ -9,6 +9,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** Describes changed configurations and quotas for the log. Values that may be secret are hidden. */
 final class SettingChanges {
@@ -39,7 +40,8 @@ final class SettingChanges {
         }
     }
 
-    private static void compare(String name, Map<String, ?> before, Map<String, ?> after, boolean isShown,
+    private static void compare(String name, @Nullable Map<String, ?> before, @Nullable Map<String, ?> after,
+            boolean isShown,
             Consumer<String> listener) {
         Map<String, ?> was = before == null ? Collections.emptyMap() : before;
         Map<String, ?> is = after == null ? Collections.emptyMap() : after;
@@ -54,7 +56,7 @@ final class SettingChanges {
         }
     }
 
-    private static Object shown(Object value, boolean secret) {
+    private static Object shown(@Nullable Object value, boolean secret) {
         return value == null ? NOT_SET : secret ? HIDDEN : value;
     }
 

@@ -1,6 +1,9 @@
 package dev.seedlog.metadata;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.base.Uuid;
+import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
 
 /**
@@ -12,8 +15,8 @@ import org.pcollections.TreePMap;
  */
 public record TopicImage(String name, Uuid id, TreePMap<Integer, PartitionImage> partitions) {
 
-    /** A partition, or null. */
-    public PartitionImage partition(int partitionId) {
+    /** A partition. */
+    public @Nullable PartitionImage partition(int partitionId) {
         return partitions.get(partitionId);
     }
 
@@ -28,7 +31,7 @@ public record TopicImage(String name, Uuid id, TreePMap<Integer, PartitionImage>
     TopicImage withoutElr() {
         TopicImage cleared = this;
         for (int partitionId : partitions.keySet()) {
-            cleared = cleared.with(partitionId, partitions.get(partitionId).withoutElr());
+            cleared = cleared.with(partitionId, requireNonNull(partitions.get(partitionId)).withoutElr());
         }
         return cleared.partitions == partitions ? this : cleared;
     }

@@ -1,6 +1,7 @@
 package dev.seedlog.metadata;
 
 import dev.seedlog.base.Uuid;
+import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
 
 /**
@@ -14,19 +15,19 @@ public record TopicsImage(TreePMap<Uuid, TopicImage> byId, TreePMap<String, Uuid
     /** No topics. */
     public static final TopicsImage EMPTY = new TopicsImage(TreePMap.empty(), TreePMap.empty());
 
-    /** The topic with this id, or null. */
-    public TopicImage topic(Uuid id) {
+    /** The topic with this id. */
+    public @Nullable TopicImage topic(Uuid id) {
         return byId.get(id);
     }
 
-    /** The topic with this name, or null. */
-    public TopicImage topic(String name) {
+    /** The topic with this name. */
+    public @Nullable TopicImage topic(String name) {
         Uuid id = idByName.get(name);
         return id == null ? null : byId.get(id);
     }
 
-    /** A partition, or null. */
-    public PartitionImage partition(Uuid topicId, int partitionId) {
+    /** A partition. */
+    public @Nullable PartitionImage partition(Uuid topicId, int partitionId) {
         TopicImage topic = byId.get(topicId);
         return topic == null ? null : topic.partition(partitionId);
     }

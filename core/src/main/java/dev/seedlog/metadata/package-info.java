@@ -5,4 +5,7 @@
  * <p>Images share structure, so creating a topic in a cluster of ten thousand allocates a handful of small objects. All
  * maps iterate in the order of their keys, so results are the same on every machine.
  */
+@NullMarked
 package dev.seedlog.metadata;
+
+import org.jspecify.annotations.NullMarked;

@@ -3,6 +3,7 @@ package dev.seedlog.metric;
 import java.util.function.LongSupplier;
 import org.HdrHistogram.Histogram;
 import org.HdrHistogram.IntCountsHistogram;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Counts values, and knows their percentiles over the last one to two minutes, with an error below 1 %. Kafka's
@@ -17,7 +18,7 @@ public final class MetricHistogram {
     private final LongSupplier nanoTime;
     private IntCountsHistogram current = new IntCountsHistogram(PRECISION_DIGITS);
     /** Null until the first window has ended. */
-    private IntCountsHistogram previous;
+    private @Nullable IntCountsHistogram previous;
     private long windowNanos;
     private long count;
     private double sum;

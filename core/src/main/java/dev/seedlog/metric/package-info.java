@@ -5,4 +5,7 @@
  * <p>Only the shard reads its counters, so it counts without locks. On request it writes a {@link
  * dev.seedlog.metric.MetricReport}; another thread adds up the reports of all shards.
  */
+@NullMarked
 package dev.seedlog.metric;
+
+import org.jspecify.annotations.NullMarked;

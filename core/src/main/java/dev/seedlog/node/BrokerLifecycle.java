@@ -1,5 +1,7 @@
 package dev.seedlog.node;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.base.Invariant;
 import dev.seedlog.base.RepeatedEvents;
 import dev.seedlog.base.Uuid;
@@ -22,6 +24,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -83,15 +86,15 @@ public final class BrokerLifecycle {
     private boolean awaiting;
     private boolean urgent;
     private boolean directoriesUnknown;
-    /** The last registration of another process with this broker id, or null. */
-    private BrokerImage other;
+    /** The last registration of another process with this broker id. */
+    private @Nullable BrokerImage other;
     private long otherSinceNanos;
     /** The last broker epoch in which another process was unfenced. */
     private long otherLiveEpoch = -1;
     private long retryMs = FIRST_RETRY_MS;
     private List<Uuid> offlineDirectories = List.of();
     private DirectoryEpochs directoryEpochs = DirectoryEpochs.NONE;
-    private String lastProblem;
+    private @Nullable String lastProblem;
 
     /**
      * Creates it without registering.
@@ -156,13 +159,14 @@ public final class BrokerLifecycle {
     public void onMetadata(MetadataImage image) {
         BrokerImage self = image.cluster().broker(brokerId);
         boolean known = self != null && self.incarnationId().equals(incarnationId);
-        if (known && self.epoch() > brokerEpoch && state != State.STOPPED) {
+        if (known && requireNonNull(self).epoch() > brokerEpoch && state != State.STOPPED) {
             registered(self.epoch());
         }
         if (self != null && !known) {
             noteOtherProcess(self);
         }
-        directoriesUnknown = known && image.metadataVersion().hasDirectories() && self.logDirs().isEmpty();
+        directoriesUnknown =
+                known && image.metadataVersion().hasDirectories() && requireNonNull(self).logDirs().isEmpty();
         if (directoriesUnknown && state == State.RUNNING) {
             speakNow();
         }

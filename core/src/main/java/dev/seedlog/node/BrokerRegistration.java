@@ -1,5 +1,7 @@
 package dev.seedlog.node;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.base.Uuid;
 import dev.seedlog.base.config.BrokerConfigKeys;
 import dev.seedlog.base.config.NodeConfig;
@@ -16,6 +18,7 @@ import dev.seedlog.wire.message.BrokerRegistrationRequest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The content of a broker's registration.
@@ -23,14 +26,14 @@ import java.util.function.Predicate;
  * @param brokerId the node id
  * @param clusterId the cluster id
  * @param listeners the advertised listeners with their bound ports
- * @param rack {@code broker.rack}, or null
+ * @param rack {@code broker.rack}
  * @param logDirs the ids of the online log directories
  * @param previousBrokerEpoch the last broker epoch if no data was lost since, or -1 ({@link #previousEpoch})
  * @param histories the processes that used the online log directories before this one
  * @param epochs the epochs of the online log directories
  */
 public record BrokerRegistration(int brokerId, String clusterId, List<BrokerRegistrationRequest.Listener> listeners,
-        String rack, List<Uuid> logDirs, long previousBrokerEpoch,
+        @Nullable String rack, List<Uuid> logDirs, long previousBrokerEpoch,
         List<DirectoryHistory> histories, DirectoryEpochs epochs) {
 
     private static final short PLAINTEXT = 0;
@@ -64,8 +67,9 @@ public record BrokerRegistration(int brokerId, String clusterId, List<BrokerRegi
             }
         });
         List<DirectoryHistory> histories = node.directories().data().stream().filter(each -> each.health().isOnline())
-                .map(each -> new DirectoryHistory(each.directoryId(), each.durability().earlierProcesses())).toList();
-        return new BrokerRegistration(config.nodeId(), node.directories().clusterId(), endpoints,
+                .map(each -> new DirectoryHistory(each.requireDirectoryId(), each.durability().earlierProcesses()))
+                .toList();
+        return new BrokerRegistration(config.nodeId(), node.directories().requireClusterId(), endpoints,
                 config.config().getString(BrokerConfigKeys.BROKER_RACK), replicas.directories().onlineIds(),
                 previousEpoch(node.directories().data(), metadata, config.nodeId()), histories,
                 DirectoryEpochTimer.epochsOf(node.directories().data()));
@@ -108,7 +112,7 @@ public record BrokerRegistration(int brokerId, String clusterId, List<BrokerRegi
     }
 
     private static boolean hasAllData(LogDirectory directory, MetadataImage metadata, BrokerImage registered) {
-        Uuid id = directory.directoryId();
+        Uuid id = directory.requireDirectoryId();
         return registered.hasOnlineDirectory(id)
                 ? directory.durability().hasAllDataSince(registered.incarnationId(), registered.epoch())
                 : directory.durability().mayReturn(hasInSyncOrEligible(metadata, registered.id(), id));
@@ -126,22 +130,23 @@ public record BrokerRegistration(int brokerId, String clusterId, List<BrokerRegi
      * data. A directory that the registration does not contain comes last, because writing to it removes the trace of
      * its earlier owner, and the process may crash in between.
      *
-     * @param registered the current registration in the metadata, or null
+     * @param registered the current registration in the metadata
      * @param acksFlushed whether all acknowledged records are flushed from now on
      * @param done called when the broker may register
      */
-    public void beginRun(List<LogDirectory> directories, BrokerImage registered, Uuid incarnationId,
+    public void beginRun(List<LogDirectory> directories, @Nullable BrokerImage registered, Uuid incarnationId,
             boolean acksFlushed, Runnable done) {
-        Uuid since = hasLostNothing() ? registered.incarnationId() : null;
+        Uuid since = hasLostNothing() ? requireNonNull(registered).incarnationId() : null;
         List<LogDirectory> online = directories.stream().filter(each -> each.health().isOnline()).toList();
         Predicate<LogDirectory> kept = each -> registered != null
-                && registered.hasOnlineDirectory(each.directoryId());
+                && registered.hasOnlineDirectory(each.requireDirectoryId());
         beginRun(online.stream().filter(kept).toList(), incarnationId, since, acksFlushed,
                 () -> beginRun(online.stream().filter(kept.negate()).toList(), incarnationId, since, acksFlushed,
                         done));
     }
 
-    private static void beginRun(List<LogDirectory> directories, Uuid incarnationId, Uuid since, boolean acksFlushed,
+    private static void beginRun(List<LogDirectory> directories, Uuid incarnationId, @Nullable Uuid since,
+            boolean acksFlushed,
             Runnable done) {
         if (directories.isEmpty()) {
             done.run();

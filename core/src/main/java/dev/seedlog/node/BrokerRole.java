@@ -1,5 +1,7 @@
 package dev.seedlog.node;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.base.Invariant;
 import dev.seedlog.base.config.BrokerConfigKeys;
 import dev.seedlog.base.config.Config;
@@ -23,6 +25,7 @@ import dev.seedlog.server.admission.ConnectionRateLimits;
 import dev.seedlog.server.config.BrokerLoggers;
 import dev.seedlog.server.config.EffectiveBrokerConfigs;
 import dev.seedlog.server.service.FeatureFacts;
+import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -46,11 +49,11 @@ final class BrokerRole {
     private final CompletionCounter loading;
     private final DataPlane data;
     /** Null until the logs are recovered, like the lifecycle. */
-    private ShardServing serving;
-    private BrokerLifecycle lifecycle;
+    private @Nullable ShardServing serving;
+    private @Nullable BrokerLifecycle lifecycle;
     /** The configuration and the quotas that connections were last limited by. */
-    private Config limited;
-    private TreePMap<QuotaEntity, TreePMap<String, Double>> quotas;
+    private @Nullable Config limited;
+    private @Nullable TreePMap<QuotaEntity, TreePMap<String, Double>> quotas;
     private boolean following;
     private boolean serves;
     private boolean fenced;
@@ -94,9 +97,9 @@ final class BrokerRole {
         first.beginRun(node.directories().data(), registered(), lifecycle.incarnationId(),
                 config.config().getBoolean(BrokerConfigKeys.SEEDLOG_FSYNC_ACKS), () -> {
                     if (!stopping) {
-                        channels.whenLifecycleLost(lifecycle::sendHeartbeatNow);
-                        quorum.whenLeaderChanges(lifecycle::sendHeartbeatNow);
-                        lifecycle.start();
+                        channels.whenLifecycleLost(requireLifecycle()::sendHeartbeatNow);
+                        quorum.whenLeaderChanges(requireLifecycle()::sendHeartbeatNow);
+                        requireLifecycle().start();
                     }
                 });
     }
@@ -106,9 +109,9 @@ final class BrokerRole {
      * metadata has leader epochs of an earlier process.
      */
     boolean acceptsRegistration() {
-        lifecycle.onMetadata(quorum.image());
+        requireLifecycle().onMetadata(quorum.image());
         BrokerImage self = registered();
-        return self != null && self.incarnationId().equals(lifecycle.incarnationId());
+        return self != null && self.incarnationId().equals(requireLifecycle().incarnationId());
     }
 
     /** Starts to lead and follow partitions. When all shards do, asks the controller to unfence the broker. */
@@ -118,9 +121,9 @@ final class BrokerRole {
         following = true;
         new DirectoryEpochTimer(env.timers(), node.directories().data(),
                 config.config().getLong(BrokerConfigKeys.SEEDLOG_DIRECTORY_EPOCH_INTERVAL_MS),
-                lifecycle::directoryEpochsFlushed).start();
-        node.workers().follow(quorum, node.listeners().ofClients(), serving.localApis(),
-                lifecycle::readyToUnfence);
+                requireLifecycle()::directoryEpochsFlushed).start();
+        node.workers().follow(quorum, node.listeners().ofClients(), requireServing().localApis(),
+                requireLifecycle()::readyToUnfence);
     }
 
     /** Applies committed metadata, unless the node was stopped during its start. */
@@ -128,9 +131,9 @@ final class BrokerRole {
         if (!following) {
             return;
         }
-        lifecycle.onMetadata(image);
+        requireLifecycle().onMetadata(image);
         data.onMetadata(image, delta);
-        serving.onMetadata(delta);
+        requireServing().onMetadata(delta);
         node.workers().onMetadata(image, delta, quorum.appliedOffset());
         noteFencing(!image.cluster().isActive(config.nodeId()));
         limitConnections(image);
@@ -160,7 +163,7 @@ final class BrokerRole {
     /** Serves clients on all shards. */
     void serve() {
         serves = true;
-        serving.clients().serve();
+        requireServing().clients().serve();
         node.workers().serve();
     }
 
@@ -262,7 +265,7 @@ final class BrokerRole {
 
     private AdminTools adminTools() {
         return new AdminTools(ProcessRole.BROKER, config,
-                new ClusterIdentity(node.directories().clusterId(), config.nodeId()), quorum,
+                new ClusterIdentity(node.directories().requireClusterId(), config.nodeId()), quorum,
                 new ListenerChangeGate(channels.requests(), config, env.network(), quorum::image),
                 new BrokerLoggers(node.logLevels(), config.nodeId()), data.replicas().tools().budget());
     }
@@ -272,7 +275,17 @@ final class BrokerRole {
     }
 
     /** This broker in the committed metadata; null if it is not registered. */
-    private BrokerImage registered() {
+    private @Nullable BrokerImage registered() {
         return quorum.image().cluster().broker(config.nodeId());
+    }
+
+    /** The lifecycle, once the registration has begun. */
+    private BrokerLifecycle requireLifecycle() {
+        return requireNonNull(lifecycle);
+    }
+
+    /** The serving part, once the registration has begun. */
+    private ShardServing requireServing() {
+        return requireNonNull(serving);
     }
 }

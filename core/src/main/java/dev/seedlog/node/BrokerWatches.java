@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Detects dead brokers long before their sessions expire. Every controller watches every unfenced broker, even if it is
@@ -48,7 +49,7 @@ public final class BrokerWatches {
     private final Gone listenerOfGone;
     private final Map<Integer, Watched> watched = new TreeMap<>();
     private final Map<Integer, Contact> contacts = new TreeMap<>();
-    private ClusterImage cluster;
+    private @Nullable ClusterImage cluster;
     private boolean stopped;
 
     /**
@@ -90,7 +91,7 @@ public final class BrokerWatches {
         }
     }
 
-    private HostPort addressOf(BrokerImage broker) {
+    private @Nullable HostPort addressOf(BrokerImage broker) {
         return listener.map(broker::endpoint).or(() -> broker.endpoints().stream().findFirst())
                 .map(endpoint -> new HostPort(endpoint.host(), endpoint.port())).orElse(null);
     }

@@ -1,5 +1,8 @@
 package dev.seedlog.node;
 
+import static java.util.Objects.requireNonNull;
+
+import dev.seedlog.base.LateInit;
 import dev.seedlog.base.Nanos;
 import dev.seedlog.base.config.BrokerConfigKeys;
 import dev.seedlog.base.config.NodeConfig;
@@ -36,6 +39,7 @@ import dev.seedlog.server.sasl.SaslListeners;
 import dev.seedlog.server.security.CertificatePrincipals;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -60,9 +64,10 @@ final class ControllerRole {
     private final ConnectionCounts counts;
     private final BrokerWatches watches;
     /** Null until the quorum has started, as are the controller and the registration. */
-    private MetadataQuorum quorum;
+    private @Nullable MetadataQuorum quorum;
+    @LateInit
     private ControllerHost controller;
-    private ControllerRegistration registration;
+    private @Nullable ControllerRegistration registration;
 
     /**
      * Opens the controller listeners.
@@ -72,7 +77,7 @@ final class ControllerRole {
     ControllerRole(NodeParts node) {
         this.env = node.env();
         this.config = node.config();
-        this.clusterId = node.directories().clusterId();
+        this.clusterId = node.directories().requireClusterId();
         this.listeners = node.listeners();
         this.logLevels = node.logLevels();
         this.watches = new BrokerWatches(env, config.nodeId(), config.interBrokerListenerName(), this::onBrokerGone);
@@ -136,7 +141,7 @@ final class ControllerRole {
 
     /** Whether the controller follows or leads the metadata log. */
     boolean isReady() {
-        return registration != null && quorum.leaderId() >= 0;
+        return registration != null && requireNonNull(quorum).leaderId() >= 0;
     }
 
     void endTurn() {

@@ -1,5 +1,7 @@
 package dev.seedlog.node;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.base.config.ConfigException;
 import dev.seedlog.base.config.ListenerConfig;
 import dev.seedlog.base.config.NodeConfig;
@@ -66,7 +68,7 @@ final class FormatShard implements ShardProgram, NodeDirectories.Listener {
             throw new ConfigException("a log directory is formatted already, for cluster " + directories.clusterId()
                     + "; use --ignore-formatted to skip it");
         }
-        if (!directories.clusterId().equals(options.clusterId())) {
+        if (!directories.requireClusterId().equals(options.clusterId())) {
             throw new ConfigException("a log directory is formatted already, for cluster " + directories.clusterId()
                     + ", not " + options.clusterId());
         }
@@ -97,11 +99,12 @@ final class FormatShard implements ShardProgram, NodeDirectories.Listener {
         List<Endpoints.Endpoint> endpoints = new ArrayList<>();
         for (ListenerConfig listener : config.listeners()) {
             if (listener.controller()) {
-                if (isOnlyVoter && (listener.advertised().port() == 0 || listener.advertised().host().isEmpty())) {
+                if (isOnlyVoter && (requireNonNull(listener.advertised()).port() == 0
+                        || listener.advertised().host().isEmpty())) {
                     throw new ConfigException("listeners: the listener " + listener.name() + " of the only voter needs"
                             + " a host and a port, so that others find it");
                 }
-                endpoints.add(new Endpoints.Endpoint(listener.name(), listener.advertised()));
+                endpoints.add(new Endpoints.Endpoint(listener.name(), requireNonNull(listener.advertised())));
             }
         }
         return new Endpoints(endpoints);
@@ -121,16 +124,16 @@ final class FormatShard implements ShardProgram, NodeDirectories.Listener {
 
     @Override
     public void onDirectoryOffline(LogDirectory directory, LogDirectoryOffline reason) {
-        fail(reason.getMessage());
+        fail(String.valueOf(reason.getMessage()));
     }
 
     private void guarded(Runnable step) {
         try {
             step.run();
         } catch (ConfigException | IllegalStateException e) {
-            end(CONFIGURATION, e.getMessage());
+            end(CONFIGURATION, String.valueOf(e.getMessage()));
         } catch (CorruptFileException | DiskException | LogDirectoryOffline e) {
-            end(FAILURE, e.getMessage());
+            end(FAILURE, String.valueOf(e.getMessage()));
         }
     }
 

@@ -1,5 +1,7 @@
 package dev.seedlog.node;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.base.Nanos;
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.base.Uuid;
@@ -25,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -51,7 +54,7 @@ final class NodeDirectories implements LogDirectory.Listener {
     private final RandomSource random;
     private final Set<String> paths = new LinkedHashSet<>();
     private final List<LogDirectory> all = new ArrayList<>();
-    private String clusterId;
+    private @Nullable String clusterId;
     private int opening;
 
     NodeDirectories(ShardEnv env, NodeConfig config, Listener listener) {
@@ -148,13 +151,19 @@ final class NodeDirectories implements LogDirectory.Listener {
                 Nanos.ofMillis(config.getInt(BrokerConfigKeys.LOG_FLUSH_START_OFFSET_CHECKPOINT_INTERVAL_MS)));
     }
 
-    private DirectoryIdentity owner(Uuid newDirectoryId) {
+    private DirectoryIdentity owner(@Nullable Uuid newDirectoryId) {
         return new DirectoryIdentity(clusterId, config.nodeId(), newDirectoryId);
     }
 
     /** The cluster id, known after the directories were identified. */
+    @Nullable
     String clusterId() {
         return clusterId;
+    }
+
+    /** The cluster id, once the directories are formatted. */
+    String requireClusterId() {
+        return requireNonNull(clusterId());
     }
 
     /** Whether {@link #open()} was called. Before it, no directory can be asked for. */

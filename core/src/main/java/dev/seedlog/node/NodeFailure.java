@@ -1,5 +1,6 @@
 package dev.seedlog.node;
 
+import dev.seedlog.base.LateInit;
 import dev.seedlog.base.Nanos;
 import dev.seedlog.base.config.ConfigException;
 import dev.seedlog.env.DiskException;
@@ -26,6 +27,7 @@ final class NodeFailure {
     private final WorkerShards workers;
     private final Runnable onFailure;
     private final Timer flushLimit;
+    @LateInit
     private String reason;
     private boolean failed;
 
@@ -48,9 +50,9 @@ final class NodeFailure {
         } catch (ConfigException | NetworkException | IllegalStateException | UnsupportedFeatureException
                 | MetadataReplayException e) {
             failed = true;
-            control.fatal(CONFIGURATION, e.getMessage());
+            control.fatal(CONFIGURATION, String.valueOf(e.getMessage()));
         } catch (CorruptFileException | DiskException | LogDirectoryOffline e) {
-            fail(e.getMessage());
+            fail(String.valueOf(e.getMessage()));
         }
     }
 

@@ -43,7 +43,7 @@ final class NodeListeners {
         return new ConnectionLimits(largest, config.getInt(BrokerConfigKeys.MAX_CONNECTIONS),
                 new ListenerLimits(perListener, node.protectedListener()),
                 config.getInt(BrokerConfigKeys.MAX_CONNECTIONS_PER_IP),
-                HostLimits.parse(config.getString(BrokerConfigKeys.MAX_CONNECTIONS_PER_IP_OVERRIDES)),
+                HostLimits.parse(config.getRequiredString(BrokerConfigKeys.MAX_CONNECTIONS_PER_IP_OVERRIDES)),
                 new ConnectionTimeouts(config.getLong(BrokerConfigKeys.CONNECTIONS_MAX_IDLE_MS),
                         config.getLong(BrokerConfigKeys.SEEDLOG_LOGIN_TIMEOUT_MS),
                         config.getLong(BrokerConfigKeys.SEEDLOG_REQUEST_RECEIVE_TIMEOUT_MS),

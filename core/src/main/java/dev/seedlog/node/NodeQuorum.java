@@ -1,5 +1,7 @@
 package dev.seedlog.node;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.base.Nanos;
 import dev.seedlog.base.config.BrokerConfigKeys;
 import dev.seedlog.base.config.NodeConfig;
@@ -22,6 +24,7 @@ import dev.seedlog.quorum.QuorumSettings;
 import dev.seedlog.quorum.QuorumTools;
 import dev.seedlog.raft.Endpoints;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The metadata quorum as a node takes part in it, and the node's channels to the active controller. Both exist once the
@@ -37,10 +40,10 @@ final class NodeQuorum {
     private final QuorumObserver observer;
     private final MetadataListener onMetadata;
     private final Consumer<String> onFatal;
-    private ShardEnv toControllers;
-    private MetadataQuorum quorum;
-    private MetadataMetrics metrics;
-    private ControllerChannels channels;
+    private @Nullable ShardEnv toControllers;
+    private @Nullable MetadataQuorum quorum;
+    private @Nullable MetadataMetrics metrics;
+    private @Nullable ControllerChannels channels;
 
     /** Prepares nothing yet. */
     NodeQuorum(NodeParts node, QuorumObserver observer, MetadataListener onMetadata, Consumer<String> onFatal) {
@@ -59,8 +62,8 @@ final class NodeQuorum {
 
     /** Starts to follow the metadata, as a node without the controller role. */
     void start() {
-        create(QuorumSettings.of(config, node.directories().clusterId(), Endpoints.NONE), tools());
-        quorum.start();
+        create(QuorumSettings.of(config, node.directories().requireClusterId(), Endpoints.NONE), tools());
+        requireQuorum().start();
     }
 
     /**
@@ -76,14 +79,14 @@ final class NodeQuorum {
                     + ": restore the metadata log, or remove the partitions to start an empty cluster");
         }
         QuorumTools tools = tools();
-        QuorumSettings settings = QuorumSettings.of(config, node.directories().clusterId(), role.endpoints());
+        QuorumSettings settings = QuorumSettings.of(config, node.directories().requireClusterId(), role.endpoints());
         MetadataBootstrap.prepare(env, node.directories().metadata(), settings, tools,
                 soleVoter ? Formatting.VOTER : Formatting.NONE,
                 BootstrapRecords.checkpoint(ClusterFeatures.LATEST), first -> {
                     create(settings, tools);
-                    ControllerHost controller = quorum.addController(role.controller(first), lingerNanos());
-                    quorum.start();
-                    role.start(quorum, controller, channels, settings.endpoints());
+                    ControllerHost controller = requireQuorum().addController(role.controller(first), lingerNanos());
+                    requireQuorum().start();
+                    role.start(requireQuorum(), controller, requireChannels(), settings.endpoints());
                 }, onFatal);
     }
 
@@ -118,6 +121,7 @@ final class NodeQuorum {
     }
 
     /** The quorum; null before it has started. */
+    @Nullable
     MetadataQuorum quorum() {
         return quorum;
     }
@@ -126,11 +130,12 @@ final class NodeQuorum {
     void report(MetricReport report) {
         if (metrics != null) {
             metrics.report(report);
-            channels.report(report);
+            requireChannels().report(report);
         }
     }
 
     /** The channels; null before the quorum has started. */
+    @Nullable
     ControllerChannels channels() {
         return channels;
     }
@@ -150,7 +155,7 @@ final class NodeQuorum {
     void endTurn() {
         if (quorum != null) {
             quorum.endTurn();
-            channels.endTurn();
+            requireChannels().endTurn();
         }
     }
 
@@ -168,5 +173,15 @@ final class NodeQuorum {
         } else {
             quorum.shutdown(SHUTDOWN_NANOS, done);
         }
+    }
+
+    /** The channels, which are created with the quorum. */
+    private ControllerChannels requireChannels() {
+        return requireNonNull(channels);
+    }
+
+    /** The quorum, once it has been created. */
+    private MetadataQuorum requireQuorum() {
+        return requireNonNull(quorum);
     }
 }

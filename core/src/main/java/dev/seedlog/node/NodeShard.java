@@ -1,5 +1,7 @@
 package dev.seedlog.node;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.base.Invariant;
 import dev.seedlog.base.Nanos;
 import dev.seedlog.base.config.BrokerConfigKeys;
@@ -27,6 +29,7 @@ import dev.seedlog.server.shard.ShardMailbox;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -55,9 +58,9 @@ final class NodeShard implements ShardProgram, NodeDirectories.Listener {
     private final Timer handOverLimit;
     private BootState state = BootState.NEW;
     /** The end of the directories; null while they are in use. */
-    private Closing closing;
+    private @Nullable Closing closing;
     private boolean handedOver;
-    private ClusterIdLookup joining;
+    private @Nullable ClusterIdLookup joining;
     private Optional<ControllerRole> controller = Optional.empty();
     private Optional<BrokerRole> broker = Optional.empty();
 
@@ -160,7 +163,7 @@ final class NodeShard implements ShardProgram, NodeDirectories.Listener {
     private void recoverLogs() {
         tls.startBroker();
         become(BootState.RECOVERING_LOGS);
-        BrokerRole role = new BrokerRole(parts, metadata.quorum(), metadata.channels(),
+        BrokerRole role = new BrokerRole(parts, requireNonNull(metadata.quorum()), requireNonNull(metadata.channels()),
                 () -> failure.guard(this::register));
         broker = Optional.of(role);
         role.recover();
@@ -196,7 +199,7 @@ final class NodeShard implements ShardProgram, NodeDirectories.Listener {
         others.directoryOffline(directory.path(), reason);
         if (directory.path().equals(config.metadataLogDir())) {
             metadata.directoryOffline(reason);
-            fail(reason.getMessage());
+            fail(String.valueOf(reason.getMessage()));
         } else if (directories.data().stream().noneMatch(each -> each.health().isOnline())) {
             fail("all log directories are offline; the last: " + reason.getMessage());
         } else if (closing != null) {
@@ -289,7 +292,7 @@ final class NodeShard implements ShardProgram, NodeDirectories.Listener {
         closing = new Closing(open.size());
         long epoch = broker.map(BrokerRole::brokerEpoch).orElse(NO_EPOCH);
         for (LogDirectory directory : open) {
-            failure.guard(() -> directory.closeCleanly(epoch, closing::oneClosed));
+            failure.guard(() -> directory.closeCleanly(epoch, requireNonNull(closing)::oneClosed));
         }
         closing.begin();
     }
@@ -308,7 +311,7 @@ final class NodeShard implements ShardProgram, NodeDirectories.Listener {
     /** The reason why the current state is not complete. */
     private String waitingFor() {
         return switch (state) {
-            case JOINING -> joining.waitingFor();
+            case JOINING -> requireNonNull(joining).waitingFor();
             case OPENING_DIRECTORIES -> directories.waitingFor();
             case LOADING_METADATA -> metadata.waitingFor();
             default -> broker.orElseThrow().waitingFor();

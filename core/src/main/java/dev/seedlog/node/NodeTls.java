@@ -11,6 +11,7 @@ import dev.seedlog.metadata.ConfigsImage;
 import dev.seedlog.server.config.EffectiveBrokerConfigs;
 import java.util.Map;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -23,7 +24,7 @@ final class NodeTls {
     private final ShardEnv env;
     private final EffectiveBrokerConfigs configs;
     private final Map<String, TlsConfig> current = new TreeMap<>();
-    private ConfigsImage newest;
+    private @Nullable ConfigsImage newest;
 
     NodeTls(NodeConfig node, ShardEnv env) {
         this.node = node;
@@ -42,7 +43,7 @@ final class NodeTls {
             if (node.controllerListenerNames().contains(listener)) {
                 use(listener, config);
             }
-            String clients = node.config().forListener(listener).getString(SslConfigKeys.CLIENT_AUTH);
+            String clients = node.config().forListener(listener).getRequiredString(SslConfigKeys.CLIENT_AUTH);
             if (!clients.equalsIgnoreCase(config.clientAuthentication().name())) {
                 LOG.warn("ssl.client.auth={} does not apply to listener {}, whose clients log in with SASL, unless it"
                         + " is set with the prefix of that listener", clients, listener);

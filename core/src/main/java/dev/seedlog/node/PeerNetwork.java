@@ -1,11 +1,14 @@
 package dev.seedlog.node;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.base.config.NodeConfig;
 import dev.seedlog.base.config.NodeLogin;
 import dev.seedlog.env.ShardEnv;
 import dev.seedlog.env.TlsNetwork;
 import dev.seedlog.wire.sasl.SaslCredentials;
 import dev.seedlog.wire.sasl.SaslNetwork;
+import org.jspecify.annotations.Nullable;
 
 /** Connects a node to others, with TLS and a login if their listener requires them. */
 final class PeerNetwork {
@@ -25,12 +28,13 @@ final class PeerNetwork {
                 ? TlsNetwork.of(env, config.controllerListenerNames().get(0)) : env, config.controllerLogin());
     }
 
-    private static ShardEnv withLogin(ShardEnv env, NodeLogin login) {
+    private static ShardEnv withLogin(ShardEnv env, @Nullable NodeLogin login) {
         if (login == null) {
             return env;
         }
         return SaslNetwork.of(env, login.tokens() != null ? new SaslCredentials(env, login.tokens())
-                : new SaslCredentials(login.mechanism(), login.username(), login.password(),
+                : new SaslCredentials(login.mechanism(), requireNonNull(login.username()),
+                        requireNonNull(login.password()),
                         env.random().fork("login")));
     }
 }

@@ -59,9 +59,9 @@ public final class RecoverProgram implements NodeProgram {
         try {
             recover(env, control, QuorumTools.of(codecs, env.timers()));
         } catch (ConfigException e) {
-            control.fatal(CONFIGURATION, e.getMessage());
+            control.fatal(CONFIGURATION, String.valueOf(e.getMessage()));
         } catch (CorruptFileException | DiskException | MetadataReplayException | UnsupportedFeatureException e) {
-            control.fatal(FAILURE, e.getMessage());
+            control.fatal(FAILURE, String.valueOf(e.getMessage()));
         } finally {
             codecs.close();
         }

@@ -1,5 +1,7 @@
 package dev.seedlog.node;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.machine.Rejection;
 import dev.seedlog.machine.Reply;
 import dev.seedlog.server.shard.ApiRouting;
@@ -14,6 +16,7 @@ import dev.seedlog.wire.message.AssignReplicasToDirsResponse;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** Sends requests for the replicas of this shard to the controller through the first shard. */
 final class RemoteReplicaRequests implements ShardControllerRequests {
@@ -21,9 +24,9 @@ final class RemoteReplicaRequests implements ShardControllerRequests {
     /** A pending reply with the type of its response. */
     private record Asked<A>(Reply<A> reply, Function<WireMessage, A> type) {
 
-        void take(WireMessage response, Rejection rejection) {
+        void take(@Nullable WireMessage response, @Nullable Rejection rejection) {
             if (response == null) {
-                reply.reject(rejection);
+                reply.reject(requireNonNull(rejection));
             } else {
                 reply.respond(type.apply(response));
             }
@@ -59,6 +62,6 @@ final class RemoteReplicaRequests implements ShardControllerRequests {
     }
 
     void onMail(ShardControlMessage.ControllerResponse said) {
-        asked.remove(said.number()).take(said.response(), said.rejection());
+        requireNonNull(asked.remove(said.number())).take(said.response(), said.rejection());
     }
 }

@@ -16,6 +16,7 @@ import dev.seedlog.server.pipeline.ApiDefinition;
 import dev.seedlog.wire.WireMessage;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Messages between the first shard, which owns directories and metadata, and the other shards. They are immutable or
@@ -27,10 +28,10 @@ sealed interface ShardControlMessage extends ShardMessage {
      * A log directory.
      *
      * @param id its id; null if it is offline
-     * @param offline the reason if it is offline, or null
+     * @param offline the reason if it is offline
      * @param logs the logs in it that belong to the receiving shard
      */
-    record Directory(String path, Uuid id, LogDirectoryOffline offline, FoundLogs logs) {
+    record Directory(String path, @Nullable Uuid id, @Nullable LogDirectoryOffline offline, FoundLogs logs) {
     }
 
     /** To a worker: recover your logs. */
@@ -67,10 +68,11 @@ sealed interface ShardControlMessage extends ShardMessage {
     /**
      * To a worker: the controller's response.
      *
-     * @param response the response, or null
-     * @param rejection the error, or null
+     * @param response the response
+     * @param rejection the error
      */
-    record ControllerResponse(long number, WireMessage response, Rejection rejection) implements ShardControlMessage {
+    record ControllerResponse(long number, @Nullable WireMessage response,
+            @Nullable Rejection rejection) implements ShardControlMessage {
     }
 
     /** To the first shard: the metadata change is applied. */
@@ -122,7 +124,7 @@ sealed interface ShardControlMessage extends ShardMessage {
     }
 
     /** To a worker: the checkpoint is durable, or the disk failed. */
-    record Checkpointed(long number, DiskException failure) implements ShardControlMessage {
+    record Checkpointed(long number, @Nullable DiskException failure) implements ShardControlMessage {
     }
 
     /** To the first shard: a log was deleted. */

@@ -1,5 +1,7 @@
 package dev.seedlog.node;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.base.config.NodeConfig;
 import dev.seedlog.env.ShardEnv;
 import dev.seedlog.env.ShardMessage;
@@ -35,6 +37,7 @@ import dev.seedlog.server.telemetry.TelemetryService;
 import dev.seedlog.server.txn.TransactionService;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Serves the clients of a shard with its list of {@link BrokerService}s. On a node with several shards, requests are
@@ -46,8 +49,8 @@ final class ShardServing {
     private final List<BrokerService> services = new ArrayList<>();
     private final ApiTable localApis = new ApiTable();
     private final ApiTable forClients = new ApiTable();
-    private ConnectionManager clients;
-    private ShardWork work;
+    private @Nullable ConnectionManager clients;
+    private @Nullable ShardWork work;
 
     /** Creates the services that every shard has. */
     ShardServing(ShardEnv env, NodeConfig config, DataPlane data, MetadataView metadata, FeatureFacts features,
@@ -124,7 +127,7 @@ final class ShardServing {
 
     /** The client connections, which are not served at first. */
     ConnectionManager clients() {
-        return clients;
+        return requireClients();
     }
 
     /**
@@ -166,11 +169,16 @@ final class ShardServing {
 
     /** Closes the connections, and rejects requests of other shards. */
     void close() {
-        clients.close();
+        requireClients().close();
         shard.quotas().close();
         if (work != null) {
             work.close();
         }
         services.forEach(BrokerService::stop);
+    }
+
+    /** The connections, once serving has begun. */
+    private ConnectionManager requireClients() {
+        return requireNonNull(clients);
     }
 }

@@ -1,5 +1,7 @@
 package dev.seedlog.node;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.base.Invariant;
 import dev.seedlog.base.config.NodeConfig;
 import dev.seedlog.env.NetworkException;
@@ -14,6 +16,7 @@ import dev.seedlog.record.Codecs;
 import dev.seedlog.server.service.FeatureFacts;
 import dev.seedlog.server.shard.ApiRouting;
 import dev.seedlog.server.shard.ShardMailbox;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -35,9 +38,9 @@ final class WorkerShard implements ShardProgram {
     private WorkerState state = WorkerState.NEW;
     private MetadataImage image = MetadataImage.EMPTY;
     private long metadataOffset = -1;
-    private SharedDirectories directories;
-    private DataPlane data;
-    private ShardServing serving;
+    private @Nullable SharedDirectories directories;
+    private @Nullable DataPlane data;
+    private @Nullable ShardServing serving;
     private int unflushed;
 
     WorkerShard(NodeConfig config, CodecInstances instances, ShardEnv env, NodeControl control) {
@@ -88,12 +91,12 @@ final class WorkerShard implements ShardProgram {
         } else if (mail instanceof ShardControlMessage.Changed changed) {
             image = changed.image();
             metadataOffset = changed.offset();
-            data.onMetadata(changed.image(), changed.delta());
-            serving.onMetadata(changed.delta());
+            requireData().onMetadata(changed.image(), changed.delta());
+            requireServing().onMetadata(changed.delta());
             tellFirst(new ShardControlMessage.Applied(changed.number()));
         } else if (mail instanceof ShardControlMessage.Serve) {
             become(WorkerState.SERVING);
-            serving.clients().serve();
+            requireServing().clients().serve();
         } else if (mail instanceof ShardControlMessage.Admitted admitted) {
             admission.onMail(admitted);
         } else if (mail instanceof ShardControlMessage.ControllerResponse said) {
@@ -130,16 +133,16 @@ final class WorkerShard implements ShardProgram {
         image = follow.image();
         metadataOffset = follow.offset();
         FeatureFacts features = new FeatureFacts(() -> metadataOffset, follow::kraftVersion);
-        serving = new ShardServing(env, config, data, () -> image, features, mailbox);
+        serving = new ShardServing(env, config, requireData(), () -> image, features, mailbox);
         serving.begin(follow.offers(), admission);
         shareListeners(follow);
-        data.start(image);
+        requireData().start(image);
         tellFirst(new ShardControlMessage.Following());
     }
 
     private void shareListeners(ShardControlMessage.Follow follow) {
         try {
-            follow.listeners().forEach(serving.clients()::share);
+            follow.listeners().forEach(requireServing().clients()::share);
         } catch (NetworkException e) {
             // The first shard has closed the directories, because the node stops.
             LOG.debug("{}", e.getMessage());
@@ -167,7 +170,7 @@ final class WorkerShard implements ShardProgram {
             closed();
         } else {
             data.stop();
-            directories.closeCleanly(this::closed);
+            requireNonNull(directories).closeCleanly(this::closed);
         }
     }
 
@@ -218,5 +221,15 @@ final class WorkerShard implements ShardProgram {
         Invariant.check(state.canBecome(next), "broker-shard-state",
                 "shard state changed from " + state + " to " + next);
         state = next;
+    }
+
+    /** The data of this shard, once it is loaded. */
+    private DataPlane requireData() {
+        return requireNonNull(data);
+    }
+
+    /** The serving part, once this shard follows the metadata. */
+    private ShardServing requireServing() {
+        return requireNonNull(serving);
     }
 }

@@ -21,6 +21,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** Controls the other shards of a node. A step is complete when all of them have done it. */
 final class WorkerShards {
@@ -30,7 +31,7 @@ final class WorkerShards {
     private final ConnectionAdmission admission;
     private final MetadataGate gate;
     private int waitingFor;
-    private Runnable whenAllDid;
+    private @Nullable Runnable whenAllDid;
     private boolean following;
     private boolean closing;
     private boolean failing;

@@ -15,4 +15,7 @@
  * <p><b>Dead brokers.</b> {@code BrokerWatches} detects them by connections. {@code controller.EarlyFencing} decides
  * which of them are fenced before their session expires.
  */
+@NullMarked
 package dev.seedlog.node;
+
+import org.jspecify.annotations.NullMarked;

@@ -7,6 +7,7 @@ import dev.seedlog.env.OpenMode;
 import dev.seedlog.log.file.SmallFiles;
 import java.nio.ByteOrder;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The offset below which this replica's metadata log is both committed and flushed. A restarted replica never drops
@@ -26,7 +27,7 @@ final class CommitMark {
 
     private final Disk disk;
     private final String path;
-    private DiskFile file;
+    private @Nullable DiskFile file;
     private long offset;
 
     /** Continues the mark in a log's directory. */

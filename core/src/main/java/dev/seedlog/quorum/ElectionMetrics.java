@@ -10,6 +10,7 @@ import dev.seedlog.metadata.TopicPartitionId;
 import dev.seedlog.metric.Meter;
 import dev.seedlog.metric.MetricName;
 import dev.seedlog.metric.MetricReport;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Counts the elections of leaders outside the ISR ({@code kafka.controller:type=ControllerStats}). Every controller
@@ -47,7 +48,7 @@ final class ElectionMetrics {
         }
     }
 
-    private static PartitionImage find(MetadataImage image, TopicPartitionId id) {
+    private static @Nullable PartitionImage find(MetadataImage image, TopicPartitionId id) {
         TopicImage topic = image.topics().topic(id.topicId());
         return topic == null ? null : topic.partition(id.partitionId());
     }

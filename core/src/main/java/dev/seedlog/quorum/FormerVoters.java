@@ -35,7 +35,7 @@ final class FormerVoters {
         try {
             return state == null ? List.of() : QuorumStateFile.fixedVoters(state);
         } catch (JsonException e) {
-            throw new CorruptFileException(path, e.getMessage());
+            throw new CorruptFileException(path, String.valueOf(e.getMessage()));
         }
     }
 

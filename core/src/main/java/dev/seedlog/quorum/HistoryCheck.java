@@ -13,6 +13,7 @@ import dev.seedlog.raft.SnapshotId;
 import dev.seedlog.raft.message.SlicePayload;
 import dev.seedlog.record.BatchCursor;
 import dev.seedlog.wire.ErrorCode;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Verifies that a leader has the metadata that this replica has committed.
@@ -63,6 +64,7 @@ final class HistoryCheck {
     }
 
     /** The probe for the leader of an epoch; null if the log has no committed batch that this leader must have. */
+    @Nullable
     Probe probe(int leaderEpoch) {
         long start = view.startOffset();
         long committedEnd = Math.min(kernel.highWatermark(), view.end().offset());

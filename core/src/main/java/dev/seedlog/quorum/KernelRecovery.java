@@ -13,6 +13,7 @@ import dev.seedlog.raft.SnapshotId;
 import dev.seedlog.raft.message.ControlRecords;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Restores the Raft kernel of a replica from its log directory: voters, kraft.version, epoch and vote. */
 final class KernelRecovery {
@@ -60,6 +61,7 @@ final class KernelRecovery {
     }
 
     /** The reason why the replica cannot find its voters; null if it can. */
+    @Nullable
     String problemWith(ControlHistory controls) {
         boolean lost = controls.lastVoters().size() == 0 && settings.contacts().bootstrapServers().isEmpty();
         List<Integer> former = lost ? FormerVoters.ids(env.disk(), directory) : List.of();
@@ -70,7 +72,7 @@ final class KernelRecovery {
     /** The kernel in the epoch that the replica knew last. */
     RaftKernel kernel(ControlHistory controls) {
         RaftIdentity identity = new RaftIdentity(settings.clusterId(),
-                new ReplicaKey(settings.nodeId(), directory.directoryId()), settings.endpoints());
+                new ReplicaKey(settings.nodeId(), directory.requireDirectoryId()), settings.endpoints());
         return new RaftKernel(new RaftKernel.Setup(identity, settings.timeouts(),
                 new MetadataLogView(log, snapshots), controls, settings.contacts().bootstrapServers()), persisted,
                 env.random().fork("raft"));

@@ -1,6 +1,7 @@
 package dev.seedlog.quorum;
 
 import dev.seedlog.base.HostPort;
+import dev.seedlog.base.LateInit;
 import dev.seedlog.base.config.ConfigException;
 import dev.seedlog.base.config.NodeConfig;
 import dev.seedlog.base.config.ProcessRole;
@@ -24,6 +25,7 @@ import dev.seedlog.raft.VoterSet;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the first records of a cluster from {@code bootstrap.checkpoint}. Also formats an empty directory if this node
@@ -46,6 +48,7 @@ public final class MetadataBootstrap {
     private final List<MetadataRecord> first;
     private final Consumer<List<MetadataRecord>> onReady;
     private final Consumer<String> onFailure;
+    @LateInit
     private List<MetadataRecord> records;
     private int writing;
 
@@ -198,7 +201,7 @@ public final class MetadataBootstrap {
             writeRecords();
             return;
         }
-        Voter self = Voter.of(new ReplicaKey(settings.nodeId(), directory.directoryId()), settings.endpoints());
+        Voter self = Voter.of(new ReplicaKey(settings.nodeId(), directory.requireDirectoryId()), settings.endpoints());
         byte[] voters = SnapshotEncoder.encode(tools.builder(), SnapshotId.BOOTSTRAP.epoch(),
                 env.clock().epochMillis(), env.clock().epochMillis(), ControlHistory.DYNAMIC_VOTERS_VERSION,
                 new VoterSet(List.of(self)), List.of());
@@ -209,7 +212,7 @@ public final class MetadataBootstrap {
         env.disk().flushDirectory(directory.path(), this::onVoters);
     }
 
-    private void onVoters(DiskException failure) {
+    private void onVoters(@Nullable DiskException failure) {
         if (failure != null) {
             onFailure.accept(directory.health().fail("formatting", failure).getMessage());
         } else if (--writing == 0 && directory.health().isOnline()) {

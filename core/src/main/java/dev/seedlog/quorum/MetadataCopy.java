@@ -1,5 +1,7 @@
 package dev.seedlog.quorum;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.env.DirectoryEntry;
 import dev.seedlog.env.Disk;
 import dev.seedlog.log.file.CorruptFileException;
@@ -16,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The usable part of the files of a metadata log: the newest valid snapshot, and the valid batches that continue it
@@ -33,8 +36,8 @@ final class MetadataCopy {
     private SnapshotId snapshot = SnapshotId.NONE;
     private OffsetAndEpoch end = new OffsetAndEpoch(0, 0);
     private long lastTimestampMs = -1;
-    private CorruptFileException damagedSnapshot;
-    private CorruptFileException damagedSegment;
+    private @Nullable CorruptFileException damagedSnapshot;
+    private @Nullable CorruptFileException damagedSegment;
     /** The offset of the batch that is read next, whether it continues the snapshot or not. */
     private long scannedOffset;
     private long damagedOffset = Long.MAX_VALUE;
@@ -157,7 +160,7 @@ final class MetadataCopy {
 
     /** The path of {@link #snapshot()}, which must be present. */
     String snapshotPath() {
-        return snapshots.get(snapshot);
+        return requireNonNull(snapshots.get(snapshot));
     }
 
     /** The end of the usable records. */

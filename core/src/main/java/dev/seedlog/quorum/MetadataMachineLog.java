@@ -14,6 +14,7 @@ import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.WireWriter;
 import java.util.List;
 import org.agrona.ExpandableArrayBuffer;
+import org.jspecify.annotations.Nullable;
 
 /** Appends the controller's records to the metadata log. */
 final class MetadataMachineLog implements MachineLog<MetadataRecord> {
@@ -55,7 +56,7 @@ final class MetadataMachineLog implements MachineLog<MetadataRecord> {
     }
 
     @Override
-    public Rejection admit() {
+    public @Nullable Rejection admit() {
         return driver.state() == RaftDriver.State.RUNNING ? null : Rejection.of(ErrorCode.NOT_CONTROLLER);
     }
 

@@ -14,6 +14,7 @@ import dev.seedlog.wire.metadata.FeatureLevelRecord;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Validates the metadata on disk before anything is changed. If another version has written records or features that
@@ -30,7 +31,7 @@ public final class MetadataPreflight {
     private final RecordReader reader;
     private final SnapshotReader files;
     private FeaturesImage features = FeaturesImage.EMPTY;
-    private FeaturesImage beforeTransaction;
+    private @Nullable FeaturesImage beforeTransaction;
 
     private MetadataPreflight(Disk disk, RecordReader reader) {
         this.disk = disk;

@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -170,7 +171,7 @@ public final class MetadataQuorum implements ControllerLocation {
     }
 
     @Override
-    public HostPort remoteAddress() {
+    public @Nullable HostPort remoteAddress() {
         return leads() ? null : driver.leaderAddress();
     }
 
@@ -195,7 +196,7 @@ public final class MetadataQuorum implements ControllerLocation {
     }
 
     /** The state of the quorum, with times of {@link RaftDriver#clock()}; null if this node is not the leader. */
-    public QuorumDescription describe() {
+    public @Nullable QuorumDescription describe() {
         return driver.describe();
     }
 

@@ -18,6 +18,7 @@ import dev.seedlog.raft.VoterSet;
 import dev.seedlog.record.RecordReader;
 import java.util.List;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -90,7 +91,7 @@ final class MetadataRepair {
     }
 
     /** Writes the marker. {@code done} is called when it is durable. */
-    void begin(String damage, ControlHistory controls, Runnable done) {
+    void begin(@Nullable String damage, ControlHistory controls, Runnable done) {
         LOG.error("The metadata log is damaged: {}. This node fetches it again from the leader, and does not vote until"
                 + " then", damage);
         env.probes().hit("quorum.repair.begun");

@@ -1,5 +1,6 @@
 package dev.seedlog.quorum;
 
+import dev.seedlog.base.LateInit;
 import dev.seedlog.env.Timer;
 import dev.seedlog.env.Timers;
 import dev.seedlog.raft.RaftTimeouts;
@@ -25,6 +26,7 @@ final class OtherLeaders {
     private final BooleanSupplier hasDynamicVoters;
     private final long patienceNanos;
     private final Timer timer;
+    @LateInit
     private String error;
 
     /**
@@ -49,7 +51,7 @@ final class OtherLeaders {
             throw found;
         }
         if (!timer.armed()) {
-            error = found.getMessage();
+            error = String.valueOf(found.getMessage());
             LOG.error("This node ignores a leader, and stops unless it finds another one: {}", error);
             timer.startIn(patienceNanos);
         }

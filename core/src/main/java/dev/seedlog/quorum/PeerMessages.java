@@ -77,7 +77,7 @@ final class PeerMessages {
             return received(api, body, version).orElseThrow(() -> new WireFormatException(api + " response",
                     body.position(), "the response does not match the request"));
         } catch (BadBatchException | IllegalArgumentException e) {
-            throw new WireFormatException(api + " response", body.position(), e.getMessage());
+            throw new WireFormatException(api + " response", body.position(), String.valueOf(e.getMessage()));
         }
     }
 

@@ -1,6 +1,9 @@
 package dev.seedlog.quorum;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.base.Invariant;
+import dev.seedlog.base.LateInit;
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.base.Uuid;
 import dev.seedlog.env.DirectoryEntry;
@@ -20,6 +23,7 @@ import dev.seedlog.raft.VoterSet;
 import dev.seedlog.raft.message.MetadataPartition;
 import dev.seedlog.record.RecordReader;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Opens the metadata log: creates or recovers it, a bounded part per turn. Also completes the replacement of the log by
@@ -58,9 +62,10 @@ final class QuorumOpening {
     private final Consumer<Runnable> guard;
     private final Timer next;
     private State state = State.NAMING;
+    @LateInit
     private LogRecovery recovery;
     private boolean flushing;
-    private PartitionLog log;
+    private @Nullable PartitionLog log;
     private long committedOffset;
     private ControlHistory controls = new ControlHistory(VoterSet.EMPTY);
 
@@ -99,7 +104,7 @@ final class QuorumOpening {
      *
      * @param damaged the opening of the damaged log
      */
-    void startRepair(QuorumOpening damaged, String damage, ControlHistory known) {
+    void startRepair(QuorumOpening damaged, @Nullable String damage, ControlHistory known) {
         repair.begin(damage, known, () -> {
             if (damaged.log != null) {
                 damaged.log.close();
@@ -216,9 +221,9 @@ final class QuorumOpening {
 
     /** Whether a snapshot is newer than the log. It came from a leader to replace the log. */
     private boolean isBehind(SnapshotId latest) {
-        int epoch = log.leaderEpochs().latestEpoch();
-        return latest.endOffset() > log.logEndOffset() || latest.endOffset() > 0 && latest.epoch() > epoch
-                && log.logEndOffset() > log.logStartOffset();
+        int epoch = requireLog().leaderEpochs().latestEpoch();
+        return latest.endOffset() > requireLog().logEndOffset() || latest.endOffset() > 0 && latest.epoch() > epoch
+                && requireLog().logEndOffset() > requireLog().logStartOffset();
     }
 
     /** The log is appendable again after it was replaced. */
@@ -229,15 +234,16 @@ final class QuorumOpening {
     }
 
     private void open() {
-        long start = log.logStartOffset();
+        long start = requireLog().logStartOffset();
         if (start > 0 && !snapshots.endingAt(start).isPresent()
-                && snapshots.upTo(log.logEndOffset()).endOffset() < start) {
-            throw new CorruptFileException(log.directory(), "the log begins at offset " + start
+                && snapshots.upTo(requireLog().logEndOffset()).endOffset() < start) {
+            throw new CorruptFileException(requireLog().directory(), "the log begins at offset " + start
                     + ", and there is no snapshot of the records before it");
         }
-        if (log.logEndOffset() < committedOffset) {
-            throw new CorruptFileException(log.directory(), "the log ends at offset " + log.logEndOffset()
-                    + ", but the records below " + committedOffset + " were committed");
+        if (requireLog().logEndOffset() < committedOffset) {
+            throw new CorruptFileException(requireLog().directory(),
+                    "the log ends at offset " + requireLog().logEndOffset()
+                            + ", but the records below " + committedOffset + " were committed");
         }
         become(State.OPEN);
         onOpen.accept(log);
@@ -247,5 +253,10 @@ final class QuorumOpening {
         Invariant.check(following.ordinal() > state.ordinal(), "quorum-opening-state",
                 "opening state went back from " + state);
         state = following;
+    }
+
+    /** The log, once it has been loaded or created. */
+    private PartitionLog requireLog() {
+        return requireNonNull(log);
     }
 }

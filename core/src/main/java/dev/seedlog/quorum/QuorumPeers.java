@@ -1,6 +1,9 @@
 package dev.seedlog.quorum;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.base.HostPort;
+import dev.seedlog.base.LateInit;
 import dev.seedlog.env.CloseReason;
 import dev.seedlog.env.ShardEnv;
 import dev.seedlog.metric.ConnectionMeter;
@@ -23,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -50,7 +54,7 @@ final class QuorumPeers {
     private final OtherLeaders otherLeaders;
     private final Consumer<Runnable> guard;
     private final ConnectionMeter connections;
-    private HistoryCheck history;
+    private @Nullable HistoryCheck history;
     private boolean known;
 
     /**
@@ -148,9 +152,9 @@ final class QuorumPeers {
         private final Peer peer;
         private final RaftEffect.SendRequest send;
         /** The check of the kernel that has sent the request. A later kernel must not get the result. */
-        private final HistoryCheck check;
+        private final @Nullable HistoryCheck check;
 
-        private Pending(Peer peer, RaftEffect.SendRequest send, HistoryCheck check) {
+        private Pending(Peer peer, RaftEffect.SendRequest send, @Nullable HistoryCheck check) {
             this.peer = peer;
             this.send = send;
             this.check = check;
@@ -177,7 +181,7 @@ final class QuorumPeers {
         }
 
         private void probeOr(int epoch, Runnable otherwise, Consumer<RaftResponse> then) {
-            HistoryCheck.Probe probe = check.probe(epoch);
+            HistoryCheck.Probe probe = requireNonNull(check).probe(epoch);
             if (probe == null) {
                 otherwise.run();
             } else {
@@ -274,16 +278,17 @@ final class QuorumPeers {
     /** The connection to a peer, and its reconnect backoff. */
     private final class Peer implements ChannelListener {
         private final int id;
-        private HostPort address;
-        private RequestChannel channel;
+        private @Nullable HostPort address;
+        private @Nullable RequestChannel channel;
         private long backoffNanos;
         private long retryAtNanos = Long.MIN_VALUE;
         private boolean connected;
         /** The result of the probes on the current connection. */
+        @LateInit
         private HistoryCheck.Verdict verdict;
         /** Whether a probe is in flight that no request of the kernel waits for. */
         private boolean isProbed;
-        private CloseReason endedWhy;
+        private @Nullable CloseReason endedWhy;
         /** Whether the last connection was closed by the peer or the network. */
         private boolean ended;
 
@@ -321,8 +326,10 @@ final class QuorumPeers {
 
         void call(RaftRequest request, Consumer<RaftResponse> onResponse, Runnable onLost) {
             Api api = PeerMessages.api(request);
-            if (channel.closed() || !channel.send(api, api.highestVersion(), PeerMessages.message(request),
-                    settings.timeouts().requestNanos(), new Receiver(api, address, onResponse, onLost))) {
+            if (requireNonNull(channel).closed()
+                    || !channel.send(api, api.highestVersion(), PeerMessages.message(request),
+                            settings.timeouts().requestNanos(),
+                            new Receiver(api, requireNonNull(address), onResponse, onLost))) {
                 onLost.run();
             }
         }

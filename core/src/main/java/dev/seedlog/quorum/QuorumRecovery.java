@@ -1,5 +1,7 @@
 package dev.seedlog.quorum;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.base.Uuid;
 import dev.seedlog.base.config.ConfigException;
 import dev.seedlog.base.config.NodeConfig;
@@ -26,6 +28,7 @@ import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The plan to rebuild a lost quorum from the best surviving copy of the metadata log. Making it changes no file.
@@ -41,20 +44,21 @@ public final class QuorumRecovery {
     static final int EPOCH_STEP = 100_000;
 
     private final NodeConfig config;
-    private final MetaProperties own;
+    private final @Nullable MetaProperties own;
     private final List<SurvivingCopy> copies = new ArrayList<>();
-    private final SurvivingCopy best;
+    private final @Nullable SurvivingCopy best;
     private final boolean isChosen;
-    private final String clusterId;
+    private final @Nullable String clusterId;
 
     /**
      * Reads this node's copy and others.
      *
      * @param sources log directories of other nodes, or directories of metadata logs
-     * @param chosen the source to use even if it is not the best one, or null
+     * @param chosen the source to use even if it is not the best one
      * @throws ConfigException if a source does not exist, has no metadata log, or is of another cluster
      */
-    public QuorumRecovery(Disk disk, RecordReader records, NodeConfig config, List<String> sources, String chosen) {
+    public QuorumRecovery(Disk disk, RecordReader records, NodeConfig config, List<String> sources,
+            @Nullable String chosen) {
         this.config = config;
         this.own = DirectoryIdentity.read(disk, config.metadataLogDir());
         this.isChosen = chosen != null;
@@ -78,7 +82,7 @@ public final class QuorumRecovery {
         this.clusterId = commonClusterId();
     }
 
-    private String commonClusterId() {
+    private @Nullable String commonClusterId() {
         String id = own == null ? null : own.clusterId();
         for (SurvivingCopy copy : copies) {
             if (id != null && copy.clusterId() != null && !id.equals(copy.clusterId())) {
@@ -99,7 +103,7 @@ public final class QuorumRecovery {
     }
 
     /** The reason why this node cannot be recovered from these copies, and the remedy; null if it can. */
-    public String obstacle() {
+    public @Nullable String obstacle() {
         if (best == null) {
             return "no copy has usable records. Copy meta.properties and " + QuorumOpening.PARTITION + " of a surviving"
                     + " controller or broker into a directory on this machine, and name it with --from";
@@ -124,7 +128,7 @@ public final class QuorumRecovery {
     }
 
     private boolean isDynamic() {
-        return best.files().controls().lastVersion() >= ControlHistory.DYNAMIC_VOTERS_VERSION;
+        return requireBest().files().controls().lastVersion() >= ControlHistory.DYNAMIC_VOTERS_VERSION;
     }
 
     private int newEpoch() {
@@ -133,10 +137,10 @@ public final class QuorumRecovery {
 
     /** The lines that say what {@link #execute} does, and what is lost. There must be no {@link #obstacle()}. */
     public List<String> plan() {
-        long end = best.files().end().offset();
+        long end = requireBest().files().end().offset();
         List<String> lines = new ArrayList<>();
         lines.add("Plan for controller " + config.nodeId() + ":");
-        lines.add("  - take the metadata up to offset " + end + " from " + best.name());
+        lines.add("  - take the metadata up to offset " + end + " from " + requireBest().name());
         if (copies.stream().anyMatch(copy -> copy.source().equals(config.metadataLogDir()))) {
             lines.add("  - keep its present files as " + config.metadataLogDir() + "/" + QuorumOpening.PARTITION + "."
                     + RecoveredLog.REASON + "-*" + LogFileNames.STRAY);
@@ -145,7 +149,7 @@ public final class QuorumRecovery {
         if (isDynamic()) {
             lines.add("  - make it the only voter");
         }
-        long committed = copies.stream().filter(copy -> copy == best || !copy.contradicts(best))
+        long committed = copies.stream().filter(copy -> copy == best || !copy.contradicts(requireNonNull(best)))
                 .mapToLong(SurvivingCopy::committedOffset).max().orElseThrow();
         if (committed > end) {
             lines.add("WARNING: the changes from offset " + end + " to " + committed + " were committed, and are not in"
@@ -182,16 +186,24 @@ public final class QuorumRecovery {
     public void execute(ShardEnv env, BatchBuilder builder, Endpoints endpoints, Uuid newDirectoryId, DiskDone done) {
         MetaProperties identity = new DirectoryIdentity(clusterId, config.nodeId(), newDirectoryId)
                 .resolve(config.metadataLogDir(), own);
-        RecoveredLog log = new RecoveredLog(env, config.metadataLogDir(), best);
-        int version = best.files().controls().lastVersion();
-        VoterSet voters = QuorumSettings.of(config, clusterId, endpoints).staticVoters();
+        RecoveredLog log = new RecoveredLog(env, config.metadataLogDir(), requireBest());
+        int version = requireBest().files().controls().lastVersion();
+        VoterSet voters = QuorumSettings.of(config, requireNonNull(clusterId), endpoints).staticVoters();
         if (isDynamic()) {
-            voters = new VoterSet(List.of(Voter.of(new ReplicaKey(config.nodeId(), identity.directoryId()),
-                    endpoints)));
-            log.append(ControlRecords.votersBatch(builder, new RaftEffect.AppendVoters(best.files().end().offset(),
-                    newEpoch(), version, voters), env.clock().epochMillis()));
+            voters = new VoterSet(
+                    List.of(Voter.of(new ReplicaKey(config.nodeId(), requireNonNull(identity.directoryId())),
+                            endpoints)));
+            log.append(ControlRecords.votersBatch(builder,
+                    new RaftEffect.AppendVoters(requireBest().files().end().offset(),
+                            newEpoch(), version, voters),
+                    env.clock().epochMillis()));
         }
         log.install(QuorumStateFile.write(new QuorumState(newEpoch(), -1, ReplicaKey.NONE), version, voters),
                 identity.equals(own) ? null : identity, done);
+    }
+
+    /** The best copy, if a recovery is possible. */
+    private SurvivingCopy requireBest() {
+        return requireNonNull(best);
     }
 }

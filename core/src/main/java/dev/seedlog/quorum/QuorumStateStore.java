@@ -1,5 +1,7 @@
 package dev.seedlog.quorum;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.base.json.JsonException;
 import dev.seedlog.env.Disk;
 import dev.seedlog.env.DiskException;
@@ -10,6 +12,7 @@ import dev.seedlog.raft.QuorumState;
 import dev.seedlog.raft.QuorumStateFile;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
+import org.jspecify.annotations.Nullable;
 
 /** Writes the file {@code quorum-state}. One write is in flight at a time; only the latest pending one follows. */
 final class QuorumStateStore {
@@ -21,8 +24,8 @@ final class QuorumStateStore {
     private final String directory;
     private final LongConsumer onPersisted;
     private final Consumer<DiskException> onFailure;
-    private Content writing;
-    private Content waiting;
+    private @Nullable Content writing;
+    private @Nullable Content waiting;
 
     /**
      * @param onPersisted called with each generation that is durable, in a later turn
@@ -46,7 +49,7 @@ final class QuorumStateStore {
         try {
             return bytes == null ? QuorumState.INITIAL : QuorumStateFile.read(bytes);
         } catch (JsonException e) {
-            throw new CorruptFileException(path, e.getMessage());
+            throw new CorruptFileException(path, String.valueOf(e.getMessage()));
         }
     }
 
@@ -64,15 +67,15 @@ final class QuorumStateStore {
     private void writeNext() {
         writing = waiting;
         waiting = null;
-        FileReplacement.start(disk, directory, QuorumStateFile.NAME, writing.bytes(), this::onDone);
+        FileReplacement.start(disk, directory, QuorumStateFile.NAME, requireNonNull(writing).bytes(), this::onDone);
     }
 
-    private void onDone(DiskException failure) {
+    private void onDone(@Nullable DiskException failure) {
         if (failure != null) {
             onFailure.accept(failure);
             return;
         }
-        long generation = writing.generation();
+        long generation = requireNonNull(writing).generation();
         writing = null;
         try {
             if (waiting != null) {

@@ -1,8 +1,11 @@
 package dev.seedlog.quorum;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.base.HostPort;
 import dev.seedlog.base.Invariant;
 import dev.seedlog.base.InvariantViolation;
+import dev.seedlog.base.LateInit;
 import dev.seedlog.base.Nanos;
 import dev.seedlog.env.Clock;
 import dev.seedlog.env.DiskException;
@@ -35,6 +38,7 @@ import dev.seedlog.wire.Payload;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Locale;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -80,18 +84,21 @@ public final class RaftDriver implements PartitionLog.Listener, RaftEffects.Driv
     private final ArrayDeque<RaftInput> inputs = new ArrayDeque<>();
     private final ArrayDeque<Runnable> callbacks = new ArrayDeque<>();
     private State state = State.NEW;
+    @LateInit
     private QuorumOpening opening;
-    private String damage;
+    private @Nullable String damage;
+    @LateInit
     private PartitionLog log;
+    @LateInit
     private MetadataLogReader reader;
-    private RaftEffects effects;
-    private RaftKernel kernel;
+    private @Nullable RaftEffects effects;
+    private @Nullable RaftKernel kernel;
     private boolean stepping;
     private boolean notifying;
     private boolean hasRejectedJoin;
     private long appendedAt = NO_OFFSET;
     private long nextHandle;
-    private Runnable onShutdown;
+    private @Nullable Runnable onShutdown;
 
     /** Creates a replica whose log directory is open. */
     public RaftDriver(ShardEnv env, LogDirectory directory, QuorumSettings settings, QuorumTools tools,
@@ -172,9 +179,9 @@ public final class RaftDriver implements PartitionLog.Listener, RaftEffects.Driv
         }
         if (found.path().endsWith(QuorumStateFile.NAME)) {
             // No other replica knows this one's vote.
-            fail(found.getMessage());
+            fail(String.valueOf(found.getMessage()));
         } else if (!MetadataRepair.hasSource(settings, controls.lastVoters(), state == State.RUNNING)) {
-            fail(MetadataRepair.withoutOtherVoter(found.getMessage()));
+            fail(MetadataRepair.withoutOtherVoter(String.valueOf(found.getMessage())));
         } else if (onShutdown != null) {
             shutdownCompleted();
             runCallbacks();
@@ -234,13 +241,13 @@ public final class RaftDriver implements PartitionLog.Listener, RaftEffects.Driv
         try {
             while (!inputs.isEmpty() && state == State.RUNNING) {
                 RaftInput input = inputs.poll();
-                RaftOutput output = kernel.step(input, clock.nanoTime());
+                RaftOutput output = requireKernel().step(input, clock.nanoTime());
                 if (LOGGER.isTraceEnabled()) {
                     LOGGER.trace("node {} at {}: {} -> {}", settings.nodeId(), env.clock().epochMillis(),
                             input, output.effects());
                 }
                 for (RaftEffect effect : output.effects()) {
-                    effects.carryOut(effect);
+                    requireEffects().carryOut(effect);
                 }
                 arm(output.nextDeadlineNanos());
             }
@@ -285,11 +292,11 @@ public final class RaftDriver implements PartitionLog.Listener, RaftEffects.Driv
         do {
             directory.turnWrites().writeAll();
             if (directory.health().isOnline()) {
-                guarded(effects::requestFlushes);
+                guarded(requireEffects()::requestFlushes);
                 runCallbacks();
             }
             // Listeners of a commit may have appended.
-        } while (state == State.RUNNING && directory.health().isOnline() && effects.wantsFlush());
+        } while (state == State.RUNNING && directory.health().isOnline() && requireEffects().wantsFlush());
         tools.frames().endTurn();
     }
 
@@ -317,7 +324,7 @@ public final class RaftDriver implements PartitionLog.Listener, RaftEffects.Driv
         if (state == State.RUNNING && isJoiningStandaloneNode(request)) {
             reply.reply(new RaftResponse.Rejected(ErrorCode.INVALID_REQUEST), Payload.EMPTY);
         } else if (state == State.RUNNING) {
-            give(new RaftInput.RequestReceived(effects.expectReply(reply), request));
+            give(new RaftInput.RequestReceived(requireEffects().expectReply(reply), request));
         } else {
             reply.reply(new RaftResponse.Rejected(ErrorCode.BROKER_NOT_AVAILABLE), Payload.EMPTY);
         }
@@ -389,12 +396,13 @@ public final class RaftDriver implements PartitionLog.Listener, RaftEffects.Driv
 
     @Override
     public void diskFailed(DiskException failure) {
-        fail(directory.health().fail("writing to " + QuorumOpening.path(directory), failure).getMessage());
+        fail(String
+                .valueOf(directory.health().fail("writing to " + QuorumOpening.path(directory), failure).getMessage()));
     }
 
     /** The metadata log directory went offline. */
     public void directoryOffline(LogDirectoryOffline reason) {
-        fail(reason.getMessage());
+        fail(String.valueOf(reason.getMessage()));
     }
 
     private void failUnlessLeader(String why) {
@@ -422,7 +430,7 @@ public final class RaftDriver implements PartitionLog.Listener, RaftEffects.Driv
             onDamage(e);
         } catch (LogDirectoryOffline | OtherHistoryException | BadBatchException | MetadataReplayException
                 | UnsupportedFeatureException e) {
-            fail(e.getMessage());
+            fail(String.valueOf(e.getMessage()));
         } catch (DiskException e) {
             diskFailed(e);
         }
@@ -437,12 +445,12 @@ public final class RaftDriver implements PartitionLog.Listener, RaftEffects.Driv
 
     @Override
     public void onFlushed(PartitionLog flushed) {
-        whileRunning(() -> effects.onFlushed());
+        whileRunning(() -> requireEffects().onFlushed());
     }
 
     @Override
     public void onAppendable(PartitionLog truncated) {
-        whileRunning(() -> effects.onAppendable());
+        whileRunning(() -> requireEffects().onAppendable());
         whileOpening(opening::onAppendable);
     }
 
@@ -453,12 +461,12 @@ public final class RaftDriver implements PartitionLog.Listener, RaftEffects.Driv
 
     /** Whether this node knows everything that was committed when it started. */
     boolean caughtUp() {
-        return hasCurrentKernel() && kernel.caughtUp();
+        return hasCurrentKernel() && requireKernel().caughtUp();
     }
 
     /** Whether the log is being fetched again after damage. */
     boolean isUnderRepair() {
-        return hasCurrentKernel() ? kernel.isUnderRepair() : damage != null;
+        return hasCurrentKernel() ? requireKernel().isUnderRepair() : damage != null;
     }
 
     private boolean hasCurrentKernel() {
@@ -466,8 +474,8 @@ public final class RaftDriver implements PartitionLog.Listener, RaftEffects.Driv
     }
 
     /** The state of the quorum; null if this replica is not the leader. */
-    public QuorumDescription describe() {
-        return hasCurrentKernel() ? kernel.describe() : null;
+    public @Nullable QuorumDescription describe() {
+        return hasCurrentKernel() ? requireKernel().describe() : null;
     }
 
     /** The latest epoch, its leader, and this replica's vote. */
@@ -477,15 +485,16 @@ public final class RaftDriver implements PartitionLog.Listener, RaftEffects.Driv
 
     /** Whether this replica is the leader. */
     boolean leads() {
-        return state == State.RUNNING && kernel.role() == RaftRole.LEADER;
+        return state == State.RUNNING && requireKernel().role() == RaftRole.LEADER;
     }
 
     /** The role in the quorum as Kafka names it, such as "leader". */
     String role() {
-        return kernel.role().name().toLowerCase(Locale.ROOT);
+        return requireKernel().role().name().toLowerCase(Locale.ROOT);
     }
 
-    /** The leader's address on this node's listener, or null. */
+    /** The leader's address on this node's listener. */
+    @Nullable
     HostPort leaderAddress() {
         return kernel == null || !quorumState().hasLeader() || quorumState().leaderId() == settings.nodeId() ? null
                 : kernel.leaderEndpoints().addressOf(settings.listener());
@@ -498,7 +507,7 @@ public final class RaftDriver implements PartitionLog.Listener, RaftEffects.Driv
 
     /** The log end offset. */
     public long endOffset() {
-        return kernel.logEnd().offset();
+        return requireKernel().logEnd().offset();
     }
 
     @Override
@@ -544,5 +553,15 @@ public final class RaftDriver implements PartitionLog.Listener, RaftEffects.Driv
         Invariant.check(ends || repairs || next.ordinal() == state.ordinal() + 1, "quorum-driver-state",
                 state + " cannot become " + next);
         state = next;
+    }
+
+    /** The effects, which are created with the kernel. */
+    private RaftEffects requireEffects() {
+        return requireNonNull(effects);
+    }
+
+    /** The kernel, once the log has been opened. */
+    private RaftKernel requireKernel() {
+        return requireNonNull(kernel);
     }
 }

@@ -1,5 +1,7 @@
 package dev.seedlog.quorum;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.base.BufferSlice;
 import dev.seedlog.base.Invariant;
 import dev.seedlog.base.InvariantViolation;
@@ -24,6 +26,7 @@ import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.Payload;
 import java.util.TreeMap;
 import org.agrona.MutableDirectBuffer;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -75,9 +78,9 @@ final class RaftEffects {
     private final MetadataScrubber scrubber;
     private final TreeMap<Long, RaftReply> replies = new TreeMap<>();
     private long nextRequestId;
-    private RaftEffect.FlushLog flush;
+    private RaftEffect.@Nullable FlushLog flush;
     private boolean flushRequested;
-    private RaftInput whenAppendable;
+    private @Nullable RaftInput whenAppendable;
     private SnapshotId lastRejected = SnapshotId.NONE;
 
     RaftEffects(Driver driver, QuorumSettings settings, RaftListener listener, ShardEnv env, QuorumTools tools,
@@ -145,7 +148,7 @@ final class RaftEffects {
         } else if (effect instanceof RaftEffect.SendRequest send) {
             peers.send(send);
         } else if (effect instanceof RaftEffect.Reply reply) {
-            replies.remove(reply.requestId()).reply(reply.response(), Payload.EMPTY);
+            requireNonNull(replies.remove(reply.requestId())).reply(reply.response(), Payload.EMPTY);
         } else if (effect instanceof RaftEffect.ReplyWithRecords reply) {
             replyWithRecords(reply);
         } else if (effect instanceof RaftEffect.ReplyWithSnapshot reply) {
@@ -229,7 +232,7 @@ final class RaftEffects {
         long toOffset = reply.fromOffset() < log.highWatermark()
                 ? logReader.verifySome(reply.fromOffset(), reply.toOffset()) : reply.toOffset();
         LogRead read = log.read(reply.fromOffset(), Math.max(1, reply.maxBytes()), true, toOffset);
-        replies.remove(reply.requestId()).reply(reply.header(),
+        requireNonNull(replies.remove(reply.requestId())).reply(reply.header(),
                 read.region() == null ? Payload.EMPTY : Payload.of(read.region()));
     }
 
@@ -238,7 +241,7 @@ final class RaftEffects {
         if (header.position() == 0) {
             reader.readControls(snapshots.path(header.snapshotId()));
         }
-        replies.remove(reply.requestId()).reply(header,
+        requireNonNull(replies.remove(reply.requestId())).reply(header,
                 Payload.of(snapshots.region(header.snapshotId(), header.position(), reply.maxBytes())));
     }
 

@@ -1,5 +1,7 @@
 package dev.seedlog.quorum;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.base.BufferSlice;
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.base.Uuid;
@@ -20,6 +22,7 @@ import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.SortedMap;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Writes a surviving copy as the metadata log of a stopped node. The new directory is complete and durable under a name
@@ -58,7 +61,7 @@ final class RecoveredLog {
      * @param quorumState the content of {@code quorum-state}
      * @param identity the content of {@code meta.properties}; null to leave the file as it is
      */
-    void install(byte[] quorumState, MetaProperties identity, DiskDone done) {
+    void install(byte[] quorumState, @Nullable MetaProperties identity, DiskDone done) {
         SnapshotId snapshot = copy.files().snapshot();
         long startOffset = Math.max(0, snapshot.endOffset());
         long endOffset = copy.files().end().offset();
@@ -66,7 +69,8 @@ final class RecoveredLog {
         String staged = aside("recovering");
         disk.createDirectories(staged);
         if (snapshot.isPresent()) {
-            write(staged, snapshot.fileName(), SmallFiles.read(disk, copy.files().snapshotPath(), Integer.MAX_VALUE));
+            write(staged, snapshot.fileName(),
+                    requireNonNull(SmallFiles.read(disk, copy.files().snapshotPath(), Integer.MAX_VALUE)));
         }
         write(staged, LogFileNames.file("", startOffset, LogFileNames.LOG).substring(1), segment);
         write(staged, LogFileNames.PARTITION_METADATA, PartitionMetadata.encode(Uuid.METADATA_TOPIC_ID));

@@ -5,6 +5,7 @@ import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.PartitionImage;
 import dev.seedlog.metadata.TopicImage;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Checks that a leader's snapshot can be a later state of the metadata that this node has committed. A snapshot has no
@@ -16,7 +17,7 @@ final class SnapshotLineage {
     }
 
     /** Describes why {@code later} cannot have evolved from {@code known}; null if it can. */
-    static String contradiction(MetadataImage known, MetadataImage later, int nodeId) {
+    static @Nullable String contradiction(MetadataImage known, MetadataImage later, int nodeId) {
         for (BrokerImage broker : known.cluster().brokers().values()) {
             BrokerImage other = later.cluster().broker(broker.id());
             if (other != null && other.epoch() < broker.epoch()) {

@@ -1,5 +1,7 @@
 package dev.seedlog.quorum;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.base.BufferSlice;
 import dev.seedlog.env.Disk;
 import dev.seedlog.env.DiskException;
@@ -94,7 +96,8 @@ final class SnapshotReader {
     static void decode(RecordReader reader, RecordBatch batch, long errorOffset, List<MetadataRecord> into) {
         reader.wrap(batch);
         while (reader.next()) {
-            into.add(MetadataRecordCodec.read(reader.hasValue() ? reader.value() : BufferSlice.EMPTY, errorOffset));
+            into.add(MetadataRecordCodec.read(requireNonNull(reader.hasValue() ? reader.value() : BufferSlice.EMPTY),
+                    errorOffset));
         }
     }
 
@@ -106,8 +109,9 @@ final class SnapshotReader {
             footer |= type == ControlRecordType.SNAPSHOT_FOOTER;
             if (type == ControlRecordType.SNAPSHOT_HEADER && reader.hasValue()) {
                 try {
-                    timestampMs[0] = SnapshotHeaderRecord.read(new WireReader().wrap(reader.value()), (short) 0)
-                            .lastContainedLogTimestamp();
+                    timestampMs[0] =
+                            SnapshotHeaderRecord.read(new WireReader().wrap(requireNonNull(reader.value())), (short) 0)
+                                    .lastContainedLogTimestamp();
                 } catch (WireFormatException e) {
                     throw new CorruptFileException(path, "its header: " + e.getMessage());
                 }
@@ -172,7 +176,7 @@ final class SnapshotReader {
                 position += used;
             }
         } catch (BadBatchException e) {
-            throw new CorruptFileException(path, e.getMessage());
+            throw new CorruptFileException(path, String.valueOf(e.getMessage()));
         } finally {
             file.close();
         }

@@ -1,5 +1,7 @@
 package dev.seedlog.quorum;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.base.BufferSlice;
 import dev.seedlog.base.FileRegion;
 import dev.seedlog.env.DirectoryEntry;
@@ -14,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The snapshots in the metadata log's directory. A new one is written to a temporary file, flushed and renamed. It is
@@ -27,7 +30,7 @@ final class SnapshotStore {
     private final String directory;
     private final TreeMap<SnapshotId, Long> sizes = new TreeMap<>();
     private SnapshotId downloading = SnapshotId.NONE;
-    private DiskFile download;
+    private @Nullable DiskFile download;
     private int finishing;
 
     SnapshotStore(Disk disk, String directory) {
@@ -123,7 +126,7 @@ final class SnapshotStore {
 
     /** Writes received bytes. */
     void write(long position, BufferSlice bytes) {
-        download.write(position, new BufferSlice[] {bytes}, 1);
+        requireNonNull(download).write(position, new BufferSlice[] {bytes}, 1);
     }
 
     /** Deletes an incomplete snapshot. */
@@ -139,7 +142,7 @@ final class SnapshotStore {
         DiskFile file = download;
         download = null;
         downloading = SnapshotId.NONE;
-        finish(id, file, done);
+        finish(id, requireNonNull(file), done);
     }
 
     private void endDownload() {

@@ -23,6 +23,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.jspecify.annotations.Nullable;
 
 /** One node's copy of the metadata log, as {@link QuorumRecovery} finds it on a disk. */
 final class SurvivingCopy {
@@ -33,7 +34,7 @@ final class SurvivingCopy {
 
     private final String source;
     private final String ending;
-    private final MetaProperties owner;
+    private final @Nullable MetaProperties owner;
     private final MetadataCopy files;
     private final long committedOffset;
     private final int knownEpoch;
@@ -161,6 +162,7 @@ final class SurvivingCopy {
     }
 
     /** The id of its cluster; null if {@code meta.properties} was not copied with it. */
+    @Nullable
     String clusterId() {
         return owner == null ? null : owner.clusterId();
     }

@@ -22,4 +22,7 @@
  * <p><b>Failover.</b> A voter whose connection to the leader was closed, and is now refused, starts a pre-vote at once
  * instead of waiting for the fetch timeout.
  */
+@NullMarked
 package dev.seedlog.quorum;
+
+import org.jspecify.annotations.NullMarked;

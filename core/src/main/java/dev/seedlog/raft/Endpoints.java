@@ -2,6 +2,7 @@ package dev.seedlog.raft;
 
 import dev.seedlog.base.HostPort;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The addresses of a replica by listener name. The driver uses the one of its controller listener; the kernel only
@@ -27,7 +28,7 @@ public record Endpoints(List<Endpoint> all) {
     }
 
     /** The address of a listener; without one of that name, the first address; null if there is none. */
-    public HostPort addressOf(String listener) {
+    public @Nullable HostPort addressOf(String listener) {
         for (Endpoint endpoint : all) {
             if (endpoint.listener().equals(listener)) {
                 return endpoint.address();

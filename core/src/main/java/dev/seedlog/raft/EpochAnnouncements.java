@@ -1,5 +1,7 @@
 package dev.seedlog.raft;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.raft.Fencing.Outcome;
 import dev.seedlog.wire.ErrorCode;
 import java.util.List;
@@ -116,7 +118,7 @@ final class EpochAnnouncements {
         }
         long period = state.timeouts.beginQuorumEpochNanos();
         for (Voter voter : leader.voterSet().voters()) {
-            ReplicaProgress progress = leader.progress(voter.key(), state.now);
+            ReplicaProgress progress = requireNonNull(leader.progress(voter.key(), state.now));
             boolean fetches = progress.lastFetchNanos >= 0 && state.now - progress.lastFetchNanos < period;
             int id = voter.key().id();
             if (id != state.localId() && !(progress.acknowledged && fetches)

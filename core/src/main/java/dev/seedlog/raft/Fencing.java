@@ -1,6 +1,7 @@
 package dev.seedlog.raft;
 
 import dev.seedlog.wire.ErrorCode;
+import org.jspecify.annotations.Nullable;
 
 /** Validates requests, and applies the leader and epoch in responses. */
 final class Fencing {
@@ -23,7 +24,7 @@ final class Fencing {
         this.changes = changes;
     }
 
-    boolean isOtherCluster(String clusterId) {
+    boolean isOtherCluster(@Nullable String clusterId) {
         return clusterId != null && !clusterId.equals(state.identity.clusterId());
     }
 

@@ -1,5 +1,7 @@
 package dev.seedlog.raft;
 
+import org.jspecify.annotations.Nullable;
+
 /** The state of a follower. */
 final class FollowerState implements RoleState {
 
@@ -21,7 +23,8 @@ final class FollowerState implements RoleState {
     long earlyElectionDeadline = RaftOutput.NO_DEADLINE;
     /** The time of the next UpdateRaftVoter, if the voter set is outdated for this replica. */
     long updateVoterDeadline;
-    /** The snapshot being fetched, or null. */
+    /** The snapshot being fetched. */
+    @Nullable
     SnapshotId snapshot;
     /** The number of bytes of the snapshot received so far. */
     long snapshotPosition;

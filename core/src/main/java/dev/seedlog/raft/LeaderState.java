@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The state of a leader: the progress of each replica, and the high watermark.
@@ -35,7 +36,8 @@ final class LeaderState implements RoleState {
     long highWatermark = -1;
     long beginQuorumEpochDeadline;
     long checkQuorumDeadline;
-    /** The waiting change of the voters, or null. */
+    /** The waiting change of the voters. */
+    @Nullable
     VoterChange voterChange;
 
     private final ReplicaKey local;
@@ -98,6 +100,7 @@ final class LeaderState implements RoleState {
     }
 
     /** The progress of a replica; null for the leader itself and for unknown replicas. */
+    @Nullable
     ReplicaProgress progress(ReplicaKey replica, long now) {
         ReplicaProgress voter = voters.get(replica.id());
         if (voter != null && voter.key.matches(replica)) {

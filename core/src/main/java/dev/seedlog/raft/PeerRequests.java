@@ -1,7 +1,9 @@
 package dev.seedlog.raft;
 
+import dev.seedlog.base.LateInit;
 import java.util.Map;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The requests in flight, at most one for each peer, with their timeouts and backoffs. A change of role removes all, so
@@ -14,6 +16,7 @@ final class PeerRequests {
 
     private static final class Peer {
         private long correlationId = -1;
+        @LateInit
         private RaftRequest request;
         private long readyAtNanos;
         private boolean backsOff;
@@ -79,6 +82,7 @@ final class PeerRequests {
     }
 
     /** The request of a response; null if it was removed. */
+    @Nullable
     Responded responded(long correlationId) {
         for (Map.Entry<Integer, Peer> entry : peers.entrySet()) {
             Peer peer = entry.getValue();

@@ -5,6 +5,7 @@ import dev.seedlog.env.RandomSource;
 import dev.seedlog.wire.ErrorCode;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A replica of the metadata log: KRaft as a state machine without I/O.
@@ -148,7 +149,7 @@ public final class RaftKernel {
     }
 
     /** The state of the quorum for DescribeQuorum; null if this replica is not the leader. */
-    public QuorumDescription describe() {
+    public @Nullable QuorumDescription describe() {
         if (!(state.role instanceof LeaderState leader)) {
             return null;
         }

@@ -1,13 +1,15 @@
 package dev.seedlog.raft;
 
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A request between quorum replicas. It has the fields of Kafka's request for the single partition of the metadata log.
  */
 public sealed interface RaftRequest {
 
-    /** The sender's cluster id, or null. */
+    /** The sender's cluster id. */
+    @Nullable
     String clusterId();
 
     /**
@@ -19,12 +21,13 @@ public sealed interface RaftRequest {
      * @param lastEpoch the epoch of the candidate's last record
      * @param lastOffset the candidate's log end offset
      */
-    record Vote(String clusterId, ReplicaKey voter, int epoch, ReplicaKey candidate, int lastEpoch, long lastOffset,
+    record Vote(@Nullable String clusterId, ReplicaKey voter, int epoch, ReplicaKey candidate, int lastEpoch,
+            long lastOffset,
             boolean preVote) implements RaftRequest {
     }
 
     /** BeginQuorumEpoch (53): a new leader announces its epoch to a voter. */
-    record BeginQuorumEpoch(String clusterId, ReplicaKey voter, int leaderId, int leaderEpoch,
+    record BeginQuorumEpoch(@Nullable String clusterId, ReplicaKey voter, int leaderId, int leaderEpoch,
             Endpoints leaderEndpoints) implements RaftRequest {
     }
 
@@ -33,7 +36,8 @@ public sealed interface RaftRequest {
      *
      * @param preferredCandidates the successors, most caught up first
      */
-    record EndQuorumEpoch(String clusterId, int leaderId, int leaderEpoch, List<ReplicaKey> preferredCandidates,
+    record EndQuorumEpoch(@Nullable String clusterId, int leaderId, int leaderEpoch,
+            List<ReplicaKey> preferredCandidates,
             Endpoints leaderEndpoints) implements RaftRequest {
     }
 
@@ -46,7 +50,8 @@ public sealed interface RaftRequest {
      *     a new one (KIP-1166)
      * @param maxWaitMs the maximum wait for the response
      */
-    record Fetch(String clusterId, ReplicaKey replica, int currentLeaderEpoch, long fetchOffset, int lastFetchedEpoch,
+    record Fetch(@Nullable String clusterId, ReplicaKey replica, int currentLeaderEpoch, long fetchOffset,
+            int lastFetchedEpoch,
             long highWatermark, int maxBytes, int maxWaitMs) implements RaftRequest {
     }
 
@@ -55,19 +60,19 @@ public sealed interface RaftRequest {
      *
      * @param ackWhenCommitted whether the response waits until the change is committed
      */
-    record AddVoter(String clusterId, Voter voter, boolean ackWhenCommitted) implements RaftRequest {
+    record AddVoter(@Nullable String clusterId, Voter voter, boolean ackWhenCommitted) implements RaftRequest {
     }
 
     /** RemoveRaftVoter (81): removes a voter (KIP-853). */
-    record RemoveVoter(String clusterId, ReplicaKey voter) implements RaftRequest {
+    record RemoveVoter(@Nullable String clusterId, ReplicaKey voter) implements RaftRequest {
     }
 
     /** UpdateRaftVoter (82): updates a voter's address and supported range of kraft.version (KIP-853). */
-    record UpdateVoter(String clusterId, int currentLeaderEpoch, Voter voter) implements RaftRequest {
+    record UpdateVoter(@Nullable String clusterId, int currentLeaderEpoch, Voter voter) implements RaftRequest {
     }
 
     /** FetchSnapshot (59): requests a part of a snapshot (KIP-630). */
-    record FetchSnapshot(String clusterId, ReplicaKey replica, int currentLeaderEpoch, SnapshotId snapshotId,
+    record FetchSnapshot(@Nullable String clusterId, ReplicaKey replica, int currentLeaderEpoch, SnapshotId snapshotId,
             long position, int maxBytes) implements RaftRequest {
     }
 }

@@ -1,6 +1,7 @@
 package dev.seedlog.raft;
 
 import dev.seedlog.wire.ErrorCode;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A response between quorum replicas. It has the fields of Kafka's response for the single partition of the metadata
@@ -30,9 +31,9 @@ public sealed interface RaftResponse {
     /**
      * The response to {@link RaftRequest.AddVoter} and {@link RaftRequest.RemoveVoter}.
      *
-     * @param message the error message, or null
+     * @param message the error message
      */
-    record VoterChange(ErrorCode error, String message) implements RaftResponse {
+    record VoterChange(ErrorCode error, @Nullable String message) implements RaftResponse {
     }
 
     /** The response to {@link RaftRequest.UpdateVoter}. */

@@ -1,9 +1,12 @@
 package dev.seedlog.raft;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.base.Invariant;
 import dev.seedlog.wire.ErrorCode;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Handles AddRaftVoter, RemoveRaftVoter and UpdateRaftVoter at the leader (KIP-853). One voter changes at a time, so
@@ -101,11 +104,11 @@ final class VoterChanges {
     }
 
     /** The reason to reject a change. */
-    private record Rejection(ErrorCode error, String message) {
+    private record Rejection(ErrorCode error, @Nullable String message) {
     }
 
     /** The leader state if a change can start now. Otherwise rejects the request and returns null. */
-    private LeaderState leaderFor(long requestId, String clusterId) {
+    private @Nullable LeaderState leaderFor(long requestId, @Nullable String clusterId) {
         Rejection rejection;
         if (fencing.isOtherCluster(clusterId)) {
             rejection = new Rejection(ErrorCode.INCONSISTENT_CLUSTER_ID, null);
@@ -122,8 +125,8 @@ final class VoterChanges {
         return rejection == null ? (LeaderState) state.role : null;
     }
 
-    /** The reason why a change cannot start now, or null. */
-    private Rejection rejection(LeaderState leader) {
+    /** The reason why a change cannot start now. */
+    private @Nullable Rejection rejection(LeaderState leader) {
         if (leader.voterChange != null) {
             return new Rejection(ErrorCode.REQUEST_TIMED_OUT, "Another change of the voters is under way.");
         } else if (leader.highWatermark < 0) {
@@ -201,13 +204,13 @@ final class VoterChanges {
         return change.deadline();
     }
 
-    private void respond(LeaderState leader, ErrorCode error, String message) {
-        LeaderState.VoterChange change = leader.voterChange;
+    private void respond(LeaderState leader, ErrorCode error, @Nullable String message) {
+        LeaderState.VoterChange change = requireNonNull(leader.voterChange);
         leader.voterChange = null;
         state.quorum.reply(new RaftEffect.Reply(change.requestId(), new RaftResponse.VoterChange(error, message)));
     }
 
-    private void reject(long requestId, ErrorCode error, String message) {
+    private void reject(long requestId, ErrorCode error, @Nullable String message) {
         state.quorum.reply(new RaftEffect.Reply(requestId, new RaftResponse.VoterChange(error, message)));
     }
 }

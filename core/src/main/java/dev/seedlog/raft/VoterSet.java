@@ -3,6 +3,7 @@ package dev.seedlog.raft;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** The voters, sorted by id, with at most one for each id. */
 public record VoterSet(List<Voter> voters) {
@@ -26,8 +27,8 @@ public record VoterSet(List<Voter> voters) {
         voters = List.copyOf(sorted);
     }
 
-    /** The voter with this id, or null. */
-    public Voter voter(int id) {
+    /** The voter with this id. */
+    public @Nullable Voter voter(int id) {
         for (Voter voter : voters) {
             if (voter.key().id() == id) {
                 return voter;

@@ -6,4 +6,7 @@
  * next call. Its only other inputs are {@link dev.seedlog.raft.RaftLogView} and a random stream for jitter. A driver
  * executes the effects, in order, before the next step.
  */
+@NullMarked
 package dev.seedlog.raft;
+
+import org.jspecify.annotations.NullMarked;

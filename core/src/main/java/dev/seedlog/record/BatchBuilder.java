@@ -7,6 +7,7 @@ import java.util.List;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Builds record batches in reused buffers. Call {@link #begin}, then the setters, then append records, then {@link
@@ -131,19 +132,21 @@ public final class BatchBuilder {
     }
 
     /** Appends a record. Key and value may be null. */
-    public void append(long timestampMs, BufferSlice key, BufferSlice value) {
+    public void append(long timestampMs, @Nullable BufferSlice key, @Nullable BufferSlice value) {
         append(timestampMs, key, value, List.of());
     }
 
     /** Appends a record with headers. Key and value may be null. */
-    public void append(long timestampMs, BufferSlice key, BufferSlice value, List<RecordHeader> headers) {
+    public void append(long timestampMs, @Nullable BufferSlice key, @Nullable BufferSlice value,
+            List<RecordHeader> headers) {
         if (control) {
             throw new IllegalStateException("a batch has either control records or data");
         }
         put(timestampMs, key, value, headers);
     }
 
-    private void put(long timestampMs, BufferSlice key, BufferSlice value, List<RecordHeader> headers) {
+    private void put(long timestampMs, @Nullable BufferSlice key, @Nullable BufferSlice value,
+            List<RecordHeader> headers) {
         beginRecord(lastOffsetDelta + 1, timestampMs, keyAndValueBytes(key, value) + headersBytes(headers));
         putField(key);
         putField(value);
@@ -318,7 +321,7 @@ public final class BatchBuilder {
         return Math.addExact(fieldsBytes, 1 + Varints.sizeBytes(timestampDelta) + Varints.sizeBytes(offsetDelta));
     }
 
-    private static int keyAndValueBytes(BufferSlice key, BufferSlice value) {
+    private static int keyAndValueBytes(@Nullable BufferSlice key, @Nullable BufferSlice value) {
         return Math.addExact(fieldBytes(lengthOf(key)), fieldBytes(lengthOf(value)));
     }
 
@@ -331,7 +334,7 @@ public final class BatchBuilder {
         return bytes;
     }
 
-    private static int lengthOf(BufferSlice slice) {
+    private static int lengthOf(@Nullable BufferSlice slice) {
         return slice == null ? Varints.NULL_LENGTH : slice.lengthBytes();
     }
 
@@ -339,7 +342,7 @@ public final class BatchBuilder {
         return Varints.sizeBytes(lengthBytes) + Math.max(0, lengthBytes);
     }
 
-    private void putField(BufferSlice slice) {
+    private void putField(@Nullable BufferSlice slice) {
         if (slice == null) {
             position = Varints.put(plain, position, Varints.NULL_LENGTH);
         } else {

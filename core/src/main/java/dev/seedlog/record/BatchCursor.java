@@ -1,5 +1,6 @@
 package dev.seedlog.record;
 
+import dev.seedlog.base.LateInit;
 import java.nio.ByteOrder;
 import org.agrona.DirectBuffer;
 
@@ -25,6 +26,7 @@ public final class BatchCursor {
 
     private final RecordBatch batch = new RecordBatch();
 
+    @LateInit
     private DirectBuffer buffer;
     private int position;
     private int end;

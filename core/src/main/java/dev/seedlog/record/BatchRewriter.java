@@ -1,6 +1,9 @@
 package dev.seedlog.record;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.base.BufferSlice;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Rewrites a valid batch with another compression type or with consecutive offsets. Everything else stays: producer,
@@ -29,7 +32,7 @@ public final class BatchRewriter {
      */
     public BufferSlice rewrite(RecordBatch batch, Compression target, int maxBatchBytes) {
         begin(batch, target, maxBatchBytes);
-        return advance(Long.MAX_VALUE);
+        return requireNonNull(advance(Long.MAX_VALUE));
     }
 
     /** Begins to {@link #rewrite} a batch. It must not change, nor the codecs be used, until it is complete. */
@@ -49,7 +52,7 @@ public final class BatchRewriter {
      * @return the new batch; null if it is not complete
      * @throws BadBatchException if the new batch is too large
      */
-    public BufferSlice advance(long untilWork) {
+    public @Nullable BufferSlice advance(long untilWork) {
         while (isInRecord || reader.nextToCopy()) {
             if (!isInRecord) {
                 builder.beginCopy(reader.index(), reader);

@@ -1,6 +1,10 @@
 package dev.seedlog.record;
 
+import static java.util.Objects.requireNonNull;
+
+import dev.seedlog.base.LateInit;
 import org.agrona.DirectBuffer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Validates produced batches with the rules of a Kafka broker.
@@ -19,13 +23,14 @@ public final class BatchValidator {
     private final BatchCursor cursor = new BatchCursor();
     private final BatchValidation validation = new BatchValidation();
 
-    private RecordReader reader;
+    private @Nullable RecordReader reader;
     private int readerLimitBytes;
 
+    @LateInit
     private ValidationRules rules;
     private long nowMs;
     /** The records of the current batch; null if its header was rejected. */
-    private RecordReader records;
+    private @Nullable RecordReader records;
     private long batchWork;
     private long largest;
     private int largestAt;
@@ -47,7 +52,7 @@ public final class BatchValidator {
     public BatchValidation validate(DirectBuffer buffer, int offset, int lengthBytes, ValidationRules batchRules,
             short produceVersion, long batchNowMs) {
         begin(buffer, offset, lengthBytes, batchRules, produceVersion, batchNowMs);
-        return advance(Long.MAX_VALUE);
+        return requireNonNull(advance(Long.MAX_VALUE));
     }
 
     /** Begins to {@link #validate} a batch. It must not change, nor the codecs be used, until there is a result. */
@@ -63,7 +68,7 @@ public final class BatchValidator {
                 beginWalk(cursor.batch());
             }
         } catch (BadBatchException e) {
-            validation.reject(e.error(), e.getMessage());
+            validation.reject(e.error(), String.valueOf(e.getMessage()));
         }
     }
 
@@ -72,13 +77,13 @@ public final class BatchValidator {
      *
      * @return the result, valid until the next batch; null if there is none yet
      */
-    public BatchValidation advance(long untilWork) {
+    public @Nullable BatchValidation advance(long untilWork) {
         try {
             if (records != null && !walk(cursor.batch(), untilWork - batchWork)) {
                 return null;
             }
         } catch (BadBatchException e) {
-            validation.reject(e.error(), e.getMessage());
+            validation.reject(e.error(), String.valueOf(e.getMessage()));
         }
         return validation;
     }
@@ -178,26 +183,26 @@ public final class BatchValidator {
     /** Returns whether all records are read. */
     private boolean walk(RecordBatch batch, long untilWork) {
         do {
-            if (records.skimPiece()) {
+            if (requireRecords().skimPiece()) {
                 check(batch);
             }
-            if (!records.hasNext()) {
+            if (!requireRecords().hasNext()) {
                 conclude(batch);
                 return true;
             }
-        } while (records.work() < untilWork);
+        } while (requireRecords().work() < untilWork);
         return false;
     }
 
     private void check(RecordBatch batch) {
-        consecutive &= records.offsetDelta() == records.index();
-        if (records.timestamp() > largest) {
-            largest = records.timestamp();
-            largestAt = records.index();
+        consecutive &= requireRecords().offsetDelta() == requireRecords().index();
+        if (requireRecords().timestamp() > largest) {
+            largest = requireRecords().timestamp();
+            largestAt = requireRecords().index();
         }
-        BatchError defect = defectOf(records, batch, rules, nowMs);
+        BatchError defect = defectOf(requireRecords(), batch, rules, nowMs);
         if (defect != BatchError.NONE) {
-            validation.defect(records.index(), defect);
+            validation.defect(requireRecords().index(), defect);
             defectCount++;
         }
     }
@@ -241,5 +246,10 @@ public final class BatchValidator {
     private boolean reject(BatchError error, String message) {
         validation.reject(error, message);
         return false;
+    }
+
+    /** The reader, during the walk over the records. */
+    private RecordReader requireRecords() {
+        return requireNonNull(records);
     }
 }

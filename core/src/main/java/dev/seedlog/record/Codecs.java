@@ -5,6 +5,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The compressors and decompressors of a shard. They are created when first used, and each works on one batch at a
@@ -20,7 +21,7 @@ public final class Codecs implements AutoCloseable {
     private final Map<Compression, Decompressor> decompressors = new EnumMap<>(Compression.class);
     private final Map<Compression, Map<Integer, Compressor>> compressors = new EnumMap<>(Compression.class);
     private final List<Codecs> others = new ArrayList<>(0);
-    private Codecs second;
+    private @Nullable Codecs second;
 
     /** Codecs with these implementations, for blocks of any size. */
     public Codecs(CodecInstances instances) {

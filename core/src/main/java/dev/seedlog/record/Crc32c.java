@@ -1,8 +1,10 @@
 package dev.seedlog.record;
 
+import dev.seedlog.base.LateInit;
 import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 import org.agrona.DirectBuffer;
+import org.jspecify.annotations.Nullable;
 
 /** Computes CRC32C checksums of buffer ranges without copies or allocations. Each shard has one instance. */
 public final class Crc32c {
@@ -13,9 +15,10 @@ public final class Crc32c {
 
     // Position and limit of a shared buffer must not change, so direct memory is read through a view. The view is kept,
     // because the same few buffers are used again.
-    private ByteBuffer viewed;
+    private @Nullable ByteBuffer viewed;
+    @LateInit
     private ByteBuffer view;
-    private byte[] chunk;
+    private byte @Nullable [] chunk;
 
     /** The checksum of {@code lengthBytes} bytes from {@code offset}, as the 32 bits that a batch stores. */
     public int compute(DirectBuffer buffer, int offset, int lengthBytes) {

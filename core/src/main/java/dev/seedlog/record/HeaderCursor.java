@@ -1,12 +1,15 @@
 package dev.seedlog.record;
 
 import dev.seedlog.base.BufferSlice;
+import dev.seedlog.base.LateInit;
 import java.nio.charset.StandardCharsets;
 import org.agrona.DirectBuffer;
+import org.jspecify.annotations.Nullable;
 
 /** Iterates over a record's headers, which {@link RecordReader} has validated. */
 public final class HeaderCursor {
 
+    @LateInit
     private DirectBuffer buffer;
     private int position;
     private int left;
@@ -87,8 +90,8 @@ public final class HeaderCursor {
         return new String(bytes, StandardCharsets.UTF_8);
     }
 
-    /** The value, or null. */
-    public BufferSlice value() {
+    /** The value. */
+    public @Nullable BufferSlice value() {
         return valueLength < 0 ? null : new BufferSlice(buffer, valueOffset, valueLength);
     }
 }

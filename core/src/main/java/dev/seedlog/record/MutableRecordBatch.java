@@ -1,5 +1,6 @@
 package dev.seedlog.record;
 
+import dev.seedlog.base.LateInit;
 import java.nio.ByteOrder;
 import org.agrona.MutableDirectBuffer;
 
@@ -11,6 +12,7 @@ public final class MutableRecordBatch {
 
     private final RecordBatch batch = new RecordBatch();
 
+    @LateInit
     private MutableDirectBuffer buffer;
     private int offset;
 

@@ -1,7 +1,10 @@
 package dev.seedlog.record;
 
+import static java.util.Objects.requireNonNull;
+
 import java.nio.ByteOrder;
 import org.agrona.DirectBuffer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A record batch of magic 2 where it lies: a flyweight over a buffer, wrapped again for each batch.
@@ -62,7 +65,7 @@ public final class RecordBatch {
 
     private final Crc32c crc32c = new Crc32c();
 
-    private DirectBuffer buffer;
+    private @Nullable DirectBuffer buffer;
     private int offset;
 
     /**
@@ -79,7 +82,7 @@ public final class RecordBatch {
 
     /** The buffer that contains the batch. */
     public DirectBuffer buffer() {
-        return buffer;
+        return requireBuffer();
     }
 
     /** The position of the batch in {@link #buffer()}. */
@@ -119,7 +122,7 @@ public final class RecordBatch {
 
     /** The format version; see {@link #MAGIC}. */
     public byte magic() {
-        return buffer.getByte(offset + MAGIC_AT);
+        return requireBuffer().getByte(offset + MAGIC_AT);
     }
 
     /** The checksum in the header, as an unsigned number. */
@@ -129,7 +132,7 @@ public final class RecordBatch {
 
     /** The attribute bits. */
     public short attributes() {
-        return buffer.getShort(offset + ATTRIBUTES_AT, ByteOrder.BIG_ENDIAN);
+        return requireBuffer().getShort(offset + ATTRIBUTES_AT, ByteOrder.BIG_ENDIAN);
     }
 
     /** The last offset minus the base offset. Compaction does not change it, even if it removes the last record. */
@@ -171,7 +174,7 @@ public final class RecordBatch {
 
     /** The producer's epoch, or {@link #NO_PRODUCER_EPOCH}. */
     public short producerEpoch() {
-        return buffer.getShort(offset + PRODUCER_EPOCH_AT, ByteOrder.BIG_ENDIAN);
+        return requireBuffer().getShort(offset + PRODUCER_EPOCH_AT, ByteOrder.BIG_ENDIAN);
     }
 
     /** The sequence number of the first record, or {@link #NO_SEQUENCE}. */
@@ -229,7 +232,7 @@ public final class RecordBatch {
     /** Computes the checksum, as an unsigned number. The size of the batch must have been validated. */
     public long computeCrc() {
         return Integer.toUnsignedLong(
-                crc32c.compute(buffer, offset + ATTRIBUTES_AT, sizeBytes() - ATTRIBUTES_AT));
+                crc32c.compute(requireBuffer(), offset + ATTRIBUTES_AT, sizeBytes() - ATTRIBUTES_AT));
     }
 
     /** Whether the checksum is right. The size of the batch must have been validated. */
@@ -242,11 +245,11 @@ public final class RecordBatch {
     }
 
     private int intAt(int at) {
-        return buffer.getInt(offset + at, ByteOrder.BIG_ENDIAN);
+        return requireBuffer().getInt(offset + at, ByteOrder.BIG_ENDIAN);
     }
 
     private long longAt(int at) {
-        return buffer.getLong(offset + at, ByteOrder.BIG_ENDIAN);
+        return requireBuffer().getLong(offset + at, ByteOrder.BIG_ENDIAN);
     }
 
     @Override
@@ -257,5 +260,10 @@ public final class RecordBatch {
         return "batch of offsets " + baseOffset() + " to " + lastOffset() + ", " + sizeBytes() + " bytes, epoch "
                 + partitionLeaderEpoch() + ", producer " + producerId() + ":" + producerEpoch() + " sequence "
                 + baseSequence();
+    }
+
+    /** The buffer, while a batch is wrapped. */
+    private DirectBuffer requireBuffer() {
+        return requireNonNull(buffer);
     }
 }

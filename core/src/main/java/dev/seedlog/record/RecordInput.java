@@ -1,7 +1,11 @@
 package dev.seedlog.record;
 
+import static java.util.Objects.requireNonNull;
+
+import dev.seedlog.base.LateInit;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The decompressed records of a batch as a stream.
@@ -20,7 +24,8 @@ final class RecordInput {
     private final UnsafeBuffer window = new UnsafeBuffer(new byte[0]);
     private final ScratchArray spill = new ScratchArray();
 
-    private Decompressor decompressor;
+    private @Nullable Decompressor decompressor;
+    @LateInit
     private DirectBuffer current;
     private int position;
     private int end;
@@ -107,7 +112,7 @@ final class RecordInput {
     }
 
     /** Consumes bytes, and passes them to the sink unless it is null. */
-    void skip(int lengthBytes, ByteSink sink) {
+    void skip(int lengthBytes, @Nullable ByteSink sink) {
         int left = lengthBytes;
         while (left > end - position) {
             left -= end - position;
@@ -119,7 +124,7 @@ final class RecordInput {
         advance(left, sink);
     }
 
-    private void advance(int lengthBytes, ByteSink sink) {
+    private void advance(int lengthBytes, @Nullable ByteSink sink) {
         if (sink != null) {
             sink.accept(current, position, lengthBytes);
         }
@@ -161,7 +166,7 @@ final class RecordInput {
             }
             int part = Math.min(lengthBytes - gathered, blockEnd - blockPosition);
             byte[] target = spill.grow(gathered + part, lengthBytes);
-            System.arraycopy(decompressor.block(), blockPosition, target, gathered, part);
+            System.arraycopy(requireNonNull(decompressor).block(), blockPosition, target, gathered, part);
             gathered += part;
             blockPosition += part;
         }
@@ -187,7 +192,7 @@ final class RecordInput {
     }
 
     private boolean nextBlock() {
-        int produced = decompressor.nextBlock();
+        int produced = requireNonNull(decompressor).nextBlock();
         decompressedBytes += produced;
         if (decompressedBytes > limitBytes) {
             throw tooLarge();

@@ -1,7 +1,9 @@
 package dev.seedlog.record;
 
 import dev.seedlog.base.BufferSlice;
+import dev.seedlog.base.LateInit;
 import org.agrona.DirectBuffer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Walks the records of a batch, compressed or not: a flyweight that shows one record at a time. A compressed record
@@ -24,7 +26,9 @@ public final class RecordReader {
 
     private final RecordInput input;
 
+    @LateInit
     private RecordBatch batch;
+    @LateInit
     private Compression compression;
     private long baseOffset;
     private long baseTimestamp;
@@ -136,7 +140,7 @@ public final class RecordReader {
     }
 
     /** Like {@link #skimPiece()}, but passes the key to a sink. A record of any size needs no additional memory. */
-    public boolean skimPiece(ByteSink key) {
+    public boolean skimPiece(@Nullable ByteSink key) {
         if (stoppedIn == Field.NONE) {
             if (beginBody() <= RecordWork.PIECE_BYTES) {
                 readFields(key);
@@ -223,7 +227,7 @@ public final class RecordReader {
      *
      * @return whether it was the last piece of the record
      */
-    public boolean copyPiece(ByteSink sink) {
+    public boolean copyPiece(@Nullable ByteSink sink) {
         input.skip(Math.min(RecordWork.PIECE_BYTES, unreadBytes()), sink);
         return unreadBytes() == 0;
     }
@@ -247,7 +251,7 @@ public final class RecordReader {
         offsetDelta = input.readVarint();
     }
 
-    private void readFields(ByteSink key) {
+    private void readFields(@Nullable ByteSink key) {
         readTimestampAndOffset();
         keyLength = Math.max(Varints.NULL_LENGTH, input.readVarint());
         keyOffset = input.position();
@@ -292,7 +296,7 @@ public final class RecordReader {
         }
     }
 
-    private void skipWithinBody(int lengthBytes, ByteSink sink) {
+    private void skipWithinBody(int lengthBytes, @Nullable ByteSink sink) {
         if (lengthBytes > 0) {
             requireWithinBody(lengthBytes);
             input.skip(lengthBytes, sink);
@@ -382,13 +386,13 @@ public final class RecordReader {
         return valueLength;
     }
 
-    /** The key, or null; valid until the next record. */
-    public BufferSlice key() {
+    /** The key; valid until the next record. */
+    public @Nullable BufferSlice key() {
         return hasKey() ? new BufferSlice(buffer(), keyOffset, keyLength) : null;
     }
 
-    /** The value, or null; valid until the next record. */
-    public BufferSlice value() {
+    /** The value; valid until the next record. */
+    public @Nullable BufferSlice value() {
         return hasValue() ? new BufferSlice(buffer(), valueOffset, valueLength) : null;
     }
 

@@ -1,17 +1,22 @@
 package dev.seedlog.record;
 
+import static java.util.Objects.requireNonNull;
+
+import dev.seedlog.base.LateInit;
 import java.nio.ByteOrder;
 import org.agrona.DirectBuffer;
+import org.jspecify.annotations.Nullable;
 
 /** Provides compressed bytes as array ranges, which all codecs accept. Direct memory is copied piece by piece. */
 final class SourceBytes {
 
     private final ScratchArray staged = new ScratchArray();
 
+    @LateInit
     private DirectBuffer buffer;
     private int position;
     private int end;
-    private byte[] array;
+    private byte @Nullable [] array;
     private int arrayOffset;
 
     void wrap(DirectBuffer source, int offset, int lengthBytes) {
@@ -70,7 +75,7 @@ final class SourceBytes {
     }
 
     byte[] array() {
-        return array;
+        return requireNonNull(array);
     }
 
     int arrayOffset() {

@@ -1,5 +1,7 @@
 package dev.seedlog.replica;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.base.Nanos;
 import dev.seedlog.base.Uuid;
 import dev.seedlog.env.DiskDone;
@@ -75,7 +77,7 @@ final class DirectoryMove {
         this.replica = replica;
         this.source = source;
         this.target = target;
-        this.copy = new LogCopy(replica.log(), copied);
+        this.copy = new LogCopy(replica.requireLog(), copied);
         this.budget = budget;
         this.tellController = tellController;
     }
@@ -131,11 +133,11 @@ final class DirectoryMove {
     Uuid directory() {
         boolean isAssigned = state == State.ASSIGNING && !awaitsDisk || state == State.REPLACING
                 || state == State.DELETING;
-        return isAssigned ? target.directoryId() : source.directoryId();
+        return requireNonNull(isAssigned ? target.directoryId() : source.directoryId());
     }
 
     private boolean isAssignedTo(LogStore directory) {
-        return directory.directoryId().equals(replica.assignedDirectory());
+        return directory.requireDirectoryId().equals(replica.assignedDirectory());
     }
 
     /**
@@ -157,14 +159,14 @@ final class DirectoryMove {
         if (awaitsDisk || copy.awaitsCompaction()) {
             return NEXT_EVENT;
         }
-        long compactedBelow = Math.max(0, source.cleanedUpTo(replica.log().partition()));
-        if (Math.max(0, target.cleanedUpTo(replica.log().partition())) == compactedBelow) {
+        long compactedBelow = Math.max(0, source.cleanedUpTo(replica.requireLog().partition()));
+        if (Math.max(0, target.cleanedUpTo(replica.requireLog().partition())) == compactedBelow) {
             state = State.COPYING;
             return 0;
         }
         // An earlier copy may still have records whose tombstones were compacted away since.
         copy.restart();
-        awaitDisk(done -> target.cleaned(replica.log().partition(), compactedBelow, done), () -> {});
+        awaitDisk(done -> target.cleaned(replica.requireLog().partition(), compactedBelow, done), () -> {});
         return NEXT_EVENT;
     }
 
@@ -222,15 +224,15 @@ final class DirectoryMove {
     private void finish() {
         state = State.DELETING;
         source.add(copy.copy());
-        target.add(replica.log());
+        target.add(replica.requireLog());
         // The log may have been truncated since the move began.
-        replica.log().lowerCleanedOffset(failure -> {
+        replica.requireLog().lowerCleanedOffset(failure -> {
             if (failure != null) {
                 target.health().fail("moving " + copy, failure);
             }
         });
         LOG.info("Partition {}: moved from {} to {}; log from {} to {}", replica, source.path(), target.path(),
-                replica.log().logStartOffset(), replica.log().logEndOffset());
+                replica.requireLog().logStartOffset(), replica.requireLog().logEndOffset());
         awaitDisk(copy::flushNames, this::deleteFormerFiles);
     }
 

@@ -1,5 +1,7 @@
 package dev.seedlog.replica;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.base.InvariantViolation;
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.base.Uuid;
@@ -20,6 +22,7 @@ import dev.seedlog.wire.ErrorCode;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -86,7 +89,7 @@ public final class DirectoryMoves {
      * @param path the directory, as in {@code log.dirs}
      * @return NONE if the replica is in that directory or is being moved there
      */
-    public ErrorCode move(TopicPartition partition, Replica replica, String path) {
+    public ErrorCode move(TopicPartition partition, @Nullable Replica replica, String path) {
         LogStore target = directories.at(path);
         if (target == null) {
             return ErrorCode.LOG_DIR_NOT_FOUND;
@@ -115,15 +118,15 @@ public final class DirectoryMoves {
     }
 
     private ErrorCode move(Replica replica, LogStore target) {
-        LogStore source = directories.of(replica.log());
-        DirectoryMove current = moves.get(replica.log().partition());
+        LogStore source = directories.of(replica.requireLog());
+        DirectoryMove current = moves.get(replica.requireLog().partition());
         if (current != null && current.isReplaced()) {
             // The former files must be deleted first, because another move could need their place.
             return source == target ? ErrorCode.NONE : ErrorCode.REPLICA_NOT_AVAILABLE;
         }
         if (current != null && current.target() != target) {
             cancel(replica);
-            reports.assign(replica.id(), source.directoryId());
+            reports.assign(replica.id(), source.requireDirectoryId());
         }
         if (source == target || current != null && current.target() == target) {
             return ErrorCode.NONE;
@@ -132,13 +135,13 @@ public final class DirectoryMoves {
             // An offline directory may have a more complete copy.
             return ErrorCode.KAFKA_STORAGE_ERROR;
         }
-        if (target.hasDirectoryOf(replica.log().partition())) {
+        if (target.hasDirectoryOf(replica.requireLog().partition())) {
             // A damaged log that could not be loaded. The copy could not take its place.
             LOG.warn("{} is not moved to {}, because there is a directory of this name", replica, target.path());
             return ErrorCode.KAFKA_STORAGE_ERROR;
         }
         try {
-            begin(replica, target, target.createCopy(replica.log(), NONE));
+            begin(replica, target, target.createCopy(replica.requireLog(), NONE));
             return ErrorCode.NONE;
         } catch (LogDirectoryOffline e) {
             LOG.warn("{} is not moved to {}: {}", replica, target.path(), e.getMessage());
@@ -156,11 +159,12 @@ public final class DirectoryMoves {
     }
 
     private void begin(Replica replica, LogStore target, PartitionLog copy) {
-        LogStore source = directories.of(replica.log());
+        LogStore source = directories.of(replica.requireLog());
         LOG.info("Partition {}: moving from {} to {}; log from {} to {}, copied to {}", replica, source.path(),
-                target.path(), replica.log().logStartOffset(), replica.log().logEndOffset(), copy.logEndOffset());
+                target.path(), replica.requireLog().logStartOffset(), replica.requireLog().logEndOffset(),
+                copy.logEndOffset());
         moves.put(copy.partition(), new DirectoryMove(replica, source, target, copy, budget,
-                () -> reports.assign(replica.id(), target.directoryId())));
+                () -> reports.assign(replica.id(), target.requireDirectoryId())));
         timer.startIn(0);
     }
 
@@ -170,15 +174,15 @@ public final class DirectoryMoves {
     }
 
     /** The copy that will replace a replica's log; null if there is none. */
-    public PartitionLog copyOf(Replica replica) {
+    public @Nullable PartitionLog copyOf(Replica replica) {
         DirectoryMove move = replica.log() == null ? null : moves.get(replica.log().partition());
         return move == null || move.isReplaced() ? null : move.copy();
     }
 
     /** The directory that the metadata should name for a replica that has a log. */
     Uuid directoryOf(Replica replica) {
-        DirectoryMove move = moves.get(replica.log().partition());
-        return move == null ? directories.of(replica.log()).directoryId() : move.directory();
+        DirectoryMove move = moves.get(replica.requireLog().partition());
+        return requireNonNull(move == null ? directories.of(replica.requireLog()).directoryId() : move.directory());
     }
 
     /** Takes the directory that was requested for a partition's new replica; {@code otherwise} if there is none. */
@@ -201,8 +205,8 @@ public final class DirectoryMoves {
     void directoryOffline(LogStore directory) {
         for (DirectoryMove move : List.copyOf(moves.values())) {
             if (move.source() == directory || move.target() == directory) {
-                moves.remove(move.replica().log().partition());
-                Uuid holder = directories.of(move.replica().log()).directoryId();
+                moves.remove(move.replica().requireLog().partition());
+                Uuid holder = directories.of(move.replica().requireLog()).requireDirectoryId();
                 move.abandon();
                 reports.assign(move.replica().id(), holder);
             }
@@ -254,7 +258,7 @@ public final class DirectoryMoves {
         long maxLag = 0;
         long failed = 0;
         for (DirectoryMove move : moves.values()) {
-            maxLag = Math.max(maxLag, move.replica().log().logEndOffset() - move.copy().logEndOffset());
+            maxLag = Math.max(maxLag, move.replica().requireLog().logEndOffset() - move.copy().logEndOffset());
             failed += move.isPaused() ? 1 : 0;
         }
         budget.report(report, "AlterLogDirsReplication");

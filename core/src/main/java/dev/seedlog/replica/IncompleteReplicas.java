@@ -46,7 +46,7 @@ final class IncompleteReplicas {
 
     /** Tells the controller what it does not know of a replica with a log. Returns whether it may lead or follow. */
     boolean update(Replica replica, PartitionImage partition) {
-        PartitionLog log = replica.log();
+        PartitionLog log = replica.requireLog();
         if (log.isIncomplete() && mustReport(partition)) {
             report(replica, "its log lacks records that it had");
             return false;

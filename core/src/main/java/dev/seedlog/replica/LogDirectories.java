@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -54,6 +55,7 @@ public final class LogDirectories {
     }
 
     /** The directory at a path; null if {@code log.dirs} has none. */
+    @Nullable
     LogStore at(String path) {
         for (LogStore directory : all) {
             if (directory.path().equals(path)) {
@@ -93,6 +95,7 @@ public final class LogDirectories {
      * @param mayBeginEmpty whether an empty log is correct even if the replica had records
      * @return null if no directory can be used now
      */
+    @Nullable
     LogStore place(Uuid assigned, boolean mayBeginEmpty) {
         LogStore fewest = null;
         boolean allOnline = true;
@@ -100,7 +103,7 @@ public final class LogDirectories {
             LogStore directory = all.get((preferred + i) % all.size());
             if (!directory.health().isOnline()) {
                 allOnline = false;
-            } else if (directory.directoryId().equals(assigned)) {
+            } else if (directory.requireDirectoryId().equals(assigned)) {
                 return directory;
             } else if (fewest == null || count(directory) < count(fewest)) {
                 fewest = directory;

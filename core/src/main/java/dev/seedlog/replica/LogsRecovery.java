@@ -1,5 +1,6 @@
 package dev.seedlog.replica;
 
+import dev.seedlog.base.LateInit;
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.env.Timer;
 import dev.seedlog.env.Timers;
@@ -111,7 +112,7 @@ public final class LogsRecovery {
             case READY -> {
                 PartitionLog log = job.recovery.loaded();
                 job.directory.add(log);
-                found.loaded(job.directory.directoryId(), log);
+                found.loaded(job.directory.requireDirectoryId(), log);
                 running--;
             }
             case FAILED -> {
@@ -142,6 +143,7 @@ public final class LogsRecovery {
     private static final class Job {
         private final LogStore directory;
         private final TopicPartition partition;
+        @LateInit
         private LogRecovery recovery;
         private boolean flushing;
 

@@ -1,7 +1,10 @@
 package dev.seedlog.replica;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.base.BufferSlice;
 import dev.seedlog.base.FileRegion;
+import dev.seedlog.base.LateInit;
 import dev.seedlog.log.BatchPosition;
 import dev.seedlog.log.EpochEntry;
 import dev.seedlog.log.LeaderEpochs;
@@ -15,6 +18,7 @@ import dev.seedlog.replica.leader.PartitionLeader;
 import dev.seedlog.replica.leader.TurnBudget;
 import dev.seedlog.wire.ErrorCode;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -31,16 +35,17 @@ public final class OffsetSearch {
     private final TurnBudget budget;
     private final long maxBatchBytes;
 
+    @LateInit
     private PartitionLog log;
     private long timestampMs;
     /** The first offset that the client must not see. */
     private long bound;
     private boolean isOfMaxTimestamp;
     /** The batch that is being searched; null if none is left. */
-    private BatchPosition position;
+    private @Nullable BatchPosition position;
     /** Both are null without a copy of that batch. The copy is charged to no client, so it ends with its search. */
-    private RecordBatch batch;
-    private RecordReader reader;
+    private @Nullable RecordBatch batch;
+    private @Nullable RecordReader reader;
     private boolean isBatchBegun;
 
     /**
@@ -85,7 +90,7 @@ public final class OffsetSearch {
     }
 
     /** Copies the batch to search next, unless no visible record of it can match. */
-    private void readOrEnd(BatchPosition next) {
+    private void readOrEnd(@Nullable BatchPosition next) {
         dropBatch();
         if (next == null) {
             return;
@@ -115,13 +120,13 @@ public final class OffsetSearch {
      *
      * @return the result; null if the search needs another slice
      */
-    public OffsetFound advance() {
+    public @Nullable OffsetFound advance() {
         long workLeft = budget.sliceWork();
         while (batch != null) {
-            long before = isBatchBegun ? reader.work() : 0;
+            long before = isBatchBegun ? requireReader().work() : 0;
             OffsetFound found = searchBatch(before + workLeft);
-            budget.spend(reader.work() - before);
-            workLeft -= reader.work() - before;
+            budget.spend(requireReader().work() - before);
+            workLeft -= requireReader().work() - before;
             if (found == null) {
                 return null;
             } else if (found != OffsetFound.NOTHING) {
@@ -129,29 +134,32 @@ public final class OffsetSearch {
                 return found.offset() < bound ? found : OffsetFound.NOTHING;
             }
             readOrEnd(isOfMaxTimestamp ? null : log.batchByTimestamp(timestampMs,
-                    Math.max(log.logStartOffset(), position.lastOffset() + 1)));
+                    Math.max(log.logStartOffset(), requirePosition().lastOffset() + 1)));
         }
         return position == null ? OffsetFound.NOTHING : null;
     }
 
     /** Returns null if the work has reached the limit before the end of the batch. */
-    private OffsetFound searchBatch(long untilWork) {
+    private @Nullable OffsetFound searchBatch(long untilWork) {
         long fromOffset = isOfMaxTimestamp ? 0 : log.logStartOffset();
         try {
             if (!isBatchBegun) {
-                reader.wrap(batch);
+                requireReader().wrap(requireNonNull(batch));
                 isBatchBegun = true;
             }
-            while (reader.hasNext()) {
-                if (reader.skimPiece() && reader.timestamp() >= timestampMs && reader.offset() >= fromOffset) {
-                    return new OffsetFound(reader.offset(), reader.timestamp(), position.leaderEpoch());
+            while (requireReader().hasNext()) {
+                if (requireReader().skimPiece() && requireReader().timestamp() >= timestampMs
+                        && requireReader().offset() >= fromOffset) {
+                    return new OffsetFound(requireReader().offset(), requireReader().timestamp(),
+                            requirePosition().leaderEpoch());
                 }
-                if (reader.work() >= untilWork) {
+                if (requireReader().work() >= untilWork) {
                     return null;
                 }
             }
         } catch (BadBatchException e) {
-            LOG.error("The batch at offset {} of {} is corrupt: {} ({})", position.baseOffset(), log.partition(),
+            LOG.error("The batch at offset {} of {} is corrupt: {} ({})", requirePosition().baseOffset(),
+                    log.partition(),
                     e.getMessage(), ErrorCode.CORRUPT_MESSAGE);
         }
         return OffsetFound.NOTHING;
@@ -171,5 +179,15 @@ public final class OffsetSearch {
             }
         }
         return epoch;
+    }
+
+    /** The position of the batch that is being searched. */
+    private BatchPosition requirePosition() {
+        return requireNonNull(position);
+    }
+
+    /** The reader, while a batch is being searched. */
+    private RecordReader requireReader() {
+        return requireNonNull(reader);
     }
 }

@@ -1,5 +1,7 @@
 package dev.seedlog.replica;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.base.RepeatedEvents;
 import dev.seedlog.base.Uuid;
 import dev.seedlog.env.Clock;
@@ -16,6 +18,7 @@ import dev.seedlog.request.ClientInfo;
 import dev.seedlog.request.grant.Grant;
 import dev.seedlog.request.grant.Grants;
 import dev.seedlog.wire.ErrorCode;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -38,7 +41,7 @@ public final class PartitionLookup {
      * @param replica null without a grant, or if this broker has no replica
      * @param error NONE if this broker is the leader
      */
-    public record Result(Replica replica, ErrorCode error) {
+    public record Result(@Nullable Replica replica, ErrorCode error) {
     }
 
     /** Searches this broker's replicas and the cluster's topics. */
@@ -69,7 +72,7 @@ public final class PartitionLookup {
     }
 
     /** The name of a topic that a request names by id or by name; null if the id is unknown. */
-    public String nameOf(Uuid topicId, String topic) {
+    public @Nullable String nameOf(Uuid topicId, @Nullable String topic) {
         if (!byId(topicId, topic)) {
             return topic;
         }
@@ -78,7 +81,7 @@ public final class PartitionLookup {
     }
 
     /** A grant for an operation on a topic; null if it is denied, or if the name is that of an unknown id. */
-    public Grant authorize(ClientInfo client, AclOperation operation, String topic) {
+    public @Nullable Grant authorize(ClientInfo client, AclOperation operation, @Nullable String topic) {
         return topic == null ? null : grants.on(client, operation, ResourceType.TOPIC, topic);
     }
 
@@ -88,11 +91,12 @@ public final class PartitionLookup {
      * @param grant a grant that was issued or renewed in this turn; null if the client has none
      * @throws IllegalArgumentException if the grant is for another resource
      */
-    public Result find(Grant grant, Uuid topicId, String topic, int partition) {
+    public Result find(@Nullable Grant grant, Uuid topicId, @Nullable String topic, int partition) {
         if (grant == null) {
             return new Result(null, errorWithoutGrant(topicId, topic));
         }
-        Replica replica = byId(topicId, topic) ? replicas.find(topicId, partition) : replicas.find(topic, partition);
+        Replica replica = byId(topicId, topic) ? replicas.find(topicId, partition)
+                : replicas.find(requireNonNull(topic), partition);
         if (replica == null) {
             return new Result(null, errorWithoutReplica(topicId, topic, partition));
         }
@@ -103,13 +107,14 @@ public final class PartitionLookup {
     }
 
     /** The error for a client without a grant. An unknown topic id has no name, so no ACL can apply to it. */
-    public ErrorCode errorWithoutGrant(Uuid topicId, String topic) {
+    public ErrorCode errorWithoutGrant(Uuid topicId, @Nullable String topic) {
         return nameOf(topicId, topic) == null ? ErrorCode.UNKNOWN_TOPIC_ID : ErrorCode.TOPIC_AUTHORIZATION_FAILED;
     }
 
-    private ErrorCode errorWithoutReplica(Uuid topicId, String topic, int partition) {
+    private ErrorCode errorWithoutReplica(Uuid topicId, @Nullable String topic, int partition) {
         boolean byId = byId(topicId, topic);
-        TopicImage known = byId ? metadata.image().topics().topic(topicId) : metadata.image().topics().topic(topic);
+        TopicImage known = byId ? metadata.image().topics().topic(topicId)
+                : metadata.image().topics().topic(requireNonNull(topic));
         if (known == null) {
             return byId ? ErrorCode.UNKNOWN_TOPIC_ID : ErrorCode.UNKNOWN_TOPIC_OR_PARTITION;
         }
@@ -143,7 +148,7 @@ public final class PartitionLookup {
     }
 
     /** New versions of requests name topics by id, older ones by name. */
-    private static boolean byId(Uuid topicId, String topic) {
+    private static boolean byId(Uuid topicId, @Nullable String topic) {
         return topic == null || topic.isEmpty() && !topicId.isZero();
     }
 }

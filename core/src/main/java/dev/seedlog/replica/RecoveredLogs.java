@@ -1,5 +1,7 @@
 package dev.seedlog.replica;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.base.Uuid;
 import dev.seedlog.log.PartitionLog;
@@ -10,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The logs that were found on disk at start-up, until the metadata assigns or deletes them. Two directories may have
@@ -46,6 +49,7 @@ final class RecoveredLogs {
      * @param assignedOffline whether that directory is offline: then a log elsewhere may be what a move has left behind
      * @return null if there is none
      */
+    @Nullable
     PartitionLog take(TopicPartition name, Uuid topicId, Uuid assigned, boolean assignedOffline) {
         List<Found> candidates = loaded.getOrDefault(name, List.of());
         Found best = candidates.stream()
@@ -89,6 +93,7 @@ final class RecoveredLogs {
     }
 
     /** Takes out a copy of a partition's log that was to replace it; null if there is none. */
+    @Nullable
     PartitionLog takeCopy(TopicPartition name, Uuid topicId) {
         for (Found found : loaded.getOrDefault(name, List.of())) {
             if (found.isOf(topicId) && found.log.isCopy()) {
@@ -136,7 +141,7 @@ final class RecoveredLogs {
     }
 
     private void remove(TopicPartition name, Found found) {
-        List<Found> all = loaded.get(name);
+        List<Found> all = requireNonNull(loaded.get(name));
         all.remove(found);
         if (all.isEmpty()) {
             loaded.remove(name);

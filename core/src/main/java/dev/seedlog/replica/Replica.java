@@ -1,5 +1,8 @@
 package dev.seedlog.replica;
 
+import static java.util.Objects.requireNonNull;
+
+import dev.seedlog.base.LateInit;
 import dev.seedlog.base.Uuid;
 import dev.seedlog.log.PartitionLog;
 import dev.seedlog.metadata.DirectoryIds;
@@ -9,6 +12,7 @@ import dev.seedlog.replica.follower.PartitionFollower;
 import dev.seedlog.replica.leader.BrokerRegistrations;
 import dev.seedlog.replica.leader.PartitionLeader;
 import dev.seedlog.wire.ErrorCode;
+import org.jspecify.annotations.Nullable;
 
 /** This broker's replica of a partition, in any state. */
 public final class Replica {
@@ -17,14 +21,15 @@ public final class Replica {
     private final String topic;
     private final int partition;
     private final boolean olderThanProcess;
-    private PartitionLog log;
+    private @Nullable PartitionLog log;
     private boolean foundIncomplete;
     private boolean reportingIncomplete;
-    private PartitionLeader leader;
-    private PartitionFollower follower;
+    private @Nullable PartitionLeader leader;
+    private @Nullable PartitionFollower follower;
     private ErrorCode unavailable = ErrorCode.NOT_LEADER_OR_FOLLOWER;
+    @LateInit
     private PartitionImage metadata;
-    private PartitionImage awaitingLead;
+    private @Nullable PartitionImage awaitingLead;
     private Uuid assignedDirectory = DirectoryIds.UNASSIGNED;
 
     Replica(Uuid topicId, String topic, int partition, boolean olderThanProcess) {
@@ -73,17 +78,27 @@ public final class Replica {
     }
 
     /** The log; null while it is being opened, and if that failed. */
-    public PartitionLog log() {
+    public @Nullable PartitionLog log() {
         return log;
     }
 
+    /** The log, for callers that know that this replica has been opened. */
+    public PartitionLog requireLog() {
+        return requireNonNull(log());
+    }
+
     /** The leader state; null if {@link #unavailable()} returns an error. */
-    public PartitionLeader leader() {
+    public @Nullable PartitionLeader leader() {
         return leader;
     }
 
-    /** The follower state for consumers that fetch from this broker (KIP-392), or null. */
-    public PartitionFollower follower() {
+    /** The leader, for callers that know that this replica leads. */
+    public PartitionLeader requireLeader() {
+        return requireNonNull(leader());
+    }
+
+    /** The follower state for consumers that fetch from this broker (KIP-392). */
+    public @Nullable PartitionFollower follower() {
         return follower;
     }
 
@@ -104,7 +119,7 @@ public final class Replica {
 
     /** Whether the log has damage while this broker is in the ISR, and another member could lead in its place. */
     boolean shouldResign(int brokerId, BrokerRegistrations brokers) {
-        return !log.damage().isEmpty() && metadata.isr().containsInt(brokerId)
+        return !requireLog().damage().isEmpty() && metadata.isr().containsInt(brokerId)
                 && metadata.isr().stream().anyMatch(id -> id != brokerId && brokers.isActive(id));
     }
 
@@ -145,7 +160,8 @@ public final class Replica {
         awaitingLead = image;
     }
 
-    /** The metadata of the leadership that waits for the log, or null. */
+    /** The metadata of the leadership that waits for the log. */
+    @Nullable
     PartitionImage awaitingLead() {
         return awaitingLead;
     }

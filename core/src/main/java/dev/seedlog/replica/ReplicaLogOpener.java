@@ -1,5 +1,7 @@
 package dev.seedlog.replica;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.base.Uuid;
 import dev.seedlog.log.PartitionLog;
@@ -9,6 +11,7 @@ import dev.seedlog.log.file.LogDirectoryOffline;
 import dev.seedlog.metadata.DirectoryIds;
 import dev.seedlog.metadata.PartitionImage;
 import dev.seedlog.wire.ErrorCode;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -83,13 +86,13 @@ final class ReplicaLogOpener {
                 return;
             }
             boolean isMoving = copy != null && !copy.isClosed();
-            if (isMoving && log.isIncomplete() && copy.logEndOffset() > log.logEndOffset()) {
+            if (isMoving && log.isIncomplete() && requireNonNull(copy).logEndOffset() > log.logEndOffset()) {
                 directories.setAside(copy, StrayReason.UNFINISHED_COPY);
                 isMoving = false;
             }
             replicas.onOpened(replica, log);
             if (isMoving) {
-                moves.resume(replica, copy);
+                moves.resume(replica, requireNonNull(copy));
             }
         } catch (LogDirectoryOffline e) {
             // With a log, only its move to another directory has failed.
@@ -114,7 +117,8 @@ final class ReplicaLogOpener {
      * Makes an empty log; null if no directory may have it now. If a disk fails, another directory is selected. A copy
      * of a log that is gone is set aside.
      */
-    private PartitionLog create(Replica replica, TopicPartition name, PartitionImage partition, PartitionLog copy) {
+    private @Nullable PartitionLog create(Replica replica, TopicPartition name, PartitionImage partition,
+            @Nullable PartitionLog copy) {
         LogStore assigned = directories.place(replica.assignedDirectory(),
                 replica.wasFoundIncomplete() || replica.mayBeginEmpty(brokerId));
         if (assigned == null || recovered.hasFailed(name)) {

@@ -1,5 +1,7 @@
 package dev.seedlog.replica;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.log.PartitionLog;
 import dev.seedlog.metric.MetricColumns;
 import dev.seedlog.metric.MetricName;
@@ -8,6 +10,7 @@ import dev.seedlog.metric.MetricTable;
 import dev.seedlog.replica.leader.IsrStatus;
 import dev.seedlog.wire.ErrorCode;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The metrics of a shard's replicas: each partition ({@code kafka.cluster:type=Partition}), its log ({@code
@@ -53,9 +56,9 @@ public final class ReplicaMetrics {
             totals.add(replica, isr);
             if (eachPartition) {
                 String[] tags = {replica.topic(), String.valueOf(replica.partition())};
-                addPartition(partitions, tags, replica, isr);
+                addPartition(requireNonNull(partitions), tags, replica, isr);
                 if (replica.log() != null) {
-                    addLog(logs, tags, replica.log());
+                    addLog(requireNonNull(logs), tags, replica.log());
                 }
             }
         }
@@ -63,11 +66,11 @@ public final class ReplicaMetrics {
     }
 
     /** A partition that this broker follows has zeros, as in Kafka. */
-    private static void addPartition(MetricTable partitions, String[] tags, Replica replica, IsrStatus isr) {
+    private static void addPartition(MetricTable partitions, String[] tags, Replica replica, @Nullable IsrStatus isr) {
         if (isr == null) {
             partitions.add(tags, 0, 0, 0, 0, 0, 0);
         } else {
-            PartitionLog log = replica.log();
+            PartitionLog log = replica.requireLog();
             partitions.add(tags, count(isr.isAtMinIsr()), isr.members(), log.highWatermark() - log.lastStableOffset(),
                     isr.replicas(), count(isr.isUnderMinIsr()), count(isr.isUnderReplicated()));
         }
@@ -101,7 +104,7 @@ public final class ReplicaMetrics {
             this.lateBeforeMs = lateBeforeMs;
         }
 
-        private void add(Replica replica, IsrStatus isr) {
+        private void add(Replica replica, @Nullable IsrStatus isr) {
             partitions++;
             offline += count(replica.unavailable() == ErrorCode.KAFKA_STORAGE_ERROR);
             if (replica.log() != null) {
@@ -110,7 +113,7 @@ public final class ReplicaMetrics {
             }
             if (isr != null) {
                 leaders++;
-                lateTransactions += count(replica.log().producers().oldestTransactionMs() < lateBeforeMs);
+                lateTransactions += count(replica.requireLog().producers().oldestTransactionMs() < lateBeforeMs);
                 underReplicated += count(isr.isUnderReplicated());
                 underMinIsr += count(isr.isUnderMinIsr());
                 atMinIsr += count(isr.isAtMinIsr());

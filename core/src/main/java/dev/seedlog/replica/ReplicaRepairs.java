@@ -1,5 +1,7 @@
 package dev.seedlog.replica;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.base.Nanos;
 import dev.seedlog.env.ShardEnv;
 import dev.seedlog.env.Timer;
@@ -108,7 +110,7 @@ public final class ReplicaRepairs implements DamageListener {
     }
 
     private void check(Replica replica) {
-        PartitionLog log = replica.log();
+        PartitionLog log = replica.requireLog();
         if (!isUsable(log)) {
             repairs.remove(replica);
             return;
@@ -116,7 +118,7 @@ public final class ReplicaRepairs implements DamageListener {
         if (replica.metadata().replicas().size() == 1) {
             log.damage().acceptHoles();
         }
-        Repair repair = repairs.get(replica);
+        Repair repair = requireNonNull(repairs.get(replica));
         RangeRepair first = RangeRepair.ofFirstRange(log);
         if (first != null && ++repair.checks % CHECKS_PER_READ == 0) {
             first.endIfRestored();
@@ -156,8 +158,8 @@ public final class ReplicaRepairs implements DamageListener {
                         repair.resigning = false;
                         LOG.info("Partition {}: broker {} has resigned because of damage; leader {}, ISR {}", replica,
                                 brokerId, state.leaderId(), state.isr());
-                        if (truncates && changes == repair.changes && following.isRefetchable(replica.log())
-                                && following.epochOf(replica.log()) == partition.leaderEpoch()) {
+                        if (truncates && changes == repair.changes && following.isRefetchable(replica.requireLog())
+                                && following.epochOf(replica.requireLog()) == partition.leaderEpoch()) {
                             truncate(replica);
                         }
                     }
@@ -170,7 +172,7 @@ public final class ReplicaRepairs implements DamageListener {
     }
 
     private void truncate(Replica replica) {
-        PartitionLog log = replica.log();
+        PartitionLog log = replica.requireLog();
         RangeRepair first = RangeRepair.ofFirstRange(log);
         if (first == null) {
             return;

@@ -47,17 +47,18 @@ final class ReplicaRoles {
     void update(Replica replica) {
         PartitionImage partition = replica.metadata();
         boolean isComplete = incomplete.update(replica, partition);
-        boolean isOnline = directories.of(replica.log()).health().isOnline();
+        boolean isOnline = directories.of(replica.requireLog()).health().isOnline();
         if (!isOnline || !isComplete) {
             end(replica, isOnline ? ErrorCode.NOT_LEADER_OR_FOLLOWER : ErrorCode.KAFKA_STORAGE_ERROR);
-            replication.following().unfollow(replica.log());
+            replication.following().unfollow(replica.requireLog());
         } else if (partition.leader() == brokerId) {
-            replication.following().unfollow(replica.log());
+            replication.following().unfollow(replica.requireLog());
             lead(replica, partition);
         } else {
             if (replica.follower() == null || replica.follower().leaderEpoch() != partition.leaderEpoch()) {
                 end(replica, ErrorCode.NOT_LEADER_OR_FOLLOWER);
-                replica.follow(new PartitionFollower(replica.log(), partition.leaderEpoch(), followerReads::awaited));
+                replica.follow(
+                        new PartitionFollower(replica.requireLog(), partition.leaderEpoch(), followerReads::awaited));
             }
             followLeader(replica, partition);
         }
@@ -65,13 +66,13 @@ final class ReplicaRoles {
 
     private void followLeader(Replica replica, PartitionImage partition) {
         if (!partition.hasLeader()) {
-            replication.following().unfollow(replica.log());
-        } else if (replication.following().epochOf(replica.log()) != partition.leaderEpoch()) {
+            replication.following().unfollow(replica.requireLog());
+        } else if (replication.following().epochOf(replica.requireLog()) != partition.leaderEpoch()) {
             LOG.info("Partition {}: broker {} follows leader {} in epoch {}; log from {} to {}", replica, brokerId,
-                    partition.leader(), partition.leaderEpoch(), replica.log().logStartOffset(),
-                    replica.log().logEndOffset());
+                    partition.leader(), partition.leaderEpoch(), replica.requireLog().logStartOffset(),
+                    replica.requireLog().logEndOffset());
             try {
-                replication.following().follow(partition.leader(), replica.topicId(), replica.log(),
+                replication.following().follow(partition.leader(), replica.topicId(), replica.requireLog(),
                         partition.leaderEpoch(), partition.isr().containsInt(brokerId));
             } catch (LogDirectoryOffline e) {
                 LOG.debug("Partition {}: not followed: {}", replica, e.getMessage());
@@ -87,15 +88,16 @@ final class ReplicaRoles {
             return;
         }
         end(replica, ErrorCode.NOT_LEADER_OR_FOLLOWER);
-        if (!replica.log().isAppendable() || replica.shouldResign(brokerId, context.brokers())) {
+        if (!replica.requireLog().isAppendable() || replica.shouldResign(brokerId, context.brokers())) {
             // A truncation must be durable before the log gets new records. A damaged log leads only as a last resort.
             replica.awaitLead(partition);
             return;
         }
         LOG.info("Partition {}: broker {} becomes leader in epoch {}; log from {} to {}, high watermark {}", replica,
-                brokerId, partition.leaderEpoch(), replica.log().logStartOffset(), replica.log().logEndOffset(),
-                replica.log().highWatermark());
-        replica.lead(new PartitionLeader(replica.log(), partition, configs.settings(replica.topic()), context));
+                brokerId, partition.leaderEpoch(), replica.requireLog().logStartOffset(),
+                replica.requireLog().logEndOffset(),
+                replica.requireLog().highWatermark());
+        replica.lead(new PartitionLeader(replica.requireLog(), partition, configs.settings(replica.topic()), context));
         listeners.forEach(listener -> listener.onLeading(replica));
     }
 

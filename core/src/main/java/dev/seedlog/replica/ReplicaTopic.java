@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** This broker's partitions of one topic. */
 final class ReplicaTopic {
@@ -19,6 +20,7 @@ final class ReplicaTopic {
         return name;
     }
 
+    @Nullable
     Replica partition(int number) {
         return number >= 0 && number < byNumber.size() ? byNumber.get(number) : null;
     }

@@ -1,5 +1,7 @@
 package dev.seedlog.replica;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.base.HostPort;
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.base.Uuid;
@@ -27,6 +29,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -90,14 +93,14 @@ public final class Replicas implements PartitionLog.Listener, BrokerRegistration
         opener.recovered(recovery.found());
     }
 
-    /** The replica of a partition by topic name, or null. */
-    public Replica find(String topic, int partition) {
+    /** The replica of a partition by topic name. */
+    public @Nullable Replica find(String topic, int partition) {
         ReplicaTopic found = byName.get(topic);
         return found == null ? null : found.partition(partition);
     }
 
-    /** The replica of a partition by topic id, or null. */
-    public Replica find(Uuid topicId, int partition) {
+    /** The replica of a partition by topic id. */
+    public @Nullable Replica find(Uuid topicId, int partition) {
         ReplicaTopic found = byId.get(topicId);
         return found == null ? null : found.partition(partition);
     }
@@ -184,7 +187,7 @@ public final class Replicas implements PartitionLog.Listener, BrokerRegistration
             TopicImage topic = image.topics().topic(changed.topicId());
             PartitionImage partition = topic == null ? null : topic.partition(changed.partitionId());
             if (partition != null) {
-                follow(topic, changed.partitionId(), partition);
+                follow(requireNonNull(topic), changed.partitionId(), partition);
             }
         }
         for (ConfigResource changed : delta.configs()) {
@@ -200,10 +203,11 @@ public final class Replicas implements PartitionLog.Listener, BrokerRegistration
     }
 
     /** Updates the address of another broker. */
-    private void locate(BrokerImage broker) {
+    private void locate(@Nullable BrokerImage broker) {
         BrokerEndpoint endpoint = broker == null ? null : broker.endpoint(replication.listenerName());
         if (endpoint != null) {
-            replication.following().brokerAt(broker.id(), new HostPort(endpoint.host(), endpoint.port()));
+            replication.following().brokerAt(requireNonNull(broker).id(),
+                    new HostPort(endpoint.host(), endpoint.port()));
         }
     }
 
@@ -329,7 +333,7 @@ public final class Replicas implements PartitionLog.Listener, BrokerRegistration
         if (!partition.replicas().contains(brokerId)) {
             tools.topics().reassigned(new TopicPartition(topic.name(), partitionId), false);
             if (replica != null) {
-                found.remove(partitionId);
+                requireNonNull(found).remove(partitionId);
                 delete(replica, ErrorCode.NOT_LEADER_OR_FOLLOWER);
             }
             return;

@@ -8,4 +8,7 @@
  * <p>Packages below import each other in one direction: {@code served} &lt; {@code leader}, {@code follower} &lt; this
  * package &lt; {@code fetch}, which has the path of a fetch.
  */
+@NullMarked
 package dev.seedlog.replica;
+
+import org.jspecify.annotations.NullMarked;

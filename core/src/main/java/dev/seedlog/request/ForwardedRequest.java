@@ -1,10 +1,13 @@
 package dev.seedlog.request;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.env.CloseReason;
 import dev.seedlog.request.memory.MemoryAccount;
 import dev.seedlog.request.memory.MemoryBudget;
 import dev.seedlog.request.memory.ResponseRegions;
 import dev.seedlog.wire.WireMessage;
+import org.jspecify.annotations.Nullable;
 
 /** The origin of a request that another shard or node has forwarded. */
 public final class ForwardedRequest extends RequestOrigin {
@@ -13,7 +16,7 @@ public final class ForwardedRequest extends RequestOrigin {
     public interface Sender {
 
         /** The response; null if none is sent. The receiver takes over its file regions. */
-        void onResponse(WireMessage response);
+        void onResponse(@Nullable WireMessage response);
 
         /** The client's connection must be closed. */
         void onDisconnect(CloseReason why);
@@ -21,12 +24,12 @@ public final class ForwardedRequest extends RequestOrigin {
 
     private final ClientInfo client;
     /** Null after the request was abandoned. */
-    private Sender sender;
+    private @Nullable Sender sender;
     /** The request whose client pays for the memory, or else the budget for an account of its own; or neither. */
-    private RequestContext whole;
-    private MemoryBudget budget;
-    private MemoryAccount account;
-    private RequestContext context;
+    private @Nullable RequestContext whole;
+    private @Nullable MemoryBudget budget;
+    private @Nullable MemoryAccount account;
+    private @Nullable RequestContext context;
     private boolean closed;
 
     /** Creates the origin of a forwarded request. */
@@ -39,7 +42,7 @@ public final class ForwardedRequest extends RequestOrigin {
     public static ForwardedRequest of(RequestContext whole, ClientInfo client, Sender sender) {
         ForwardedRequest part = new ForwardedRequest(client, new Sender() {
             @Override
-            public void onResponse(WireMessage response) {
+            public void onResponse(@Nullable WireMessage response) {
                 whole.resume(() -> sender.onResponse(response));
             }
 
@@ -101,13 +104,13 @@ public final class ForwardedRequest extends RequestOrigin {
     public void close(CloseReason why) {
         if (!closed) {
             end();
-            sender.onDisconnect(why);
+            requireSender().onDisconnect(why);
         }
     }
 
     /** The version of the request, after {@link #begin}. */
     public short version() {
-        return context.version();
+        return requireNonNull(context).version();
     }
 
     /** The time that further shards have worked on the request. */
@@ -138,7 +141,7 @@ public final class ForwardedRequest extends RequestOrigin {
             ResponseRegions.release(done.response());
         } else {
             end();
-            sender.onResponse(done.response());
+            requireSender().onResponse(done.response());
         }
     }
 
@@ -153,7 +156,12 @@ public final class ForwardedRequest extends RequestOrigin {
         public void evict() {
             Sender notified = sender;
             abandon();
-            notified.onDisconnect(CloseReason.OVER_LIMIT);
+            requireNonNull(notified).onDisconnect(CloseReason.OVER_LIMIT);
         }
+    }
+
+    /** The sender, until this request has ended. */
+    private Sender requireSender() {
+        return requireNonNull(sender);
     }
 }

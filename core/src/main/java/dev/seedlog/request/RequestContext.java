@@ -1,5 +1,7 @@
 package dev.seedlog.request;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.env.CloseReason;
 import dev.seedlog.env.RequestFailures;
 import dev.seedlog.machine.Rejection;
@@ -15,6 +17,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A request with its client, and the place for its response. Responses are sent in the order of the requests, so a
@@ -37,15 +40,15 @@ public final class RequestContext {
     private final int requestBytes;
 
     private boolean responded;
-    private WireMessage response;
+    private @Nullable WireMessage response;
     /** Null while there is no action. */
-    private List<Runnable> onAbandoned;
-    private RequestFailures failures;
-    private Supplier<WireMessage> failure;
+    private @Nullable List<Runnable> onAbandoned;
+    private @Nullable RequestFailures failures;
+    private @Nullable Supplier<WireMessage> failure;
     private boolean failed;
-    private IntSupplier throttle;
+    private @Nullable IntSupplier throttle;
     private int throttleTimeMs;
-    private RequestTimes times;
+    private @Nullable RequestTimes times;
     private long otherShardsNanos;
     private long heldBytes;
     private boolean released;
@@ -89,8 +92,8 @@ public final class RequestContext {
         return header.correlationId();
     }
 
-    /** The client id, or null. */
-    public String clientId() {
+    /** The client id. */
+    public @Nullable String clientId() {
         return header.clientId();
     }
 
@@ -113,7 +116,7 @@ public final class RequestContext {
     }
 
     /** The times for metrics; null on a shard that handles the request for another one. */
-    public RequestTimes times() {
+    public @Nullable RequestTimes times() {
         return times;
     }
 
@@ -207,7 +210,7 @@ public final class RequestContext {
     }
 
     /** Sends the response, and takes over its file regions. */
-    public void respond(WireMessage message) {
+    public void respond(@Nullable WireMessage message) {
         if (failed) {
             ResponseRegions.release(message);
         } else {
@@ -326,7 +329,7 @@ public final class RequestContext {
         response = null;
         if (!failed && failure != null) {
             failed = true;
-            resume(() -> response = failure.get());
+            resume(() -> response = requireNonNull(failure).get());
         }
         return response != null;
     }
@@ -353,8 +356,8 @@ public final class RequestContext {
         return responded;
     }
 
-    /** The response, or null. */
-    public WireMessage response() {
+    /** The response. */
+    public @Nullable WireMessage response() {
         return response;
     }
 
@@ -365,7 +368,7 @@ public final class RequestContext {
         responded = true;
     }
 
-    private void complete(WireMessage message) {
+    private void complete(@Nullable WireMessage message) {
         markResponded();
         response = message;
         // The controller may have throttled the client already.
@@ -386,8 +389,8 @@ public final class RequestContext {
     private static final class Continuation<T> {
 
         /** Both are null after the request was dropped. */
-        private RequestContext context;
-        private T callback;
+        private @Nullable RequestContext context;
+        private @Nullable T callback;
 
         Continuation(RequestContext context, T callback) {
             if (!context.abandoned()) {
@@ -406,7 +409,7 @@ public final class RequestContext {
         void resume(Consumer<T> call) {
             T present = callback;
             if (present != null) {
-                context.resume(() -> call.accept(present));
+                requireNonNull(context).resume(() -> call.accept(present));
             }
         }
 

@@ -1,14 +1,17 @@
 package dev.seedlog.request;
 
 import dev.seedlog.base.HostPort;
+import dev.seedlog.base.LateInit;
 import dev.seedlog.env.CloseReason;
+import org.jspecify.annotations.Nullable;
 
 /** The origin of a request, to which its response is sent: a client's connection, on this shard or another. */
 public abstract class RequestOrigin {
 
+    @LateInit
     private QuotaLookup quotas;
     private Software software = Software.UNKNOWN;
-    private Presence presence;
+    private @Nullable Presence presence;
 
     /** Stands for a connection in state that outlives it. Nothing is charged for the memory of a closed connection. */
     public static final class Presence {
@@ -45,8 +48,8 @@ public abstract class RequestOrigin {
         return presence;
     }
 
-    /** The client's quotas as last looked up, or null. */
-    public final QuotaLookup quotas() {
+    /** The client's quotas as last looked up. */
+    public final @Nullable QuotaLookup quotas() {
         return quotas;
     }
 
@@ -74,7 +77,7 @@ public abstract class RequestOrigin {
     }
 
     /** The login with SASL; null if the connection has none. */
-    public SaslLogin login() {
+    public @Nullable SaslLogin login() {
         return null;
     }
 

@@ -8,6 +8,7 @@ import dev.seedlog.machine.Producer;
 import dev.seedlog.machine.RejectedException;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.message.InitProducerIdResponse;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Handles InitProducerId with a transactional id: the producer takes over the id, and earlier ones are fenced. An
@@ -38,7 +39,8 @@ final class ProducerInit {
      *
      * @param present the producer that requests the next epoch; null for a new one
      */
-    Decision<TransactionRecord, InitProducerIdResponse> init(String transactionalId, int timeoutMs, Producer present,
+    Decision<TransactionRecord, InitProducerIdResponse> init(String transactionalId, int timeoutMs,
+            @Nullable Producer present,
             DecisionPoint at) {
         if (timeoutMs <= 0 || timeoutMs > config.maxTimeoutMs()) {
             throw new RejectedException(ErrorCode.INVALID_TRANSACTION_TIMEOUT, null);
@@ -73,7 +75,7 @@ final class ProducerInit {
     }
 
     private Decision<TransactionRecord, InitProducerIdResponse> take(
-            String transactionalId, Producer producer, int timeoutMs, Producer before,
+            String transactionalId, Producer producer, int timeoutMs, @Nullable Producer before,
             DecisionBuilder<TransactionRecord> decision) {
         decision.append(Transaction.empty(transactionalId, producer, timeoutMs, decision.at().epochMillis())
                 .toRecord());

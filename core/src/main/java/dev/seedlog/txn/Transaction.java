@@ -1,5 +1,7 @@
 package dev.seedlog.txn;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.base.Invariant;
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.machine.Producer;
@@ -13,6 +15,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A transactional id with its producer and its latest transaction, as in its last record. It is immutable: each method
@@ -50,7 +53,7 @@ public record Transaction(String transactionalId, TransactionLogValue value) {
     }
 
     public TransactionState state() {
-        return TransactionState.ofId(value.transactionStatus());
+        return requireNonNull(TransactionState.ofId(value.transactionStatus()));
     }
 
     /** The producer of the transaction. Markers have its epoch. */
@@ -64,9 +67,10 @@ public record Transaction(String transactionalId, TransactionLogValue value) {
     }
 
     /**
-     * The producer that ended the transaction in the second protocol, or null. If it sends EndTxn again, it did not get
+     * The producer that ended the transaction in the second protocol. If it sends EndTxn again, it did not get
      * the response. Kafka also stores a previous id if the id has not changed.
      */
+    @Nullable
     Producer endedBy() {
         boolean hasEnded = state() != TransactionState.EMPTY && state() != TransactionState.ONGOING;
         if (!hasEnded || !isOfSecondProtocol()) {

@@ -19,6 +19,7 @@ import dev.seedlog.wire.message.InitProducerIdResponse;
 import dev.seedlog.wire.message.ListTransactionsResponse;
 import java.util.List;
 import java.util.SortedSet;
+import org.jspecify.annotations.Nullable;
 
 /** The transactional ids of one partition of {@code __transaction_state}, and the commands for them. */
 public final class TransactionMachine implements CoordinatorMachine<TransactionRecord> {
@@ -56,7 +57,7 @@ public final class TransactionMachine implements CoordinatorMachine<TransactionR
      * @param present the producer that requests the next epoch; null for a new one
      */
     public Command<TransactionRecord, InitProducerIdResponse> init(String transactionalId, int timeoutMs,
-            Producer present) {
+            @Nullable Producer present) {
         return at -> init.init(transactionalId, timeoutMs, present, at);
     }
 
@@ -65,7 +66,7 @@ public final class TransactionMachine implements CoordinatorMachine<TransactionR
      * that the client retries. The client may have done so meanwhile, and then this request would fence it.
      */
     public Command<TransactionRecord, InitProducerIdResponse> initIfUnknown(String transactionalId, int timeoutMs,
-            Producer present) {
+            @Nullable Producer present) {
         return at -> {
             if (transactions.find(transactionalId) != null) {
                 throw new RejectedException(ErrorCode.COORDINATOR_LOAD_IN_PROGRESS, null);

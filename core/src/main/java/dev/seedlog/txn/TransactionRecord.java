@@ -1,6 +1,7 @@
 package dev.seedlog.txn;
 
 import dev.seedlog.wire.coordinator.TransactionLogValue;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A record of {@code __transaction_state}.
@@ -8,5 +9,5 @@ import dev.seedlog.wire.coordinator.TransactionLogValue;
  * @param transactionalId the key
  * @param value the new state of the id; null if the id is removed (a tombstone)
  */
-public record TransactionRecord(String transactionalId, TransactionLogValue value) {
+public record TransactionRecord(String transactionalId, @Nullable TransactionLogValue value) {
 }

@@ -10,6 +10,7 @@ import dev.seedlog.wire.coordinator.CoordinatorRecordType;
 import dev.seedlog.wire.coordinator.TransactionLogKey;
 import dev.seedlog.wire.coordinator.TransactionLogValue;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Encodes the records of {@code __transaction_state}. A key begins with the number of its type, a value with its
@@ -24,7 +25,7 @@ public final class TransactionRecordCodec implements RecordCodec<TransactionReco
     private static final short NO_EPOCH = -1;
 
     @Override
-    public TransactionRecord read(BufferSlice key, BufferSlice value) {
+    public @Nullable TransactionRecord read(BufferSlice key, @Nullable BufferSlice value) {
         WireReader in = new WireReader().wrap(key);
         short type = in.readInt16("key type");
         if (CoordinatorRecordType.forId(CoordinatorRecordType.Coordinator.TRANSACTION, type) != TYPE) {

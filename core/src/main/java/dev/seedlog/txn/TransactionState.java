@@ -1,5 +1,7 @@
 package dev.seedlog.txn;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * The states of a transactional id, with Kafka's numbers and names. Both protocols share the legal transitions:
  *
@@ -49,13 +51,13 @@ public enum TransactionState {
         return id;
     }
 
-    /** The state with this number in a record, or null. */
-    public static TransactionState ofId(int id) {
+    /** The state with this number in a record. */
+    public static @Nullable TransactionState ofId(int id) {
         return id >= 0 && id < DEAD.id ? values()[id] : null;
     }
 
-    /** The state with this name, or null. */
-    public static TransactionState ofName(String name) {
+    /** The state with this name. */
+    public static @Nullable TransactionState ofName(String name) {
         for (TransactionState state : values()) {
             if (state.text.equals(name)) {
                 return state;

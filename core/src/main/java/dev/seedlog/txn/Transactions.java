@@ -1,5 +1,7 @@
 package dev.seedlog.txn;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.base.Nanos;
 import dev.seedlog.machine.Decision;
 import dev.seedlog.machine.DecisionBuilder;
@@ -10,6 +12,7 @@ import dev.seedlog.machine.RejectedException;
 import dev.seedlog.wire.ErrorCode;
 import java.util.Collection;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /** The transactional ids of one partition of {@code __transaction_state}, and their last InitProducerId requests. */
 final class Transactions {
@@ -22,6 +25,7 @@ final class Transactions {
     private long sizeBytes;
 
     /** The state of an id, or null if it is unknown. */
+    @Nullable
     Transaction find(String transactionalId) {
         return byId.get(transactionalId);
     }
@@ -45,12 +49,12 @@ final class Transactions {
     }
 
     /** Whether a producer has already exchanged its epoch, so that the request is a retry. */
-    boolean isRenewed(String transactionalId, Producer producer) {
+    boolean isRenewed(String transactionalId, @Nullable Producer producer) {
         return producer != null && producer.equals(renewed.get(transactionalId));
     }
 
     /** Records which producer has exchanged its epoch; null if another one took over. */
-    void renewed(String transactionalId, Producer producer) {
+    void renewed(String transactionalId, @Nullable Producer producer) {
         if (producer == null) {
             renewed.remove(transactionalId);
         } else {
@@ -75,7 +79,7 @@ final class Transactions {
     /** Whether a transaction has been ongoing for longer than its timeout, as far as this coordinator knows. */
     boolean isTimedOut(Transaction transaction, long nowNanos) {
         return transaction.state() == TransactionState.ONGOING
-                && nowNanos - startNanos.get(transaction.transactionalId()) > Nanos
+                && nowNanos - requireNonNull(startNanos.get(transaction.transactionalId())) > Nanos
                         .ofMillis(transaction.value().transactionTimeoutMs());
     }
 

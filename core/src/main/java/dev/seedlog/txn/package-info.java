@@ -10,4 +10,7 @@
  * <p>In the first protocol a producer keeps its epoch from transaction to transaction. In the second (EndTxn 5 and
  * later) each end raises it, so a delayed request of one transaction cannot change the next.
  */
+@NullMarked
 package dev.seedlog.txn;
+
+import org.jspecify.annotations.NullMarked;

@@ -281,7 +281,7 @@ class PartitionChangeBuilderTest {
 
     /** A partition in the middle of a reassignment. Only broker 1 is in sync. */
     private static PartitionImage reassigned(IntList replicas, IntList removing, IntList adding) {
-        return new PartitionImage(new ReplicaAssignment(replicas, null, removing, adding), IntList.of(1),
+        return new PartitionImage(new ReplicaAssignment(replicas, List.of(), removing, adding), IntList.of(1),
                 IntList.empty(), IntList.empty(), LeaderRecoveryState.RECOVERED, 1, 5, 10);
     }
 
@@ -293,7 +293,7 @@ class PartitionChangeBuilderTest {
         TreeSet<Integer> elr = brokers(eligible & ~inSync);
         live = brokers(alive);
         rules = elrEnabled ? WITH_ELR : PLAIN;
-        partition = new PartitionImage(ReplicaAssignment.of(IntList.of(1, 2, 3), null), IntList.copyOf(isr),
+        partition = new PartitionImage(ReplicaAssignment.of(IntList.of(1, 2, 3), List.of()), IntList.copyOf(isr),
                 elrEnabled ? IntList.copyOf(elr) : IntList.empty(), IntList.empty(), LeaderRecoveryState.RECOVERED,
                 isr.isEmpty() ? PartitionImage.NO_LEADER : isr.first(), 5, 10);
         PartitionImage before = partition;
@@ -333,7 +333,8 @@ class PartitionChangeBuilderTest {
     }
 
     private static PartitionImage led(int leader, int... isr) {
-        return new PartitionImage(ReplicaAssignment.of(IntList.of(1, 2, 3), null), IntList.of(isr), IntList.empty(),
+        return new PartitionImage(ReplicaAssignment.of(IntList.of(1, 2, 3), List.of()), IntList.of(isr),
+                IntList.empty(),
                 IntList.empty(), LeaderRecoveryState.RECOVERED, leader, 5, 10);
     }
 }

@@ -22,7 +22,7 @@ class ClusterChangesTest {
     }
 
     private static PartitionImage partition(IntList isr, IntList elr) {
-        return new PartitionImage(ReplicaAssignment.of(IntList.of(2, 3), null), isr, elr, IntList.empty(),
+        return new PartitionImage(ReplicaAssignment.of(IntList.of(2, 3), List.of()), isr, elr, IntList.empty(),
                 LeaderRecoveryState.RECOVERED, 3, 1, 1);
     }
 

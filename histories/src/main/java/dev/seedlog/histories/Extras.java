@@ -4,6 +4,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Further attributes of an entry, in their order. Values are {@link Long}, {@link Boolean}, {@link String}, {@link
@@ -84,8 +85,8 @@ public final class Extras {
         return pairs[2 * place + 1];
     }
 
-    /** The value of an attribute, or null. */
-    public Object get(String name) {
+    /** The value of an attribute. */
+    public @Nullable Object get(String name) {
         for (int i = 0; i < pairs.length; i += 2) {
             if (pairs[i].equals(name)) {
                 return pairs[i + 1];

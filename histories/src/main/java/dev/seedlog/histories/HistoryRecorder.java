@@ -1,5 +1,7 @@
 package dev.seedlog.histories;
 
+import static java.util.Objects.requireNonNull;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongSupplier;
@@ -83,7 +85,7 @@ public final class HistoryRecorder {
         if (!entries.isFinished()) {
             for (Lane lane : lanes) {
                 if (!lane.idle()) {
-                    lane.open().info(Extras.of(Extras.ERROR, new Keyword("unfinished")));
+                    requireNonNull(lane.open()).info(Extras.of(Extras.ERROR, new Keyword("unfinished")));
                 }
             }
             if (started) {

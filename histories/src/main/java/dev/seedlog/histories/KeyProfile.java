@@ -1,5 +1,7 @@
 package dev.seedlog.histories;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * The guarantees of a partition. The nemesis records them before the partition is used.
  *
@@ -36,8 +38,8 @@ public record KeyProfile(int key, String topicId, String topicPartition, int rep
             return word;
         }
 
-        /** The policy with this name, or null. */
-        public static Cleanup ofWord(String word) {
+        /** The policy with this name. */
+        public static @Nullable Cleanup ofWord(String word) {
             for (Cleanup cleanup : values()) {
                 if (cleanup.word.equals(word)) {
                     return cleanup;

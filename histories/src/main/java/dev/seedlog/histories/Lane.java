@@ -1,12 +1,14 @@
 package dev.seedlog.histories;
 
+import org.jspecify.annotations.Nullable;
+
 /** A sequence of processes, one at a time. Each runs one operation at a time. */
 public final class Lane {
 
     private final EntryWriter entries;
     private final int concurrency;
     private int process;
-    private Invocation open;
+    private @Nullable Invocation open;
 
     /** A lane. {@code process} is its first process, and the next one is larger by {@code concurrency}. */
     Lane(EntryWriter entries, int process, int concurrency) {
@@ -52,6 +54,7 @@ public final class Lane {
         }
     }
 
+    @Nullable
     Invocation open() {
         return open;
     }

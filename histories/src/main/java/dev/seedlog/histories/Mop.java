@@ -1,6 +1,7 @@
 package dev.seedlog.histories;
 
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** A micro-operation: one step of an operation. */
 public sealed interface Mop {
@@ -31,7 +32,7 @@ public sealed interface Mop {
      *
      * @param response the records by partition, or null without a response
      */
-    record Poll(List<Polled> response) implements Mop {
+    record Poll(@Nullable List<Polled> response) implements Mop {
 
         /** A poll before its response. */
         public static final Poll NO_RESPONSE = new Poll(null);
@@ -62,7 +63,7 @@ public sealed interface Mop {
      * @param key a {@link Long}, {@link Keyword} or {@link String}
      * @param values the values, or null if they are unknown
      */
-    record ReadList(Object key, List<Long> values) implements Mop {
+    record ReadList(Object key, @Nullable List<Long> values) implements Mop {
 
         /** Copies the list. */
         public ReadList {

@@ -1,5 +1,7 @@
 package dev.seedlog.histories;
 
+import org.jspecify.annotations.Nullable;
+
 /** The type of an entry. */
 public enum OpType {
     /** The operation begins. The next entry of the same client process completes it. */
@@ -22,8 +24,8 @@ public enum OpType {
         return word;
     }
 
-    /** The type with this name, or null. */
-    public static OpType ofWord(String word) {
+    /** The type with this name. */
+    public static @Nullable OpType ofWord(String word) {
         for (OpType type : values()) {
             if (type.word.equals(word)) {
                 return type;

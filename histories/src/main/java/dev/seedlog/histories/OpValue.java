@@ -2,6 +2,7 @@ package dev.seedlog.histories;
 
 import java.util.Arrays;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** The argument or the result of an operation. */
 public sealed interface OpValue permits OpValue.Nil, OpValue.Num, OpValue.Cas, OpValue.Numbers, OpValue.NumberSet,
@@ -83,7 +84,7 @@ public sealed interface OpValue permits OpValue.Nil, OpValue.Num, OpValue.Cas, O
      * @param generation the generation or member epoch, or -1 if it is unknown
      * @param keys the partitions, or null if they are not known yet
      */
-    record Membership(String group, String member, long generation, List<Long> keys) implements OpValue {
+    record Membership(String group, String member, long generation, @Nullable List<Long> keys) implements OpValue {
 
         /** Copies the list. */
         public Membership {

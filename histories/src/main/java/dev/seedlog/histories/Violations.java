@@ -1,9 +1,12 @@
 package dev.seedlog.histories;
 
+import static java.util.Objects.requireNonNull;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Collects violations. It counts all, but keeps only a few of each kind and key, because one bug often causes
@@ -26,7 +29,7 @@ public final class Violations {
         private int count;
         private long lowestOffset = Finding.NO_OFFSET;
         private long highestOffset = Finding.NO_OFFSET;
-        private Violation earliest;
+        private @Nullable Violation earliest;
         private long earliestOffset;
 
         private void add(Violation violation, long offset) {
@@ -78,7 +81,8 @@ public final class Violations {
     public List<Finding> findings(Map<Integer, String> names) {
         List<Finding> findings = new ArrayList<>();
         sums.forEach((kind, sum) -> findings.add(new Finding(kind.key == Violation.NO_KEY ? ""
-                : names.getOrDefault(kind.key, "key " + kind.key), sum.earliest, sum.count, sum.lowestOffset,
+                : names.getOrDefault(kind.key, "key " + kind.key), requireNonNull(sum.earliest), sum.count,
+                sum.lowestOffset,
                 sum.highestOffset)));
         return findings;
     }

@@ -7,6 +7,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The threads of the monitor server. A slow client blocks the thread of its exchange. If all threads are in use, the
@@ -76,7 +77,7 @@ final class MonitorThreads implements Executor, AutoCloseable {
     private final class Exchange implements Runnable {
 
         private final Runnable task;
-        private Thread thread;
+        private @Nullable Thread thread;
 
         Exchange(Runnable task) {
             this.task = task;

@@ -1,11 +1,13 @@
 package dev.seedlog.monitor;
 
 import dev.seedlog.metric.MetricReport;
+import org.jspecify.annotations.Nullable;
 
 /** The questions of a monitoring system to a node. Any thread but those of its event loops may ask them. */
 public interface MonitoredNode {
 
     /** The metrics of the node; null if an event loop does not answer within the time. */
+    @Nullable
     MetricReport report(long timeoutMs);
 
     /** Whether the node serves its clients: a broker is not fenced, or a controller follows the metadata log. */

@@ -16,6 +16,7 @@ import javax.management.JMException;
 import javax.management.MBeanServer;
 import javax.management.MalformedObjectNameException;
 import javax.management.ObjectName;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -30,7 +31,7 @@ final class NodeBeans {
     /** Kafka quotes all other values of tags, also those that JMX allows without. */
     private static final Pattern PLAIN_VALUE = Pattern.compile("[\\w%. \\t-]*");
 
-    private static volatile MonitoredNode node;
+    private static volatile @Nullable MonitoredNode node;
 
     private final MBeanServer server;
     private final long maxAgeNanos;

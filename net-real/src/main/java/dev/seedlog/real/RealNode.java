@@ -24,6 +24,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import org.agrona.concurrent.OneToOneConcurrentArrayQueue;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -160,7 +161,7 @@ public final class RealNode implements AutoCloseable {
      * @param timeoutMs the longest time to wait, as a shard may be in a long turn
      * @return null if a shard does not answer in time
      */
-    public MetricReport report(long timeoutMs) {
+    public @Nullable MetricReport report(long timeoutMs) {
         List<CompletableFuture<MetricReport>> responses = new ArrayList<>();
         for (ShardLoop loop : loops) {
             responses.add(loop.report());
@@ -189,7 +190,7 @@ public final class RealNode implements AutoCloseable {
     }
 
     /** The response of a shard; null if it does not arrive in time. */
-    private <T> T await(CompletableFuture<T> response, long deadlineNanos) {
+    private <T> @Nullable T await(CompletableFuture<T> response, long deadlineNanos) {
         try {
             return response.get(Math.max(0, deadlineNanos - System.nanoTime()), TimeUnit.NANOSECONDS);
         } catch (TimeoutException e) {

@@ -6,4 +6,7 @@
  * prefetches, DNS and TLS handshakes. They pass results to the shard's inbox. Nothing else is shared except the
  * mailboxes between shards and the reference counts and generations of files.
  */
+@NullMarked
 package dev.seedlog.real;
+
+import org.jspecify.annotations.NullMarked;

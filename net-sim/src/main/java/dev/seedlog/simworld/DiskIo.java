@@ -4,6 +4,7 @@ import dev.seedlog.env.DiskException;
 import dev.seedlog.env.DiskException.Kind;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The disk operations of a shard. Those of the current turn are in a journal. Flushes and prefetches begin at the end
@@ -47,13 +48,15 @@ final class DiskIo {
         return journal;
     }
 
-    /** The error of a flush of this path, or null. */
+    /** The error of a flush of this path. */
+    @Nullable
     DiskException failureOfFlush(String path) {
         return disk.faults().failsFlush(path)
                 ? new DiskException(Kind.FLUSH_FAILED, path, "cannot flush", null) : null;
     }
 
-    /** The error of a prefetch of this path, or null. */
+    /** The error of a prefetch of this path. */
+    @Nullable
     DiskException failureOfRead(String path) {
         try {
             disk.faults().beforeRead(path);

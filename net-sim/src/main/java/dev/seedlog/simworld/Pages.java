@@ -3,6 +3,7 @@ package dev.seedlog.simworld;
 import java.util.Arrays;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
+import org.jspecify.annotations.Nullable;
 
 /** The content of a file in the page cache. Bytes that were never written are zero and use no memory. */
 final class Pages {
@@ -78,7 +79,7 @@ final class Pages {
         }
     }
 
-    private byte[] page(long position) {
+    private byte @Nullable [] page(long position) {
         long index = position / PAGE_BYTES;
         return index < pages.length ? pages[(int) index] : null;
     }

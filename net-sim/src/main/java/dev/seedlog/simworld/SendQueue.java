@@ -1,5 +1,7 @@
 package dev.seedlog.simworld;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.base.FileRegion;
 import dev.seedlog.base.Outbound;
 import dev.seedlog.env.CloseReason;
@@ -8,6 +10,7 @@ import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Deque;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.jspecify.annotations.Nullable;
 
 /** The bytes and file regions that a connection has queued. */
 final class SendQueue {
@@ -17,16 +20,16 @@ final class SendQueue {
     private final Deque<Part> parts = new ArrayDeque<>();
     private long sizeBytes;
     private long memoryBytes;
-    private CloseReason failure;
+    private @Nullable CloseReason failure;
 
     /** A byte range or a file region, with the number of bytes sent. */
     private static final class Part {
-        private final byte[] bytes;
-        private final FileRegion region;
+        private final byte @Nullable [] bytes;
+        private final @Nullable FileRegion region;
         private final int length;
         private int from;
 
-        private Part(byte[] bytes, FileRegion region, int length) {
+        private Part(byte @Nullable [] bytes, @Nullable FileRegion region, int length) {
             this.bytes = bytes;
             this.region = region;
             this.length = length;
@@ -46,7 +49,8 @@ final class SendQueue {
         return parts.isEmpty();
     }
 
-    /** The reason why no more can be sent, or null. */
+    /** The reason why no more can be sent. */
+    @Nullable
     CloseReason failure() {
         return failure;
     }
@@ -79,7 +83,7 @@ final class SendQueue {
         byte[] bytes = new byte[length];
         int at = 0;
         for (int part = first; part < end; part++) {
-            message.buffer(part).getBytes(message.offset(part), bytes, at, message.lengthBytes(part));
+            requireNonNull(message.buffer(part)).getBytes(message.offset(part), bytes, at, message.lengthBytes(part));
             at += message.lengthBytes(part);
         }
         parts.add(new Part(bytes, null, length));
@@ -129,7 +133,8 @@ final class SendQueue {
 
     private boolean read(Part part, byte[] target, int at, int count) {
         try {
-            if (part.region.valid() && part.region.read(part.from, new UnsafeBuffer(target), at, count) == count) {
+            if (requireNonNull(part.region).valid()
+                    && part.region.read(part.from, new UnsafeBuffer(target), at, count) == count) {
                 return true;
             }
             failure = CloseReason.REGION_TRUNCATED;

@@ -10,6 +10,7 @@ import dev.seedlog.env.DiskLock;
 import dev.seedlog.env.OpenMode;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** The machine's disk for the program of one shard. */
 final class ShardDisk implements Disk {
@@ -152,7 +153,7 @@ final class ShardDisk implements Disk {
     }
 
     @Override
-    public DiskLock tryLock(String path) {
+    public @Nullable DiskLock tryLock(String path) {
         Inode found = disk.find(path);
         SimFile file = found instanceof SimFile existing ? existing : create(path);
         DiskLock lock = file.tryLock();

@@ -1,5 +1,6 @@
 package dev.seedlog.simworld;
 
+import dev.seedlog.base.LateInit;
 import dev.seedlog.env.RandomSource;
 import dev.seedlog.env.ShardMessage;
 import dev.seedlog.env.ShardProgram;
@@ -23,6 +24,7 @@ final class ShardMail implements Shards {
     private final int[] owed;
     private final long[] lastArrival;
     private final List<Mail> leaving = new ArrayList<>();
+    @LateInit
     private ShardProgram program;
 
     /** A message; {@code answered} is the number of requests that it replies to, 0 for a request. */

@@ -9,6 +9,7 @@ import dev.seedlog.env.Listener;
 import dev.seedlog.env.Network;
 import dev.seedlog.env.NetworkException;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** The network for the program of one shard. */
 final class ShardNetwork implements Network {
@@ -35,7 +36,7 @@ final class ShardNetwork implements Network {
         return listen(at, process.tls(tls), acceptor);
     }
 
-    private Listener listen(HostPort at, TlsConfig tls, Acceptor acceptor) {
+    private Listener listen(HostPort at, @Nullable TlsConfig tls, Acceptor acceptor) {
         SimMachine machine = process.machine();
         if (!isOwn(at.host())) {
             throw new NetworkException("cannot listen at " + at + ": not an address of " + machine.host(), null);
@@ -83,7 +84,7 @@ final class ShardNetwork implements Network {
         return connect(to, process.tls(tls), handler);
     }
 
-    private Connection connect(HostPort to, TlsConfig tls, ConnectionHandler handler) {
+    private Connection connect(HostPort to, @Nullable TlsConfig tls, ConnectionHandler handler) {
         SimMachine here = process.machine();
         SimMachine target = isOwn(to.host()) ? here : network.machine(to.host());
         HostPort local = new HostPort(here.host(), network.freePort(here));

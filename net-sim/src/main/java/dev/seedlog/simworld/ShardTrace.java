@@ -1,6 +1,7 @@
 package dev.seedlog.simworld;
 
 import org.agrona.DirectBuffer;
+import org.jspecify.annotations.Nullable;
 
 /** Adds the entries of one shard to the trace. */
 final class ShardTrace {
@@ -19,7 +20,7 @@ final class ShardTrace {
         note(kind, first, second, null);
     }
 
-    void note(Trace.Kind kind, long first, long second, String path) {
+    void note(Trace.Kind kind, long first, long second, @Nullable String path) {
         trace.note(kind, node, shard, first, second, path);
     }
 
@@ -27,7 +28,7 @@ final class ShardTrace {
         note(kind, first, bytes, 0, bytes.capacity(), null);
     }
 
-    void note(Trace.Kind kind, long first, DirectBuffer buffer, int offset, int length, String path) {
+    void note(Trace.Kind kind, long first, DirectBuffer buffer, int offset, int length, @Nullable String path) {
         trace.note(kind, node, shard, first, buffer, offset, length, path);
     }
 }

@@ -2,6 +2,7 @@ package dev.seedlog.simworld;
 
 import dev.seedlog.env.RandomSource;
 import java.util.function.LongConsumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The clocks of a machine. The monotonic clock starts at a random value after each boot. Both clocks may drift, and the
@@ -26,10 +27,10 @@ public final class SimClock {
     /**
      * The clock after a boot.
      *
-     * @param before the clock before the boot, or null
+     * @param before the clock before the boot
      * @param onChange is called after each fault, with its size
      */
-    SimClock(SimContext context, RandomSource random, SimClock before, LongConsumer onChange) {
+    SimClock(SimContext context, RandomSource random, @Nullable SimClock before, LongConsumer onChange) {
         this.context = context;
         this.onChange = onChange;
         this.localBase = Draws.between(random, -MAX_BOOT_OFFSET_NANOS, MAX_BOOT_OFFSET_NANOS);

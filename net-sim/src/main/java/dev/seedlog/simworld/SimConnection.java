@@ -1,5 +1,7 @@
 package dev.seedlog.simworld;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.base.HostPort;
 import dev.seedlog.base.Outbound;
 import dev.seedlog.base.config.TlsConfig;
@@ -12,6 +14,7 @@ import java.util.Arrays;
 import java.util.Deque;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.jspecify.annotations.Nullable;
 
 /** One end of a connection. */
 final class SimConnection implements Connection, Endpoint {
@@ -42,19 +45,19 @@ final class SimConnection implements Connection, Endpoint {
     private final NetworkIo io;
     private final SimProcess process;
     private final ShardTrace trace;
-    private final SimMachine remoteMachine;
+    private final @Nullable SimMachine remoteMachine;
     private final HostPort local;
     private final HostPort remote;
     private final RandomSource random;
     private final SendQueue queue = new SendQueue();
     private final Deque<byte[]> unread = new ArrayDeque<>();
     private final boolean chunked;
-    private Link way;
-    private ConnectionHandler handler;
-    private SimConnection peer;
+    private @Nullable Link way;
+    private @Nullable ConnectionHandler handler;
+    private @Nullable SimConnection peer;
     private State state;
-    private TlsConfig tls;
-    private String peerName;
+    private @Nullable TlsConfig tls;
+    private @Nullable String peerName;
     private boolean plainToTls;
     private boolean touched;
     private boolean handshakeBegun;
@@ -69,11 +72,12 @@ final class SimConnection implements Connection, Endpoint {
     private int maxReadBytes = Integer.MAX_VALUE;
     private int unacknowledged;
     private long lastArrival;
-    private MutableDirectBuffer target;
+    private @Nullable MutableDirectBuffer target;
     private int targetOffset;
     private int targetLeft;
 
-    private SimConnection(TcpNetwork network, NetworkIo io, SimMachine remoteMachine, HostPort local, HostPort remote,
+    private SimConnection(TcpNetwork network, NetworkIo io, @Nullable SimMachine remoteMachine, HostPort local,
+            HostPort remote,
             State state) {
         this.network = network;
         this.context = network.context();
@@ -93,7 +97,7 @@ final class SimConnection implements Connection, Endpoint {
 
     /** Opens a connection at the end of the turn. The machine is null if the host does not exist. */
     static SimConnection open(TcpNetwork network, NetworkIo io, ConnectionHandler handler, HostPort local,
-            HostPort remote, SimMachine remoteMachine, TlsConfig tls) {
+            HostPort remote, @Nullable SimMachine remoteMachine, @Nullable TlsConfig tls) {
         SimConnection connection = new SimConnection(network, io, remoteMachine, local, remote, State.CONNECTING);
         connection.handler = handler;
         connection.tls = tls;
@@ -117,7 +121,7 @@ final class SimConnection implements Connection, Endpoint {
     }
 
     @Override
-    public String peerName() {
+    public @Nullable String peerName() {
         return peerName;
     }
 
@@ -251,7 +255,7 @@ final class SimConnection implements Connection, Endpoint {
         if (state != State.CONNECTING) {
             return;
         }
-        if (!remoteMachine.powered()) {
+        if (!requireNonNull(remoteMachine).powered()) {
             context.in(FIRST_RETRY_NANOS, () -> attempt(Math.min(attempts + 1, CONNECT_ATTEMPTS)));
             return;
         }
@@ -293,7 +297,7 @@ final class SimConnection implements Connection, Endpoint {
             io.addInput(() -> {
                 if (state == State.OPEN) {
                     trace.note(Trace.Kind.CONNECTED, id, remote.port());
-                    handler.onConnected();
+                    requireHandler().onConnected();
                 }
             });
             transmit();
@@ -317,7 +321,7 @@ final class SimConnection implements Connection, Endpoint {
             byte[] bytes = queue.take(piece(options.windowBytes() - unacknowledged));
             if (bytes.length > 0) {
                 unacknowledged += bytes.length;
-                carry(bytes.length, () -> peer.arrived(bytes));
+                carry(bytes.length, () -> requirePeer().arrived(bytes));
             }
         }
         if (queue.failure() != null) {
@@ -345,7 +349,7 @@ final class SimConnection implements Connection, Endpoint {
     private void tellWritable() {
         if (state == State.OPEN) {
             trace.note(Trace.Kind.WRITABLE, id, 0);
-            handler.onWritable();
+            requireHandler().onWritable();
         }
     }
 
@@ -357,7 +361,8 @@ final class SimConnection implements Connection, Endpoint {
         endSent = true;
         forget();
         if (peer != null) {
-            carry(0, abortive ? () -> peer.closedByOthers(CloseReason.RESET) : () -> peer.arrived(END));
+            carry(0, abortive ? () -> requirePeer().closedByOthers(CloseReason.RESET)
+                    : () -> requirePeer().arrived(END));
         }
     }
 
@@ -371,7 +376,7 @@ final class SimConnection implements Connection, Endpoint {
             return;
         }
         if (lostPower) {
-            peer.sentIntoTheVoid(process.machine().powered());
+            requirePeer().sentIntoTheVoid(process.machine().powered());
         } else if (state == State.OPEN && process.alive()) {
             unread.add(bytes);
             if (!readsPaused) {
@@ -404,7 +409,7 @@ final class SimConnection implements Connection, Endpoint {
             } else {
                 int from = at;
                 at = bytes.length;
-                handler.onBytes(buffer, from, at - from);
+                requireHandler().onBytes(buffer, from, at - from);
             }
         }
         if (peer != null) {
@@ -416,13 +421,13 @@ final class SimConnection implements Connection, Endpoint {
         int count = Math.min(targetLeft, bytes.capacity() - at);
         MutableDirectBuffer into = target;
         int offset = targetOffset;
-        into.putBytes(offset, bytes, at, count);
+        requireNonNull(into).putBytes(offset, bytes, at, count);
         targetOffset += count;
         targetLeft -= count;
         if (targetLeft == 0) {
             target = null;
         }
-        handler.onBytes(into, offset, count);
+        requireHandler().onBytes(into, offset, count);
         return count;
     }
 
@@ -431,7 +436,7 @@ final class SimConnection implements Connection, Endpoint {
         if (queue.isEmpty()) {
             unacknowledged -= bytes;
         } else {
-            peer.carry(0, () -> {
+            requirePeer().carry(0, () -> {
                 unacknowledged -= bytes;
                 transmit();
             });
@@ -461,7 +466,7 @@ final class SimConnection implements Connection, Endpoint {
         forget();
         if (heard) {
             trace.note(Trace.Kind.CLOSED, id, why.ordinal());
-            handler.onClosed(why);
+            requireHandler().onClosed(why);
         }
     }
 
@@ -511,7 +516,7 @@ final class SimConnection implements Connection, Endpoint {
     private void sentIntoTheVoid(boolean machineIsUp) {
         sentIntoTheVoid = true;
         if (machineIsUp) {
-            machineBooted(remoteMachine);
+            machineBooted(requireNonNull(remoteMachine));
         }
     }
 
@@ -538,8 +543,18 @@ final class SimConnection implements Connection, Endpoint {
 
     private void carry(long bytes, Runnable arrival) {
         if (way == null) {
-            way = network.link(process.machine(), remoteMachine);
+            way = network.link(process.machine(), requireNonNull(remoteMachine));
         }
         way.carry(this, bytes, arrival);
+    }
+
+    /** The handler, once this connection has an owner. */
+    private ConnectionHandler requireHandler() {
+        return requireNonNull(handler);
+    }
+
+    /** The other end, once this connection is established. */
+    private SimConnection requirePeer() {
+        return requireNonNull(peer);
     }
 }

@@ -2,6 +2,7 @@ package dev.seedlog.simworld;
 
 import dev.seedlog.env.RandomSource;
 import dev.seedlog.env.SeededRandom;
+import org.jspecify.annotations.Nullable;
 
 /** The shared state of a world: virtual time, random streams, the trace, the options and the observer. */
 final class SimContext {
@@ -18,7 +19,7 @@ final class SimContext {
     private WorldObserver observer = WorldObserver.NONE;
     private int runningNode = NO_NODE;
     private long messages;
-    private SimFailure failure;
+    private @Nullable SimFailure failure;
 
     SimContext(long seed, SimOptions options) {
         this.options = options;
@@ -94,7 +95,8 @@ final class SimContext {
         }
     }
 
-    /** The failure that has ended the run, or null. */
+    /** The failure that has ended the run. */
+    @Nullable
     SimFailure failure() {
         return failure;
     }

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /** A directory: its current entries, the durable ones, and the changes between them. */
 final class SimDirectory extends Inode {
@@ -33,27 +34,29 @@ final class SimDirectory extends Inode {
     }
 
     /** The change of one name; a null inode means that the name does not exist. */
-    private record Change(Operation operation, String name, Inode before, Inode after) {
+    private record Change(Operation operation, String name, @Nullable Inode before, @Nullable Inode after) {
     }
 
     NavigableMap<String, Inode> entries() {
         return entries;
     }
 
-    /** The inode that certainly has this name after a power failure, or null. */
+    /** The inode that certainly has this name after a power failure. */
+    @Nullable
     Inode durableEntry(String name) {
         Inode inode = durable.get(name);
         return inode == entries.get(name) ? inode : null;
     }
 
-    /** The inode that certainly has this name or its former one after a power failure, or null. */
+    /** The inode that certainly has this name or its former one after a power failure. */
+    @Nullable
     Inode durableEntry(String name, String formerName) {
         Inode inode = entries.get(name);
         return inode == durable.get(name) || inode == durable.get(formerName) ? inode : null;
     }
 
     /** Changes the inode of a name. */
-    void change(Operation operation, String name, Inode after) {
+    void change(Operation operation, String name, @Nullable Inode after) {
         Inode before = after == null ? entries.remove(name) : entries.put(name, after);
         unflushed.add(new Change(operation, name, before, after));
     }

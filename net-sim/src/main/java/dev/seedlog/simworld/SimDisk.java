@@ -1,11 +1,14 @@
 package dev.seedlog.simworld;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.env.DiskException;
 import dev.seedlog.env.DiskException.Kind;
 import dev.seedlog.env.RandomSource;
 import java.util.ArrayList;
 import java.util.List;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The disk of a machine.
@@ -87,7 +90,7 @@ public final class SimDisk {
         at.flushNow();
         for (String name : names(directory)) {
             at = (SimDirectory) at.entries().get(name);
-            at.flushNow();
+            requireNonNull(at).flushNow();
         }
     }
 
@@ -276,12 +279,13 @@ public final class SimDisk {
      *
      * @param formerName its former name in the same directory, if it may have that again; otherwise null
      */
-    public byte[] durableContent(String path, String formerName) {
+    public byte[] durableContent(String path, @Nullable String formerName) {
         SimDirectory at = root;
         List<String> names = names(path);
         for (int i = 0; i < names.size(); i++) {
             boolean last = formerName != null && i == names.size() - 1;
-            Inode inode = last ? at.durableEntry(names.get(i), formerName) : at.durableEntry(names.get(i));
+            Inode inode =
+                    last ? at.durableEntry(names.get(i), requireNonNull(formerName)) : at.durableEntry(names.get(i));
             if (inode instanceof SimDirectory directory) {
                 at = directory;
             } else {
@@ -414,7 +418,8 @@ public final class SimDisk {
         return parent;
     }
 
-    /** The inode of a path, or null. */
+    /** The inode of a path. */
+    @Nullable
     Inode find(String path) {
         Inode at = root;
         int from = nameFrom(path, 0);

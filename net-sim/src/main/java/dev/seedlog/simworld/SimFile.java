@@ -1,5 +1,7 @@
 package dev.seedlog.simworld;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.env.DiskLock;
 import dev.seedlog.env.RandomSource;
 import java.util.ArrayList;
@@ -10,6 +12,7 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A file: its content in the page cache, and the information about what is durable.
@@ -32,9 +35,9 @@ final class SimFile extends Inode {
     private long durableBaseline;
     private long durableSize;
     private long sizeAtLastBaseline;
-    private CutTail cutTail;
+    private @Nullable CutTail cutTail;
     private boolean flushesLie;
-    private DiskLock lock;
+    private @Nullable DiskLock lock;
     private final List<Damage> damages = new ArrayList<>(0);
 
     /** Corrupt bytes, with their correct content and the fault. */
@@ -78,7 +81,7 @@ final class SimFile extends Inode {
     }
 
     /** The state before a truncation, to undo it. */
-    record Truncation(long size, byte[] tail, long durableSize, long sizeAtLastBaseline, CutTail cutTail,
+    record Truncation(long size, byte[] tail, long durableSize, long sizeAtLastBaseline, @Nullable CutTail cutTail,
             Map<Long, TreeMap<Long, byte[]>> images) {
     }
 
@@ -91,6 +94,7 @@ final class SimFile extends Inode {
     }
 
     /** Locks the file. Returns null if it is locked already. */
+    @Nullable
     DiskLock tryLock() {
         if (lock != null) {
             return null;
@@ -226,7 +230,8 @@ final class SimFile extends Inode {
         flushesLie = true;
     }
 
-    /** The state of truncations that a flush of the directory covers, or null. */
+    /** The state of truncations that a flush of the directory covers. */
+    @Nullable
     Object cutTail() {
         return cutTail;
     }
@@ -240,7 +245,7 @@ final class SimFile extends Inode {
     }
 
     private void forgetTailIfDurable() {
-        if (cutTail.fileFlushed && cutTail.directoryFlushed) {
+        if (requireCutTail().fileFlushed && requireCutTail().directoryFlushed) {
             cutTail = null;
         }
     }
@@ -310,8 +315,8 @@ final class SimFile extends Inode {
         pages.write(damage.position, damage.damaged, 0, damage.damaged.length);
     }
 
-    /** The fault that has damaged bytes in this range, or null. */
-    Hits.Kind damageAt(long position, int length) {
+    /** The fault that has damaged bytes in this range. */
+    Hits.@Nullable Kind damageAt(long position, int length) {
         for (Damage damage : damages) {
             if (damage.touches(position, length)) {
                 return damage.kind;
@@ -384,10 +389,11 @@ final class SimFile extends Inode {
 
     private byte[] fromCutTail(long start) {
         byte[] content = new byte[SECTOR_BYTES];
-        long from = Math.max(start, cutTail.from);
-        long to = Math.min(start + SECTOR_BYTES, cutTail.end());
+        long from = Math.max(start, requireCutTail().from);
+        long to = Math.min(start + SECTOR_BYTES, requireCutTail().end());
         if (from < to) {
-            System.arraycopy(cutTail.bytes, (int) (from - cutTail.from), content, (int) (from - start),
+            System.arraycopy(requireCutTail().bytes, (int) (from - requireCutTail().from), content,
+                    (int) (from - start),
                     (int) (to - from));
         }
         return content;
@@ -396,10 +402,11 @@ final class SimFile extends Inode {
     private void shrinkTo(long end, boolean tailBack) {
         pages.clearFrom(end);
         size = end;
-        if (tailBack && cutTail.end() > end) {
-            long from = Math.max(end, cutTail.from);
-            pages.write(from, cutTail.bytes, (int) (from - cutTail.from), (int) (cutTail.end() - from));
-            size = cutTail.end();
+        if (tailBack && requireCutTail().end() > end) {
+            long from = Math.max(end, requireCutTail().from);
+            pages.write(from, requireCutTail().bytes, (int) (from - requireCutTail().from),
+                    (int) (requireCutTail().end() - from));
+            size = requireCutTail().end();
         }
     }
 
@@ -442,5 +449,10 @@ final class SimFile extends Inode {
                 ofSector.put(baselines, pages.read(sector * SECTOR_BYTES, SECTOR_BYTES));
             }
         }
+    }
+
+    /** The tail of the last truncation, until that is durable. */
+    private CutTail requireCutTail() {
+        return requireNonNull(cutTail);
     }
 }

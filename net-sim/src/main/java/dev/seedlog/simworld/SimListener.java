@@ -7,6 +7,7 @@ import dev.seedlog.env.Listener;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** A listening socket of a shard, with the other shards that accept a share of its connections. */
 final class SimListener implements Listener {
@@ -14,13 +15,14 @@ final class SimListener implements Listener {
     private final NetworkIo io;
     private final HostPort address;
     private final Acceptor acceptor;
-    private final TlsConfig tls;
+    private final @Nullable TlsConfig tls;
     private final Consumer<SimListener> onClose;
     private final List<SimListener> shares = new ArrayList<>();
     private int next;
 
     /** A listener of a shard, without TLS if {@code tls} is null. */
-    SimListener(NetworkIo io, HostPort address, TlsConfig tls, Acceptor acceptor, Consumer<SimListener> onClose) {
+    SimListener(NetworkIo io, HostPort address, @Nullable TlsConfig tls, Acceptor acceptor,
+            Consumer<SimListener> onClose) {
         this.io = io;
         this.address = address;
         this.tls = tls;
@@ -36,7 +38,8 @@ final class SimListener implements Listener {
         return io.process();
     }
 
-    /** The TLS configuration, or null. */
+    /** The TLS configuration. */
+    @Nullable
     TlsConfig tls() {
         return tls;
     }

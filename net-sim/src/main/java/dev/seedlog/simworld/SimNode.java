@@ -1,9 +1,13 @@
 package dev.seedlog.simworld;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.base.HostPort;
+import dev.seedlog.base.LateInit;
 import dev.seedlog.env.NodeProgram;
 import dev.seedlog.env.Probes;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** A node: a process on a machine, with methods for all faults. Clients are nodes, too. */
 public final class SimNode {
@@ -14,7 +18,8 @@ public final class SimNode {
     private final String name;
     private final int index;
     private final Probes probes;
-    private SimProcess process;
+    private @Nullable SimProcess process;
+    @LateInit
     private ProcessShards shards;
     private int incarnation;
 
@@ -106,7 +111,7 @@ public final class SimNode {
     /** Kills the process at a random moment during its next turn that writes to the disk. */
     public void killInWritingTurn() {
         if (running()) {
-            process.dieInWritingTurn(this::kill);
+            requireProcess().dieInWritingTurn(this::kill);
         }
     }
 
@@ -121,7 +126,7 @@ public final class SimNode {
     /** Cuts the power at a random moment during the next turn that writes to the disk. */
     public void powerCutInWritingTurn() {
         if (running()) {
-            process.dieInWritingTurn(this::powerCut);
+            requireProcess().dieInWritingTurn(this::powerCut);
         }
     }
 
@@ -131,7 +136,7 @@ public final class SimNode {
      */
     public void inWritingTurn(Runnable what) {
         if (running()) {
-            process.dieInWritingTurn(what);
+            requireProcess().dieInWritingTurn(what);
         }
     }
 
@@ -144,7 +149,7 @@ public final class SimNode {
      */
     public void afterRarePath(int maxTimes, long withinNanos, Runnable what) {
         if (running()) {
-            process.dieAfterRarePath(maxTimes, withinNanos, what);
+            requireProcess().dieAfterRarePath(maxTimes, withinNanos, what);
         }
     }
 
@@ -158,7 +163,7 @@ public final class SimNode {
     /** Pauses the process, as a garbage collection does. Input is queued and timers are late. */
     public void pause() {
         if (running()) {
-            process.pause();
+            requireProcess().pause();
         }
     }
 
@@ -176,7 +181,7 @@ public final class SimNode {
 
     /** Whether the process is paused. */
     public boolean paused() {
-        return running() && process.paused();
+        return running() && requireProcess().paused();
     }
 
     /** Whether the machine is on. */
@@ -184,8 +189,8 @@ public final class SimNode {
         return machine.powered();
     }
 
-    /** The address that the program serves at, or null. */
-    public HostPort bootstrap() {
+    /** The address that the program serves at. */
+    public @Nullable HostPort bootstrap() {
         return process == null ? null : process.bootstrap();
     }
 
@@ -194,8 +199,8 @@ public final class SimNode {
         return process == null ? 0 : process.exitStatus();
     }
 
-    /** The program's reason for a failure, or null. */
-    public String fatalReason() {
+    /** The program's reason for a failure. */
+    public @Nullable String fatalReason() {
         return process == null ? null : process.fatalReason();
     }
 
@@ -210,7 +215,7 @@ public final class SimNode {
 
     /** The program hit a probe that was hit this often in the world. */
     void rarePathRan(long times) {
-        process.rarePathRan(times);
+        requireProcess().rarePathRan(times);
     }
 
     private void die(SimProcess.Death how) {
@@ -222,5 +227,10 @@ public final class SimNode {
     @Override
     public String toString() {
         return name;
+    }
+
+    /** The process, while this node runs. */
+    private SimProcess requireProcess() {
+        return requireNonNull(process);
     }
 }

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /** A process of a node, as the operating system sees it: its state, what it has open, and how it ends. */
 final class SimProcess {
@@ -39,12 +40,12 @@ final class SimProcess {
     private final Map<String, TlsConfig> tls = new TreeMap<>();
     private boolean alive = true;
     private boolean paused;
-    private Runnable dieInWritingTurn;
-    private RarePathDeath dieAfterRarePath;
+    private @Nullable Runnable dieInWritingTurn;
+    private @Nullable RarePathDeath dieAfterRarePath;
     private int stoppedShards;
-    private HostPort bootstrap;
+    private @Nullable HostPort bootstrap;
     private int exitStatus;
-    private String fatalReason;
+    private @Nullable String fatalReason;
     private long turns;
 
     SimProcess(SimContext context, SimMachine machine, String name, int node, int incarnation, int shardCount) {
@@ -105,6 +106,7 @@ final class SimProcess {
         return paused;
     }
 
+    @Nullable
     HostPort bootstrap() {
         return bootstrap;
     }
@@ -113,6 +115,7 @@ final class SimProcess {
         return exitStatus;
     }
 
+    @Nullable
     String fatalReason() {
         return fatalReason;
     }

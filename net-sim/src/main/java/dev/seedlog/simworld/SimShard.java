@@ -1,6 +1,7 @@
 package dev.seedlog.simworld;
 
 import dev.seedlog.base.HostPort;
+import dev.seedlog.base.LateInit;
 import dev.seedlog.env.NodeControl;
 import dev.seedlog.env.NodeProgram;
 import dev.seedlog.env.Probes;
@@ -30,7 +31,9 @@ final class SimShard implements NodeControl {
     private final NetworkIo network;
     private final DiskIo disk;
     private final ShardMail mail;
+    @LateInit
     private TurnProbes probes;
+    @LateInit
     private ShardProgram program;
     private boolean started;
     private boolean stopAsked;

@@ -3,6 +3,7 @@ package dev.seedlog.simworld;
 import dev.seedlog.base.config.ClientAuthentication;
 import dev.seedlog.base.config.TlsConfig;
 import dev.seedlog.base.config.TlsStore;
+import org.jspecify.annotations.Nullable;
 
 /**
  * TLS without cryptography: only the identities of both sides. The certificate chain in a configuration, or the
@@ -17,18 +18,18 @@ final class SimTls {
      * Whether a connection is established. Both configurations are null without TLS. A client without it is only
      * rejected when it sends something.
      */
-    static boolean agree(TlsConfig server, TlsConfig client) {
+    static boolean agree(@Nullable TlsConfig server, @Nullable TlsConfig client) {
         return client == null || server != null
                 && (server.clientAuthentication() != ClientAuthentication.REQUIRED || nameOf(client) != null);
     }
 
     /** The name that a server learns; null without a certificate. */
-    static String clientName(TlsConfig server, TlsConfig client) {
+    static @Nullable String clientName(@Nullable TlsConfig server, @Nullable TlsConfig client) {
         return server == null || server.clientAuthentication() == ClientAuthentication.NONE ? null : nameOf(client);
     }
 
     /** The name in a certificate; null without one. */
-    static String nameOf(TlsConfig config) {
+    static @Nullable String nameOf(@Nullable TlsConfig config) {
         if (config == null) {
             return null;
         }

@@ -4,6 +4,7 @@ import dev.seedlog.env.RandomSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A simulated world: machines, a network and virtual time, on one thread. Time jumps from event to event. All random
@@ -72,8 +73,8 @@ public final class SimWorld {
         context.observe(other);
     }
 
-    /** The node whose program is running, or null. */
-    public SimNode running() {
+    /** The node whose program is running. */
+    public @Nullable SimNode running() {
         int running = context.runningNode();
         return running == SimContext.NO_NODE ? null : nodes.get(running);
     }

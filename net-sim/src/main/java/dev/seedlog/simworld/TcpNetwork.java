@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /** The machines with their listening ports, the links between them, and the open connections. */
 final class TcpNetwork {
@@ -36,7 +37,8 @@ final class TcpNetwork {
         return machine;
     }
 
-    /** The machine with a host name, or null. */
+    /** The machine with a host name. */
+    @Nullable
     SimMachine machine(String host) {
         return machines.get(host);
     }
@@ -79,7 +81,8 @@ final class TcpNetwork {
         listeners.remove(key(listener), listener);
     }
 
-    /** The listener that a connection to a port reaches, or null. */
+    /** The listener that a connection to a port reaches. */
+    @Nullable
     SimListener reach(SimMachine machine, int port) {
         SimListener listener = listeners.get(key(machine, port));
         if (listener != null && machine.rejecting()) {
@@ -90,6 +93,7 @@ final class TcpNetwork {
     }
 
     /** The listener at a port if it belongs to this process, otherwise null. */
+    @Nullable
     SimListener listener(SimProcess process, int port) {
         SimListener found = listeners.get(key(process.machine(), port));
         return found != null && found.process() == process ? found : null;

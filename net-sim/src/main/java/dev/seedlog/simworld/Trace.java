@@ -4,6 +4,7 @@ import java.nio.ByteOrder;
 import java.util.Arrays;
 import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The trace of a run as a rolling hash of all deliveries, timers, disk operations, messages, faults and random numbers.
@@ -31,7 +32,7 @@ public final class Trace {
     private long hash = PRIME;
     private long entries;
     private long[] checkpoints = new long[16];
-    private Consumer<String> sink;
+    private @Nullable Consumer<String> sink;
 
     Trace(EventQueue queue) {
         this.queue = queue;
@@ -59,7 +60,7 @@ public final class Trace {
     }
 
     /** Sets the receiver of entries as lines of text; null for none. */
-    public void setSink(Consumer<String> lines) {
+    public void setSink(@Nullable Consumer<String> lines) {
         sink = lines;
     }
 
@@ -72,7 +73,7 @@ public final class Trace {
      *
      * @param path the file, which is written to the sink but is not part of the hash; may be null
      */
-    void note(Kind kind, int node, int shard, long first, long second, String path) {
+    void note(Kind kind, int node, int shard, long first, long second, @Nullable String path) {
         fold(queue.now());
         fold(queue.sequence());
         fold(((long) kind.ordinal() << 48) | ((long) (node & 0xFFFF) << 16) | (shard & 0xFFFF));
@@ -88,7 +89,8 @@ public final class Trace {
         }
     }
 
-    void note(Kind kind, int node, int shard, long first, DirectBuffer buffer, int offset, int length, String path) {
+    void note(Kind kind, int node, int shard, long first, DirectBuffer buffer, int offset, int length,
+            @Nullable String path) {
         int at = offset;
         int end = offset + length;
         long bytes = length;

@@ -12,4 +12,7 @@
  * <li>{@code SimContext} has virtual time, random streams and the trace.
  * </ol>
  */
+@NullMarked
 package dev.seedlog.simworld;
+
+import org.jspecify.annotations.NullMarked;

@@ -8,4 +8,7 @@
  * <p>Tests start their clusters with {@code dev.seedlog.testkit.SeedlogCluster}, which builds on these packages. {@code
  * scenario} adds the verbs of stories to it.
  */
+@NullMarked
 package dev.seedlog.sim;
+
+import org.jspecify.annotations.NullMarked;

@@ -201,7 +201,7 @@ abstract class AbstractCluster<N extends ClusterNode> implements SeedlogCluster 
         }
 
         @Override
-        public void onDone(T value) {
+        public void onDone(@Nullable T value) {
             result = new AdminResult<>(ErrorCode.NONE, null, value, true);
         }
 

@@ -16,6 +16,7 @@ import java.util.Arrays;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.agrona.ExpandableArrayBuffer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One connection to a node, on which a test sends any request in any version, or any bytes. It never retries,
@@ -69,7 +70,8 @@ public final class WireClient implements AutoCloseable {
     }
 
     /** As {@link #call}, but returns null if the connection is closed first. */
-    public <T extends WireMessage> T tryCall(Api api, int version, WireMessage request, RequestReader<T> reader) {
+    public <T extends WireMessage> @Nullable T tryCall(Api api, int version, WireMessage request,
+            RequestReader<T> reader) {
         send(api, version, request);
         return tryReceive(api, version, reader);
     }
@@ -100,7 +102,7 @@ public final class WireClient implements AutoCloseable {
     }
 
     /** As {@link #receive}, but returns null if the connection is closed first. */
-    public <T extends WireMessage> T tryReceive(Api api, int version, RequestReader<T> reader) {
+    public <T extends WireMessage> @Nullable T tryReceive(Api api, int version, RequestReader<T> reader) {
         return awaitResponse() ? receive(api, version, reader) : null;
     }
 

@@ -1,5 +1,6 @@
 package dev.seedlog.testkit;
 
+import dev.seedlog.base.LateInit;
 import dev.seedlog.base.Outbound;
 import dev.seedlog.env.CloseReason;
 import dev.seedlog.env.Connection;
@@ -24,6 +25,7 @@ final class WireConnection implements ConnectionHandler {
 
     private boolean isConnected;
     private boolean isClosed;
+    @LateInit
     private Connection connection;
 
     synchronized void opened(Connection opened) {

@@ -84,8 +84,9 @@ final class ApiEmitter {
         method("Whether {@code version} is a stable version of this API.", "boolean hasVersion(short version)",
                 "return version >= lowestVersion && version <= highestVersion;");
         text.blank();
-        text.line("/** The API of this key, or null. */");
-        text.line("public static Api forId(short id) {");
+        text.line("/** The API of this key; null if the key is unknown. */");
+        text.use(Emission.NULLABLE);
+        text.line("public static @Nullable Api forId(short id) {");
         text.line("return id < 0 ? null : forId(id, id / " + CHUNK + ");");
         text.line("}");
         emitLookupInChunks();
@@ -95,7 +96,7 @@ final class ApiEmitter {
     private void emitLookupInChunks() {
         int last = requests.get(requests.size() - 1).apiKey() / CHUNK;
         text.blank();
-        text.line("private static Api forId(short id, int chunk) {");
+        text.line("private static @Nullable Api forId(short id, int chunk) {");
         text.line("return switch (chunk) {");
         for (int chunk = 0; chunk <= last; chunk++) {
             text.line("case " + chunk + " -> forId" + chunk + "(id);");
@@ -106,7 +107,7 @@ final class ApiEmitter {
         for (int i = 0; i <= last; i++) {
             int chunk = i;
             text.blank();
-            text.line("private static Api forId" + chunk + "(short id) {");
+            text.line("private static @Nullable Api forId" + chunk + "(short id) {");
             text.line("return switch (id) {");
             requests.stream().filter(request -> request.apiKey() / CHUNK == chunk).forEach(
                     request -> text.line("case " + request.apiKey() + " -> " + Names.constant(api(request)) + ";"));

@@ -45,7 +45,7 @@ final class BuilderEmitter {
         text.line("/** Collects the fields of a {@link " + struct.name() + "}. */");
         text.line("public static final class Builder {");
         for (FieldDefinition field : struct.fields()) {
-            text.line("private " + field.type().javaType() + " " + field.javaName() + " = "
+            text.line("private " + field.javaType() + " " + field.javaName() + " = "
                     + new JavaDefaults(field).literal() + ";");
         }
         text.line("private List<UnknownTaggedField> unknownTaggedFields = FixedList.empty();");
@@ -77,7 +77,8 @@ final class BuilderEmitter {
             value = (type.isIntList() ? "IntList" : "FixedList") + ".copyOf(" + name + ")";
         }
         text.line("/** Sets the field of this name. */");
-        text.line("public Builder " + name + "(" + type.builderType() + " " + name + ") { this." + name + " = " + value
+        text.line("public Builder " + name + "(" + field.annotated(type.builderType()) + " " + name + ") { this." + name
+                + " = " + value
                 + "; return this; }");
     }
 }

@@ -73,8 +73,9 @@ final class CoordinatorTypeEmitter {
 
     private void emitLookup() {
         text.blank();
-        text.line("/** The type that has this number with a coordinator, or null. */");
-        text.line("public static CoordinatorRecordType forId(Coordinator coordinator, short id) {");
+        text.line("/** The type that has this number with a coordinator; null if the number is unknown. */");
+        text.use(Emission.NULLABLE);
+        text.line("public static @Nullable CoordinatorRecordType forId(Coordinator coordinator, short id) {");
         text.line("return switch (coordinator) {");
         types.stream().map(Type::set).distinct().forEach(set -> {
             text.line("case " + set + " -> switch (id) {");

@@ -1,13 +1,18 @@
 package dev.seedlog.generator;
 
+import static java.util.Objects.requireNonNull;
+
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** Reads one definition: JSON with {@code //} comments. */
 final class DefinitionParser {
@@ -18,7 +23,9 @@ final class DefinitionParser {
 
     private final String file;
     private final JsonNode json;
-    private Versions flexible;
+    private Versions flexible = Versions.NONE;
+    /** The structures whose fields are being parsed. */
+    private final Set<String> unfinished = new HashSet<>();
     private final Map<String, JsonNode> common = new LinkedHashMap<>();
     private final Map<String, JsonNode> sources = new LinkedHashMap<>();
     private final Map<String, StructDefinition> structs = new LinkedHashMap<>();
@@ -34,7 +41,7 @@ final class DefinitionParser {
      * @return null if the message has no stable version, which is how retired APIs are kept
      * @throws DefinitionException if the definition is not what it should be
      */
-    static MessageDefinition parse(String file, String text) {
+    static @Nullable MessageDefinition parse(String file, String text) {
         try {
             return new DefinitionParser(file, MAPPER.readTree(text)).message();
         } catch (JsonProcessingException e) {
@@ -42,7 +49,7 @@ final class DefinitionParser {
         }
     }
 
-    private MessageDefinition message() {
+    private @Nullable MessageDefinition message() {
         String name = DefinitionValues.text(json, "name", file);
         MessageKind kind = MessageKind.named(DefinitionValues.text(json, "type", file));
         if (kind == null) {
@@ -91,7 +98,7 @@ final class DefinitionParser {
 
     /** Adds the structure that a field refers to, or widens it if another field did so before. */
     private void struct(JsonNode node, FieldDefinition field, String owner, Versions possible) {
-        String name = field.type().struct();
+        String name = requireNonNull(field.type().struct());
         String path = owner + "." + field.javaName() + (field.type().array() ? "[]" : "");
         JsonNode source = node.has("fields") ? node : common.get(name);
         if (source == null) {
@@ -102,14 +109,16 @@ final class DefinitionParser {
         if (other != null && other != source) {
             throw new DefinitionException(file, path + ": structure " + name + " is there twice");
         }
-        if (before != null && before.fields() == null) {
+        if (unfinished.contains(name)) {
             throw new DefinitionException(file, path + ": structure " + name + " contains itself");
         }
         Versions all = before == null ? possible : before.possible().span(possible);
         if (before == null || !before.possible().contains(all)) {
             String first = before == null ? path : before.path();
-            structs.put(name, new StructDefinition(name, first, all, null));
+            structs.put(name, new StructDefinition(name, first, all, List.of()));
+            unfinished.add(name);
             structs.put(name, new StructDefinition(name, first, all, fields(source, first, all)));
+            unfinished.remove(name);
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.seedlog.generator;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import org.jspecify.annotations.Nullable;
 
 /** Reads the values of a definition. Errors name the place. */
 final class DefinitionValues {
@@ -18,7 +19,7 @@ final class DefinitionValues {
     }
 
     /** The range under a key, or {@code otherwise}; if that is null the key must be there. */
-    static Versions versions(JsonNode node, String key, Versions otherwise, String place) {
+    static Versions versions(JsonNode node, String key, @Nullable Versions otherwise, String place) {
         if (otherwise != null && !node.has(key)) {
             return otherwise;
         }

@@ -9,6 +9,7 @@ final class Emission {
 
     static final String BASE = "dev.seedlog.base.";
     static final String WIRE = "dev.seedlog.wire.";
+    static final String NULLABLE = "org.jspecify.annotations.Nullable";
 
     /** Names that the generated methods need for themselves. */
     private static final Set<String> TAKEN = Set.of("in", "out", "version", "flexible", "tags", "tag", "outerLimit",
@@ -20,7 +21,7 @@ final class Emission {
     private static final Set<String> FORBIDDEN_STRUCTS = Set.of("Builder", "List", "IntList", "FixedList", "Uuid",
             "BufferSlice", "Payload", "Objects", "WireReader", "WireWriter", "WireMessage", "String", "Override",
             "UnknownTaggedField", "UnsupportedFieldException", "UnsupportedVersionException", "Object", "Byte", "Short",
-            "Integer", "Long", "Double", "Boolean", "ErrorCode", "RequestTopics", "ResponseTopics");
+            "Integer", "Long", "Double", "Boolean", "ErrorCode", "RequestTopics", "ResponseTopics", "Nullable");
 
     final MessageDefinition message;
     final JavaText text;
@@ -86,13 +87,13 @@ final class Emission {
     /** Whether some field refers to the structure as an array. */
     boolean isArrayElement(String structName) {
         return allStructs().stream().flatMap(struct -> struct.fields().stream())
-                .anyMatch(field -> field.type().isStructArray() && field.type().struct().equals(structName));
+                .anyMatch(field -> field.type().isStructArray() && structName.equals(field.type().struct()));
     }
 
     /** Whether the default of some field is this structure with all its defaults. */
     boolean isDefault(String structName) {
         return allStructs().stream().flatMap(struct -> struct.fields().stream())
-                .anyMatch(field -> field.type().isStruct() && field.type().struct().equals(structName)
+                .anyMatch(field -> field.type().isStruct() && structName.equals(field.type().struct())
                         && !field.defaultIsNull());
     }
 
@@ -103,9 +104,9 @@ final class Emission {
             boolean always = field.untagged().contains(struct.possible());
             boolean nestedOnce = field.type().isStruct() && field.nullable().isEmpty();
             if (always && nestedOnce) {
-                sum += minBytes(message.struct(field.type().struct()));
+                sum += minBytes(message.struct(field.type().requireStruct()));
             } else if (always) {
-                sum += field.type().array() || field.type().isStruct() ? 1 : field.type().primitive().minBytes;
+                sum += field.type().array() || field.type().isStruct() ? 1 : field.type().requirePrimitive().minBytes;
             }
         }
         return Math.max(1, sum);

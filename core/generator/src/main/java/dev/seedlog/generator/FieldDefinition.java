@@ -37,4 +37,14 @@ record FieldDefinition(String name, FieldType type, Versions versions, Versions 
         Versions before = new Versions(versions.lowest(), tag.versions().lowest() - 1);
         return before.isEmpty() ? Versions.NONE : before;
     }
+
+    /** Marks a Java type as nullable if this field can be null in any version. */
+    String annotated(String javaType) {
+        return nullable.isEmpty() && !defaultIsNull() ? javaType : "@Nullable " + javaType;
+    }
+
+    /** The type of the Java field and of its accessor. */
+    String javaType() {
+        return annotated(type.javaType());
+    }
 }

@@ -50,7 +50,7 @@ final class FieldParser {
         try {
             return FieldType.parse(DefinitionValues.text(node, "type", place));
         } catch (IllegalArgumentException e) {
-            throw new DefinitionException(place, e.getMessage(), e);
+            throw new DefinitionException(place, String.valueOf(e.getMessage()), e);
         }
     }
 

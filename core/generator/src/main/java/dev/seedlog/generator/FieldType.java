@@ -1,5 +1,9 @@
 package dev.seedlog.generator;
 
+import static java.util.Objects.requireNonNull;
+
+import org.jspecify.annotations.Nullable;
+
 /**
  * The type of a field.
  *
@@ -7,7 +11,7 @@ package dev.seedlog.generator;
  * @param primitive null if the type is a structure
  * @param struct the structure's name, null if the type is a primitive
  */
-record FieldType(boolean array, Primitive primitive, String struct) {
+record FieldType(boolean array, @Nullable Primitive primitive, @Nullable String struct) {
 
     /**
      * Reads "int32", "[]int32", "Topic" or "[]Topic".
@@ -51,13 +55,13 @@ record FieldType(boolean array, Primitive primitive, String struct) {
     }
 
     boolean canBeNull() {
-        return array || struct != null || primitive.hasLength();
+        return array || struct != null || requireNonNull(primitive).hasLength();
     }
 
     /** The type of the field and of its accessor. */
     String javaType() {
         if (!array) {
-            return struct != null ? struct : primitive.javaType;
+            return struct != null ? struct : requireNonNull(primitive).javaType;
         }
         return isIntList() ? "IntList" : listType();
     }
@@ -68,6 +72,16 @@ record FieldType(boolean array, Primitive primitive, String struct) {
     }
 
     private String listType() {
-        return "List<" + (struct != null ? struct : primitive.boxedType) + ">";
+        return "List<" + (struct != null ? struct : requireNonNull(primitive).boxedType) + ">";
+    }
+
+    /** The name of the structure, for a type that is not a primitive. */
+    String requireStruct() {
+        return requireNonNull(struct());
+    }
+
+    /** The primitive, for a type that is not a structure. */
+    Primitive requirePrimitive() {
+        return requireNonNull(primitive());
     }
 }

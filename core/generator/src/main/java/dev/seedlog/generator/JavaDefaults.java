@@ -42,7 +42,7 @@ final class JavaDefaults {
     }
 
     private String numeric(String text) {
-        return switch (type.primitive()) {
+        return switch (type.requirePrimitive()) {
             case BOOL -> bool(text);
             case FLOAT64 -> text.isEmpty() ? "0.0" : String.valueOf(Double.parseDouble(text));
             case INT8 -> number(text, Byte.MIN_VALUE, Byte.MAX_VALUE);

@@ -1,5 +1,7 @@
 package dev.seedlog.generator;
 
+import org.jspecify.annotations.Nullable;
+
 /** The kinds of messages. */
 enum MessageKind {
     REQUEST("request"),
@@ -21,8 +23,8 @@ enum MessageKind {
         this.text = text;
     }
 
-    /** The kind of this name in the definitions, or null. */
-    static MessageKind named(String text) {
+    /** The kind of this name in the definitions. */
+    static @Nullable MessageKind named(String text) {
         for (MessageKind candidate : values()) {
             if (candidate.text.equals(text)) {
                 return candidate;

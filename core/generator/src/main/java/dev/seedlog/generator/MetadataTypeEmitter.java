@@ -42,8 +42,9 @@ final class MetadataTypeEmitter {
 
     private void emitLookups() {
         text.blank();
-        text.line("/** The type of this number, or null. */");
-        text.line("public static MetadataRecordType forId(int id) {");
+        text.line("/** The type of this number; null if the number is unknown. */");
+        text.use(Emission.NULLABLE);
+        text.line("public static @Nullable MetadataRecordType forId(int id) {");
         text.line("return switch (id) {");
         records.forEach(record -> text.line("case " + record.apiKey() + " -> " + constant(record) + ";"));
         text.line("default -> null;");

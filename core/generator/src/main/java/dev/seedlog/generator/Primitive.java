@@ -1,6 +1,7 @@
 package dev.seedlog.generator;
 
 import java.util.Locale;
+import org.jspecify.annotations.Nullable;
 
 /** The types of the protocol that are not structures, and what they are in Java. */
 enum Primitive {
@@ -31,8 +32,8 @@ enum Primitive {
         this.minBytes = minBytes;
     }
 
-    /** The type of this name in the definitions, or null. */
-    static Primitive named(String name) {
+    /** The type of this name in the definitions. */
+    static @Nullable Primitive named(String name) {
         for (Primitive candidate : values()) {
             if (candidate.wireName().equals(name)) {
                 return candidate;

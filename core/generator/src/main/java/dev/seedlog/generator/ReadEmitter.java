@@ -68,11 +68,11 @@ final class ReadEmitter {
             String read = type.struct() + ".read(in, version)";
             return nullable.equals("false") ? read : presence + nullable + ", " + path + ") ? " + read + " : null";
         }
-        String method = "in.read" + type.primitive().method;
+        String method = "in.read" + type.requirePrimitive().method;
         if (type.array()) {
             return method + "List(" + flexible + ", " + nullable + ", " + path + ")";
         }
-        return type.primitive().hasLength() ? method + "(" + flexible + ", " + nullable + ", " + path + ")"
+        return type.requirePrimitive().hasLength() ? method + "(" + flexible + ", " + nullable + ", " + path + ")"
                 : method + "(" + path + ")";
     }
 
@@ -117,7 +117,7 @@ final class ReadEmitter {
     private void emitReadList() {
         String name = struct.name();
         text.blank();
-        text.line("static List<" + name + "> readList(WireReader in, short version, boolean flexible, "
+        text.line("static @Nullable List<" + name + "> readList(WireReader in, short version, boolean flexible, "
                 + "boolean nullable, String field) {");
         text.line("int count = in.readCount(flexible, nullable, " + emission.minBytes(struct) + ", field);");
         text.line("if (count <= 0) {");

@@ -23,7 +23,8 @@ final class TopicAccessorEmitter {
     }
 
     void emit() {
-        only(message.root(), this::isTopicList).ifPresent(topics -> {
+        // A null list stands for all topics, which these accessors cannot express.
+        only(message.root(), this::isTopicList).filter(topics -> topics.nullable().isEmpty()).ifPresent(topics -> {
             FieldDefinition partitions = partitionsOf(element(topics)).orElseThrow();
             if (message.kind() == MessageKind.REQUEST) {
                 indexOf(partitions).ifPresent(index -> emitForRequest(topics, partitions, index));
@@ -104,11 +105,11 @@ final class TopicAccessorEmitter {
     }
 
     private StructDefinition element(FieldDefinition list) {
-        return message.struct(list.type().struct());
+        return message.struct(list.type().requireStruct());
     }
 
     private static String typeOf(FieldDefinition list) {
-        return list.type().isIntList() ? "Integer" : list.type().struct();
+        return list.type().isIntList() ? "Integer" : list.type().requireStruct();
     }
 
     /** The field that matches; empty if none or several do. */

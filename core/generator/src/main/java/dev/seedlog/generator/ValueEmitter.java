@@ -20,6 +20,7 @@ final class ValueEmitter {
 
     void emitFields() {
         text.use("java.util.List");
+        text.use(Emission.NULLABLE);
         text.use(Emission.WIRE + "UnknownTaggedField");
         if (isDefault) {
             text.line("static final " + struct.name() + " DEFAULT = builder().build();");
@@ -27,12 +28,12 @@ final class ValueEmitter {
         }
         for (FieldDefinition field : struct.fields()) {
             useTypes(field);
-            text.line("private final " + field.type().javaType() + " " + field.javaName() + ";");
+            text.line("private final " + field.javaType() + " " + field.javaName() + ";");
         }
         text.line("private final List<UnknownTaggedField> unknownTaggedFields;");
         text.blank();
         String parameters = struct.fields().stream()
-                .map(field -> field.type().javaType() + " " + field.javaName() + ", ").collect(Collectors.joining());
+                .map(field -> field.javaType() + " " + field.javaName() + ", ").collect(Collectors.joining());
         text.line("private " + struct.name() + "(" + parameters + "List<UnknownTaggedField> unknownTaggedFields) {");
         struct.fields().forEach(field -> text.line("this." + field.javaName() + " = " + field.javaName() + ";"));
         text.line("this.unknownTaggedFields = unknownTaggedFields;");
@@ -59,7 +60,7 @@ final class ValueEmitter {
         for (FieldDefinition field : struct.fields()) {
             String nullable = field.nullable().isEmpty() ? "" : "; null from version " + field.nullable().lowest();
             text.line("/** Versions " + field.versions() + nullable + ". */");
-            text.line("public " + field.type().javaType() + " " + field.javaName() + "() { return " + field.javaName()
+            text.line("public " + field.javaType() + " " + field.javaName() + "() { return " + field.javaName()
                     + "; }");
         }
         text.blank();
@@ -72,7 +73,7 @@ final class ValueEmitter {
     void emitEquality() {
         text.blank();
         text.line("@Override");
-        text.line("public boolean equals(Object other) {");
+        text.line("public boolean equals(@Nullable Object other) {");
         text.line("return other == this || other instanceof " + struct.name() + " that");
         for (FieldDefinition field : struct.fields()) {
             text.line("        && " + equal(field));
@@ -120,7 +121,7 @@ final class ValueEmitter {
     private String hash(FieldDefinition field) {
         String own = Emission.own(field);
         if (field.type().isJavaPrimitive()) {
-            return field.type().primitive().boxedType + ".hashCode(" + own + ")";
+            return field.type().requirePrimitive().boxedType + ".hashCode(" + own + ")";
         }
         return "(" + own + " == null ? 0 : " + own + ".hashCode())";
     }

@@ -71,6 +71,13 @@ public final class WireGenerator {
             output.put(DefinitionSet.GROUP.packageName(), "CoordinatorRecordType",
                     new CoordinatorTypeEmitter(messages).emit());
         }
+        messages.keySet().stream().map(DefinitionSet::packageName).distinct()
+                .forEach(name -> output.put(name, "package-info", packageInfo(name)));
         output.deleteOthers();
+    }
+
+    private static String packageInfo(String packageName) {
+        return "/** Generated from Kafka's definitions. A field that can be null in any version is nullable. */\n"
+                + "@org.jspecify.annotations.NullMarked\npackage " + packageName + ";\n";
     }
 }

@@ -93,12 +93,13 @@ final class WriteEmitter {
             text.line("if (" + presence + nullable + ", " + value + " != null, " + path + ")) {");
             text.line(value + ".write(out, version);");
             text.line("}");
-        } else if (type.array() || type.primitive().hasLength()) {
-            text.line("out.write" + type.primitive().method + (type.array() ? "List" : "") + "(" + flexible + ", "
-                    + nullable + ", " + value + ", " + path + ");");
+        } else if (type.array() || type.requirePrimitive().hasLength()) {
+            text.line(
+                    "out.write" + type.requirePrimitive().method + (type.array() ? "List" : "") + "(" + flexible + ", "
+                            + nullable + ", " + value + ", " + path + ");");
         } else {
-            text.line("out.write" + type.primitive().method + "(" + value
-                    + (type.primitive().checkedWhenWritten() ? ", " + path : "") + ");");
+            text.line("out.write" + type.requirePrimitive().method + "(" + value
+                    + (type.requirePrimitive().checkedWhenWritten() ? ", " + path : "") + ");");
         }
     }
 

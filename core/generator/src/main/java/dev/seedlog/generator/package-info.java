@@ -4,4 +4,7 @@
  * <p>The parsers read and check the JSON, emitters each write one part of a class, and {@code WireGenerator} is the
  * program. It uses nothing of Seedlog itself, since it runs before core is compiled.
  */
+@NullMarked
 package dev.seedlog.generator;
+
+import org.jspecify.annotations.NullMarked;

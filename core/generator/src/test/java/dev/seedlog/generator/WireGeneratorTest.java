@@ -54,6 +54,21 @@ class WireGeneratorTest {
     }
 
     @Test
+    void aFieldThatCanBeNullInAnyVersionIsNullable() throws IOException {
+        define("Ping", "request", """
+                { "name": "Rack", "type": "string", "versions": "0+", "nullableVersions": "1+" },
+                { "name": "Host", "type": "string", "versions": "0+" }""");
+
+        generate();
+
+        String request = Files.readString(generated("message/PingRequest"));
+        assertTrue(request.contains("public @Nullable String rack()"));
+        assertTrue(request.contains("public Builder rack(@Nullable String rack)"));
+        assertTrue(request.contains("public String host()"));
+        assertTrue(Files.readString(generated("message/package-info")).contains("NullMarked"));
+    }
+
+    @Test
     void responsesPassOnTheirErrors() throws IOException {
         define("Ping", "response", """
                 { "name": "Parts", "type": "[]Part", "versions": "0+", "fields": [

@@ -12,6 +12,6 @@ public enum ClientAuthentication {
     REQUIRED;
 
     static ClientAuthentication of(Config config) {
-        return valueOf(config.getString(SslConfigKeys.CLIENT_AUTH).toUpperCase(Locale.ROOT));
+        return valueOf(config.getRequiredString(SslConfigKeys.CLIENT_AUTH).toUpperCase(Locale.ROOT));
     }
 }

@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** The validated broker configuration, with the source of each value. Keys that are not set have their default. */
 public final class Config {
@@ -84,11 +85,11 @@ public final class Config {
      * @param name the name of the listener in any case
      * @param mechanism the name of the mechanism in any case, such as SCRAM-SHA-256
      */
-    public Config forMechanism(String name, String mechanism) {
+    public Config forMechanism(String name, @Nullable String mechanism) {
         return forListener(name).overriddenBy(name, mechanism);
     }
 
-    private Config overriddenBy(String listener, String mechanism) {
+    private Config overriddenBy(String listener, @Nullable String mechanism) {
         List<ConfigEntry> overrides = new ArrayList<>();
         for (ConfigEntry entry : entries.values()) {
             ListenerKey.parse(entry.name()).filter(parsed -> parsed.isFor(listener, mechanism))
@@ -147,7 +148,7 @@ public final class Config {
     }
 
     /** The value as {@link ConfigType#parse} returns it, or the default, which may be null. */
-    public Object value(ConfigKey key) {
+    public @Nullable Object value(ConfigKey key) {
         Object value = values.get(key.name());
         return value == null ? key.defaultValue() : value;
     }
@@ -172,9 +173,18 @@ public final class Config {
         return (Boolean) required(key);
     }
 
-    /** The value of a string key, or null. */
-    public String getString(ConfigKey key) {
+    /** The value of a string key. */
+    public @Nullable String getString(ConfigKey key) {
         return (String) value(key);
+    }
+
+    /**
+     * The value of a string key that has a default.
+     *
+     * @throws ConfigException if it has neither a value nor a default
+     */
+    public String getRequiredString(ConfigKey key) {
+        return (String) required(key);
     }
 
     /** The items of a list key; empty if it has no value. */

@@ -1,5 +1,7 @@
 package dev.seedlog.base.config;
 
+import static java.util.Objects.requireNonNull;
+
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -39,13 +41,13 @@ public final class ConfigDefinition {
         for (String row : readTable().split("\n")) {
             if (!row.startsWith("#")) {
                 ConfigKey key = ConfigKey.ofRow(row);
-                keys.get(key.scope()).put(key.name(), key);
+                requireNonNull(keys.get(key.scope())).put(key.name(), key);
             }
         }
-        BROKER = new ConfigDefinition(keys.get(ConfigScope.BROKER));
-        TOPIC = new ConfigDefinition(keys.get(ConfigScope.TOPIC));
-        GROUP = new ConfigDefinition(keys.get(ConfigScope.GROUP));
-        CLIENT_METRICS = new ConfigDefinition(keys.get(ConfigScope.CLIENT_METRICS));
+        BROKER = new ConfigDefinition(requireNonNull(keys.get(ConfigScope.BROKER)));
+        TOPIC = new ConfigDefinition(requireNonNull(keys.get(ConfigScope.TOPIC)));
+        GROUP = new ConfigDefinition(requireNonNull(keys.get(ConfigScope.GROUP)));
+        CLIENT_METRICS = new ConfigDefinition(requireNonNull(keys.get(ConfigScope.CLIENT_METRICS)));
     }
 
     private final Map<String, ConfigKey> keys;

@@ -3,6 +3,7 @@ package dev.seedlog.base.config;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import org.jspecify.annotations.Nullable;
 
 /** A configuration key with its type, accepted values and default. */
 public final class ConfigKey {
@@ -13,8 +14,8 @@ public final class ConfigKey {
     private final String name;
     private final ConfigType type;
     private final ConfigRange range;
-    private final String defaultText;
-    private final Object defaultValue;
+    private final @Nullable String defaultText;
+    private final @Nullable Object defaultValue;
     private final boolean implemented;
     private final List<ConfigSynonym> synonyms;
     private final String documentation;
@@ -66,13 +67,13 @@ public final class ConfigKey {
         return range;
     }
 
-    /** The default as text, or null. */
-    public String defaultText() {
+    /** The default as text. */
+    public @Nullable String defaultText() {
         return defaultText;
     }
 
-    /** The default as {@link ConfigType#parse} returns it, or null. */
-    public Object defaultValue() {
+    /** The default as {@link ConfigType#parse} returns it. */
+    public @Nullable Object defaultValue() {
         return defaultValue;
     }
 

@@ -2,6 +2,7 @@ package dev.seedlog.base.config;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The address of a document of an identity provider.
@@ -11,7 +12,7 @@ import java.util.List;
  * @param connectTimeoutMs {@code sasl.login.connect.timeout.ms}; 0 for none
  * @param readTimeoutMs {@code sasl.login.read.timeout.ms}; 0 for none
  */
-public record DocumentAddress(String url, TlsConfig tls, int connectTimeoutMs, int readTimeoutMs) {
+public record DocumentAddress(String url, @Nullable TlsConfig tls, int connectTimeoutMs, int readTimeoutMs) {
 
     private static final int DEFAULT_TIMEOUT_MS = 10_000;
     private static final String TLS = "ssl.";

@@ -7,6 +7,7 @@ import java.io.UncheckedIOException;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The parsed value of {@code sasl.jaas.config}: {@code MODULE required NAME="VALUE" ...;}. The module is only a name;
@@ -80,13 +81,13 @@ public record JaasEntry(String module, Map<String, String> options) {
         return in.sval;
     }
 
-    /** The user name of this node as a client, or null. */
-    public String username() {
+    /** The user name of this node as a client. */
+    public @Nullable String username() {
         return options.get("username");
     }
 
-    /** The password of this node as a client, or null. */
-    public String password() {
+    /** The password of this node as a client. */
+    public @Nullable String password() {
         return options.get("password");
     }
 

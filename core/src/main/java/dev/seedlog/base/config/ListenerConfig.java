@@ -1,6 +1,7 @@
 package dev.seedlog.base.config;
 
 import dev.seedlog.base.HostPort;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A listener of this node.
@@ -12,6 +13,6 @@ import dev.seedlog.base.HostPort;
  * @param protocol the security protocol
  * @param controller whether it is a controller listener
  */
-public record ListenerConfig(String name, HostPort bind, HostPort advertised, SecurityProtocol protocol,
+public record ListenerConfig(String name, HostPort bind, @Nullable HostPort advertised, SecurityProtocol protocol,
         boolean controller) {
 }

@@ -3,6 +3,7 @@ package dev.seedlog.base.config;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The parsed name of a configuration that overrides a broker key for one listener: {@code listener.name.NAME.KEY}, or
@@ -12,7 +13,7 @@ import java.util.Optional;
  * @param mechanism the SASL mechanism in lower case; null if the value is for all
  * @param key the overridden key
  */
-public record ListenerKey(String listener, String mechanism, ConfigKey key) {
+public record ListenerKey(String listener, @Nullable String mechanism, ConfigKey key) {
 
     /** The beginning of these names. */
     public static final String PREFIX = "listener.name.";
@@ -54,7 +55,7 @@ public record ListenerKey(String listener, String mechanism, ConfigKey key) {
     }
 
     /** Whether this overrides the key for the listener and the mechanism, which is null for the listener as such. */
-    boolean isFor(String listenerName, String mechanismName) {
+    boolean isFor(String listenerName, @Nullable String mechanismName) {
         return listener.equalsIgnoreCase(listenerName)
                 && (mechanism == null ? mechanismName == null : mechanism.equalsIgnoreCase(mechanismName));
     }

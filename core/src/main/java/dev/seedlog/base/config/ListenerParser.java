@@ -102,7 +102,7 @@ final class ListenerParser {
 
     private void readProtocols() {
         ConfigKey key = BrokerConfigKeys.LISTENER_SECURITY_PROTOCOL_MAP;
-        for (String item : config.getString(key).split(",")) {
+        for (String item : config.getRequiredString(key).split(",")) {
             String[] parts = item.strip().split(":");
             if (item.isBlank()) {
                 continue;

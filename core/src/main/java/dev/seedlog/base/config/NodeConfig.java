@@ -1,5 +1,7 @@
 package dev.seedlog.base.config;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.base.HostPort;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -11,6 +13,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The configuration of a node, with the derived values of several keys. {@link #config()} has the value of each key.
@@ -79,7 +82,7 @@ public final class NodeConfig {
     /** The warnings for the operator, one per line. */
     public List<String> warnings() {
         List<String> warnings = new ArrayList<>(config.warnings());
-        if (config.getString(BrokerConfigKeys.AUTHORIZER_CLASS_NAME).isEmpty()) {
+        if (config.getRequiredString(BrokerConfigKeys.AUTHORIZER_CLASS_NAME).isEmpty()) {
             for (ConfigKey key : List.of(BrokerConfigKeys.SUPER_USERS,
                     BrokerConfigKeys.ALLOW_EVERYONE_IF_NO_ACL_FOUND)) {
                 config.entry(key).ifPresent(entry -> warnings.add(key + " (" + entry.source() + ") has no effect:"
@@ -120,18 +123,18 @@ public final class NodeConfig {
     }
 
     /** The SASL configuration of a listener; null if its clients do not log in. */
-    public SaslConfig sasl(String listenerName) {
+    public @Nullable SaslConfig sasl(String listenerName) {
         return sasl.get(listenerName);
     }
 
     /** The login of this node to other brokers; null without SASL. */
-    public NodeLogin brokerLogin() {
+    public @Nullable NodeLogin brokerLogin() {
         return interBrokerProtocol().hasSasl() ? NodeLogin.of(config, interBrokerListenerName.orElseThrow(),
                 BrokerConfigKeys.SASL_MECHANISM_INTER_BROKER_PROTOCOL, false) : null;
     }
 
     /** The login of this node to controllers; null without SASL. */
-    public NodeLogin controllerLogin() {
+    public @Nullable NodeLogin controllerLogin() {
         return controllerProtocol.hasSasl() ? NodeLogin.of(config, controllerListenerNames.get(0),
                 BrokerConfigKeys.SASL_MECHANISM_CONTROLLER_PROTOCOL, true) : null;
     }
@@ -188,10 +191,10 @@ public final class NodeConfig {
     }
 
     /**
-     * The listener between brokers if clients have another one, or null. The limits of the node for all connections do
+     * The listener between brokers if clients have another one. The limits of the node for all connections do
      * not apply to it.
      */
-    public String protectedListener() {
+    public @Nullable String protectedListener() {
         long ofClients = listeners.stream().filter(listener -> !listener.controller()).count();
         return ofClients > 1 ? interBrokerListenerName.orElseThrow() : null;
     }
@@ -210,7 +213,8 @@ public final class NodeConfig {
             try {
                 return HostPort.parse(text);
             } catch (IllegalArgumentException e) {
-                throw config.invalid(BrokerConfigKeys.CONTROLLER_QUORUM_BOOTSTRAP_SERVERS, e.getMessage());
+                throw config.invalid(BrokerConfigKeys.CONTROLLER_QUORUM_BOOTSTRAP_SERVERS,
+                        String.valueOf(e.getMessage()));
             }
         }).toList();
     }
@@ -278,7 +282,7 @@ public final class NodeConfig {
         }
         if (name != null || namesProtocol) {
             return Optional.of(ListenerParser.upper(name != null ? name
-                    : config.getString(BrokerConfigKeys.SECURITY_INTER_BROKER_PROTOCOL)));
+                    : config.getRequiredString(BrokerConfigKeys.SECURITY_INTER_BROKER_PROTOCOL)));
         }
         return listeners.stream().filter(listener -> !listener.controller()).map(ListenerConfig::name)
                 .filter(SecurityProtocol.PLAINTEXT.name()::equals).findFirst()
@@ -358,7 +362,7 @@ public final class NodeConfig {
     /** {@code super.users}: principals that may do everything, such as {@code User:admin}. */
     public Set<String> superUsers() {
         Set<String> users = new LinkedHashSet<>();
-        for (String user : config.getString(BrokerConfigKeys.SUPER_USERS).split(";")) {
+        for (String user : config.getRequiredString(BrokerConfigKeys.SUPER_USERS).split(";")) {
             if (!user.isBlank() && user.strip().indexOf(':') <= 0) {
                 throw config.invalid(BrokerConfigKeys.SUPER_USERS, "'" + user.strip()
                         + "' must be like User:admin; semicolons separate users");
@@ -372,7 +376,7 @@ public final class NodeConfig {
 
     /** Accepts only the standard authorizer, since no class is loaded. Without it, the node would serve all clients. */
     private void checkAuthorizer() {
-        String authorizer = config.getString(BrokerConfigKeys.AUTHORIZER_CLASS_NAME);
+        String authorizer = config.getRequiredString(BrokerConfigKeys.AUTHORIZER_CLASS_NAME);
         if (authorizer.isEmpty()) {
             return;
         }
@@ -392,7 +396,7 @@ public final class NodeConfig {
             return;
         }
         String listener = interBrokerListenerName.orElseThrow();
-        if (!sasl(listener).mechanisms().contains(login.mechanism())) {
+        if (!requireNonNull(sasl(listener)).mechanisms().contains(login.mechanism())) {
             throw config.invalid(BrokerConfigKeys.SASL_MECHANISM_INTER_BROKER_PROTOCOL, "listener " + listener
                     + " does not enable " + login.mechanism().mechanismName() + " in "
                     + BrokerConfigKeys.SASL_ENABLED_MECHANISMS);

@@ -1,5 +1,7 @@
 package dev.seedlog.base.config;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * The name and password with which a node logs in to other nodes, from {@code sasl.jaas.config}, or the source of its
  * token.
@@ -9,7 +11,8 @@ package dev.seedlog.base.config;
  * @param password the password; null for OAUTHBEARER
  * @param tokens the source of tokens; null for other mechanisms
  */
-public record NodeLogin(SaslMechanism mechanism, String username, String password, TokenEndpoint tokens) {
+public record NodeLogin(SaslMechanism mechanism, @Nullable String username, @Nullable String password,
+        @Nullable TokenEndpoint tokens) {
 
     /**
      * Reads the login for a listener of other nodes.
@@ -20,7 +23,7 @@ public record NodeLogin(SaslMechanism mechanism, String username, String passwor
      */
     static NodeLogin of(Config config, String listener, ConfigKey mechanismKey, boolean ofControllers) {
         Config own = config.forListener(listener);
-        String name = own.getString(mechanismKey);
+        String name = own.getRequiredString(mechanismKey);
         SaslMechanism mechanism = SaslConfig.mechanism(own, mechanismKey, name, listener, ofControllers);
         Config ofMechanism = config.forMechanism(listener, name);
         JaasEntry entry = SaslConfig.login(config, ofMechanism, listener, mechanism);

@@ -1,11 +1,14 @@
 package dev.seedlog.base.config;
 
+import static java.util.Objects.requireNonNull;
+
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The SASL configuration of a listener. Kafka's login modules are only names here: no class is loaded, so settings that
@@ -33,12 +36,12 @@ public final class SaslConfig {
     private final List<SaslMechanism> mechanisms;
     private final Map<SaslMechanism, JaasEntry> logins;
     private final Map<SaslMechanism, Long> reauthenticationMs;
-    private final TokenConfig tokens;
+    private final @Nullable TokenConfig tokens;
     private final int largestMessageBytes;
     private final int failureDelayMs;
 
     private SaslConfig(List<SaslMechanism> mechanisms, Map<SaslMechanism, JaasEntry> logins,
-            Map<SaslMechanism, Long> reauthenticationMs, TokenConfig tokens, Config listener) {
+            Map<SaslMechanism, Long> reauthenticationMs, @Nullable TokenConfig tokens, Config listener) {
         this.mechanisms = List.copyOf(mechanisms);
         this.logins = Collections.unmodifiableMap(logins);
         this.reauthenticationMs = Collections.unmodifiableMap(reauthenticationMs);
@@ -118,7 +121,7 @@ public final class SaslConfig {
         try {
             entry = JaasEntry.parse(text);
         } catch (IllegalArgumentException e) {
-            throw ofMechanism.invalid(key, e.getMessage());
+            throw ofMechanism.invalid(key, String.valueOf(e.getMessage()));
         }
         if (entry.module().equals(mechanism.loginModule())) {
             for (String option : entry.options().keySet()) {
@@ -145,17 +148,17 @@ public final class SaslConfig {
 
     /** The entry of {@code sasl.jaas.config} for an enabled mechanism. */
     public JaasEntry login(SaslMechanism mechanism) {
-        return logins.get(mechanism);
+        return requireNonNull(logins.get(mechanism));
     }
 
     /** The rules that verify tokens; null without OAUTHBEARER. */
-    public TokenConfig tokens() {
+    public @Nullable TokenConfig tokens() {
         return tokens;
     }
 
     /** {@code connections.max.reauth.ms}: the time after which clients must log in again; 0 for never. */
     public long reauthenticationMs(SaslMechanism mechanism) {
-        return Math.max(0, reauthenticationMs.get(mechanism));
+        return Math.max(0, requireNonNull(reauthenticationMs.get(mechanism)));
     }
 
     /** {@code sasl.server.max.receive.size}: the size limit of requests before the login. */

@@ -1,5 +1,7 @@
 package dev.seedlog.base.config;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * Where a node's key and certificates, or the certificates that it trusts, come from: a file or the configuration
  * itself.
@@ -11,14 +13,15 @@ package dev.seedlog.base.config;
  * @param privateKey the private key in PEM; null if it is in a file
  * @param certificates the certificates in PEM; null if they are in a file
  */
-public record TlsStore(String type, String location, String password, String keyPassword, String privateKey,
-        String certificates) {
+public record TlsStore(String type, @Nullable String location, @Nullable String password, @Nullable String keyPassword,
+        @Nullable String privateKey,
+        @Nullable String certificates) {
 
     private static final String PEM = "PEM";
 
     /** The store with the node's own key ({@code ssl.keystore.*}). */
     static TlsStore ofKeys(Config config) {
-        TlsStore store = new TlsStore(config.getString(SslConfigKeys.KEYSTORE_TYPE),
+        TlsStore store = new TlsStore(config.getRequiredString(SslConfigKeys.KEYSTORE_TYPE),
                 config.getString(SslConfigKeys.KEYSTORE_LOCATION), config.getString(SslConfigKeys.KEYSTORE_PASSWORD),
                 config.getString(SslConfigKeys.KEY_PASSWORD), config.getString(SslConfigKeys.KEYSTORE_KEY),
                 config.getString(SslConfigKeys.KEYSTORE_CERTIFICATE_CHAIN));
@@ -36,7 +39,7 @@ public record TlsStore(String type, String location, String password, String key
 
     /** The store with the trusted certificates ({@code ssl.truststore.*}). */
     static TlsStore ofTrusted(Config config) {
-        TlsStore store = new TlsStore(config.getString(SslConfigKeys.TRUSTSTORE_TYPE),
+        TlsStore store = new TlsStore(config.getRequiredString(SslConfigKeys.TRUSTSTORE_TYPE),
                 config.getString(SslConfigKeys.TRUSTSTORE_LOCATION),
                 config.getString(SslConfigKeys.TRUSTSTORE_PASSWORD), null, null,
                 config.getString(SslConfigKeys.TRUSTSTORE_CERTIFICATES));

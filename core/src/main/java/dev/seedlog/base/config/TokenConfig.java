@@ -1,6 +1,7 @@
 package dev.seedlog.base.config;
 
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The rules that verify the tokens of OAUTHBEARER.
@@ -15,7 +16,7 @@ import java.util.List;
  * @param userClaim {@code sasl.oauthbearer.sub.claim.name}: the claim with the user's name
  */
 public record TokenConfig(DocumentAddress keys, long refreshMs, long retryBackoffMs, long retryBackoffMaxMs,
-        String issuer, List<String> audience, int clockSkewSeconds, String userClaim) {
+        @Nullable String issuer, List<String> audience, int clockSkewSeconds, String userClaim) {
 
     /** Copies the audience. */
     public TokenConfig {
@@ -43,6 +44,6 @@ public record TokenConfig(DocumentAddress keys, long refreshMs, long retryBackof
                 config.getString(BrokerConfigKeys.SASL_OAUTHBEARER_EXPECTED_ISSUER),
                 config.getList(BrokerConfigKeys.SASL_OAUTHBEARER_EXPECTED_AUDIENCE),
                 config.getInt(BrokerConfigKeys.SASL_OAUTHBEARER_CLOCK_SKEW_SECONDS),
-                config.getString(BrokerConfigKeys.SASL_OAUTHBEARER_SUB_CLAIM_NAME));
+                config.getRequiredString(BrokerConfigKeys.SASL_OAUTHBEARER_SUB_CLAIM_NAME));
     }
 }

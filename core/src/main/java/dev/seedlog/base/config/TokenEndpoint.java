@@ -1,5 +1,7 @@
 package dev.seedlog.base.config;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * The source of the token with which this node logs in to others by OAUTHBEARER. As in Kafka, that is a file with the
  * token, or an identity provider that grants tokens for a client's id and secret (RFC 6749, section 4.4).
@@ -11,7 +13,8 @@ package dev.seedlog.base.config;
  * @param retryBackoffMs {@code sasl.login.retry.backoff.ms}
  * @param retryBackoffMaxMs {@code sasl.login.retry.backoff.max.ms}
  */
-public record TokenEndpoint(DocumentAddress address, String clientId, String clientSecret, String scope,
+public record TokenEndpoint(DocumentAddress address, @Nullable String clientId, @Nullable String clientSecret,
+        @Nullable String scope,
         long retryBackoffMs, long retryBackoffMaxMs) {
 
     private static final String FILE = "file:";
@@ -48,7 +51,7 @@ public record TokenEndpoint(DocumentAddress address, String clientId, String cli
         return endpoint;
     }
 
-    private static String either(Config config, ConfigKey key, JaasEntry jaas, String option) {
+    private static @Nullable String either(Config config, ConfigKey key, JaasEntry jaas, String option) {
         String set = config.getString(key);
         return set == null ? jaas.options().get(option) : set;
     }

@@ -1,5 +1,7 @@
 package dev.seedlog.base.config;
 
+import static java.util.Objects.requireNonNull;
+
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -7,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The effective configuration of a topic: its own values, then the broker's values of the synonyms, then the defaults.
@@ -15,10 +18,10 @@ import java.util.function.Consumer;
 public final class TopicConfig {
 
     /** The configuration that has the values of all other keys; null for a node's defaults. */
-    private final TopicConfig defaults;
+    private final @Nullable TopicConfig defaults;
     private final Map<String, Object> values;
 
-    private TopicConfig(TopicConfig defaults, Map<String, Object> values) {
+    private TopicConfig(@Nullable TopicConfig defaults, Map<String, Object> values) {
         this.defaults = defaults;
         this.values = values;
     }
@@ -85,46 +88,46 @@ public final class TopicConfig {
         return key.parse(value);
     }
 
-    /** The effective value as {@link ConfigType#parse} returns it, or null. */
-    public Object value(ConfigKey key) {
+    /** The effective value as {@link ConfigType#parse} returns it. */
+    public @Nullable Object value(ConfigKey key) {
         Object own = values.get(key.name());
         return own != null || defaults == null ? own : defaults.value(key);
     }
 
     /** The effective value of an integer key of any size. */
     public long getLong(ConfigKey key) {
-        return ((Number) value(key)).longValue();
+        return ((Number) required(key)).longValue();
     }
 
     /** The effective value of a key of type int. */
     public int getInt(ConfigKey key) {
-        return ((Number) value(key)).intValue();
+        return ((Number) required(key)).intValue();
     }
 
     /** The effective value of a numeric key. */
     public double getDouble(ConfigKey key) {
-        return ((Number) value(key)).doubleValue();
+        return ((Number) required(key)).doubleValue();
     }
 
     /** The effective value of a boolean key. */
     public boolean getBoolean(ConfigKey key) {
-        return (Boolean) value(key);
+        return (Boolean) required(key);
     }
 
     /** The effective value of a string key. */
     public String getString(ConfigKey key) {
-        return (String) value(key);
+        return (String) required(key);
     }
 
     /** The effective value of a list key. */
     public List<String> getList(ConfigKey key) {
         List<String> items = new ArrayList<>();
-        ((List<?>) value(key)).forEach(item -> items.add((String) item));
+        ((List<?>) required(key)).forEach(item -> items.add((String) item));
         return Collections.unmodifiableList(items);
     }
 
     /** The broker's value for a topic key: that of the first synonym with a value, else the key's default. */
-    private static Object inherited(Config broker, ConfigKey key) {
+    private static @Nullable Object inherited(Config broker, ConfigKey key) {
         for (ConfigSynonym synonym : key.synonyms()) {
             Object value = broker.value(ConfigDefinition.BROKER.key(synonym.name()));
             if (value != null) {
@@ -152,5 +155,10 @@ public final class TopicConfig {
             throw new ConfigException("Invalid value 'true' for configuration "
                     + TopicConfigKeys.REMOTE_STORAGE_ENABLE + ": tiered storage is not available on this broker");
         }
+    }
+
+    /** Each topic key that the code reads has a default. */
+    private Object required(ConfigKey key) {
+        return requireNonNull(value(key));
     }
 }

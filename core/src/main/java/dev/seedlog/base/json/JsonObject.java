@@ -14,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A JSON object with its members in the order of the text.
@@ -61,7 +62,7 @@ public final class JsonObject {
         return object;
     }
 
-    private static Object readValue(JsonParser parser) throws IOException {
+    private static @Nullable Object readValue(JsonParser parser) throws IOException {
         return switch (parser.currentToken()) {
             case START_OBJECT -> readObject(parser);
             case START_ARRAY -> {
@@ -81,7 +82,7 @@ public final class JsonObject {
     }
 
     /** Adds or replaces a member. */
-    public JsonObject put(String name, Object value) {
+    public JsonObject put(String name, @Nullable Object value) {
         members.put(Objects.requireNonNull(name), value);
         return this;
     }

@@ -1,5 +1,7 @@
 package dev.seedlog.group.classic;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.base.BufferSlice;
 import dev.seedlog.base.Invariant;
 import dev.seedlog.group.Group;
@@ -18,6 +20,7 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /** A group of the classic protocol: its members, its generation and its state. {@link Rebalance} changes it. */
 final class ClassicGroup implements Group {
@@ -33,9 +36,9 @@ final class ClassicGroup implements Group {
     private GroupState state = GroupState.EMPTY;
     private long stateSinceMs;
     private int generation = NO_GENERATION;
-    private String protocolType;
-    private String protocol;
-    private String leaderId;
+    private @Nullable String protocolType;
+    private @Nullable String protocol;
+    private @Nullable String leaderId;
     private final Map<String, Member> members = new LinkedHashMap<>();
     private final Map<String, String> memberIdByInstance = new LinkedHashMap<>();
     private final Set<String> pendingMembers = new LinkedHashSet<>();
@@ -120,7 +123,7 @@ final class ClassicGroup implements Group {
     }
 
     @Override
-    public String protocolType() {
+    public @Nullable String protocolType() {
         return protocolType;
     }
 
@@ -150,17 +153,19 @@ final class ClassicGroup implements Group {
         return topic -> topics == null ? isConsumerGroup() : topics.contains(topic);
     }
 
-    private SortedSet<String> subscribedTopics() {
+    private @Nullable SortedSet<String> subscribedTopics() {
         boolean isKnown = isConsumerGroup() && (members.isEmpty() || protocol != null);
         return isKnown ? Subscriptions.topics(protocol, members.values()) : null;
     }
 
-    /** The assignor of this generation, or null. */
+    /** The assignor of this generation. */
+    @Nullable
     String protocol() {
         return protocol;
     }
 
-    /** The member that computes the assignment, or null. */
+    /** The member that computes the assignment. */
+    @Nullable
     String leaderId() {
         return leaderId;
     }
@@ -195,12 +200,14 @@ final class ClassicGroup implements Group {
         return members.values();
     }
 
+    @Nullable
     Member member(String memberId) {
         return members.get(memberId);
     }
 
-    /** The member with this {@code group.instance.id}, or null. */
-    Member staticMember(String instanceId) {
+    /** The member with this {@code group.instance.id}. */
+    @Nullable
+    Member staticMember(@Nullable String instanceId) {
         String memberId = instanceId == null ? null : memberIdByInstance.get(instanceId);
         return memberId == null ? null : members.get(memberId);
     }
@@ -238,7 +245,7 @@ final class ClassicGroup implements Group {
         return pendingMembers;
     }
 
-    void add(Member member, String memberProtocolType) {
+    void add(Member member, @Nullable String memberProtocolType) {
         if (members.isEmpty()) {
             protocolType = memberProtocolType;
         }
@@ -317,6 +324,7 @@ final class ClassicGroup implements Group {
     }
 
     /** The protocol that all members support and most prefer. */
+    @Nullable
     String preferredProtocol() {
         Set<String> common = new TreeSet<>();
         members.values().stream().limit(1).flatMap(member -> member.protocols().stream()).map(Protocol::name)
@@ -332,7 +340,7 @@ final class ClassicGroup implements Group {
         }
         String winner = null;
         for (Map.Entry<String, Integer> vote : votes.entrySet()) {
-            if (winner == null || vote.getValue() > votes.get(winner)) {
+            if (winner == null || vote.getValue() > requireNonNull(votes.get(winner))) {
                 winner = vote.getKey();
             }
         }

@@ -1,5 +1,7 @@
 package dev.seedlog.group.classic;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.env.RandomSource;
 import dev.seedlog.group.Group;
 import dev.seedlog.group.GroupConfig;
@@ -27,6 +29,7 @@ import dev.seedlog.wire.message.SyncGroupResponse;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** The groups of a coordinator that use the classic protocol. Each API has its own class. */
 public final class ClassicGroups implements Groups {
@@ -124,7 +127,7 @@ public final class ClassicGroups implements Groups {
     }
 
     @Override
-    public Group find(String groupId) {
+    public @Nullable Group find(String groupId) {
         return groups.find(groupId);
     }
 
@@ -139,13 +142,14 @@ public final class ClassicGroups implements Groups {
             group.members().forEach(member -> rebalance.renewSession(group, member, decision));
             if (group.size() > config.maxSize()) {
                 // group.max.size was lowered. The members that join first stay.
-                rebalance.start(groups.draft(group.id(), decision), "group.max.size was lowered", decision);
+                rebalance.start(requireNonNull(groups.draft(group.id(), decision)), "group.max.size was lowered",
+                        decision);
             }
         }
     }
 
     /** Applies a group record; {@code value} is null if the group was deleted. */
-    public void apply(GroupMetadataKey key, GroupMetadataValue value) {
+    public void apply(GroupMetadataKey key, @Nullable GroupMetadataValue value) {
         if (value != null) {
             groups.install(key.group(), value);
             return;

@@ -1,5 +1,7 @@
 package dev.seedlog.group.classic;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.base.BufferSlice;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.message.DescribeGroupsResponse;
@@ -41,7 +43,7 @@ final class DescribeGroups {
         }
         return response.groupState(group.state().text())
                 .protocolType(group.protocolType() == null ? "" : group.protocolType())
-                .protocolData(stable ? group.protocol() : "").members(members).build();
+                .protocolData(requireNonNull(stable ? group.protocol() : "")).members(members).build();
     }
 
     /** Lists the groups in these states and of these types; an empty list matches any. */

@@ -1,5 +1,7 @@
 package dev.seedlog.group.classic;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.group.GroupRecord;
 import dev.seedlog.group.GroupSizes;
 import dev.seedlog.machine.DecisionBuilder;
@@ -10,6 +12,7 @@ import dev.seedlog.wire.coordinator.GroupMetadataValue;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** The groups of a coordinator, by id. */
 final class GroupStore {
@@ -21,7 +24,8 @@ final class GroupStore {
         this.sizes = sizes;
     }
 
-    /** The group, or null. */
+    /** The group. */
+    @Nullable
     ClassicGroup find(String groupId) {
         return byId.get(groupId);
     }
@@ -30,6 +34,7 @@ final class GroupStore {
      * A copy of a group to decide on. It replaces the group when the decision is appended. Null if the group does not
      * exist.
      */
+    @Nullable
     ClassicGroup draft(String groupId, DecisionBuilder<GroupRecord> decision) {
         ClassicGroup group = byId.get(groupId);
         return group == null ? null : replaceIfAccepted(group.copy(), decision);
@@ -52,7 +57,7 @@ final class GroupStore {
         sizes.add(group.id(), group.sizeBytes() - sizeBytes(byId.put(group.id(), group)));
     }
 
-    private static long sizeBytes(ClassicGroup group) {
+    private static long sizeBytes(@Nullable ClassicGroup group) {
         return group == null ? 0 : group.sizeBytes();
     }
 
@@ -68,10 +73,11 @@ final class GroupStore {
         if (!byId.containsKey(groupId)) {
             put(new ClassicGroup(groupId, nowMs));
         }
-        return byId.get(groupId);
+        return requireNonNull(byId.get(groupId));
     }
 
     /** Removes and returns a group, or returns null. */
+    @Nullable
     ClassicGroup remove(String groupId) {
         sizes.add(groupId, -sizeBytes(byId.get(groupId)));
         return byId.remove(groupId);
@@ -90,7 +96,7 @@ final class GroupStore {
      *
      * @throws RejectedException if it does not exist, or if another member has its instance id
      */
-    Member require(String groupId, String memberId, String instanceId) {
+    Member require(String groupId, String memberId, @Nullable String instanceId) {
         ClassicGroup group = byId.get(groupId);
         if (group == null) {
             throw new RejectedException(ErrorCode.UNKNOWN_MEMBER_ID, null);
@@ -99,7 +105,7 @@ final class GroupStore {
     }
 
     /** Like {@link #require(String, String, String)}, for an existing group. */
-    Member require(ClassicGroup group, String memberId, String instanceId) {
+    Member require(ClassicGroup group, String memberId, @Nullable String instanceId) {
         if (instanceId != null) {
             Member staticMember = group.staticMember(instanceId);
             if (staticMember == null) {

@@ -1,13 +1,14 @@
 package dev.seedlog.group.classic;
 
 import java.util.Comparator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The key of a timer.
  *
  * @param memberId null for a timer of the whole group
  */
-record GroupTimer(Kind kind, String groupId, String memberId) implements Comparable<GroupTimer> {
+record GroupTimer(Kind kind, String groupId, @Nullable String memberId) implements Comparable<GroupTimer> {
     private static final Comparator<GroupTimer> ORDER = Comparator.comparing(GroupTimer::kind)
             .thenComparing(GroupTimer::groupId)
             .thenComparing(GroupTimer::memberId, Comparator.nullsFirst(Comparator.naturalOrder()));

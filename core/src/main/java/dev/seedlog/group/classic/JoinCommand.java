@@ -3,6 +3,7 @@ package dev.seedlog.group.classic;
 import dev.seedlog.wire.message.JoinGroupRequest;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** A JoinGroup request with the semantics of its version. It does not refer to the receive buffer. */
 public final class JoinCommand {
@@ -36,6 +37,7 @@ public final class JoinCommand {
         return request.memberId();
     }
 
+    @Nullable
     String instanceId() {
         return request.groupInstanceId();
     }

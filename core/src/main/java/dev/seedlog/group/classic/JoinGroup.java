@@ -1,5 +1,7 @@
 package dev.seedlog.group.classic;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.base.BufferSlice;
 import dev.seedlog.group.GroupConfig;
 import dev.seedlog.group.GroupRecord;
@@ -12,6 +14,7 @@ import dev.seedlog.wire.message.JoinGroupResponse;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** Decides on JoinGroup requests. Most responses wait for the next generation. */
 final class JoinGroup {
@@ -34,7 +37,7 @@ final class JoinGroup {
      *
      * @param uuid the random part of a new member id
      */
-    Decision<GroupRecord, JoinGroupResponse> decide(JoinCommand command, String uuid, DecisionPoint at) {
+    Decision<GroupRecord, JoinGroupResponse> decide(JoinCommand command, @Nullable String uuid, DecisionPoint at) {
         if (command.sessionTimeoutMs() < config.minSessionTimeoutMs()
                 || command.sessionTimeoutMs() > config.maxSessionTimeoutMs()) {
             throw rejected(ErrorCode.INVALID_SESSION_TIMEOUT);
@@ -57,11 +60,11 @@ final class JoinGroup {
     }
 
     /** The response; null if the new member waits for the next generation. */
-    private JoinGroupResponse joinNew(ClassicGroup group, JoinCommand command, String uuid,
+    private @Nullable JoinGroupResponse joinNew(ClassicGroup group, JoinCommand command, @Nullable String uuid,
             DecisionBuilder<GroupRecord> decision) {
         Member staticMember = group.staticMember(command.instanceId());
         String memberId = MemberIds.of(command.instanceId() != null ? command.instanceId() : command.client().id(),
-                uuid);
+                requireNonNull(uuid));
         if (staticMember != null) {
             return joinInPlaceOf(staticMember, group, command, memberId, decision);
         }
@@ -75,7 +78,7 @@ final class JoinGroup {
     }
 
     /** The response; null if the member waits for the next generation. */
-    private JoinGroupResponse joinKnown(ClassicGroup group, JoinCommand command,
+    private @Nullable JoinGroupResponse joinKnown(ClassicGroup group, JoinCommand command,
             DecisionBuilder<GroupRecord> decision) {
         if (command.instanceId() == null && group.pendingMembers().contains(command.memberId())) {
             rebalance.removePendingMember(group, command.memberId(), decision);
@@ -125,16 +128,17 @@ final class JoinGroup {
      * The response to a restarted static member; null if it waits for the next generation. If the group is stable and
      * the selected protocol stays, there is no rebalance.
      */
-    private JoinGroupResponse joinInPlaceOf(Member old, ClassicGroup group, JoinCommand command, String memberId,
+    private @Nullable JoinGroupResponse joinInPlaceOf(Member old, ClassicGroup group, JoinCommand command,
+            String memberId,
             DecisionBuilder<GroupRecord> decision) {
         Member successor = new Member(memberId, old.instanceId(), command.client());
         updateMember(successor, command);
         String oldLeaderId = group.leaderId();
         rebalance.replace(group, old, successor, decision);
         rebalance.renewSession(group, successor, decision);
-        if (group.is(GroupState.STABLE) && group.preferredProtocol().equals(group.protocol())) {
+        if (group.is(GroupState.STABLE) && requireNonNull(group.preferredProtocol()).equals(group.protocol())) {
             decision.append(group.toRecord(assignments(group), decision.at().epochMillis()));
-            return respondInPlace(group, command, successor, oldLeaderId);
+            return respondInPlace(group, command, successor, requireNonNull(oldLeaderId));
         }
         successor.waitForJoin(decision.at().request());
         if (!group.is(GroupState.PREPARING_REBALANCE)) {

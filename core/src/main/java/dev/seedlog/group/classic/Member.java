@@ -4,6 +4,7 @@ import dev.seedlog.base.BufferSlice;
 import dev.seedlog.machine.DecisionPoint;
 import dev.seedlog.machine.StateBudget;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** A member of a classic group, with its protocols, its assignment and its waiting requests. */
 final class Member {
@@ -11,7 +12,7 @@ final class Member {
     private static final int PROTOCOL_OVERHEAD_BYTES = 128;
 
     private final String id;
-    private final String instanceId;
+    private final @Nullable String instanceId;
     private final ClientIdentity client;
     private int rebalanceTimeoutMs;
     private int sessionTimeoutMs;
@@ -23,7 +24,7 @@ final class Member {
     private boolean synced;
     private boolean fresh;
 
-    Member(String id, String instanceId, ClientIdentity client) {
+    Member(String id, @Nullable String instanceId, ClientIdentity client) {
         this.id = id;
         this.instanceId = instanceId;
         this.client = client;
@@ -46,7 +47,8 @@ final class Member {
         return id;
     }
 
-    /** The {@code group.instance.id} of a static member (KIP-345), or null. */
+    /** The {@code group.instance.id} of a static member (KIP-345). */
+    @Nullable
     String instanceId() {
         return instanceId;
     }
@@ -97,7 +99,7 @@ final class Member {
     }
 
     /** Whether the member has sent this metadata for a protocol. */
-    boolean hasMetadata(String protocol, BufferSlice metadata) {
+    boolean hasMetadata(@Nullable String protocol, BufferSlice metadata) {
         for (Protocol each : protocols) {
             if (each.name().equals(protocol)) {
                 return each.metadata().equals(metadata);
@@ -107,7 +109,7 @@ final class Member {
     }
 
     /** The member's metadata for a protocol; empty if it does not support the protocol. */
-    BufferSlice metadata(String protocol) {
+    BufferSlice metadata(@Nullable String protocol) {
         for (Protocol each : protocols) {
             if (each.name().equals(protocol)) {
                 return each.metadata();

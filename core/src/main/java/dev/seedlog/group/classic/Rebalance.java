@@ -1,5 +1,7 @@
 package dev.seedlog.group.classic;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.base.BufferSlice;
 import dev.seedlog.base.Nanos;
 import dev.seedlog.group.GroupConfig;
@@ -138,7 +140,8 @@ final class Rebalance {
             }
         }
         return JoinGroupResponse.builder().generationId(group.generation()).protocolType(group.protocolType())
-                .protocolName(group.protocol()).leader(group.leaderId()).memberId(member.id()).members(all).build();
+                .protocolName(group.protocol()).leader(requireNonNull(group.leaderId())).memberId(member.id())
+                .members(all).build();
     }
 
     /** The SyncGroup response with the member's assignment. */

@@ -7,6 +7,7 @@ import dev.seedlog.wire.message.ConsumerProtocolSubscription;
 import java.util.Collection;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /** Reads the topics in the subscriptions of consumers. The coordinator ignores the rest. */
 final class Subscriptions {
@@ -18,7 +19,7 @@ final class Subscriptions {
     }
 
     /** The topics that members subscribe to; null if a subscription is malformed. */
-    static SortedSet<String> topics(String protocol, Collection<Member> members) {
+    static @Nullable SortedSet<String> topics(@Nullable String protocol, Collection<Member> members) {
         SortedSet<String> topics = new TreeSet<>();
         for (Member member : members) {
             try {

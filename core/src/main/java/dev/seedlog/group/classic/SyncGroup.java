@@ -1,5 +1,7 @@
 package dev.seedlog.group.classic;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.base.BufferSlice;
 import dev.seedlog.group.GroupCoordinatorMetrics;
 import dev.seedlog.group.GroupRecord;
@@ -13,6 +15,7 @@ import dev.seedlog.wire.message.SyncGroupRequest;
 import dev.seedlog.wire.message.SyncGroupResponse;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** Decides on SyncGroup requests and heartbeats. */
 final class SyncGroup {
@@ -34,8 +37,8 @@ final class SyncGroup {
     Decision<GroupRecord, SyncGroupResponse> sync(SyncGroupRequest request, DecisionPoint at) {
         String memberId = groups.require(request.groupId(), request.memberId(), request.groupInstanceId()).id();
         DecisionBuilder<GroupRecord> decision = new DecisionBuilder<>(at);
-        ClassicGroup group = groups.draft(request.groupId(), decision);
-        Member member = group.member(memberId);
+        ClassicGroup group = requireNonNull(groups.draft(request.groupId(), decision));
+        Member member = requireNonNull(group.member(memberId));
         requireGeneration(group, request.generationId());
         requireProtocol(group.protocolType(), request.protocolType());
         requireProtocol(group.protocol(), request.protocolName());
@@ -65,7 +68,7 @@ final class SyncGroup {
     /** Decides on a heartbeat. It returns REBALANCE_IN_PROGRESS if the member has to join again. */
     Decision<GroupRecord, ErrorCode> heartbeat(HeartbeatRequest request, DecisionPoint at) {
         Member member = groups.require(request.groupId(), request.memberId(), request.groupInstanceId());
-        ClassicGroup group = groups.find(request.groupId());
+        ClassicGroup group = requireNonNull(groups.find(request.groupId()));
         if (group.is(GroupState.EMPTY)) {
             throw new RejectedException(ErrorCode.UNKNOWN_MEMBER_ID, null);
         }
@@ -100,7 +103,7 @@ final class SyncGroup {
         }
     }
 
-    private static void requireProtocol(String expected, String named) {
+    private static void requireProtocol(@Nullable String expected, @Nullable String named) {
         if (named != null && expected != null && !named.equals(expected)) {
             throw new RejectedException(ErrorCode.INCONSISTENT_GROUP_PROTOCOL, null);
         }

@@ -43,6 +43,7 @@ import dev.seedlog.wire.message.SyncGroupRequest;
 import dev.seedlog.wire.message.SyncGroupResponse;
 import java.util.List;
 import java.util.SortedSet;
+import org.jspecify.annotations.Nullable;
 
 /** The groups and committed offsets of a partition of {@code __consumer_offsets}, with a command for each API. */
 public final class GroupMachine implements CoordinatorMachine<GroupRecord> {
@@ -207,7 +208,7 @@ public final class GroupMachine implements CoordinatorMachine<GroupRecord> {
     }
 
     /** Applies a committed offset; a null value deletes it. */
-    private void commit(OffsetCommitKey key, OffsetCommitValue value, long recordOffset) {
+    private void commit(OffsetCommitKey key, @Nullable OffsetCommitValue value, long recordOffset) {
         offsets.apply(key, value);
         pending.supersede(key, recordOffset);
         if (value != null) {

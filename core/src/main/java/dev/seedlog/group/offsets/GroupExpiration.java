@@ -1,5 +1,7 @@
 package dev.seedlog.group.offsets;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.base.Nanos;
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.base.Uuid;
@@ -29,6 +31,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /** Deletes groups and offsets: on request, after their retention, and with their topics. */
 public final class GroupExpiration {
@@ -65,7 +68,7 @@ public final class GroupExpiration {
                 for (OffsetCommitKey open : pending.ofGroup(groupId)) {
                     decision.append(OffsetStore.record(groupId, open.topic(), open.partition(), null));
                 }
-                decision.append(group.toTombstone());
+                decision.append(requireNonNull(group).toTombstone());
             }
             results.add(DeleteGroupsResponse.DeletableGroupResult.builder().groupId(groupId).errorCode(error.code())
                     .build());
@@ -175,7 +178,7 @@ public final class GroupExpiration {
         }
     }
 
-    private boolean isExpired(CommittedOffset offset, Group left, long nowMs) {
+    private boolean isExpired(CommittedOffset offset, @Nullable Group left, long nowMs) {
         if (offset.expireTimestampMs() != CommittedOffset.NO_EXPIRY) {
             return nowMs >= offset.expireTimestampMs();
         }

@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** Decides on OffsetCommit requests of clients that may commit. */
 public final class OffsetCommit {
@@ -37,7 +38,7 @@ public final class OffsetCommit {
      * @param producer the producer if the commit belongs to a transaction, otherwise null
      */
     public Decision<GroupRecord, OffsetCommitResponse> decide(OffsetCommitRequest request,
-            Producer producer,
+            @Nullable Producer producer,
             DecisionBuilder<GroupRecord> decision) {
         List<OffsetCommitResponse.OffsetCommitResponseTopic> topics = new ArrayList<>(request.topics().size());
         // Each record repeats the group id, so a repeated partition would cost far more than it does in the request.
@@ -75,7 +76,7 @@ public final class OffsetCommit {
     }
 
     /** The length in characters, as Kafka counts it despite the configuration's name. */
-    private static int length(String metadata) {
+    private static int length(@Nullable String metadata) {
         return metadata == null ? 0 : metadata.length();
     }
 }

@@ -1,5 +1,7 @@
 package dev.seedlog.group.offsets;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.message.OffsetFetchRequest;
 import dev.seedlog.wire.message.OffsetFetchResponse;
@@ -7,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
+import org.jspecify.annotations.Nullable;
 
 /** Handles OffsetFetch requests. Partitions without a committed offset get -1. */
 public final class OffsetFetch {
@@ -50,7 +53,8 @@ public final class OffsetFetch {
 
     private List<OffsetFetchResponse.OffsetFetchResponseTopics> named(
             OffsetFetchRequest.OffsetFetchRequestGroup request, boolean requireStable) {
-        List<OffsetFetchResponse.OffsetFetchResponseTopics> topics = new ArrayList<>(request.topics().size());
+        List<OffsetFetchResponse.OffsetFetchResponseTopics> topics =
+                new ArrayList<>(requireNonNull(request.topics()).size());
         for (OffsetFetchRequest.OffsetFetchRequestTopics topic : request.topics()) {
             List<OffsetFetchResponse.OffsetFetchResponsePartitions> partitions = new ArrayList<>();
             for (int i = 0; i < topic.partitionIndexes().size(); i++) {
@@ -65,7 +69,8 @@ public final class OffsetFetch {
     }
 
     /** Ignores an offset that was committed for a deleted topic of the same name. */
-    private CommittedOffset find(String groupId, OffsetFetchRequest.OffsetFetchRequestTopics topic, int partition) {
+    private @Nullable CommittedOffset find(String groupId, OffsetFetchRequest.OffsetFetchRequestTopics topic,
+            int partition) {
         CommittedOffset offset = offsets.find(groupId, topic.name(), partition);
         return offset == null || offset.isOfAnother(topic.topicId()) ? null : offset;
     }
@@ -74,7 +79,8 @@ public final class OffsetFetch {
         return respond(partition, null).toBuilder().errorCode(ErrorCode.UNSTABLE_OFFSET_COMMIT.code()).build();
     }
 
-    private static OffsetFetchResponse.OffsetFetchResponsePartitions respond(int partition, CommittedOffset offset) {
+    private static OffsetFetchResponse.OffsetFetchResponsePartitions respond(int partition,
+            @Nullable CommittedOffset offset) {
         var response = OffsetFetchResponse.OffsetFetchResponsePartitions.builder().partitionIndex(partition);
         return offset == null
                 ? response.committedOffset(NOTHING_COMMITTED).committedLeaderEpoch(NO_EPOCH).metadata("").build()

@@ -1,5 +1,7 @@
 package dev.seedlog.group.offsets;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.group.GroupRecord;
 import dev.seedlog.group.GroupSizes;
 import dev.seedlog.wire.coordinator.CoordinatorRecordType;
@@ -10,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /** The committed offsets of a coordinator by group, topic and partition. */
 public final class OffsetStore {
@@ -28,7 +31,8 @@ public final class OffsetStore {
         this.sizes = sizes;
     }
 
-    /** The committed offset, or null. */
+    /** The committed offset. */
+    @Nullable
     CommittedOffset find(String groupId, String topic, int partition) {
         SortedMap<Integer, CommittedOffset> ofTopic = ofGroup(groupId).get(topic);
         return ofTopic == null ? null : ofTopic.get(partition);
@@ -55,7 +59,7 @@ public final class OffsetStore {
     }
 
     /** Applies a record. */
-    public void apply(OffsetCommitKey key, OffsetCommitValue value) {
+    public void apply(OffsetCommitKey key, @Nullable OffsetCommitValue value) {
         sizes.add(key.group(), (value == null ? 0 : sizeBytes(key, value.metadata())) - sizeBytes(key));
         if (value != null) {
             byGroup.computeIfAbsent(key.group(), group -> new TreeMap<>())
@@ -68,9 +72,9 @@ public final class OffsetStore {
         if (ofTopic != null) {
             ofTopic.remove(key.partition());
             if (ofTopic.isEmpty()) {
-                ofGroup.remove(key.topic());
+                requireNonNull(ofGroup).remove(key.topic());
             }
-            if (ofGroup.isEmpty()) {
+            if (requireNonNull(ofGroup).isEmpty()) {
                 byGroup.remove(key.group());
             }
         }
@@ -96,7 +100,7 @@ public final class OffsetStore {
     }
 
     /** The record of a committed offset, or its tombstone if {@code offset} is null. */
-    public static GroupRecord record(String groupId, String topic, int partition, CommittedOffset offset) {
+    public static GroupRecord record(String groupId, String topic, int partition, @Nullable CommittedOffset offset) {
         OffsetCommitKey key = OffsetCommitKey.builder().group(groupId).topic(topic).partition(partition).build();
         return new GroupRecord(CoordinatorRecordType.OFFSET_COMMIT, key, offset == null ? null : offset.toValue());
     }

@@ -1,5 +1,7 @@
 package dev.seedlog.group.offsets;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.group.GroupSizes;
 import dev.seedlog.machine.StateBudget;
 import dev.seedlog.wire.coordinator.OffsetCommitKey;
@@ -10,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The offsets that were committed in open transactions (KIP-98), by producer. They take effect with the commit marker.
@@ -45,7 +48,7 @@ public final class PendingOffsets {
         return OffsetStore.sizeBytes(key, value.metadata()) + StateBudget.sizeBytes(key.group());
     }
 
-    private static long sizeBytes(Pending pending) {
+    private static long sizeBytes(@Nullable Pending pending) {
         return pending == null ? 0 : sizeBytes(pending.key, pending.value);
     }
 
@@ -72,16 +75,16 @@ public final class PendingOffsets {
     }
 
     private Pending remove(OffsetCommitKey key, long producerId) {
-        Pending removed = byKey.get(key).remove(producerId);
+        Pending removed = requireNonNull(byKey.get(key)).remove(producerId);
         if (byKey.get(key).isEmpty()) {
             byKey.remove(key);
         }
-        byProducer.get(producerId).remove(key);
+        requireNonNull(byProducer.get(producerId)).remove(key);
         if (byProducer.get(producerId).isEmpty()) {
             byProducer.remove(producerId);
         }
         sizes.add(key.group(), -sizeBytes(removed));
-        return removed;
+        return requireNonNull(removed);
     }
 
     /** Whether an open transaction may change the committed offset of a partition. */

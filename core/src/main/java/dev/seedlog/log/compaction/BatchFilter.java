@@ -1,6 +1,9 @@
 package dev.seedlog.log.compaction;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.base.BufferSlice;
+import dev.seedlog.base.LateInit;
 import dev.seedlog.log.CompactableLog;
 import dev.seedlog.log.producer.ProducerEntry;
 import dev.seedlog.log.producer.ProducerStates;
@@ -14,6 +17,7 @@ import dev.seedlog.record.RecordReader;
 import dev.seedlog.record.TimestampType;
 import java.util.BitSet;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Filters a batch for compaction. The result is the whole batch, a new batch with some of its records, its header
@@ -53,7 +57,8 @@ final class BatchFilter {
     private final OffsetMap keys;
     private final UnsafeBuffer header = new UnsafeBuffer(new byte[RecordBatch.HEADER_SIZE_BYTES]);
     private final MutableRecordBatch mutable = new MutableRecordBatch();
-    private BatchBuilder builder;
+    private @Nullable BatchBuilder builder;
+    @LateInit
     private ProducerStates producers;
     private long mappedEndOffset;
     private long rangeEndOffset;
@@ -106,6 +111,7 @@ final class BatchFilter {
      * @return null if nothing is left; {@link #UNFINISHED} if the next call must have the same arguments
      * @throws dev.seedlog.record.BadBatchException if the records cannot be read, or grow too much
      */
+    @Nullable
     BufferSlice filter(RecordBatch batch, boolean discarded) {
         long untilWork = work + sliceWork;
         if (step == Step.NONE) {
@@ -146,7 +152,7 @@ final class BatchFilter {
         }
     }
 
-    private BufferSlice withoutRecords(RecordBatch batch) {
+    private @Nullable BufferSlice withoutRecords(RecordBatch batch) {
         if (tellsOfProducer(batch) || batch.nextOffset() == rangeEndOffset) {
             return headerOf(batch);
         }
@@ -206,7 +212,7 @@ final class BatchFilter {
 
     private void beginRewrite(RecordBatch batch, boolean newHorizon) {
         long allowedBytes = Math.max(MIN_ALLOWED_BYTES, 2L * batch.sizeBytes());
-        builder.begin(batch.baseOffset(), Compression.forId(batch.compressionId()))
+        requireBuilder().begin(batch.baseOffset(), Compression.forId(batch.compressionId()))
                 .maxSize((int) Math.min(allowedBytes, codecs.maxRewrittenBytes()))
                 .leaderEpoch(batch.partitionLeaderEpoch())
                 .producer(batch.producerId(), batch.producerEpoch(), batch.baseSequence())
@@ -214,12 +220,12 @@ final class BatchFilter {
                 .control(batch.isControl());
         if (newHorizon) {
             long horizon = nowMs + deleteRetentionMs;
-            builder.deleteHorizon(horizon < nowMs ? Long.MAX_VALUE : horizon);
+            requireBuilder().deleteHorizon(horizon < nowMs ? Long.MAX_VALUE : horizon);
         } else if (batch.hasDeleteHorizon()) {
-            builder.deleteHorizon(batch.baseTimestamp());
+            requireBuilder().deleteHorizon(batch.baseTimestamp());
         }
         if (batch.timestampType() == TimestampType.LOG_APPEND_TIME) {
-            builder.appendTime(batch.maxTimestamp());
+            requireBuilder().appendTime(batch.maxTimestamp());
         }
         reader.wrap(batch);
         step = Step.REWRITING;
@@ -227,19 +233,24 @@ final class BatchFilter {
     }
 
     private BufferSlice rewrite(RecordBatch batch, long untilWork) {
-        long workBefore = work - reader.work() - builder.work();
+        long workBefore = work - reader.work() - requireBuilder().work();
         while (isInRecord || reader.nextToCopy()) {
             boolean stays = kept.get(reader.index());
             if (stays && !isInRecord) {
-                builder.beginCopy(reader.offsetDelta(), reader);
+                requireBuilder().beginCopy(reader.offsetDelta(), reader);
             }
-            isInRecord = !(stays ? builder.copyPiece(reader) : reader.copyPiece(null));
-            work = workBefore + reader.work() + builder.work();
+            isInRecord = !(stays ? requireBuilder().copyPiece(reader) : reader.copyPiece(null));
+            work = workBefore + reader.work() + requireBuilder().work();
             if (work >= untilWork && (isInRecord || reader.hasNext())) {
                 return UNFINISHED;
             }
         }
         step = Step.NONE;
-        return builder.build(batch.lastOffsetDelta());
+        return requireBuilder().build(batch.lastOffsetDelta());
+    }
+
+    /** The builder, during a compaction. */
+    private BatchBuilder requireBuilder() {
+        return requireNonNull(builder);
     }
 }

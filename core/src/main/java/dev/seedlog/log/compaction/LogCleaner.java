@@ -1,5 +1,7 @@
 package dev.seedlog.log.compaction;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.base.Nanos;
 import dev.seedlog.env.Clock;
 import dev.seedlog.env.DiskException;
@@ -15,6 +17,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -35,8 +38,8 @@ public final class LogCleaner {
     private final CleanerMetrics metrics;
     /** The logs that cannot be compacted, with the size of their dirty part. */
     private final Map<PartitionLog, Long> uncleanable = new LinkedHashMap<>();
-    private LogCompaction current;
-    private PartitionLog currentLog;
+    private @Nullable LogCompaction current;
+    private @Nullable PartitionLog currentLog;
     private boolean stopped = true;
 
     /**
@@ -97,18 +100,18 @@ public final class LogCleaner {
         }
         boolean more = false;
         try {
-            more = current.advance();
+            more = requireCurrent().advance();
         } catch (LogDirectoryOffline e) {
-            LOGGER.debug("{} is not compacted: {}", currentLog.partition(), e.getMessage());
+            LOGGER.debug("{} is not compacted: {}", requireCurrentLog().partition(), e.getMessage());
         }
-        long workedBytes = current.takeWorkedBytes();
+        long workedBytes = requireCurrent().takeWorkedBytes();
         metrics.worked(workedBytes);
         long pauseNanos = pauseNanos(workedBytes);
         if (more) {
             timer.startIn(pauseNanos);
-        } else if (current.hasEnded()) {
+        } else if (requireCurrent().hasEnded()) {
             noteEnd();
-        } else if (current.mustLookAgain()) {
+        } else if (requireCurrent().mustLookAgain()) {
             timer.startIn(LOOK_AGAIN_NANOS);
         }
     }
@@ -118,12 +121,12 @@ public final class LogCleaner {
     }
 
     private void noteEnd() {
-        if (current.failure() != null) {
-            LOGGER.warn("{} is not compacted any more: {}", currentLog.directory(),
-                    current.failure().getMessage());
-            uncleanable.put(currentLog, current.dirtyBytes());
+        if (requireCurrent().failure() != null) {
+            LOGGER.warn("{} is not compacted any more: {}", requireCurrentLog().directory(),
+                    requireCurrent().failure().getMessage());
+            uncleanable.put(currentLog, requireCurrent().dirtyBytes());
         }
-        boolean done = current.isDone();
+        boolean done = requireCurrent().isDone();
         if (done) {
             metrics.ended();
         }
@@ -159,7 +162,7 @@ public final class LogCleaner {
         if (dirtiest != null) {
             metrics.begin();
             currentLog = dirtiest;
-            current = new LogCompaction(dirtiest.forCompaction(), chosen, tools);
+            current = new LogCompaction(dirtiest.forCompaction(), requireNonNull(chosen), tools);
         }
         return dirtiest != null;
     }
@@ -196,7 +199,7 @@ public final class LogCleaner {
     }
 
     /** The cleanable range of a log; null if reading it fails, which takes the directory offline. */
-    private CleanableRange rangeOf(PartitionLog log) {
+    private @Nullable CleanableRange rangeOf(PartitionLog log) {
         try {
             long cleanedUpTo = log.forCompaction().context().checkpoints().cleanedUpTo(log.partition());
             return CleanableRange.of(log.forCompaction(), cleanedUpTo, clock.epochMillis());
@@ -204,5 +207,15 @@ public final class LogCleaner {
             log.forCompaction().context().health().fail("reading " + log.directory(), e);
             return null;
         }
+    }
+
+    /** The compaction, while one runs. */
+    private LogCompaction requireCurrent() {
+        return requireNonNull(current);
+    }
+
+    /** The log, while its compaction runs. */
+    private PartitionLog requireCurrentLog() {
+        return requireNonNull(currentLog);
     }
 }

@@ -1,7 +1,10 @@
 package dev.seedlog.log.compaction;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.base.BufferSlice;
 import dev.seedlog.base.FileRegion;
+import dev.seedlog.base.LateInit;
 import dev.seedlog.env.DiskException;
 import dev.seedlog.log.CompactableLog;
 import dev.seedlog.log.OngoingCompaction;
@@ -14,6 +17,7 @@ import dev.seedlog.record.RecordBatch;
 import dev.seedlog.record.RecordReader;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -57,19 +61,20 @@ final class LogCompaction implements OngoingCompaction {
     private int position;
     private boolean segmentBegun;
     /** The batches at {@link #position} while they take several turns; otherwise null. */
-    private BatchCursor chunk;
+    private @Nullable BatchCursor chunk;
     /** Whether the current batch of the chunk is not finished. */
     private boolean isInBatch;
     private boolean isDiscarded;
-    private Segment warmSegment;
+    private @Nullable Segment warmSegment;
     private int warmEnd;
     private boolean prefetching;
     private long mappedEndOffset;
+    @LateInit
     private List<Segment> group;
-    private CleanedSegment output;
-    private SegmentSwap swap;
+    private @Nullable CleanedSegment output;
+    private @Nullable SegmentSwap swap;
     private boolean abandoning;
-    private RuntimeException failure;
+    private @Nullable RuntimeException failure;
     private long workedBytes;
     private long sizeBefore;
 
@@ -152,7 +157,7 @@ final class LogCompaction implements OngoingCompaction {
             if (!isInBatch && !nextBatch(segment)) {
                 break;
             }
-            work += mapSlice(chunk.batch());
+            work += mapSlice(requireChunk().batch());
         }
         return true;
     }
@@ -247,7 +252,7 @@ final class LogCompaction implements OngoingCompaction {
         tools.metrics().mapped(tools.keys().size() * OffsetMap.SLOT_BYTES, tools.settings().keyMapBytes());
         segments.removeIf(segment -> segment.baseOffset() >= mappedEndOffset);
         groups.addAll(grouped());
-        transactions = new CleanedTransactions(aborted -> output.segment().noteAborted(aborted));
+        transactions = new CleanedTransactions(aborted -> requireOutput().segment().noteAborted(aborted));
         tools.filter().begin(log, mappedEndOffset, range.endOffset());
         state = State.COPYING;
         beginGroup();
@@ -285,10 +290,10 @@ final class LogCompaction implements OngoingCompaction {
 
     private boolean copy() {
         if (segmentNumber == group.size()) {
-            output.flush();
-            output.segment().seal();
-            output.segment().inheritAge(group.get(group.size() - 1));
-            swap = new SegmentSwap(log, group, output.segment(), range.endOffset(), tools::wake);
+            requireOutput().flush();
+            requireOutput().segment().seal();
+            requireOutput().segment().inheritAge(group.get(group.size() - 1));
+            swap = new SegmentSwap(log, group, requireOutput().segment(), range.endOffset(), tools::wake);
             state = State.SWAPPING;
             swap.begin(group.get(0) == segments.get(0));
             return false;
@@ -311,7 +316,7 @@ final class LogCompaction implements OngoingCompaction {
         }
         long untilWork = tools.filter().work() + tools.sliceWork();
         while (tools.filter().work() < untilWork && (isInBatch || nextBatch(segment))) {
-            copySlice(chunk.batch());
+            copySlice(requireChunk().batch());
         }
         return true;
     }
@@ -323,14 +328,14 @@ final class LogCompaction implements OngoingCompaction {
         BufferSlice left = tools.filter().filter(batch, isDiscarded);
         isInBatch = left == BatchFilter.UNFINISHED;
         if (left != null && !isInBatch) {
-            output.add(left);
+            requireOutput().add(left);
             workedBytes += left.lengthBytes();
             tools.metrics().written(left.lengthBytes());
         }
     }
 
     private boolean swap() {
-        if (!swap.advance()) {
+        if (!requireNonNull(swap).advance()) {
             return false;
         }
         if (!swap.isDone()) {
@@ -354,7 +359,7 @@ final class LogCompaction implements OngoingCompaction {
         return false;
     }
 
-    private void onRecorded(DiskException problem) {
+    private void onRecorded(@Nullable DiskException problem) {
         if (state != State.RECORDING) {
             return;
         }
@@ -432,10 +437,11 @@ final class LogCompaction implements OngoingCompaction {
 
     /** Whether it waits for a truncation, which does not call back. */
     boolean mustLookAgain() {
-        return state == State.SWAPPING && swap.waitsForTruncation();
+        return state == State.SWAPPING && requireNonNull(swap).waitsForTruncation();
     }
 
-    /** The reason why the log cannot be compacted, or null. */
+    /** The reason why the log cannot be compacted. */
+    @Nullable
     RuntimeException failure() {
         return failure;
     }
@@ -459,5 +465,15 @@ final class LogCompaction implements OngoingCompaction {
     @Override
     public String toString() {
         return "compaction of " + log.directory() + ", " + state + (swap == null ? "" : " " + swap);
+    }
+
+    /** The chunk, after it has been loaded. */
+    private BatchCursor requireChunk() {
+        return requireNonNull(chunk);
+    }
+
+    /** The output, while a group is being copied. */
+    private CleanedSegment requireOutput() {
+        return requireNonNull(output);
     }
 }

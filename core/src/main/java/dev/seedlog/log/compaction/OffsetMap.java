@@ -3,6 +3,7 @@ package dev.seedlog.log.compaction;
 import java.nio.ByteBuffer;
 import java.util.function.IntFunction;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The newest offset of each key, in a limited amount of off-heap memory. A key of any size takes 24 bytes, for its hash
@@ -115,7 +116,7 @@ final class OffsetMap {
     }
 
     /** Returns null if the process has no memory left. Then the compaction covers fewer records. */
-    private UnsafeBuffer newPage(long slot) {
+    private @Nullable UnsafeBuffer newPage(long slot) {
         try {
             UnsafeBuffer page = new UnsafeBuffer(memory.apply(PAGE_BYTES));
             pages[(int) (slot / SLOTS_IN_PAGE)] = page;

@@ -7,6 +7,7 @@ import dev.seedlog.log.file.LogFileNames;
 import dev.seedlog.log.segment.Segment;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Replaces segments by the compacted one. After a crash the log has either the old segments or the new one. The
@@ -79,7 +80,7 @@ final class SegmentSwap {
         log.context().disk().flushDirectory(log.directory(), this::onOperation);
     }
 
-    private void onOperation(DiskException failure) {
+    private void onOperation(@Nullable DiskException failure) {
         // The partition may have been deleted meanwhile, and its directory renamed.
         if (failure != null && !log.isClosed()) {
             log.context().health().fail("compacting " + log.directory(), failure);

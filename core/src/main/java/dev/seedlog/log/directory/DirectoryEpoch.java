@@ -9,6 +9,7 @@ import dev.seedlog.log.file.FileReplacement;
 import dev.seedlog.log.file.LogFileNames;
 import dev.seedlog.log.file.SmallFiles;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -24,7 +25,7 @@ public final class DirectoryEpoch {
     private final Disk disk;
     private final DirectoryHealth health;
     private long value;
-    private FileReplacement writing;
+    private @Nullable FileReplacement writing;
 
     DirectoryEpoch(Disk disk, DirectoryHealth health) {
         this.disk = disk;
@@ -32,7 +33,7 @@ public final class DirectoryEpoch {
     }
 
     /** The epoch in the content of the file; 0 if the file is missing or corrupt. */
-    public static long decode(String path, byte[] bytes) {
+    public static long decode(String path, byte @Nullable [] bytes) {
         try {
             List<String[]> entries = bytes == null ? List.of() : CheckpointText.decode(path, bytes, 1);
             return entries.isEmpty() ? 0 : CheckpointText.number(path, entries.get(0)[0]);

@@ -5,6 +5,7 @@ import dev.seedlog.env.Disk;
 import dev.seedlog.log.file.CorruptFileException;
 import dev.seedlog.log.file.LogFileNames;
 import dev.seedlog.log.file.SmallFiles;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The cluster and node that a log directory must belong to, and the id for an unformatted one.
@@ -13,14 +14,14 @@ import dev.seedlog.log.file.SmallFiles;
  * @param nodeId the node
  * @param newDirectoryId the id of a directory that has none yet
  */
-public record DirectoryIdentity(String clusterId, int nodeId, Uuid newDirectoryId) {
+public record DirectoryIdentity(@Nullable String clusterId, int nodeId, @Nullable Uuid newDirectoryId) {
 
     /**
      * Reads {@code meta.properties} of a directory; null if it is not formatted.
      *
      * @throws CorruptFileException if the file is corrupt
      */
-    public static MetaProperties read(Disk disk, String directory) {
+    public static @Nullable MetaProperties read(Disk disk, String directory) {
         String path = directory + "/" + LogFileNames.META_PROPERTIES;
         byte[] bytes = SmallFiles.read(disk, path);
         return bytes == null ? null : MetaProperties.decode(path, bytes);
@@ -29,10 +30,10 @@ public record DirectoryIdentity(String clusterId, int nodeId, Uuid newDirectoryI
     /**
      * Returns the properties for a directory.
      *
-     * @param found its current properties, or null
+     * @param found its current properties
      * @throws IllegalStateException if it belongs to another cluster or node
      */
-    public MetaProperties resolve(String directory, MetaProperties found) {
+    public MetaProperties resolve(String directory, @Nullable MetaProperties found) {
         if (found == null) {
             return new MetaProperties(clusterId, nodeId, newDirectoryId);
         }

@@ -21,6 +21,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.ToLongFunction;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -96,19 +97,19 @@ final class DirectoryOffsets {
         }
     }
 
-    private void noteAll(SortedMap<TopicPartition, Long> read, SortedSet<TopicPartition> noted) {
+    private void noteAll(@Nullable SortedMap<TopicPartition, Long> read, SortedSet<TopicPartition> noted) {
         if (read != null) {
             noted.addAll(read.keySet());
             read.keySet().forEach(partition -> reported.put(partition, new LogOffsets(0, 0, 0)));
         }
     }
 
-    private static long offset(SortedMap<TopicPartition, Long> read, TopicPartition partition) {
+    private static long offset(@Nullable SortedMap<TopicPartition, Long> read, TopicPartition partition) {
         return read == null ? 0 : read.getOrDefault(partition, 0L);
     }
 
     /** Reads a checkpoint; null if it is missing or corrupt. Even an empty checkpoint has two lines. */
-    private SortedMap<TopicPartition, Long> read(String name) {
+    private @Nullable SortedMap<TopicPartition, Long> read(String name) {
         String path = directory + "/" + name;
         byte[] bytes = SmallFiles.read(disk, path);
         if (bytes == null) {
@@ -320,7 +321,7 @@ final class DirectoryOffsets {
     /** Waits for several operations and a last call of {@link #onDone}, and reports the first failure. */
     private static final class All implements DiskDone {
         private final DiskDone done;
-        private DiskException failure;
+        private @Nullable DiskException failure;
         private int left = 1;
 
         private All(DiskDone done) {
@@ -334,7 +335,7 @@ final class DirectoryOffsets {
         }
 
         @Override
-        public void onDone(DiskException problem) {
+        public void onDone(@Nullable DiskException problem) {
             failure = failure == null ? problem : failure;
             if (--left == 0) {
                 done.onDone(failure);

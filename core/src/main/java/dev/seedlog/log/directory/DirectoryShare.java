@@ -23,6 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -50,7 +51,7 @@ public final class DirectoryShare implements DirectoryCheckpoints, LogStore {
     /** The names of the partitions' directories as they were found. */
     private final SortedMap<TopicPartition, String> names;
     private boolean closing;
-    private Runnable onClosed;
+    private @Nullable Runnable onClosed;
 
     /** Receives the share's events. */
     @FunctionalInterface

@@ -9,6 +9,7 @@ import dev.seedlog.log.file.LogFileNames;
 import dev.seedlog.log.file.SmallFiles;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -41,7 +42,7 @@ public final class DurabilityMarker {
     private final List<Uuid> history = new ArrayList<>();
     private List<Uuid> earlierProcesses = List.of();
     private boolean wasRegistered;
-    private FileReplacement writing;
+    private @Nullable FileReplacement writing;
     private final List<DiskDone> awaitingLoss = new ArrayList<>(0);
     private boolean lossNoted;
     private boolean withdrawn;
@@ -127,7 +128,7 @@ public final class DurabilityMarker {
         }
     }
 
-    private void onLossNoted(DiskException failure) {
+    private void onLossNoted(@Nullable DiskException failure) {
         lossNoted = failure == null;
         List<DiskDone> callbacks = List.copyOf(awaitingLoss);
         awaitingLoss.clear();
@@ -141,7 +142,7 @@ public final class DurabilityMarker {
      *     the marker only covers records from now on
      * @param acksFlushed whether every acknowledged record is flushed from now on
      */
-    void begin(Uuid incarnation, Uuid registered, boolean acksFlushed, DiskDone done) {
+    void begin(Uuid incarnation, @Nullable Uuid registered, boolean acksFlushed, DiskDone done) {
         List<Uuid> incarnations = new ArrayList<>(registered == null ? List.of() : kept.incarnationsFrom(registered));
         incarnations.add(incarnation);
         history.add(incarnation);

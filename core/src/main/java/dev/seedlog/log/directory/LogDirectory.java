@@ -1,6 +1,9 @@
 package dev.seedlog.log.directory;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.base.Invariant;
+import dev.seedlog.base.LateInit;
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.base.Uuid;
 import dev.seedlog.env.DiskDone;
@@ -30,6 +33,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -85,10 +89,11 @@ public final class LogDirectory implements DirectoryCheckpoints, LogStore {
     private final Timer startsTimer;
     private final Timer highWatermarksTimer;
     private final List<TopicPartition> partitions = new ArrayList<>();
+    @LateInit
     private PartitionDirectories found;
     private State state = State.OPENING;
-    private DiskLock lock;
-    private MetaProperties identity;
+    private @Nullable DiskLock lock;
+    private @Nullable MetaProperties identity;
     private boolean stoppedCleanly;
     private long stoppedAtBrokerEpoch = CleanShutdownMarker.NO_EPOCH;
     private int opening;
@@ -96,6 +101,7 @@ public final class LogDirectory implements DirectoryCheckpoints, LogStore {
     private boolean outdated;
     private int closing;
     private long brokerEpoch;
+    @LateInit
     private Runnable onClosed;
 
     /** Creates a directory that is not open yet, with the default intervals. */
@@ -190,7 +196,7 @@ public final class LogDirectory implements DirectoryCheckpoints, LogStore {
     /**
      * Deletes the clean shutdown marker before anything is appended: after a crash it would cover unflushed records.
      */
-    private void dropMarker(DiskException failure) {
+    private void dropMarker(@Nullable DiskException failure) {
         if (failure != null) {
             onOpeningStep(failure);
             return;
@@ -222,7 +228,7 @@ public final class LogDirectory implements DirectoryCheckpoints, LogStore {
         return false;
     }
 
-    private void onOpeningStep(DiskException failure) {
+    private void onOpeningStep(@Nullable DiskException failure) {
         if (failure != null) {
             health.fail("opening", failure);
         } else if (--opening == 0 && state == State.OPENING) {
@@ -419,7 +425,7 @@ public final class LogDirectory implements DirectoryCheckpoints, LogStore {
         }
     }
 
-    private void onCheckpoint(DiskException failure, Timer timer, long intervalNanos) {
+    private void onCheckpoint(@Nullable DiskException failure, Timer timer, long intervalNanos) {
         if (failure != null) {
             health.fail("writing a checkpoint", failure);
         } else if (state == State.OPEN) {
@@ -463,7 +469,7 @@ public final class LogDirectory implements DirectoryCheckpoints, LogStore {
         });
     }
 
-    private void onFinalCheckpoint(DiskException failure) {
+    private void onFinalCheckpoint(@Nullable DiskException failure) {
         if (failure != null) {
             health.fail("writing a checkpoint", failure);
         } else if (--closing == 0 && state == State.CLOSING) {
@@ -485,7 +491,7 @@ public final class LogDirectory implements DirectoryCheckpoints, LogStore {
         }
     }
 
-    private void onMarker(DiskException failure) {
+    private void onMarker(@Nullable DiskException failure) {
         if (failure != null) {
             health.fail("writing the marker of a clean stop", failure);
         } else if (state == State.CLOSING) {
@@ -523,8 +529,13 @@ public final class LogDirectory implements DirectoryCheckpoints, LogStore {
 
     /** The directory's own id; null if the disk failed before it was read. */
     @Override
-    public Uuid directoryId() {
+    public @Nullable Uuid directoryId() {
         return identity == null ? null : identity.directoryId();
+    }
+
+    /** The id of a directory that has been opened. */
+    public Uuid requireDirectoryId() {
+        return requireNonNull(directoryId());
     }
 
     /** Whether the last shutdown was clean. */
@@ -554,7 +565,7 @@ public final class LogDirectory implements DirectoryCheckpoints, LogStore {
      * @param registered the currently registered process; null if there is none, or if this one reports lost data
      * @param acksFlushed whether every record is flushed before it is acknowledged
      */
-    public void beginRun(Uuid incarnation, Uuid registered, boolean acksFlushed, Runnable done) {
+    public void beginRun(Uuid incarnation, @Nullable Uuid registered, boolean acksFlushed, Runnable done) {
         try {
             run.begin(incarnation, registered, acksFlushed, failure -> {
                 if (failure != null) {

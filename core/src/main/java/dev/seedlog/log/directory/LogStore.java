@@ -1,5 +1,7 @@
 package dev.seedlog.log.directory;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.base.Uuid;
 import dev.seedlog.log.PartitionLog;
@@ -10,6 +12,7 @@ import dev.seedlog.log.file.DirectoryHealth;
 import dev.seedlog.log.file.LogDirectoryOffline;
 import dev.seedlog.log.recovery.LogRecovery;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The logs of one shard in one log directory: loads, creates and deletes them. The shard that owns the directory has a
@@ -20,6 +23,7 @@ public interface LogStore extends CleanerCheckpoints {
     String path();
 
     /** The directory's own id, once it is open. */
+    @Nullable
     Uuid directoryId();
 
     /** Whether it is online, as this shard knows it. */
@@ -78,5 +82,10 @@ public interface LogStore extends CleanerCheckpoints {
      */
     default void setAside(PartitionLog log, StrayReason reason) {
         deleter().setAside(log, reason);
+    }
+
+    /** The id of a directory that has been opened. */
+    default Uuid requireDirectoryId() {
+        return requireNonNull(directoryId());
     }
 }

@@ -6,6 +6,7 @@ import dev.seedlog.log.file.CorruptFileException;
 import java.nio.charset.StandardCharsets;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The content of {@code meta.properties}: the cluster, node and id of a log directory. Writes version 1; also reads
@@ -15,7 +16,7 @@ import java.util.TreeMap;
  * @param nodeId the node, or -1 if a file of version 0 does not have it
  * @param directoryId the directory's own id (KIP-858), or null if the file does not have it
  */
-public record MetaProperties(String clusterId, int nodeId, Uuid directoryId) {
+public record MetaProperties(@Nullable String clusterId, int nodeId, @Nullable Uuid directoryId) {
 
     private static final String VERSION = "version";
     private static final String CLUSTER_ID = "cluster.id";

@@ -6,6 +6,7 @@ import dev.seedlog.env.DiskException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A small file that is replaced repeatedly by the current state. Only one replacement runs at a time. Requests during a
@@ -20,7 +21,7 @@ public final class CheckpointFile {
     private List<DiskDone> waiting = new ArrayList<>(0);
     private List<DiskDone> served = new ArrayList<>(0);
     private boolean writing;
-    private FileReplacement replacement;
+    private @Nullable FileReplacement replacement;
 
     /** Creates a checkpoint. {@code content} returns its bytes when a write begins. */
     public CheckpointFile(Disk disk, String directory, String name, Supplier<byte[]> content) {
@@ -64,7 +65,7 @@ public final class CheckpointFile {
         served.clear();
     }
 
-    private void onReplaced(DiskException failure) {
+    private void onReplaced(@Nullable DiskException failure) {
         writing = false;
         List<DiskDone> finished = List.copyOf(served);
         served.clear();

@@ -2,6 +2,7 @@ package dev.seedlog.log.file;
 
 import dev.seedlog.env.Disk;
 import dev.seedlog.env.OpenMode;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An empty file in a log's directory that points recovery to known damage. Recovery examines the place again, so an
@@ -28,7 +29,7 @@ public record DamageMarker(Kind kind, long offset) {
     }
 
     /** The marker with this file name; null if the file is none. */
-    public static DamageMarker of(String name) {
+    public static @Nullable DamageMarker of(String name) {
         for (Kind kind : Kind.values()) {
             if (name.endsWith(kind.suffix) && LogFileNames.offsetOf(name) >= 0) {
                 return new DamageMarker(kind, LogFileNames.offsetOf(name));

@@ -1,7 +1,10 @@
 package dev.seedlog.log.file;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.env.DiskException;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -16,7 +19,7 @@ public final class DirectoryHealth {
     private final String directory;
     private final Consumer<LogDirectoryOffline> onOffline;
     private final Consumer<LogDirectoryOffline> onFlushFailed;
-    private LogDirectoryOffline offline;
+    private @Nullable LogDirectoryOffline offline;
     private boolean flushFailed;
 
     /** Creates the state of an online directory. {@code onOffline} is called when it goes offline. */
@@ -46,8 +49,8 @@ public final class DirectoryHealth {
         return offline == null;
     }
 
-    /** The reason why it is offline, or null. */
-    public LogDirectoryOffline reason() {
+    /** The reason why it is offline. */
+    public @Nullable LogDirectoryOffline reason() {
         return offline;
     }
 
@@ -74,7 +77,7 @@ public final class DirectoryHealth {
             LOGGER.error("{}", failure.getMessage(), cause);
         }
         wentOffline(failure);
-        return offline;
+        return requireNonNull(offline);
     }
 
     /** Takes the directory offline after another shard has done so and logged the reason. */

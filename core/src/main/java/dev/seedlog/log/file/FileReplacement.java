@@ -1,10 +1,12 @@
 package dev.seedlog.log.file;
 
 import dev.seedlog.base.Invariant;
+import dev.seedlog.base.LateInit;
 import dev.seedlog.env.Disk;
 import dev.seedlog.env.DiskDone;
 import dev.seedlog.env.DiskException;
 import dev.seedlog.env.DiskFile;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Replaces a small file atomically, even if the power fails: it writes a temporary file, flushes it, renames it, and
@@ -30,6 +32,7 @@ public final class FileReplacement {
     private final String directory;
     private final String path;
     private final DiskDone done;
+    @LateInit
     private DiskFile file;
     private State state = State.FLUSHING_FILE;
 
@@ -62,7 +65,7 @@ public final class FileReplacement {
         }
     }
 
-    private void onFileFlushed(DiskException failure) {
+    private void onFileFlushed(@Nullable DiskException failure) {
         if (state == State.ABANDONED) {
             file.close();
             return;
@@ -82,7 +85,7 @@ public final class FileReplacement {
         }
     }
 
-    private void onDirectoryFlushed(DiskException failure) {
+    private void onDirectoryFlushed(@Nullable DiskException failure) {
         if (state == State.ABANDONED) {
             return;
         }
@@ -95,7 +98,7 @@ public final class FileReplacement {
         return state != State.FLUSHING_FILE && state != State.FLUSHING_DIRECTORY;
     }
 
-    private void end(State last, DiskException failure) {
+    private void end(State last, @Nullable DiskException failure) {
         state = last;
         done.onDone(failure);
     }

@@ -2,6 +2,7 @@ package dev.seedlog.log.file;
 
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.base.Uuid;
+import org.jspecify.annotations.Nullable;
 
 /** The names of files and directories in a log directory, as in Kafka. */
 public final class LogFileNames {
@@ -116,7 +117,7 @@ public final class LogFileNames {
     }
 
     /** The partition of a copy's directory, or null if the name is not that of a copy. */
-    public static TopicPartition copiedPartitionOf(String directoryName) {
+    public static @Nullable TopicPartition copiedPartitionOf(String directoryName) {
         int dot = directoryName.lastIndexOf('.');
         return dot < 0 || !directoryName.endsWith(FUTURE_DIRECTORY) ? null
                 : partitionOf(directoryName.substring(0, dot));
@@ -161,7 +162,7 @@ public final class LogFileNames {
     }
 
     /** The partition of a directory with this name, or null if it is not that of a partition in use. */
-    public static TopicPartition partitionOf(String directoryName) {
+    public static @Nullable TopicPartition partitionOf(String directoryName) {
         int dash = directoryName.lastIndexOf('-');
         if (dash <= 0 || dash == directoryName.length() - 1) {
             return null;

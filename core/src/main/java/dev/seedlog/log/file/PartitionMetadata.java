@@ -41,7 +41,7 @@ public final class PartitionMetadata {
         try {
             topicId = Uuid.parse(lines[1].substring(TOPIC_ID_LABEL.length()).strip());
         } catch (IllegalArgumentException e) {
-            throw new CorruptFileException(path, e.getMessage());
+            throw new CorruptFileException(path, String.valueOf(e.getMessage()));
         }
         if (topicId.isZero()) {
             throw new CorruptFileException(path, "its topic id is zero");

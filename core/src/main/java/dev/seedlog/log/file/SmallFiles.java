@@ -6,6 +6,7 @@ import dev.seedlog.env.DiskException;
 import dev.seedlog.env.DiskFile;
 import dev.seedlog.env.OpenMode;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.jspecify.annotations.Nullable;
 
 /** Reads and writes small files as a whole. */
 public final class SmallFiles {
@@ -17,7 +18,7 @@ public final class SmallFiles {
     }
 
     /** Reads a file of up to {@link #MAX_BYTES}; see {@link #read(Disk, String, int)}. */
-    public static byte[] read(Disk disk, String path) {
+    public static byte @Nullable [] read(Disk disk, String path) {
         return read(disk, path, MAX_BYTES);
     }
 
@@ -26,7 +27,7 @@ public final class SmallFiles {
      *
      * @throws CorruptFileException if it is larger than {@code maxBytes}
      */
-    public static byte[] read(Disk disk, String path, int maxBytes) {
+    public static byte @Nullable [] read(Disk disk, String path, int maxBytes) {
         DiskFile file;
         try {
             file = disk.open(path, OpenMode.READ);

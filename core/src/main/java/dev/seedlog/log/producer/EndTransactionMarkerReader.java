@@ -1,5 +1,6 @@
 package dev.seedlog.log.producer;
 
+import dev.seedlog.base.LateInit;
 import java.nio.ByteOrder;
 import org.agrona.DirectBuffer;
 
@@ -21,6 +22,7 @@ public final class EndTransactionMarkerReader {
     private int coordinatorEpoch;
     private int at;
     private int end;
+    @LateInit
     private DirectBuffer buffer;
 
     /** Reads the first record; false if it is not a valid transaction marker. */

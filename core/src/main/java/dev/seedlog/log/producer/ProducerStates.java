@@ -1,5 +1,7 @@
 package dev.seedlog.log.producer;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.log.append.AppendOrigin;
 import dev.seedlog.log.append.AppendResult;
 import dev.seedlog.log.append.AppendStatus;
@@ -13,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The producer state of a log (Kafka's ProducerStateManager): its idempotent producers (KIP-98, KIP-679) and its open
@@ -89,7 +92,8 @@ public final class ProducerStates {
         return true;
     }
 
-    private static AppendStatus rejectionOf(ProducerEntry known, RecordBatch batch, AppendOrigin origin) {
+    private static @Nullable AppendStatus rejectionOf(@Nullable ProducerEntry known, RecordBatch batch,
+            AppendOrigin origin) {
         if (known == null || origin == AppendOrigin.REPLICATION) {
             return null;
         }
@@ -173,7 +177,7 @@ public final class ProducerStates {
         return AppendStatus.APPENDED;
     }
 
-    private ProducerEntry known(long producerId) {
+    private @Nullable ProducerEntry known(long producerId) {
         ProducerEntry entry = prepared.get(producerId);
         return entry != null ? entry : producers.get(producerId);
     }
@@ -242,7 +246,8 @@ public final class ProducerStates {
         boolean known = entry != null && entry.epoch() == batch.producerEpoch()
                 && batch.lastOffset() < entry.lastOffset();
         if (known && !batch.isTransactional() && !batch.isControl()) {
-            entry.recallBatch(batch.lastSequence(), batch.lastOffset(), batch.lastOffsetDelta(), batch.maxTimestamp());
+            requireNonNull(entry).recallBatch(batch.lastSequence(), batch.lastOffset(), batch.lastOffsetDelta(),
+                    batch.maxTimestamp());
         }
     }
 
@@ -332,7 +337,7 @@ public final class ProducerStates {
     }
 
     /** The state of a producer, or null if it is unknown. */
-    public ProducerEntry entry(long producerId) {
+    public @Nullable ProducerEntry entry(long producerId) {
         return producers.get(producerId);
     }
 

@@ -8,6 +8,7 @@ import dev.seedlog.log.producer.ProducerReplay;
 import dev.seedlog.log.segment.Segment;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the damaged ranges of a log while it is loaded: those that a {@link DamageMarker} points to, and those that
@@ -21,7 +22,7 @@ final class DamageRecovery {
     private final List<DamageMarker> markers = new ArrayList<>(0);
     private final List<Segment> verified = new ArrayList<>(0);
     private int examinedMarkers;
-    private SegmentVerification verification;
+    private @Nullable SegmentVerification verification;
 
     DamageRecovery(LogDraft log, RecoveryHints hints) {
         this.log = log;

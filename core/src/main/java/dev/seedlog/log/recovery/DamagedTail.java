@@ -1,5 +1,7 @@
 package dev.seedlog.log.recovery;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.env.DiskFile;
 import dev.seedlog.log.file.LogFileNames;
 import dev.seedlog.log.segment.BatchSearch;
@@ -7,6 +9,7 @@ import dev.seedlog.log.segment.Segment;
 import dev.seedlog.log.segment.SegmentTailCopy;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -27,20 +30,20 @@ final class DamagedTail {
     private final List<Segment> kept = new ArrayList<>();
     private final List<DiskFile> copies = new ArrayList<>(1);
     /** The segment that the log ends in, or null if it ends where a segment begins. */
-    private final Segment shared;
+    private final @Nullable Segment shared;
     private final int sharedPosition;
-    private BatchSearch search;
-    private SegmentTailCopy copy;
+    private @Nullable BatchSearch search;
+    private @Nullable SegmentTailCopy copy;
     private long setAsideBytes;
 
     /**
      * Creates a tail that is not searched yet.
      *
      * @param firstWhole the number of the first segment that is completely after the log's end
-     * @param shared the segment that the log ends in, or null
+     * @param shared the segment that the log ends in
      * @param sharedPosition the position of the log's end in its file
      */
-    DamagedTail(LogDraft log, int firstWhole, Segment shared, int sharedPosition) {
+    DamagedTail(LogDraft log, int firstWhole, @Nullable Segment shared, int sharedPosition) {
         this.log = log;
         this.shared = shared;
         this.sharedPosition = sharedPosition;
@@ -81,12 +84,12 @@ final class DamagedTail {
             return;
         }
         String path = LogFileNames.file(log.directory, log.context.scan().batch().baseOffset(), LogFileNames.LOG);
-        copy = new SegmentTailCopy(log.context.disk(), shared, search.found(), path + ending);
+        copy = new SegmentTailCopy(log.context.disk(), shared, requireNonNull(search).found(), path + ending);
         copies.add(copy.file());
     }
 
     private void copyOn() {
-        if (copy.advance()) {
+        if (requireNonNull(copy).advance()) {
             setAsideBytes += copy.sizeBytes();
             copy = null;
         }

@@ -1,5 +1,6 @@
 package dev.seedlog.log.recovery;
 
+import dev.seedlog.base.LateInit;
 import dev.seedlog.env.DirectoryEntry;
 import dev.seedlog.env.DiskException;
 import dev.seedlog.env.DiskFile;
@@ -15,6 +16,7 @@ import dev.seedlog.log.file.TruncationMarker;
 import dev.seedlog.log.producer.ProducerReplay;
 import dev.seedlog.log.segment.Segment;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -76,10 +78,12 @@ public final class LogRecovery {
     private State afterFlushing = State.READY;
     /** The directory was flushed. Set when that begins; nothing else happens before it ends. */
     private boolean namesDurable;
+    @LateInit
     private ProducerReplay replay;
     private int flushing;
+    @LateInit
     private PartitionLog loaded;
-    private RuntimeException failure;
+    private @Nullable RuntimeException failure;
 
     /**
      * @param onFlushed called in the turn when {@link #advance()} can continue after {@link State#FLUSHING}
@@ -288,7 +292,7 @@ public final class LogRecovery {
                 new RecoveredState.Unflushed(mayBeNew, !listing.trustsAll(), sealed, replay.missing()));
     }
 
-    private void onFlushed(DiskException problem) {
+    private void onFlushed(@Nullable DiskException problem) {
         if (state != State.FLUSHING) {
             return;
         }
@@ -333,7 +337,7 @@ public final class LogRecovery {
     }
 
     /** The reason for FAILED: {@link CorruptFileException} for this log, {@link LogDirectoryOffline} for all logs. */
-    public RuntimeException failure() {
+    public @Nullable RuntimeException failure() {
         return failure;
     }
 }

@@ -3,6 +3,7 @@ package dev.seedlog.log.recovery;
 import dev.seedlog.log.segment.BatchScan;
 import dev.seedlog.log.segment.Segment;
 import dev.seedlog.record.RecordBatch;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads and checks all batches of a segment, and rebuilds its indexes and the leader epochs. It stops at the first
@@ -21,7 +22,7 @@ final class SegmentCheck {
     private int epoch;
     private long position;
     private boolean misplaced;
-    private String problem;
+    private @Nullable String problem;
 
     /**
      * @param expectedOffset the end of the previous segment
@@ -73,7 +74,7 @@ final class SegmentCheck {
         return problem != null;
     }
 
-    private String problemOf(BatchScan scan) {
+    private @Nullable String problemOf(BatchScan scan) {
         RecordBatch batch = scan.batch();
         long base = batch.baseOffset();
         if (base < expectedOffset) {
@@ -104,6 +105,7 @@ final class SegmentCheck {
     }
 
     /** Why the segment's valid part ends, or null if all of it is valid. */
+    @Nullable
     String problem() {
         return problem;
     }

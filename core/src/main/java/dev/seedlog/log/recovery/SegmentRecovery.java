@@ -1,9 +1,12 @@
 package dev.seedlog.log.recovery;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.log.file.CorruptFileException;
 import dev.seedlog.log.segment.Segment;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -40,8 +43,8 @@ final class SegmentRecovery {
     private final List<Segment> belowStart = new ArrayList<>(0);
     private int checking;
     private long checkedEndOffset;
-    private SegmentCheck check;
-    private DamagedTail tail;
+    private @Nullable SegmentCheck check;
+    private @Nullable DamagedTail tail;
 
     SegmentRecovery(LogDraft log, RecoveryHints hints, LogListing listing, MissingRecords missing,
             MissingSegments missingSegments, DamageRecovery damage, RecoveryChanges changes) {
@@ -171,46 +174,48 @@ final class SegmentRecovery {
 
     /** The log ends in this segment, or before it if the segment does not continue the one before. */
     private void beginCut(Segment segment) {
-        if (hints.clean() || check.endOffset() < hints.recoveryPoint()) {
-            throw new CorruptFileException(segment.file().path(), "at position " + check.position() + ", offset "
-                    + check.endOffset() + ": " + check.problem() + ". These records were flushed to the disk, so they"
+        if (hints.clean() || requireCheck().endOffset() < hints.recoveryPoint()) {
+            throw new CorruptFileException(segment.file().path(), "at position " + requireCheck().position()
+                    + ", offset "
+                    + requireCheck().endOffset() + ": " + requireCheck().problem()
+                    + ". These records were flushed to the disk, so they"
                     + " are damaged, not torn by a crash; restore the file, or delete the partition's directory and let"
                     + " it be replicated again");
         }
         int number = log.segments.floor(segment.baseOffset());
-        tail = check.isMisplaced() ? new DamagedTail(log, number, null, 0)
-                : new DamagedTail(log, number + 1, segment, check.position());
+        tail = requireCheck().isMisplaced() ? new DamagedTail(log, number, null, 0)
+                : new DamagedTail(log, number + 1, segment, requireCheck().position());
     }
 
     /** The part after the log's end, once {@link #check} has returned {@link Step#DAMAGED_TAIL}. */
     DamagedTail tail() {
-        return tail;
+        return requireTail();
     }
 
     /** The offset where the {@link #tail} begins. */
     long tailOffset() {
-        return check.endOffset();
+        return requireCheck().endOffset();
     }
 
     /** Truncates the log at the {@link #tail}, whose copies must be durable. This ends the checks. */
     void truncateTail() {
-        long end = check.endOffset();
+        long end = requireCheck().endOffset();
         cut(distrusted.get(checking));
         endChecksAt(end);
     }
 
     private void cut(Segment segment) {
-        tail.announce(check.endOffset(), check.problem());
+        requireTail().announce(requireCheck().endOffset(), requireNonNull(requireCheck().problem()));
         log.context.probes().hit("log.recovery.cut");
         changes.beforeTruncation();
         while (log.segments.active() != segment) {
             removeLast();
         }
-        if (check.isMisplaced()) {
+        if (requireCheck().isMisplaced()) {
             log.context.probes().hit("log.recovery.segment-removed");
             removeLast();
         } else {
-            segment.cutAt(check.position(), check.endOffset());
+            segment.cutAt(requireCheck().position(), requireCheck().endOffset());
             changes.add(segment.file());
         }
     }
@@ -219,7 +224,7 @@ final class SegmentRecovery {
         Segment last = log.segments.removeLast();
         distrusted.remove(last);
         changes.remove(last.file());
-        tail.remove(last);
+        requireTail().remove(last);
     }
 
     /** Removes the segments that the checks have found below the log start. */
@@ -286,5 +291,15 @@ final class SegmentRecovery {
         if (tail != null) {
             tail.close();
         }
+    }
+
+    /** The check of the segment, once it has begun. */
+    private SegmentCheck requireCheck() {
+        return requireNonNull(check);
+    }
+
+    /** The damaged tail, once it has been found. */
+    private DamagedTail requireTail() {
+        return requireNonNull(tail);
     }
 }

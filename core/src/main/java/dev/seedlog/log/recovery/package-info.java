@@ -2,4 +2,7 @@
  * Loading a log from its directory, after a clean shutdown or a crash. Begin with
  * {@link dev.seedlog.log.recovery.LogRecovery}.
  */
+@NullMarked
 package dev.seedlog.log.recovery;
+
+import org.jspecify.annotations.NullMarked;

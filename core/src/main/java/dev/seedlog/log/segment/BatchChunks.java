@@ -4,6 +4,7 @@ import dev.seedlog.log.file.CorruptFileException;
 import dev.seedlog.record.BatchCursor;
 import java.nio.ByteOrder;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.jspecify.annotations.Nullable;
 
 /** Reads whole batches of a segment, some at a time. */
 public final class BatchChunks {
@@ -12,7 +13,7 @@ public final class BatchChunks {
     private static final int LENGTH_AT = 8;
 
     private final BatchCursor cursor = new BatchCursor();
-    private UnsafeBuffer chunk;
+    private @Nullable UnsafeBuffer chunk;
 
     /**
      * Loads the batches from {@code position} on: the first one of any size, and further ones that fit into the buffer.

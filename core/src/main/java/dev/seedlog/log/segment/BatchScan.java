@@ -1,5 +1,6 @@
 package dev.seedlog.log.segment;
 
+import dev.seedlog.base.LateInit;
 import dev.seedlog.env.DiskException;
 import dev.seedlog.env.DiskFile;
 import dev.seedlog.env.Faults;
@@ -7,6 +8,7 @@ import dev.seedlog.record.RecordBatch;
 import java.nio.ByteOrder;
 import java.util.zip.CRC32C;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Iterates over the batches of a segment, through a buffer of limited size. It checks all values before it uses them.
@@ -38,8 +40,9 @@ public final class BatchScan {
     private final CRC32C crc = new CRC32C();
 
     private final Faults faults;
+    @LateInit
     private DiskFile file;
-    private SegmentDamage skipped;
+    private @Nullable SegmentDamage skipped;
     private long end;
     private int readAheadBytes;
     private long windowAt;

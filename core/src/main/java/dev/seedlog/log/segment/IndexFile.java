@@ -7,6 +7,7 @@ import dev.seedlog.log.file.CorruptFileException;
 import java.nio.ByteOrder;
 import java.util.Arrays;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A file with entries of equal size, which is the base of offset index and time index.
@@ -28,7 +29,7 @@ final class IndexFile {
     private final int entryBytes;
     private final UnsafeBuffer scratch;
     private String path;
-    private LogFile file;
+    private @Nullable LogFile file;
     private boolean exists;
     private int writtenEntries;
     private UnsafeBuffer newest = new UnsafeBuffer(new byte[0]);

@@ -1,5 +1,7 @@
 package dev.seedlog.log.segment;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.base.BufferSlice;
 import dev.seedlog.base.FileRegion;
 import dev.seedlog.env.DiskDone;
@@ -8,6 +10,7 @@ import dev.seedlog.env.DiskFile;
 import dev.seedlog.env.FlushDone;
 import dev.seedlog.env.OpenMode;
 import org.agrona.MutableDirectBuffer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A file of a log that is closed while it is not used, because thousands of partitions have more files than a process
@@ -18,7 +21,7 @@ final class LogFile extends OpenLogFiles.Entry implements DiskFile {
     private final LogContext context;
     private final OpenLogFiles openFiles;
     private String path;
-    private DiskFile open;
+    private @Nullable DiskFile open;
     /** Truncations that were done through earlier descriptors. */
     private long earlierTruncations;
     private long changes;
@@ -54,7 +57,7 @@ final class LogFile extends OpenLogFiles.Entry implements DiskFile {
             context.probes().hit("log.file.reopened");
             open(OpenMode.READ_WRITE);
         }
-        return open;
+        return requireNonNull(open);
     }
 
     @Override
@@ -86,7 +89,7 @@ final class LogFile extends OpenLogFiles.Entry implements DiskFile {
         used = false;
     }
 
-    private void onFlushedToClose(DiskException failure) {
+    private void onFlushedToClose(@Nullable DiskException failure) {
         flushing = false;
         if (failure != null) {
             context.health().fail("flushing " + path, failure);
@@ -94,7 +97,7 @@ final class LogFile extends OpenLogFiles.Entry implements DiskFile {
     }
 
     private void closeForNow() {
-        earlierTruncations += open.truncationGeneration();
+        earlierTruncations += requireNonNull(open).truncationGeneration();
         open.close();
         open = null;
         openFiles.closed(this);

@@ -2,6 +2,7 @@ package dev.seedlog.log.segment;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** The segments of a log, in ascending order. Batches are appended to the last one. */
 public final class SegmentList {
@@ -57,8 +58,8 @@ public final class SegmentList {
         segments.add(number, by);
     }
 
-    /** The segment before this one, or null. */
-    public Segment before(Segment segment) {
+    /** The segment before this one. */
+    public @Nullable Segment before(Segment segment) {
         int number = floor(segment.baseOffset());
         return number > 0 ? segments.get(number - 1) : null;
     }

@@ -1,11 +1,14 @@
 package dev.seedlog.log.segment;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.base.BufferSlice;
 import dev.seedlog.env.OpenMode;
 import dev.seedlog.log.file.CorruptFileException;
 import java.nio.ByteOrder;
 import java.util.List;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The aborted transactions with a marker in this segment, in the order of the markers. An entry has 34 bytes: version 0
@@ -23,7 +26,7 @@ public final class TransactionIndex {
     private String path;
     private final long baseOffset;
     private final UnsafeBuffer entry = new UnsafeBuffer(new byte[ENTRY_BYTES]);
-    private LogFile file;
+    private @Nullable LogFile file;
     private int entries;
 
     TransactionIndex(LogContext context, String path, long baseOffset) {
@@ -65,7 +68,7 @@ public final class TransactionIndex {
     }
 
     AbortedTransaction get(int number) {
-        int read = file.read((long) number * ENTRY_BYTES, entry, 0, ENTRY_BYTES);
+        int read = requireNonNull(file).read((long) number * ENTRY_BYTES, entry, 0, ENTRY_BYTES);
         if (read != ENTRY_BYTES) {
             throw new CorruptFileException(path, "entry " + number + " of " + entries + " is not there");
         }
@@ -100,7 +103,7 @@ public final class TransactionIndex {
             kept--;
         }
         if (kept < entries) {
-            file.truncate((long) kept * ENTRY_BYTES);
+            requireNonNull(file).truncate((long) kept * ENTRY_BYTES);
             entries = kept;
         }
     }
@@ -118,7 +121,7 @@ public final class TransactionIndex {
     }
 
     /** The open file, or null if there are no entries. */
-    public LogFile file() {
+    public @Nullable LogFile file() {
         return file;
     }
 

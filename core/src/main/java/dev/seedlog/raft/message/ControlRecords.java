@@ -1,5 +1,7 @@
 package dev.seedlog.raft.message;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.base.BufferSlice;
 import dev.seedlog.base.HostPort;
 import dev.seedlog.raft.ControlRecord;
@@ -105,7 +107,7 @@ public final class ControlRecords {
     }
 
     private static BufferSlice value(RecordReader reader) {
-        return reader.hasValue() ? reader.value() : BufferSlice.EMPTY;
+        return requireNonNull(reader.hasValue() ? reader.value() : BufferSlice.EMPTY);
     }
 
     private static VoterSet voterSet(VotersRecord record) {

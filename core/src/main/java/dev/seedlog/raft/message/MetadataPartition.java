@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.ToIntFunction;
+import org.jspecify.annotations.Nullable;
 
 /** The partition of the metadata log, and the fields that all quorum messages share. */
 public final class MetadataPartition {
@@ -27,12 +28,12 @@ public final class MetadataPartition {
     }
 
     /** The only element of a list; null if there is not exactly one. */
-    static <T> T only(List<T> list) {
+    static <T> @Nullable T only(List<T> list) {
         return list.size() == 1 ? list.get(0) : null;
     }
 
     /** The partition data of a message; null if the message is not only about the metadata log. */
-    static <T, P> P in(List<T> topics, Function<T, String> name, Function<T, List<P>> partitions,
+    static <T, P> @Nullable P in(List<T> topics, Function<T, String> name, Function<T, List<P>> partitions,
             ToIntFunction<P> index) {
         T topic = only(topics);
         P partition = topic == null || !name.apply(topic).equals(TOPIC) ? null : only(partitions.apply(topic));

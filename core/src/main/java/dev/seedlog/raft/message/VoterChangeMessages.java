@@ -16,6 +16,7 @@ import dev.seedlog.wire.message.UpdateRaftVoterResponse;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Converts AddRaftVoter (80), whose version 1 can be answered before the commit, RemoveRaftVoter (81) and
@@ -128,7 +129,7 @@ public final class VoterChangeMessages {
                 leader.leaderEpoch(), leader.leaderId(), addresses, listener));
     }
 
-    private static String message(RaftResponse response) {
+    private static @Nullable String message(RaftResponse response) {
         return response instanceof RaftResponse.VoterChange change ? change.message() : null;
     }
 }

@@ -5,4 +5,7 @@
  * <p>The kernel only handles requests about the single partition of {@code __cluster_metadata}. The driver answers
  * others with INVALID_REQUEST.
  */
+@NullMarked
 package dev.seedlog.raft.message;
+
+import org.jspecify.annotations.NullMarked;

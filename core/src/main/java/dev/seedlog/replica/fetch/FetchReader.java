@@ -2,6 +2,7 @@ package dev.seedlog.replica.fetch;
 
 import dev.seedlog.request.ClientInfo;
 import dev.seedlog.wire.message.FetchRequest;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The sender of a fetch.
@@ -12,7 +13,8 @@ import dev.seedlog.wire.message.FetchRequest;
  * @param place the consumer's location if it may fetch from followers (KIP-392), otherwise null
  * @param client its identity
  */
-public record FetchReader(int brokerId, long brokerEpoch, byte isolationLevel, Place place, ClientInfo client) {
+public record FetchReader(int brokerId, long brokerEpoch, byte isolationLevel, @Nullable Place place,
+        ClientInfo client) {
 
     private static final byte READ_COMMITTED = 1;
 

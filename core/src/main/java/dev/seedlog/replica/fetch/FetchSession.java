@@ -1,5 +1,7 @@
 package dev.seedlog.replica.fetch;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.metadata.AclsImage;
 import dev.seedlog.replica.leader.FollowerLiveness;
 import dev.seedlog.replica.leader.PartitionLeader;
@@ -14,6 +16,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A fetch session (KIP-227): a request contains the partitions whose position changed, a response those with new data.
@@ -44,9 +47,9 @@ public final class FetchSession implements FollowerLiveness, Waiter {
     private long lastUsedNanos;
     private int epoch = 1;
     private boolean incremental;
-    private FetchReader reader;
+    private @Nullable FetchReader reader;
     /** The ACLs at the last request. */
-    private AclsImage acls;
+    private @Nullable AclsImage acls;
     /** The requests that wait for new data. There may be several, if the client does not wait for the response. */
     private final List<Waiter> waiting = new ArrayList<>(1);
 
@@ -207,8 +210,8 @@ public final class FetchSession implements FollowerLiveness, Waiter {
                 throw new IllegalStateException("an idle partition is not watched, so its new records are never read");
             }
             active.remove(partition.place());
-            if (reader.isFollower()) {
-                ((PartitionLeader) found.served()).setIdle(reader.brokerId(), this);
+            if (requireNonNull(reader).isFollower()) {
+                requireNonNull(((PartitionLeader) found.served())).setIdle(reader.brokerId(), this);
             }
         }
     }

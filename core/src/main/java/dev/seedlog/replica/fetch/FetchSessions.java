@@ -1,5 +1,7 @@
 package dev.seedlog.replica.fetch;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.base.Nanos;
 import dev.seedlog.base.Uuid;
 import dev.seedlog.env.Clock;
@@ -99,7 +101,7 @@ public final class FetchSessions {
      * requests if the client asks for one and a slot is free or can be evicted.
      */
     public FetchSession open(FetchRequest request, short version, ClientInfo client) {
-        Principal principal = client.principal();
+        Principal principal = client.requirePrincipal();
         if (isFull(request)) {
             close(request.sessionId(), principal);
             FetchSession session = new FetchSession(principal, byTopicId(version), FetchReader.isFollower(request),
@@ -110,7 +112,7 @@ public final class FetchSessions {
             }
             return session;
         }
-        FetchSession session = sessions.get(request.sessionId());
+        FetchSession session = requireNonNull(sessions.get(request.sessionId()));
         putAll(session, request, version);
         for (FetchRequest.ForgottenTopic topic : request.forgottenTopicsData()) {
             for (int i = 0; i < topic.partitions().size(); i++) {
@@ -118,7 +120,7 @@ public final class FetchSessions {
             }
         }
         session.used(clock.nanoTime());
-        memory.get(session.id()).update();
+        requireNonNull(memory.get(session.id())).update();
         if (session.size() == 0) {
             // No partition is left, so the client continues without a session.
             end(session.id());
@@ -177,7 +179,7 @@ public final class FetchSessions {
     void end(int sessionId) {
         FetchSession session = sessions.remove(sessionId);
         if (session != null) {
-            memory.remove(sessionId).close();
+            requireNonNull(memory.remove(sessionId)).close();
             session.end();
         }
     }

@@ -2,6 +2,7 @@ package dev.seedlog.replica.fetch;
 
 import dev.seedlog.base.Uuid;
 import java.util.Comparator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A partition in a Fetch request: by topic id since version 13, by name before.
@@ -10,7 +11,7 @@ import java.util.Comparator;
  * @param topic null in a request with ids
  * @param partition the partition number
  */
-public record FetchTarget(Uuid topicId, String topic, int partition) implements Comparable<FetchTarget> {
+public record FetchTarget(Uuid topicId, @Nullable String topic, int partition) implements Comparable<FetchTarget> {
     private static final Comparator<FetchTarget> ORDER = Comparator.comparing(FetchTarget::topicId)
             .thenComparing(FetchTarget::topic, Comparator.nullsFirst(Comparator.naturalOrder()))
             .thenComparingInt(FetchTarget::partition);

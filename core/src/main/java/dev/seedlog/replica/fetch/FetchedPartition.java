@@ -1,5 +1,7 @@
 package dev.seedlog.replica.fetch;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.base.FileRegion;
 import dev.seedlog.log.EpochEnd;
 import dev.seedlog.log.LogRead;
@@ -10,6 +12,7 @@ import dev.seedlog.wire.Payload;
 import dev.seedlog.wire.message.FetchResponse;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** The result of a fetch for one partition. It holds a reference to the records until {@link #release}. */
 public final class FetchedPartition {
@@ -17,16 +20,16 @@ public final class FetchedPartition {
     private static final long UNKNOWN = -1;
 
     private SessionPartition requested;
-    private ServedPartition served;
+    private @Nullable ServedPartition served;
     /** The name of the topic; null if the partition was not found. */
-    private String topic;
+    private @Nullable String topic;
     private ErrorCode error;
     private int preferredReplica = ReplicaSelector.LEADER;
-    private EpochEnd diverging;
-    private LogRead read;
+    private @Nullable EpochEnd diverging;
+    private @Nullable LogRead read;
     private boolean throttled;
     /** The aborted transactions; null unless the reader uses read_committed. */
-    private List<AbortedTransaction> aborted;
+    private @Nullable List<AbortedTransaction> aborted;
     private long highWatermark = UNKNOWN;
     private long lastStableOffset = UNKNOWN;
     private long logStartOffset = UNKNOWN;
@@ -57,8 +60,14 @@ public final class FetchedPartition {
     }
 
     /** The partition's leader or follower on this shard; null with an error, and on other shards. */
+    @Nullable
     ServedPartition served() {
         return served;
+    }
+
+    /** The partition, for a result without an error. */
+    ServedPartition requireServed() {
+        return requireNonNull(served());
     }
 
     void servedBy(ServedPartition newServed) {
@@ -72,6 +81,7 @@ public final class FetchedPartition {
     }
 
     /** The name of the topic; null if the partition was not found. */
+    @Nullable
     String topic() {
         return topic;
     }
@@ -106,7 +116,7 @@ public final class FetchedPartition {
         throttled = true;
     }
 
-    void found(LogRead newRead, List<AbortedTransaction> newAborted) {
+    void found(LogRead newRead, @Nullable List<AbortedTransaction> newAborted) {
         read = newRead;
         aborted = newAborted;
     }
@@ -182,7 +192,7 @@ public final class FetchedPartition {
         }
     }
 
-    private FileRegion records() {
+    private @Nullable FileRegion records() {
         return read == null ? null : read.region();
     }
 
@@ -199,7 +209,7 @@ public final class FetchedPartition {
         return data.build();
     }
 
-    private List<FetchResponse.AbortedTransaction> abortedData() {
+    private @Nullable List<FetchResponse.AbortedTransaction> abortedData() {
         if (aborted == null) {
             return null;
         }

@@ -1,5 +1,7 @@
 package dev.seedlog.replica.fetch;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.base.InvariantViolation;
 import dev.seedlog.log.EpochEnd;
 import dev.seedlog.log.LogRead;
@@ -22,6 +24,7 @@ import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.message.FetchRequest;
 import java.util.List;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /** Reads the partitions of this shard, for fetches that arrive here or at other shards. */
 public final class PartitionReader {
@@ -94,7 +97,7 @@ public final class PartitionReader {
      * The reader's current grant for a partition, or null: READ on the topic, or CLUSTER_ACTION for a follower. The
      * session keeps it, so the authorizer is only asked again after a change.
      */
-    private Grant authorize(FetchReader reader, SessionPartition partition) {
+    private @Nullable Grant authorize(FetchReader reader, SessionPartition partition) {
         AclOperation operation = reader.isFollower() ? AclOperation.CLUSTER_ACTION : AclOperation.READ;
         Grant grant = partition.grant();
         if (grant != null && grant.isFor(reader.client(), operation)) {
@@ -135,11 +138,12 @@ public final class PartitionReader {
         if (error != ErrorCode.NONE && follower == null) {
             return new FetchedPartition(partition, error);
         }
-        PartitionLeader leader = replica.leader();
+        PartitionLeader leader = requireNonNull(replica).leader();
         ServedPartition served = leader == null ? follower : leader;
-        error = PartitionLookup.checkEpoch(wanted.currentLeaderEpoch(), served.leaderEpoch());
+        error = PartitionLookup.checkEpoch(wanted.currentLeaderEpoch(), requireNonNull(served).leaderEpoch());
         if (error == ErrorCode.NONE && reader.isFollower()) {
-            error = leader.checkFollower(reader.brokerId(), reader.brokerEpoch(), wanted.currentLeaderEpoch() >= 0);
+            error = requireNonNull(leader).checkFollower(reader.brokerId(), reader.brokerEpoch(),
+                    wanted.currentLeaderEpoch() >= 0);
         }
         FetchedPartition found = new FetchedPartition(partition, error);
         if (error == ErrorCode.NONE) {
@@ -178,7 +182,7 @@ public final class PartitionReader {
     private static void checkDeletedRecords(FetchedPartition found, PartitionLog log,
             FetchRequest.FetchPartition wanted) {
         if (wanted.fetchOffset() == log.logStartOffset() && wanted.logStartOffset() < log.logStartOffset()
-                && wanted.lastFetchedEpoch() < log.leaderEpochs().earliest().epoch()) {
+                && wanted.lastFetchedEpoch() < requireNonNull(log.leaderEpochs().earliest()).epoch()) {
             found.diverge(log.endOffsetFor(wanted.lastFetchedEpoch()));
         }
     }
@@ -188,7 +192,7 @@ public final class PartitionReader {
         for (FetchedPartition partition : partitions) {
             if (partition.isReadable()) {
                 FetchRequest.FetchPartition wanted = partition.requested().wanted();
-                PartitionLeader leader = (PartitionLeader) partition.served();
+                PartitionLeader leader = requireNonNull((PartitionLeader) partition.served());
                 try {
                     leader.followerFetched(reader.brokerId(), reader.brokerEpoch(), wanted.fetchOffset(),
                             wanted.logStartOffset());
@@ -214,7 +218,7 @@ public final class PartitionReader {
                 }
             }
             if (partition.error() == ErrorCode.NONE) {
-                PartitionLog log = partition.served().log();
+                PartitionLog log = partition.requireServed().log();
                 partition.offsets(log.highWatermark(), log.lastStableOffset(), log.logStartOffset());
             }
             result.count(partition);
@@ -223,7 +227,7 @@ public final class PartitionReader {
 
     private void read(FetchReader reader, FetchedPartition partition, int maxBytes, boolean minOneBatch) {
         long offset = partition.requested().wanted().fetchOffset();
-        ServedPartition served = partition.served();
+        ServedPartition served = partition.requireServed();
         try {
             LogRead read = reader.isFollower() ? readForFollower(reader, partition, maxBytes, minOneBatch)
                     : served.read(offset, maxBytes, minOneBatch, reader.committedOnly());
@@ -248,7 +252,7 @@ public final class PartitionReader {
 
     private static LogRead readForFollower(FetchReader reader, FetchedPartition partition, int maxBytes,
             boolean minOneBatch) {
-        PartitionLeader leader = (PartitionLeader) partition.served();
+        PartitionLeader leader = requireNonNull((PartitionLeader) partition.served());
         long offset = partition.requested().wanted().fetchOffset();
         if (leader.isThrottled(reader.brokerId())) {
             partition.throttle();
@@ -280,7 +284,8 @@ public final class PartitionReader {
         if (reader.isFollower()) {
             for (FetchedPartition partition : result.partitions()) {
                 if (partition.sizeBytes() > 0) {
-                    ((PartitionLeader) partition.served()).sent(reader.brokerId(), partition.sizeBytes());
+                    requireNonNull(((PartitionLeader) partition.served())).sent(reader.brokerId(),
+                            partition.sizeBytes());
                 }
             }
         }
@@ -292,7 +297,7 @@ public final class PartitionReader {
         for (int i = 0; i < response.size(); i++) {
             FetchedPartition partition = response.get(i);
             if (partition.sizeBytes() > 0) {
-                metrics.mark(partition.topic(), meter, partition.sizeBytes(), topicExists);
+                metrics.mark(requireNonNull(partition.topic()), meter, partition.sizeBytes(), topicExists);
             }
         }
     }

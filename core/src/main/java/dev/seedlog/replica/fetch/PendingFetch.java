@@ -1,5 +1,8 @@
 package dev.seedlog.replica.fetch;
 
+import static java.util.Objects.requireNonNull;
+
+import dev.seedlog.base.LateInit;
 import dev.seedlog.base.Nanos;
 import dev.seedlog.env.Timer;
 import dev.seedlog.env.Timers;
@@ -9,6 +12,7 @@ import dev.seedlog.wire.message.FetchRequest;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A fetch from its request to its response.
@@ -48,7 +52,8 @@ public final class PendingFetch implements Waiter {
     private List<OtherShard> others = List.of();
     private int missingResults;
     private long otherShardsNanos;
-    private Timer wait;
+    private @Nullable Timer wait;
+    @LateInit
     private Rereads rereads;
     private boolean reading;
     private boolean done;
@@ -191,7 +196,7 @@ public final class PendingFetch implements Waiter {
         boolean urgent = own.isUrgent();
         long sizeBytes = own.sizeBytes();
         for (OtherShard other : others) {
-            urgent |= other.newest.isUrgent();
+            urgent |= requireNonNull(other.newest).isUrgent();
             sizeBytes += other.newest.sizeBytes();
         }
         return urgent || sizeBytes >= minBytes;
@@ -200,7 +205,7 @@ public final class PendingFetch implements Waiter {
     private boolean isCold(ShardFetchResult own) {
         boolean cold = own.isCold();
         for (OtherShard other : others) {
-            cold |= other.newest.isCold();
+            cold |= requireNonNull(other.newest).isCold();
         }
         return cold;
     }
@@ -262,7 +267,8 @@ public final class PendingFetch implements Waiter {
     private List<FetchedPartition> inOrder(ShardFetchResult own) {
         List<FetchedPartition> found = new ArrayList<>(own.partitions());
         for (OtherShard other : others) {
-            other.newest.partitions().forEach(partition -> found.add(partitions.ifStillGranted(reader, partition)));
+            requireNonNull(other.newest).partitions()
+                    .forEach(partition -> found.add(partitions.ifStillGranted(reader, partition)));
         }
         found.sort(Comparator.comparingLong(partition -> partition.requested().place()));
         return found;
@@ -292,7 +298,7 @@ public final class PendingFetch implements Waiter {
         private final List<SessionPartition> owned = new ArrayList<>();
         private long id;
         /** Null until the first result. */
-        private ShardFetchResult newest;
+        private @Nullable ShardFetchResult newest;
 
         private OtherShard(int number) {
             this.number = number;

@@ -1,5 +1,7 @@
 package dev.seedlog.replica.fetch;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.base.config.BrokerConfigKeys;
 import dev.seedlog.base.config.NodeConfig;
 import dev.seedlog.env.Probes;
@@ -8,6 +10,7 @@ import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.MetadataView;
 import dev.seedlog.replica.leader.PartitionLeader;
 import dev.seedlog.replica.leader.ReadableFollower;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Selects the replica that a consumer should fetch from (KIP-392): the leader, or, with Kafka's rack-aware selector, an
@@ -35,7 +38,7 @@ public final class ReplicaSelector {
 
     /** Whether the preferred replica can change while the partition does not. */
     boolean mayPreferOthers(FetchReader reader) {
-        return byRack && reader.mayReadFollowers() && !reader.place().rack().isEmpty();
+        return byRack && reader.mayReadFollowers() && !requireNonNull(reader.place()).rack().isEmpty();
     }
 
     /** The preferred replica at an offset, or {@link #LEADER}. */
@@ -44,13 +47,13 @@ public final class ReplicaSelector {
             return LEADER;
         }
         MetadataImage image = metadata.image();
-        if (isInRack(image.cluster().broker(brokerId), reader.place())) {
+        if (isInRack(image.cluster().broker(brokerId), requireNonNull(reader.place()))) {
             return LEADER;
         }
         ReadableFollower best = null;
         for (ReadableFollower each : leader.readableFollowers(offset)) {
             BrokerImage broker = image.cluster().broker(each.brokerId());
-            if (image.cluster().isActive(each.brokerId()) && isInRack(broker, reader.place())
+            if (image.cluster().isActive(each.brokerId()) && isInRack(broker, requireNonNull(reader.place()))
                     && (best == null || isBetter(each, best))) {
                 best = each;
             }
@@ -67,7 +70,7 @@ public final class ReplicaSelector {
         probes.hit("fetch.follower.served");
     }
 
-    private static boolean isInRack(BrokerImage broker, FetchReader.Place place) {
+    private static boolean isInRack(@Nullable BrokerImage broker, FetchReader.Place place) {
         return broker != null && place.rack().equals(broker.rack()) && broker.endpoint(place.listener()) != null;
     }
 

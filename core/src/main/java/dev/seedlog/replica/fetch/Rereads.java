@@ -2,6 +2,7 @@ package dev.seedlog.replica.fetch;
 
 import dev.seedlog.env.Timer;
 import dev.seedlog.env.Timers;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Lets a waiting fetch read again when one of its partitions has changed. After the first few changes, all changes of a
@@ -16,7 +17,7 @@ final class Rereads {
     private final Runnable read;
     private int immediateReads;
     /** Null until a read is deferred. */
-    private Timer next;
+    private @Nullable Timer next;
 
     Rereads(Timers timers, Runnable read) {
         this.timers = timers;

@@ -1,11 +1,14 @@
 package dev.seedlog.replica.fetch;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.replica.served.ServedPartition;
 import dev.seedlog.replica.served.Waiter;
 import dev.seedlog.request.grant.Grant;
 import dev.seedlog.wire.message.FetchRequest;
 import java.util.List;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** A partition in a fetch session, with the client's position and the offsets that it has received. */
 public final class SessionPartition {
@@ -13,7 +16,7 @@ public final class SessionPartition {
     private static final long UNSENT = -1;
 
     private final FetchTarget target;
-    private final Consumer<SessionPartition> onMoved;
+    private final @Nullable Consumer<SessionPartition> onMoved;
     private FetchRequest.FetchPartition wanted;
     private long sentHighWatermark = UNSENT;
     private long sentLogStartOffset = UNSENT;
@@ -21,15 +24,16 @@ public final class SessionPartition {
     private long place;
     /** Whether another shard owns the partition. */
     private boolean elsewhere;
-    /** The grant of the last read, or null. */
-    private Grant grant;
+    /** The grant of the last read. */
+    private @Nullable Grant grant;
     /** Null while the partition is not watched. */
-    private Watch watch;
+    private @Nullable Watch watch;
 
     /**
      * @param onMoved called when the watched partition has changed; null if another shard's client reads it
      */
-    SessionPartition(FetchTarget target, FetchRequest.FetchPartition wanted, Consumer<SessionPartition> onMoved) {
+    SessionPartition(FetchTarget target, FetchRequest.FetchPartition wanted,
+            @Nullable Consumer<SessionPartition> onMoved) {
         this.target = target;
         this.onMoved = onMoved;
         want(wanted);
@@ -67,11 +71,12 @@ public final class SessionPartition {
         return wanted.highWatermark() != Long.MAX_VALUE;
     }
 
+    @Nullable
     Grant grant() {
         return grant;
     }
 
-    void keep(Grant newGrant) {
+    void keep(@Nullable Grant newGrant) {
         grant = newGrant;
     }
 
@@ -95,10 +100,10 @@ public final class SessionPartition {
      * Watches for the next change, or the end of the leader epoch: it marks the partition as active, then notifies
      * {@code waiter}.
      */
-    void watch(ServedPartition served, Waiter waiter) {
+    void watch(@Nullable ServedPartition served, Waiter waiter) {
         if (watch == null) {
             watch = new Watch(this, waiter);
-            served.await(watch);
+            requireNonNull(served).await(watch);
         }
     }
 
@@ -140,8 +145,8 @@ public final class SessionPartition {
 
     /** Watches for one change. A partition may keep a watch that has ended, so that has no reference to the fetch. */
     private static final class Watch implements Waiter {
-        private SessionPartition watched;
-        private Waiter waiter;
+        private @Nullable SessionPartition watched;
+        private @Nullable Waiter waiter;
 
         private Watch(SessionPartition watched, Waiter waiter) {
             this.watched = watched;
@@ -151,13 +156,13 @@ public final class SessionPartition {
         @Override
         public void moved(ServedPartition partition) {
             Waiter notified = waiter;
-            watched.wake();
-            notified.moved(partition);
+            requireNonNull(watched).wake();
+            requireNonNull(notified).moved(partition);
         }
 
         @Override
         public boolean done() {
-            return watched == null || waiter.done();
+            return watched == null || requireNonNull(waiter).done();
         }
     }
 }

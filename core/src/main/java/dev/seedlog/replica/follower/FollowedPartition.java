@@ -9,6 +9,7 @@ import dev.seedlog.log.RangeRepair;
 import dev.seedlog.log.append.AppendStatus;
 import dev.seedlog.record.BatchCursor;
 import dev.seedlog.record.RecordBatch;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A partition that this broker follows, in one leader epoch. It appends what the leader sends and truncates what
@@ -29,9 +30,9 @@ public final class FollowedPartition {
     private final boolean beganInSync;
     private final BatchCursor cursor = new BatchCursor();
     private PartitionFetchState state = PartitionFetchState.FETCHING;
-    private BufferSlice appendAfterTruncation;
+    private @Nullable BufferSlice appendAfterTruncation;
     /** Null unless the log has damage. */
-    private FollowerRepair repair;
+    private @Nullable FollowerRepair repair;
     private long leaderHighWatermark = UNKNOWN;
     private long leaderStartOffset = UNKNOWN;
     /** The offsets that the leader has for this partition, if it is in the fetch session. */
@@ -75,6 +76,7 @@ public final class FollowedPartition {
     }
 
     /** The repair of the log's damage; null without damage. */
+    @Nullable
     FollowerRepair repair() {
         return repair;
     }
@@ -200,8 +202,9 @@ public final class FollowedPartition {
      * Queues fetched batches, which the end of the turn writes. An incomplete batch at the end is ignored. {@link
      * #setLeaderOffsets} was called with the offsets of the same response.
      *
-     * @return an error message, or null
+     * @return an error message
      */
+    @Nullable
     String append(BufferSlice records) {
         int lengthBytes = 0;
         cursor.wrap(records.buffer(), records.offset(), records.lengthBytes());
@@ -251,7 +254,7 @@ public final class FollowedPartition {
         return gapped;
     }
 
-    private String appendWhole(BufferSlice batches) {
+    private @Nullable String appendWhole(BufferSlice batches) {
         cursor.wrap(batches.buffer(), batches.offset(), batches.lengthBytes()).next();
         RecordBatch first = cursor.batch();
         boolean nothingInFront = first.baseOffset() <= Math.max(leaderStartOffset, log.logStartOffset());

@@ -6,6 +6,7 @@ import dev.seedlog.log.RangeRepair;
 import dev.seedlog.log.segment.DamagedRange;
 import dev.seedlog.record.BatchCursor;
 import dev.seedlog.record.RecordBatch;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Fetches the first damaged range of a follower's log again, in one leader epoch. The follower fetches here instead of
@@ -35,7 +36,7 @@ final class FollowerRepair {
     private State state = State.COLLECTING;
     private long fetchOffset;
     private long agreedOffset;
-    private byte[] batches;
+    private byte @Nullable [] batches;
     private int collectedBytes;
 
     FollowerRepair(PartitionLog log, RangeRepair repair) {

@@ -7,6 +7,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A follower's side of a fetch session (KIP-227). Fetches only contain changes, so their cost does not depend on the
@@ -41,6 +42,7 @@ final class FollowerSession {
      * @param changed the partitions whose position or state may have changed; cleared if there is a fetch
      * @return null if there is nothing to fetch
      */
+    @Nullable
     FetchRequest next(long brokerEpoch, Map<PartitionKey, FollowedPartition> all, Set<PartitionKey> changed) {
         List<FollowedPartition> wanted = new ArrayList<>();
         List<PartitionKey> forgotten = new ArrayList<>();

@@ -1,5 +1,7 @@
 package dev.seedlog.replica.follower;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.base.HostPort;
 import dev.seedlog.env.CloseReason;
 import dev.seedlog.env.ShardEnv;
@@ -10,6 +12,7 @@ import dev.seedlog.wire.frame.ChannelListener;
 import dev.seedlog.wire.frame.FrameBuffers;
 import dev.seedlog.wire.frame.RequestChannel;
 import dev.seedlog.wire.frame.ResponseHandler;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A shard's connection to one leader. It is opened for the first request, and again after a backoff when it was closed.
@@ -28,8 +31,8 @@ final class LeaderConnection implements ChannelListener {
     private final FrameBuffers buffers;
     private final FollowerSettings settings;
     private final Timer retry;
-    private HostPort address;
-    private RequestChannel channel;
+    private @Nullable HostPort address;
+    private @Nullable RequestChannel channel;
     private long backoffNanos;
 
     /** Creates it without connecting. */
@@ -52,6 +55,7 @@ final class LeaderConnection implements ChannelListener {
     }
 
     /** The leader's address; null if it is not known. */
+    @Nullable
     HostPort address() {
         return address;
     }
@@ -76,7 +80,8 @@ final class LeaderConnection implements ChannelListener {
             return false;
         }
         if (channel == null) {
-            channel = new RequestChannel(env, buffers, address, "broker-" + settings.brokerId() + "-fetcher",
+            channel = new RequestChannel(env, buffers, requireNonNull(address),
+                    "broker-" + settings.brokerId() + "-fetcher",
                     LARGEST_RESPONSE_BYTES, this);
         }
         return channel.send(api, api.highestVersion(), request, settings.timeoutNanos() + waitNanos, handler);

@@ -248,7 +248,7 @@ final class ReplicaFetcher {
             // The epoch end cannot be found in the log until the damage is known.
             partition.log().damage().suspect(e);
             LOG.warn("{}: {}", partition, e.getMessage());
-            backOff(partition, e.getMessage());
+            backOff(partition, String.valueOf(e.getMessage()));
         }
     }
 

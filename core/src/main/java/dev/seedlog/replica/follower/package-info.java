@@ -10,4 +10,7 @@
  * counts durable records. If that offset is out of the leader's range, {@code OffsetLocator} finds the offset to
  * truncate to. A log with damage is fetched at the damage ({@code FollowerRepair}).
  */
+@NullMarked
 package dev.seedlog.replica.follower;
+
+import org.jspecify.annotations.NullMarked;

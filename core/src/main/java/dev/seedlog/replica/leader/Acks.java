@@ -1,5 +1,7 @@
 package dev.seedlog.replica.leader;
 
+import org.jspecify.annotations.Nullable;
+
 /** The {@code acks} setting of a producer. */
 public enum Acks {
     /** acks=0: the producer gets no response. */
@@ -10,7 +12,7 @@ public enum Acks {
     ALL;
 
     /** The constant for the {@code acks} field of a request; null if the value is invalid. */
-    public static Acks forValue(short value) {
+    public static @Nullable Acks forValue(short value) {
         return switch (value) {
             case 0 -> NONE;
             case 1 -> LEADER;

@@ -3,18 +3,19 @@ package dev.seedlog.replica.leader;
 import dev.seedlog.record.RecordDefect;
 import dev.seedlog.wire.ErrorCode;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The result of an append to one partition.
  *
  * @param error NONE if the records are in the log after the write at the end of the turn
- * @param message the error message, or null
+ * @param message the error message
  * @param defects the invalid records, if the batch was rejected for them
  * @param baseOffset the offset of the first record; -1 if the batch was rejected
  * @param endOffset the offset after the last record, which an acknowledgement waits for
  * @param appendTimeMs the LogAppendTime of the records; -1 with CreateTime
  */
-public record AppendOutcome(ErrorCode error, String message, List<RecordDefect> defects, long baseOffset,
+public record AppendOutcome(ErrorCode error, @Nullable String message, List<RecordDefect> defects, long baseOffset,
         long endOffset, long appendTimeMs) {
 
     /** The batch needs more than a slice of the {@link TurnBudget}. It was neither appended nor rejected. */
@@ -22,7 +23,7 @@ public record AppendOutcome(ErrorCode error, String message, List<RecordDefect> 
 
     static final long NONE = -1;
 
-    static AppendOutcome rejected(ErrorCode error, String message) {
+    static AppendOutcome rejected(ErrorCode error, @Nullable String message) {
         return new AppendOutcome(error, message, List.of(), NONE, NONE, NONE);
     }
 

@@ -1,6 +1,9 @@
 package dev.seedlog.replica.leader;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.base.BufferSlice;
+import dev.seedlog.base.LateInit;
 import dev.seedlog.env.Clock;
 import dev.seedlog.env.WorkTime;
 import dev.seedlog.record.BadBatchException;
@@ -12,6 +15,7 @@ import dev.seedlog.record.MutableRecordBatch;
 import dev.seedlog.record.RecordBatch;
 import dev.seedlog.record.TimestampType;
 import org.agrona.MutableDirectBuffer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Validates a producer's batch, and rewrites it if its topic stores it in another form. Both can stop after a slice of
@@ -25,17 +29,20 @@ final class BatchPreparation {
     private final BatchValidator validator;
     private final RecordBatch batch = new RecordBatch();
 
+    @LateInit
     private String topic;
+    @LateInit
     private BufferSlice received;
+    @LateInit
     private TopicSettings settings;
     /** Null until the batch is validated. */
-    private BatchValidation validation;
+    private @Nullable BatchValidation validation;
     /** Null unless the batch is being rewritten. */
-    private BatchRewriter rewriter;
+    private @Nullable BatchRewriter rewriter;
     private long rewriteNanos;
     private long spentWork;
-    private BufferSlice stored;
-    private AppendOutcome rejection;
+    private @Nullable BufferSlice stored;
+    private @Nullable AppendOutcome rejection;
 
     BatchPreparation(Codecs codecs, Clock clock, ProduceMetrics metrics, TurnBudget budget) {
         this.codecs = codecs;
@@ -98,7 +105,7 @@ final class BatchPreparation {
 
     private void rewrite(long untilWork) {
         WorkTime time = new WorkTime(clock);
-        stored = rewriter.advance(untilWork);
+        stored = requireNonNull(rewriter).advance(untilWork);
         rewriteNanos += time.nanos();
         if (stored != null) {
             metrics.converted(topic, batch, rewriter.uncompressedSizeBytes(), rewriteNanos);
@@ -110,17 +117,18 @@ final class BatchPreparation {
         return received;
     }
 
-    /** The error of an invalid batch, or null. */
+    /** The error of an invalid batch. */
+    @Nullable
     AppendOutcome rejection() {
         return rejection;
     }
 
     /** The valid batch as the topic stores it, with its timestamp. It stays valid until the end of the turn. */
     BufferSlice stored(MutableRecordBatch mutable) {
-        BufferSlice own = writable(stored);
+        BufferSlice own = writable(requireNonNull(stored));
         mutable.wrap((MutableDirectBuffer) own.buffer(), own.offset());
-        if (isLogAppendTime() || mutable.batch().maxTimestamp() != validation.maxTimestamp()) {
-            mutable.maxTimestamp(settings.rules().timestampType(), validation.maxTimestamp());
+        if (isLogAppendTime() || mutable.batch().maxTimestamp() != requireNonNull(validation).maxTimestamp()) {
+            mutable.maxTimestamp(settings.rules().timestampType(), requireNonNull(validation).maxTimestamp());
             mutable.sealCrc();
         }
         return own;

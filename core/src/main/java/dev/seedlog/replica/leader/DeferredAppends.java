@@ -1,5 +1,7 @@
 package dev.seedlog.replica.leader;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.base.BufferSlice;
 import dev.seedlog.replica.leader.TurnBudget.Progress;
 import dev.seedlog.request.RequestContext;
@@ -12,6 +14,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The batches of a shard that did not fit into the {@link TurnBudget} of the turn that received them. Later batches of
@@ -38,7 +41,7 @@ public final class DeferredAppends {
      * @param verification lets a transaction begin with the batch; null if it waited for none
      */
     public record Batch(RequestContext request, Grant grant, BufferSlice records, Acks acks,
-            TransactionVerification verification) {
+            @Nullable TransactionVerification verification) {
     }
 
     /** Starts without batches. */
@@ -78,10 +81,10 @@ public final class DeferredAppends {
         private final RequestContext request;
         private final Grant grant;
         private final Acks acks;
-        private final TransactionVerification verification;
+        private final @Nullable TransactionVerification verification;
         private final Consumer<AppendOutcome> then;
         /** Null when the batch is dropped or complete. */
-        private BufferSlice records;
+        private @Nullable BufferSlice records;
         private long abandonedBytes;
 
         private Waiting(Batch batch, Consumer<AppendOutcome> then) {
@@ -98,7 +101,7 @@ public final class DeferredAppends {
     private final class Queue implements TurnBudget.Task {
         private final PartitionLeader leader;
         private final Set<Waiting> batches = new LinkedHashSet<>();
-        private Waiting inSlices;
+        private @Nullable Waiting inSlices;
 
         private Queue(PartitionLeader leader) {
             this.leader = leader;
@@ -121,7 +124,8 @@ public final class DeferredAppends {
 
         @Override
         public Progress attempt() {
-            return run(first -> leader.append(first.records, first.acks, first.request.version(), first.verification));
+            return run(first -> leader.append(requireNonNull(first.records), first.acks, first.request.version(),
+                    first.verification));
         }
 
         @Override
@@ -130,7 +134,8 @@ public final class DeferredAppends {
                 BatchPreparation preparation = tools.slicedPreparation();
                 if (inSlices != first) {
                     inSlices = first;
-                    preparation.begin(leader.log().partition().topic(), leader.settings(), first.records,
+                    preparation.begin(leader.log().partition().topic(), leader.settings(),
+                            requireNonNull(first.records),
                             first.request.version());
                 }
                 return leader.appender().continueAppend(preparation, first.acks, first.verification);

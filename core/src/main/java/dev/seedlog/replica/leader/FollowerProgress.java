@@ -1,6 +1,7 @@
 package dev.seedlog.replica.leader;
 
 import dev.seedlog.log.DamagedRanges;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The state of one follower at its leader, from the follower's fetches in this leader epoch.
@@ -24,7 +25,7 @@ final class FollowerProgress {
     private boolean everCaughtUp;
     private long caughtUpNanos;
     /** The follower's session while the partition is idle in it; otherwise null. */
-    private FollowerLiveness idleSession;
+    private @Nullable FollowerLiveness idleSession;
 
     FollowerProgress(int brokerId) {
         this.brokerId = brokerId;

@@ -1,5 +1,7 @@
 package dev.seedlog.replica.leader;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.metadata.PartitionImage;
 import dev.seedlog.metadata.ReplicaAssignment;
 import dev.seedlog.replica.metrics.IsrMeters;
@@ -10,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The replicas of a partition in one leader epoch: the committed ISR, the proposed ISR, and the state of the followers.
@@ -25,7 +28,7 @@ final class InSyncReplicas {
     private IntList replicas;
     private ReplicaAssignment assignment;
     private IntList committed;
-    private IntList proposed;
+    private @Nullable IntList proposed;
     private int partitionEpoch;
 
     /** The replicas at the start of the epoch. Changes of the committed ISR are counted. */
@@ -100,6 +103,7 @@ final class InSyncReplicas {
     }
 
     /** The state of a follower; null if the broker has no replica. */
+    @Nullable
     FollowerProgress follower(int brokerId) {
         return followers.get(brokerId);
     }
@@ -234,6 +238,7 @@ final class InSyncReplicas {
      *
      * @return null if no member lags
      */
+    @Nullable
     List<BrokerState> shrink(long logEnd) {
         if (proposed != null) {
             return null;
@@ -275,13 +280,14 @@ final class InSyncReplicas {
     }
 
     /** The proposed ISR; null if no proposal is pending. */
+    @Nullable
     IntList proposed() {
         return proposed;
     }
 
     /** The pending proposal, for a retry. */
     List<BrokerState> proposedMembers() {
-        return members(proposed);
+        return members(requireNonNull(proposed));
     }
 
     /** The partition epoch that a proposal is based on. */

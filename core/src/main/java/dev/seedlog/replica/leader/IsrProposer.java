@@ -1,5 +1,7 @@
 package dev.seedlog.replica.leader;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.log.PartitionLog;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.IntList;
@@ -75,7 +77,7 @@ final class IsrProposer {
     /** Receives the result of an AlterPartition request. */
     private final class Proposed implements IsrResponse {
         private final long proves = requestedChecks;
-        private final IntList wanted = replicas().proposed();
+        private final IntList wanted = requireNonNull(replicas().proposed());
 
         /** Whether the leader still waits for this response. The metadata may have shown the result before. */
         private boolean isPending() {

@@ -1,5 +1,7 @@
 package dev.seedlog.replica.leader;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.base.BufferSlice;
 import dev.seedlog.base.Invariant;
 import dev.seedlog.base.InvariantViolation;
@@ -12,6 +14,7 @@ import dev.seedlog.record.RecordBatch;
 import dev.seedlog.record.TimestampType;
 import dev.seedlog.wire.ErrorCode;
 import org.agrona.MutableDirectBuffer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The appends of a {@link PartitionLeader}, which documents them. It checks a batch or a marker against
@@ -32,16 +35,17 @@ final class LeaderAppender {
     }
 
     AppendOutcome append(BufferSlice batch, Acks acks, short produceVersion,
-            TransactionVerification verification) {
+            @Nullable TransactionVerification verification) {
         tools.preparation().begin(log.partition().topic(), leader.settings(), batch, produceVersion);
         return continueAppend(tools.preparation(), acks, verification);
     }
 
     /** Does a slice of the work for a batch, and appends it if that was the last one. */
-    AppendOutcome continueAppend(BatchPreparation preparation, Acks acks, TransactionVerification verification) {
+    AppendOutcome continueAppend(BatchPreparation preparation, Acks acks,
+            @Nullable TransactionVerification verification) {
         if (leader.isEpochEnded()) {
             // Not counted: the topic may be deleted, and its metrics with it.
-            return AppendOutcome.rejected(leader.ended(), null);
+            return AppendOutcome.rejected(requireNonNull(leader.ended()), null);
         }
         AppendOutcome outcome;
         if (acks == Acks.ALL && !leader.hasMinInsyncReplicas()) {
@@ -54,7 +58,7 @@ final class LeaderAppender {
         return tools.produced().count(log.partition().topic(), preparation.received(), outcome);
     }
 
-    private AppendOutcome append(BatchPreparation prepared, TransactionVerification verification) {
+    private AppendOutcome append(BatchPreparation prepared, @Nullable TransactionVerification verification) {
         BufferSlice stored = prepared.stored(tools.mutableBatch());
         RecordBatch batch = tools.batch().wrap(stored.buffer(), stored.offset());
         ErrorCode rejection = batch.isTransactional() ? rejectionOf(batch, verification) : null;
@@ -72,6 +76,7 @@ final class LeaderAppender {
         return outcome;
     }
 
+    @Nullable
     AppendOutcome admitProducer(long producerId) {
         return log.producers().isKnown(producerId) ? null : tools.producers().rejectionOfNewProducer(log);
     }
@@ -83,7 +88,7 @@ final class LeaderAppender {
                 + leader.settings().minInsyncReplicas() + " wants");
     }
 
-    private ErrorCode rejectionOf(RecordBatch batch, TransactionVerification verification) {
+    private @Nullable ErrorCode rejectionOf(RecordBatch batch, @Nullable TransactionVerification verification) {
         if (log.producers().hasTransaction(batch.producerId(), batch.producerEpoch())) {
             return null;
         }
@@ -99,6 +104,7 @@ final class LeaderAppender {
         return batch.magic() == RecordBatch.MAGIC && batch.isTransactional();
     }
 
+    @Nullable
     TransactionVerification verificationOf(BufferSlice records, boolean hasOwnEpoch) {
         if (!isTransactional(records)) {
             return null;
@@ -108,6 +114,7 @@ final class LeaderAppender {
                 ? verifications.of(batch.producerId(), batch.producerEpoch(), batch.baseSequence(), hasOwnEpoch) : null;
     }
 
+    @Nullable
     TransactionVerification verificationOf(long producerId, short producerEpoch, boolean hasOwnEpoch) {
         return verifications.of(producerId, producerEpoch, RecordBatch.NO_SEQUENCE, hasOwnEpoch);
     }

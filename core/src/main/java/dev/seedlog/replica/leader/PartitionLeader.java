@@ -1,5 +1,7 @@
 package dev.seedlog.replica.leader;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.base.BufferSlice;
 import dev.seedlog.base.Invariant;
 import dev.seedlog.log.LogRead;
@@ -13,6 +15,7 @@ import dev.seedlog.replica.served.Waiter;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.message.AlterPartitionRequest.BrokerState;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -36,7 +39,7 @@ public final class PartitionLeader extends ServedPartition {
     private final LeaderAppender appender;
     private final IsrProposer proposer;
     private TopicSettings settings;
-    private ErrorCode end;
+    private @Nullable ErrorCode end;
 
     /** Starts the leader epoch. */
     public PartitionLeader(PartitionLog log, PartitionImage image, TopicSettings settings, LeaderContext context) {
@@ -91,7 +94,8 @@ public final class PartitionLeader extends ServedPartition {
         return end != null;
     }
 
-    /** The error with which the epoch ended, or null. */
+    /** The error with which the epoch ended. */
+    @Nullable
     ErrorCode ended() {
         return end;
     }
@@ -112,7 +116,7 @@ public final class PartitionLeader extends ServedPartition {
      * @param verification lets a transaction begin with this batch; null if the batch waited for none
      */
     public AppendOutcome append(BufferSlice batch, Acks acks, short produceVersion,
-            TransactionVerification verification) {
+            @Nullable TransactionVerification verification) {
         return appender.append(batch, acks, produceVersion, verification);
     }
 
@@ -126,7 +130,7 @@ public final class PartitionLeader extends ServedPartition {
      *
      * @param hasOwnEpoch whether each transaction of the producer has an epoch of its own (KIP-890, part 2)
      */
-    public TransactionVerification verificationOf(BufferSlice records, boolean hasOwnEpoch) {
+    public @Nullable TransactionVerification verificationOf(BufferSlice records, boolean hasOwnEpoch) {
         return appender.verificationOf(records, hasOwnEpoch);
     }
 
@@ -134,7 +138,7 @@ public final class PartitionLeader extends ServedPartition {
      * The verification that records of a coordinator on this broker have to wait for; null if the producer's
      * transaction has begun in this partition.
      */
-    public TransactionVerification verificationOf(long producerId, short producerEpoch, boolean hasOwnEpoch) {
+    public @Nullable TransactionVerification verificationOf(long producerId, short producerEpoch, boolean hasOwnEpoch) {
         return appender.verificationOf(producerId, producerEpoch, hasOwnEpoch);
     }
 
@@ -164,8 +168,8 @@ public final class PartitionLeader extends ServedPartition {
         return Math.min(settings.minInsyncReplicas(), replicas.replicaCount());
     }
 
-    /** Asks the {@link ProducerBudget} before a coordinator appends for a producer. Returns the rejection, or null. */
-    public AppendOutcome admitProducer(long producerId) {
+    /** Asks the {@link ProducerBudget} before a coordinator appends for a producer. Returns the rejection. */
+    public @Nullable AppendOutcome admitProducer(long producerId) {
         return appender.admitProducer(producerId);
     }
 
@@ -265,7 +269,7 @@ public final class PartitionLeader extends ServedPartition {
 
     /** Marks the partition as idle in a follower's session. */
     public void setIdle(int brokerId, FollowerLiveness session) {
-        replicas.follower(brokerId).setIdle(session);
+        requireNonNull(replicas.follower(brokerId)).setIdle(session);
     }
 
     /** Removes followers from the ISR that have lagged for {@code replica.lag.time.max.ms}. Called periodically. */

@@ -1,6 +1,7 @@
 package dev.seedlog.replica.leader;
 
 import dev.seedlog.wire.ErrorCode;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A DeleteRecords request that waits until all live replicas have advanced their log start offset. A partition is
@@ -29,7 +30,7 @@ public final class PendingDelete extends PendingParts<PendingDelete.Part> {
     public static final class Part extends PendingParts.Part {
         private final long offset;
 
-        private Part(PartitionLeader leader, long offset, ErrorCode error) {
+        private Part(@Nullable PartitionLeader leader, long offset, ErrorCode error) {
             super(leader, error);
             this.offset = offset;
         }
@@ -37,7 +38,7 @@ public final class PendingDelete extends PendingParts<PendingDelete.Part> {
         /** The new low watermark; -1 with an error other than REQUEST_TIMED_OUT. */
         public long lowWatermark() {
             boolean isKnown = error() == ErrorCode.NONE || error() == ErrorCode.REQUEST_TIMED_OUT;
-            return isKnown ? leader().lowWatermark() : NONE;
+            return isKnown ? requireLeader().lowWatermark() : NONE;
         }
     }
 
@@ -53,7 +54,7 @@ public final class PendingDelete extends PendingParts<PendingDelete.Part> {
 
     @Override
     boolean isReached(Part part) {
-        return part.leader().lowWatermark() >= part.offset;
+        return part.requireLeader().lowWatermark() >= part.offset;
     }
 
     @Override

@@ -39,7 +39,7 @@ public final class PendingLeadershipCheck extends PendingParts<PendingLeadership
 
     @Override
     boolean isReached(Check part) {
-        return part.leader().proposer().isLeadershipConfirmed(part.number);
+        return part.requireLeader().proposer().isLeadershipConfirmed(part.number);
     }
 
     @Override

@@ -1,5 +1,7 @@
 package dev.seedlog.replica.leader;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.env.Timer;
 import dev.seedlog.env.Timers;
 import dev.seedlog.replica.served.ServedPartition;
@@ -7,6 +9,7 @@ import dev.seedlog.replica.served.Waiter;
 import dev.seedlog.wire.ErrorCode;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A request that waits for several partitions. Each one is finished once: immediately, when it has reached the
@@ -18,9 +21,9 @@ import java.util.List;
 abstract class PendingParts<P extends PendingParts.Part> {
 
     /** Null when the request has ended. */
-    private Runnable onComplete;
+    private @Nullable Runnable onComplete;
     private List<P> parts = new ArrayList<>();
-    private Timer timeout;
+    private @Nullable Timer timeout;
     private int waitingParts;
 
     PendingParts(Runnable onComplete) {
@@ -29,11 +32,11 @@ abstract class PendingParts<P extends PendingParts.Part> {
 
     /** The state of one partition of the request. */
     abstract static class Part {
-        private final PartitionLeader leader;
+        private final @Nullable PartitionLeader leader;
         private ErrorCode error;
         private boolean waiting;
 
-        Part(PartitionLeader leader, ErrorCode error) {
+        Part(@Nullable PartitionLeader leader, ErrorCode error) {
             this.leader = leader;
             this.error = error;
         }
@@ -44,8 +47,13 @@ abstract class PendingParts<P extends PendingParts.Part> {
         }
 
         /** The partition; null if it was not found. */
-        public PartitionLeader leader() {
+        public @Nullable PartitionLeader leader() {
             return leader;
+        }
+
+        /** The leader of a part that was not rejected. */
+        public PartitionLeader requireLeader() {
+            return requireNonNull(leader());
         }
     }
 
@@ -80,16 +88,16 @@ abstract class PendingParts<P extends PendingParts.Part> {
 
     private void begin(P part) {
         Part state = part;
-        if (part.leader().ended() != null) {
+        if (part.requireLeader().ended() != null) {
             // The log directory failed while another partition of the request was handled. No later event would
             // complete this one.
-            state.error = part.leader().ended();
+            state.error = part.requireLeader().ended();
         } else if (isReached(part)) {
             state.error = resultOf(part);
         } else {
             state.waiting = true;
             waitingParts++;
-            part.leader().await(new PartWaiter(part));
+            part.requireLeader().await(new PartWaiter(part));
         }
     }
 
@@ -160,7 +168,7 @@ abstract class PendingParts<P extends PendingParts.Part> {
     private void complete() {
         Runnable then = onComplete;
         end();
-        then.run();
+        requireNonNull(then).run();
     }
 
     /** Lets go of the request, because a partition may keep its finished waiters until it changes. */

@@ -1,6 +1,9 @@
 package dev.seedlog.replica.leader;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.wire.ErrorCode;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A Produce request that waits for replication. A partition is finished when
@@ -33,10 +36,10 @@ public final class PendingProduce extends PendingParts<PendingProduce.Part> {
         private final AppendOutcome outcome;
         private final long proof;
 
-        private Part(PartitionLeader leader, AppendOutcome outcome, boolean toBeProved) {
+        private Part(@Nullable PartitionLeader leader, AppendOutcome outcome, boolean toBeProved) {
             super(leader, toBeProved ? ErrorCode.NONE : outcome.error());
             this.outcome = outcome;
-            this.proof = toBeProved ? leader.proposer().requestLeadershipCheck() : 0;
+            this.proof = toBeProved ? requireNonNull(leader).proposer().requestLeadershipCheck() : 0;
         }
 
         /** The result of the append. */
@@ -46,30 +49,30 @@ public final class PendingProduce extends PendingParts<PendingProduce.Part> {
     }
 
     /** Adds the result of an append. */
-    public Part add(PartitionLeader leader, AppendOutcome outcome) {
+    public Part add(@Nullable PartitionLeader leader, AppendOutcome outcome) {
         return add(new Part(leader, outcome,
                 acks == Acks.ALL && outcome.error() == ErrorCode.OUT_OF_ORDER_SEQUENCE_NUMBER));
     }
 
     /** Adds a partition that does not exist here. */
-    public Part addRejected(ErrorCode error, String message) {
+    public Part addRejected(ErrorCode error, @Nullable String message) {
         return add(new Part(null, AppendOutcome.rejected(error, message), false));
     }
 
     @Override
     boolean isReached(Part part) {
-        return part.outcome.accepted() ? part.leader().acknowledges(part.outcome.endOffset(), acks)
-                : part.leader().proposer().isLeadershipConfirmed(part.proof);
+        return part.outcome.accepted() ? part.requireLeader().acknowledges(part.outcome.endOffset(), acks)
+                : part.requireLeader().proposer().isLeadershipConfirmed(part.proof);
     }
 
     @Override
     ErrorCode resultOf(Part part) {
-        return part.outcome.accepted() ? part.leader().errorForAcks(acks) : part.outcome.error();
+        return part.outcome.accepted() ? part.requireLeader().errorForAcks(acks) : part.outcome.error();
     }
 
     @Override
     void expired(PendingParts.Part part) {
-        part.leader().produceExpired();
+        part.requireLeader().produceExpired();
     }
 
     @Override

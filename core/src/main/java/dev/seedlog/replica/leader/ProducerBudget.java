@@ -11,6 +11,7 @@ import dev.seedlog.metric.MetricReport;
 import dev.seedlog.wire.ErrorCode;
 import java.util.List;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -47,6 +48,7 @@ public final class ProducerBudget {
     }
 
     /** The rejection of a producer that a log does not know; null if it is admitted. */
+    @Nullable
     AppendOutcome rejectionOfNewProducer(PartitionLog log) {
         countIfStale();
         if (producers < maxProducers || log.producers().sizeWithQueued() * (long) logCount < maxProducers) {

@@ -6,6 +6,7 @@ import dev.seedlog.wire.ErrorCode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The question whether a partition belongs to a producer's open transaction (KIP-890). The transaction coordinator is
@@ -101,6 +102,7 @@ public final class TransactionVerification {
      * before it may have been rejected and is sent again. Where the transaction has its own epoch, sequences begin at 0
      * (KAFKA-18202). The log checks the sequences of a known producer, whose lowest one may be a delayed duplicate.
      */
+    @Nullable
     ErrorCode rejectionOf(RecordBatch batch, boolean isProducerKnown) {
         // A deferred batch may come after the verification has finished. No marker has voided it since.
         if (isVoid || isFinished && !hasOwnEpoch) {

@@ -1,20 +1,24 @@
 package dev.seedlog.replica.leader;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.log.producer.ProducerStates;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /** The producers whose next transaction in a partition has to be verified first, or is being verified. */
 final class TransactionVerifications {
 
     private final ProducerStates producers;
     /** Null until the first transaction: most partitions have none. */
-    private TreeMap<Long, TransactionVerification> byProducer;
+    private @Nullable TreeMap<Long, TransactionVerification> byProducer;
 
     TransactionVerifications(ProducerStates producers) {
         this.producers = producers;
     }
 
     /** The verification that records have to wait for; null if their transaction has begun in this partition. */
+    @Nullable
     TransactionVerification of(long producerId, short producerEpoch, int baseSequence, boolean hasOwnEpoch) {
         if (producers.hasTransaction(producerId, producerEpoch)) {
             return null;
@@ -39,7 +43,7 @@ final class TransactionVerifications {
     }
 
     private void remove(TransactionVerification finished) {
-        if (byProducer.get(finished.producerId()) == finished) {
+        if (requireNonNull(byProducer).get(finished.producerId()) == finished) {
             byProducer.remove(finished.producerId());
         }
     }
@@ -50,7 +54,7 @@ final class TransactionVerifications {
         if (known != null) {
             known.onMarker();
             if (known.isVoid()) {
-                byProducer.remove(producerId);
+                requireNonNull(byProducer).remove(producerId);
             }
         }
     }

@@ -8,6 +8,7 @@ import dev.seedlog.metric.BudgetMetrics;
 import dev.seedlog.metric.MetricReport;
 import dev.seedlog.request.RequestContext;
 import java.util.ArrayDeque;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Limits the work that requests do in one turn of a shard, so that no request delays the others for long. Work is
@@ -92,7 +93,7 @@ public final class TurnBudget {
 
     /** Keeps the place of a task in the queue, but not its request after a disconnection. */
     private static final class RequestTask implements Task {
-        private Task task;
+        private @Nullable Task task;
 
         private RequestTask(Task task) {
             this.task = task;

@@ -4,4 +4,7 @@
  * dev.seedlog.replica.leader.FollowerProgress} of each follower. {@link dev.seedlog.replica.leader.PendingProduce}
  * waits for replication.
  */
+@NullMarked
 package dev.seedlog.replica.leader;
+
+import org.jspecify.annotations.NullMarked;

@@ -10,6 +10,7 @@ import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /** The traffic of clients and followers with the topics of a shard ({@code kafka.server:type=BrokerTopicMetrics}). */
 public final class BrokerTopicMetrics {
@@ -86,11 +87,11 @@ public final class BrokerTopicMetrics {
 
     /** The counters of a topic, or of all. They exist from the first event on. */
     private final class Counts {
-        private final String topic;
+        private final @Nullable String topic;
         private final Meter[] meters = new Meter[METERS.length];
         private final MetricName[] names = new MetricName[METERS.length];
 
-        private Counts(String topic) {
+        private Counts(@Nullable String topic) {
             this.topic = topic;
         }
 

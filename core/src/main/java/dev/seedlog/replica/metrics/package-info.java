@@ -1,2 +1,5 @@
 /** The metrics of the partitions of this broker. */
+@NullMarked
 package dev.seedlog.replica.metrics;
+
+import org.jspecify.annotations.NullMarked;

@@ -7,6 +7,7 @@ import java.util.Collections;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Limits the rate at which a shard sends or fetches the records of throttled replicas (KIP-73). There is one throttle
@@ -55,9 +56,9 @@ public final class ReplicationThrottle {
     /**
      * Sets the throttled replicas of a topic.
      *
-     * @param list the value of the topic's configuration, or null
+     * @param list the value of the topic's configuration
      */
-    public void cover(String topic, String list, int brokerId) {
+    public void cover(String topic, @Nullable String list, int brokerId) {
         ThrottledPartitions partitions = list == null ? null : ThrottledPartitions.of(list, brokerId);
         if (partitions == null || partitions.isEmpty()) {
             topics.remove(topic);

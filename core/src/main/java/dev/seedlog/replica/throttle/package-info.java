@@ -6,4 +6,7 @@
  * debt that later time pays off, so low rates hold as well; Kafka forgets them after some windows. Each shard gets a
  * part of the node's rate, in proportion to its partitions that are still being copied.
  */
+@NullMarked
 package dev.seedlog.replica.throttle;
+
+import org.jspecify.annotations.NullMarked;

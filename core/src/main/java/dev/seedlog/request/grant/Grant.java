@@ -59,6 +59,6 @@ public final class Grant {
 
     @Override
     public String toString() {
-        return operation + " on " + resourceType + " " + resourceName + " for " + client.principal().inAcls();
+        return operation + " on " + resourceType + " " + resourceName + " for " + client.requirePrincipal().inAcls();
     }
 }

@@ -7,6 +7,7 @@ import dev.seedlog.metadata.AclsImage;
 import dev.seedlog.metadata.MetadataView;
 import dev.seedlog.metadata.ResourceType;
 import dev.seedlog.request.ClientInfo;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Issues the {@link Grant}s of a shard. A client gets one if the authorizer allows the operation, and if the delegation
@@ -25,25 +26,25 @@ public final class Grants {
         this.clock = clock;
     }
 
-    /** A grant for an operation on a resource, or null. */
-    public Grant on(ClientInfo client, AclOperation operation, ResourceType type, String name) {
+    /** A grant for an operation on a resource. */
+    public @Nullable Grant on(ClientInfo client, AclOperation operation, ResourceType type, String name) {
         return hasValidToken(client) && authorizer.isAllowed(client, operation, type, name)
                 ? new Grant(client, operation, type, name, acls()) : null;
     }
 
-    /** A grant for an operation on the cluster, or null. Nodes have CLUSTER_ACTION. */
-    public Grant onCluster(ClientInfo client, AclOperation operation) {
+    /** A grant for an operation on the cluster. Nodes have CLUSTER_ACTION. */
+    public @Nullable Grant onCluster(ClientInfo client, AclOperation operation) {
         return on(client, operation, ResourceType.CLUSTER, AclResource.CLUSTER_NAME);
     }
 
-    /** The grant of a node, or else one for an operation on a resource, or null. */
-    public Grant asNodeOr(ClientInfo client, AclOperation operation, ResourceType type, String name) {
+    /** The grant of a node, or else one for an operation on a resource. */
+    public @Nullable Grant asNodeOr(ClientInfo client, AclOperation operation, ResourceType type, String name) {
         Grant ofNode = onCluster(client, AclOperation.CLUSTER_ACTION);
         return ofNode == null ? on(client, operation, type, name) : ofNode;
     }
 
     /** The same grant if the ACLs have not changed, a new one if they still allow it, or null if it was revoked. */
-    public Grant renew(Grant grant) {
+    public @Nullable Grant renew(Grant grant) {
         return grant.acls() == acls() && hasValidToken(grant.client()) ? grant
                 : on(grant.client(), grant.operation(), grant.resourceType(), grant.resourceName());
     }

@@ -1,6 +1,7 @@
 package dev.seedlog.request.memory;
 
 import dev.seedlog.wire.WireMessage;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Limits responses that are on their way to their connections, where no eviction can free them. Without it, a shard
@@ -24,7 +25,7 @@ public final class ResponseBacklog {
      *
      * @return false if the backlog is full; the caller drops the response and disconnects its client
      */
-    public boolean tryAdd(WireMessage response, short version) {
+    public boolean tryAdd(@Nullable WireMessage response, short version) {
         long responseBytes = ResponseMemory.of(response, version, maxBytes);
         if (responseBytes > SMALL_BYTES && bytes > maxBytes) {
             return false;

@@ -3,6 +3,7 @@ package dev.seedlog.request.memory;
 import dev.seedlog.wire.WireEncodingException;
 import dev.seedlog.wire.WireMessage;
 import dev.seedlog.wire.WireWriter;
+import org.jspecify.annotations.Nullable;
 
 /** Estimates the memory of a response that is not encoded yet. */
 public final class ResponseMemory {
@@ -19,7 +20,7 @@ public final class ResponseMemory {
      * @param response null takes no memory
      * @param maxEncodedBytes the encoded size at which measuring stops
      */
-    public static long of(WireMessage response, short version, long maxEncodedBytes) {
+    public static long of(@Nullable WireMessage response, short version, long maxEncodedBytes) {
         if (response == null) {
             return 0;
         }

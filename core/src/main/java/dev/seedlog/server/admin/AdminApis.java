@@ -76,7 +76,7 @@ public final class AdminApis {
 
     /** Without an authorizer, the APIs of ACLs return an error. */
     private void registerAcls() {
-        if (tools.node().config().getString(BrokerConfigKeys.AUTHORIZER_CLASS_NAME).isEmpty()) {
+        if (tools.node().config().getRequiredString(BrokerConfigKeys.AUTHORIZER_CLASS_NAME).isEmpty()) {
             apis.serve(Api.DESCRIBE_ACLS, DescribeAclsRequest::read).needsNoPermission()
                     .handledBy(AclHandlers::describe);
             apis.serve(Api.CREATE_ACLS, CreateAclsRequest::read).needsNoPermission()

@@ -18,9 +18,10 @@ public final class DelegationTokenFilters {
     public static final AccessFilter<CreateDelegationTokenRequest> CREATE =
             (context, request, access, next, failure) -> {
                 Principal client = access.principal();
-                Principal owner = new Principal(request.ownerPrincipalType(), request.ownerPrincipalName());
-                boolean isForClient = owner.name() == null || owner.name().isEmpty()
-                        || owner.inAcls().equals(client.inAcls());
+                String name = request.ownerPrincipalName();
+                Principal owner = name == null || name.isEmpty() ? client
+                        : new Principal(String.valueOf(request.ownerPrincipalType()), name);
+                boolean isForClient = owner.inAcls().equals(client.inAcls());
                 if (isForClient || !client.mayHaveDelegationTokens()
                         || access.allows(AclOperation.CREATE_TOKENS, ResourceType.USER, owner.inAcls())) {
                     next.handle(context, request);

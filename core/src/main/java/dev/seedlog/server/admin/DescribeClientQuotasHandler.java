@@ -1,5 +1,7 @@
 package dev.seedlog.server.admin;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.machine.RejectedException;
 import dev.seedlog.machine.Rejection;
 import dev.seedlog.metadata.MetadataView;
@@ -88,7 +90,7 @@ final class DescribeClientQuotasHandler {
             if (wanted != null) {
                 boolean named = part.entityName() != null;
                 boolean isWanted = wanted.matchType() == ANY || (wanted.matchType() == DEFAULT ? !named
-                        : wanted.match().equals(part.entityName()));
+                        : requireNonNull(wanted.match()).equals(part.entityName()));
                 if (!isWanted) {
                     return false;
                 }

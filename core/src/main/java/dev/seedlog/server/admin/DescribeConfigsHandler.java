@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Handles DescribeConfigs, versions 1 to 4, for topics, brokers, groups, client metrics and loggers.
@@ -180,7 +181,7 @@ final class DescribeConfigsHandler {
     }
 
     private static DescribeConfigsResponse.DescribeConfigsResult rejected(
-            DescribeConfigsRequest.DescribeConfigsResource resource, ErrorCode error, String message) {
+            DescribeConfigsRequest.DescribeConfigsResource resource, ErrorCode error, @Nullable String message) {
         return DescribeConfigsResponse.DescribeConfigsResult.builder().resourceType(resource.resourceType())
                 .resourceName(resource.resourceName()).errorCode(error.code()).errorMessage(message).build();
     }

@@ -1,5 +1,7 @@
 package dev.seedlog.server.admin;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.base.BufferSlice;
 import dev.seedlog.base.config.Config;
 import dev.seedlog.metadata.MetadataView;
@@ -14,6 +16,7 @@ import dev.seedlog.wire.metadata.DelegationTokenRecord;
 import dev.seedlog.wire.sasl.DelegationTokenKey;
 import java.util.Set;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Handles DescribeDelegationToken, versions 1 to 3 (KIP-48): the tokens that some users own, requested or may renew. A
@@ -26,7 +29,7 @@ final class DescribeDelegationTokenHandler {
 
     private final MetadataView metadata;
     /** Computes the HMACs of tokens; null if delegation tokens are disabled. */
-    private final DelegationTokenKey key;
+    private final @Nullable DelegationTokenKey key;
 
     DescribeDelegationTokenHandler(MetadataView metadata, Config config) {
         this.metadata = metadata;
@@ -34,7 +37,7 @@ final class DescribeDelegationTokenHandler {
     }
 
     void handle(RequestContext context, DescribeDelegationTokenRequest request) {
-        if (!context.client().principal().mayHaveDelegationTokens()) {
+        if (!context.client().requirePrincipal().mayHaveDelegationTokens()) {
             context.respond(DescribeDelegationTokenResponse.ofError(ErrorCode.DELEGATION_TOKEN_REQUEST_NOT_ALLOWED));
         } else if (key == null) {
             context.respond(DescribeDelegationTokenResponse.ofError(ErrorCode.DELEGATION_TOKEN_AUTH_DISABLED));
@@ -64,7 +67,7 @@ final class DescribeDelegationTokenHandler {
         return described.principalType(owner.type()).principalName(owner.name())
                 .issueTimestamp(token.issueTimestamp()).expiryTimestamp(token.expirationTimestamp())
                 .maxTimestamp(token.maxTimestamp()).tokenId(token.tokenId())
-                .hmac(BufferSlice.of(key.hmacOf(token.tokenId())))
+                .hmac(BufferSlice.of(requireNonNull(key).hmacOf(token.tokenId())))
                 .renewers(token.renewers().stream().map(Principal::parse)
                         .map(renewer -> DescribedDelegationTokenRenewer.builder().principalType(renewer.type())
                                 .principalName(renewer.name()).build())

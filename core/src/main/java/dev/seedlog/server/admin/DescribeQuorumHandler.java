@@ -14,6 +14,7 @@ import dev.seedlog.wire.message.DescribeQuorumRequest;
 import dev.seedlog.wire.message.DescribeQuorumResponse;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Handles DescribeQuorum, versions 0 to 2 (KIP-836): returns the state of each replica of the metadata log. Brokers
@@ -53,7 +54,8 @@ final class DescribeQuorumHandler {
                 .errorMessage(version < FIRST_WITH_DIRECTORIES_AND_NODES ? "" : error.message()).build();
     }
 
-    private DescribeQuorumResponse.PartitionData describe(String topic, int partition, QuorumDescription known,
+    private DescribeQuorumResponse.PartitionData describe(String topic, int partition,
+            @Nullable QuorumDescription known,
             short version) {
         var data = DescribeQuorumResponse.PartitionData.builder().partitionIndex(partition);
         if (!topic.equals(TopicNames.CLUSTER_METADATA) || partition != 0) {

@@ -1,5 +1,7 @@
 package dev.seedlog.server.admin;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.base.config.BrokerConfigKeys;
 import dev.seedlog.base.config.Config;
 import dev.seedlog.controller.TopicNames;
@@ -100,7 +102,7 @@ final class DescribeTopicPartitionsHandler {
             MetadataImage image, String listener, TopicImage topic, int from, int to) {
         List<DescribeTopicPartitionsResponse.DescribeTopicPartitionsResponsePartition> partitions = new ArrayList<>();
         for (int number = from; number < to; number++) {
-            PartitionImage partition = topic.partition(number);
+            PartitionImage partition = requireNonNull(topic.partition(number));
             boolean led = partition.hasLeader() && image.cluster().isActive(partition.leader());
             partitions.add(DescribeTopicPartitionsResponse.DescribeTopicPartitionsResponsePartition.builder()
                     .errorCode((led ? ErrorCode.NONE : ErrorCode.LEADER_NOT_AVAILABLE).code()).partitionIndex(number)

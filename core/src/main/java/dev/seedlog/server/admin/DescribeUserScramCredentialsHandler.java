@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Handles DescribeUserScramCredentials, version 0 (KIP-554): the mechanisms and iterations of users' credentials. No
@@ -45,7 +46,8 @@ final class DescribeUserScramCredentialsHandler {
         context.respond(DescribeUserScramCredentialsResponse.builder().results(results).build());
     }
 
-    private static DescribeUserScramCredentialsResult result(String name, int timesAsked, List<CredentialInfo> found) {
+    private static DescribeUserScramCredentialsResult result(String name, int timesAsked,
+            @Nullable List<CredentialInfo> found) {
         DescribeUserScramCredentialsResult.Builder result = DescribeUserScramCredentialsResult.builder().user(name);
         if (timesAsked > 1) {
             return result.errorCode(ErrorCode.DUPLICATE_RESOURCE.code())

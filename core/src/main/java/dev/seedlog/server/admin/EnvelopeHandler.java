@@ -1,5 +1,7 @@
 package dev.seedlog.server.admin;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.base.BufferSlice;
 import dev.seedlog.env.CloseReason;
 import dev.seedlog.env.RequestFailures;
@@ -18,6 +20,7 @@ import dev.seedlog.wire.message.EnvelopeRequest;
 import dev.seedlog.wire.message.EnvelopeResponse;
 import dev.seedlog.wire.message.RequestHeader;
 import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Handles Envelope, version 0 (KIP-590): a client's request that a broker forwards to the controller. It is handled as
@@ -67,9 +70,11 @@ public final class EnvelopeHandler {
         }
         ForwardedRequest origin = ForwardedRequest.of(context, client, new ForwardedRequest.Sender() {
             @Override
-            public void onResponse(WireMessage response) {
+            public void onResponse(@Nullable WireMessage response) {
                 context.respond(EnvelopeResponse.builder().responseData(
-                        Envelope.encode(header, Api.forId(header.requestApiKey()), response)).build());
+                        Envelope.encode(header, requireNonNull(Api.forId(header.requestApiKey())),
+                                requireNonNull(response)))
+                        .build());
             }
 
             @Override
@@ -85,7 +90,7 @@ public final class EnvelopeHandler {
         WireReader in = new WireReader().wrap(request);
         Api api = Api.forId(in.readInt16("RequestHeader.requestApiKey"));
         short version = in.readInt16("RequestHeader.requestApiVersion");
-        if (api == null || apis.find(api) == null || !apis.find(api).definition().serves(version)) {
+        if (api == null || apis.find(api) == null || !requireNonNull(apis.find(api)).definition().serves(version)) {
             throw in.malformed("EnvelopeRequest.requestData", "the request cannot be forwarded");
         }
         return RequestHeader.read(in.wrap(request), api.requestHeaderVersion(version));

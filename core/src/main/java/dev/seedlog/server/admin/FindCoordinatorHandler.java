@@ -14,6 +14,7 @@ import dev.seedlog.wire.message.FindCoordinatorRequest;
 import dev.seedlog.wire.message.FindCoordinatorResponse;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Handles FindCoordinator, versions 0 to 6. Version 1 has key types, 4 several keys (KIP-699), 6 share groups
@@ -66,8 +67,8 @@ final class FindCoordinatorHandler {
         return names;
     }
 
-    /** The topic of the coordinators for a key type, or null. */
-    private CoordinatorTopic ofType(byte keyType) {
+    /** The topic of the coordinators for a key type. */
+    private @Nullable CoordinatorTopic ofType(byte keyType) {
         return topics.stream().filter(topic -> topic.keyType() == keyType).findFirst().orElse(null);
     }
 

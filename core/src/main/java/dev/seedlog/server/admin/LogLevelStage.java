@@ -1,5 +1,7 @@
 package dev.seedlog.server.admin;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.machine.RejectedException;
 import dev.seedlog.machine.Rejection;
 import dev.seedlog.metadata.ConfigResource;
@@ -21,6 +23,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Changes log levels in IncrementalAlterConfigs requests. This node does so itself; the controller decides on all other
@@ -39,13 +42,14 @@ public final class LogLevelStage implements RequestStage {
     }
 
     @Override
-    public <Q extends WireMessage> RequestHandler<Q> before(ApiDefinition<Q> api, RequestHandler<Q> next) {
+    public <Q extends WireMessage> @Nullable RequestHandler<Q> before(ApiDefinition<Q> api,
+            @Nullable RequestHandler<Q> next) {
         return api.api() != Api.INCREMENTAL_ALTER_CONFIGS ? next : (context, request) -> {
             IncrementalAlterConfigsRequest all = (IncrementalAlterConfigsRequest) request;
             if (all.resources().stream().noneMatch(LogLevelStage::isOfLoggers)) {
-                next.handle(context, request);
+                requireNonNull(next).handle(context, request);
             } else {
-                handle(context, all, next);
+                handle(context, all, requireNonNull(next));
             }
         };
     }

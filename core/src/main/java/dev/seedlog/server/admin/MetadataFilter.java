@@ -1,5 +1,7 @@
 package dev.seedlog.server.admin;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.base.Uuid;
 import dev.seedlog.metadata.AclOperation;
 import dev.seedlog.metadata.ResourceType;
@@ -46,7 +48,7 @@ public final class MetadataFilter implements AccessFilter<MetadataRequest> {
         List<MetadataResponseTopic> denied = new ArrayList<>();
         if (!all) {
             boolean creates = autoCreateEnabled && request.allowAutoTopicCreation();
-            for (MetadataRequestTopic topic : request.topics()) {
+            for (MetadataRequestTopic topic : requireNonNull(request.topics())) {
                 if (!isSupported(topic, context.version()) || isAllowed(access, topic, creates)) {
                     allowed.add(topic);
                 } else {

@@ -1,5 +1,7 @@
 package dev.seedlog.server.admin;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.base.Uuid;
 import dev.seedlog.base.config.BrokerConfigKeys;
 import dev.seedlog.base.config.Config;
@@ -20,6 +22,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Handles Metadata, versions 0 to 13. In version 0 an empty list requests all topics, since version 1 null does.
@@ -54,10 +57,10 @@ final class MetadataHandler {
     void handle(RequestContext context, MetadataRequest request) {
         Set<String> missing = new LinkedHashSet<>();
         if (autoCreateEnabled && request.allowAutoTopicCreation() && !asksForAll(request, context.version())) {
-            for (MetadataRequest.MetadataRequestTopic topic : request.topics()) {
+            for (MetadataRequest.MetadataRequestTopic topic : requireNonNull(request.topics())) {
                 boolean byName = topic.topicId().isZero() && topic.name() != null;
-                if (byName && metadata.image().topics().topic(topic.name()) == null
-                        && TopicNames.problem(topic.name()) == null) {
+                if (byName && metadata.image().topics().topic(requireNonNull(topic.name())) == null
+                        && TopicNames.problem(requireNonNull(topic.name())) == null) {
                     missing.add(topic.name());
                 }
             }
@@ -87,7 +90,7 @@ final class MetadataHandler {
         } else {
             // As in Kafka, a duplicate topic is described once.
             Set<String> described = new LinkedHashSet<>();
-            for (MetadataRequest.MetadataRequestTopic topic : request.topics()) {
+            for (MetadataRequest.MetadataRequestTopic topic : requireNonNull(request.topics())) {
                 if (described.add(topic.topicId().isZero() ? "name " + topic.name() : "id " + topic.topicId())) {
                     topics.add(find(image, listener, topic, context.version(), operations));
                 }
@@ -125,7 +128,7 @@ final class MetadataHandler {
                 allowed ? ErrorCode.UNKNOWN_TOPIC_OR_PARTITION : ErrorCode.INVALID_TOPIC_EXCEPTION);
     }
 
-    private static MetadataResponse.MetadataResponseTopic missing(String name, Uuid id, ErrorCode error) {
+    private static MetadataResponse.MetadataResponseTopic missing(@Nullable String name, Uuid id, ErrorCode error) {
         return MetadataResponse.MetadataResponseTopic.builder().errorCode(error.code()).name(name).topicId(id)
                 .topicAuthorizedOperations(AuthorizedOperations.NOT_ASKED).build();
     }
@@ -151,7 +154,7 @@ final class MetadataHandler {
     }
 
     /** The response if the whole request fails. Older versions only have an error for each topic. */
-    static WireMessage failed(MetadataRequest request, short version, ErrorCode error) {
+    static @Nullable WireMessage failed(MetadataRequest request, short version, ErrorCode error) {
         if (request.topics() == null || request.topics().isEmpty()) {
             return version < FIRST_VERSION_WITH_ERROR ? null : MetadataResponse.ofError(error);
         }
@@ -165,7 +168,7 @@ final class MetadataHandler {
     }
 
     /** The name in the response to an invalid or failed request. It can be null if the version supports ids. */
-    private static String nameFor(MetadataRequest.MetadataRequestTopic asked, short version) {
+    private static @Nullable String nameFor(MetadataRequest.MetadataRequestTopic asked, short version) {
         return asked.name() == null && !MetadataFilter.isSupported(asked, version) ? "" : asked.name();
     }
 }

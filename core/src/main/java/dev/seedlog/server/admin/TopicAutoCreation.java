@@ -20,6 +20,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -75,7 +76,7 @@ final class TopicAutoCreation {
     }
 
     /** Sends one request: on behalf of a client, or as this node if {@code client} is null. */
-    private void submit(RequestContext client, List<String> topics, Runnable then) {
+    private void submit(@Nullable RequestContext client, List<String> topics, Runnable then) {
         if (topics.isEmpty()) {
             then.run();
             return;
@@ -113,7 +114,7 @@ final class TopicAutoCreation {
     }
 
     /** The line has no topic, because clients can ask for any number of them, and equal lines are printed once. */
-    private static void warnOfReplicationFactor(NewTopicSettings settings, String problem) {
+    private static void warnOfReplicationFactor(NewTopicSettings settings, @Nullable String problem) {
         LOG.warn("Topic not created, because {}={} cannot be met: {}", settings.replicasKey().name(),
                 settings.replicas(), problem);
     }
@@ -123,7 +124,7 @@ final class TopicAutoCreation {
         private final Timer limit = timers.create("created topics", this::goOn);
         private List<String> topics = List.of();
         /** Null after it has run. */
-        private Runnable then;
+        private @Nullable Runnable then;
 
         private Creation(Runnable then) {
             this.then = then;

@@ -1,5 +1,7 @@
 package dev.seedlog.server.admin;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.metadata.AclOperation;
 import dev.seedlog.metadata.ResourceType;
 import dev.seedlog.request.RequestContext;
@@ -18,6 +20,7 @@ import dev.seedlog.wire.message.DescribeTopicPartitionsResponse.DescribeTopicPar
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The check of DescribeTopicPartitions: DESCRIBE on each topic. A request for all topics becomes one for those that the
@@ -74,7 +77,7 @@ public final class TopicPartitionsFilter implements AccessFilter<DescribeTopicPa
     }
 
     /** The cursor at the same topic, or at the next one that the client may see; null after the last one. */
-    private static Cursor moved(Cursor cursor, TreeSet<String> allowed) {
+    private static @Nullable Cursor moved(@Nullable Cursor cursor, TreeSet<String> allowed) {
         if (cursor == null || allowed.contains(cursor.topicName())) {
             return cursor;
         }
@@ -85,6 +88,6 @@ public final class TopicPartitionsFilter implements AccessFilter<DescribeTopicPa
     private static DescribeTopicPartitionsResponseTopic withOperations(ClientAccess access,
             DescribeTopicPartitionsResponseTopic topic) {
         return topic.toBuilder().topicAuthorizedOperations(Checks.operations(access, topic.topicAuthorizedOperations(),
-                ResourceType.TOPIC, topic.name())).build();
+                ResourceType.TOPIC, requireNonNull(topic.name()))).build();
     }
 }

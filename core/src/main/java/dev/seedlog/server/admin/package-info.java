@@ -6,4 +6,7 @@
  *
  * <p>The handlers here read the committed image. Changes are decided in {@code dev.seedlog.controller}.
  */
+@NullMarked
 package dev.seedlog.server.admin;
+
+import org.jspecify.annotations.NullMarked;

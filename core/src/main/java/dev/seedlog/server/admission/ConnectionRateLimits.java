@@ -11,6 +11,7 @@ import dev.seedlog.wire.metadata.ClientQuotaRecord.EntityData;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
 
 /**
@@ -18,11 +19,11 @@ import org.pcollections.TreePMap;
  *
  * @param ofNode {@code max.connection.creation.rate}
  * @param byListener the rates of listeners that have their own, by name
- * @param protectedListener the listener that may exceed the rate of the node, or null
+ * @param protectedListener the listener that may exceed the rate of the node
  * @param byHost {@code connection_creation_rate} of addresses and host names
  * @param defaultOfAddresses the rate of all other addresses
  */
-public record ConnectionRateLimits(double ofNode, Map<String, Double> byListener, String protectedListener,
+public record ConnectionRateLimits(double ofNode, Map<String, Double> byListener, @Nullable String protectedListener,
         Map<String, Double> byHost, double defaultOfAddresses) {
 
     /** The value for no limit. */

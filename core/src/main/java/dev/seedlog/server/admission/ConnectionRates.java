@@ -1,5 +1,7 @@
 package dev.seedlog.server.admission;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.base.Nanos;
 import dev.seedlog.base.TokenBucket;
 import dev.seedlog.env.Clock;
@@ -123,7 +125,7 @@ public final class ConnectionRates implements ConnectionAdmission {
     /** Rejected connections do not count. */
     private long waitOfAddress(String address) {
         String host = hostByAddress.get(address);
-        double rate = host == null ? limits.defaultOfAddresses() : limits.byHost().get(host);
+        double rate = host == null ? limits.defaultOfAddresses() : requireNonNull(limits.byHost().get(host));
         if (rate == ConnectionRateLimits.UNLIMITED) {
             return 0;
         }

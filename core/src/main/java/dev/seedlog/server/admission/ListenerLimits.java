@@ -3,15 +3,16 @@ package dev.seedlog.server.admission;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The limits that depend on the listener of a connection.
  *
  * @param maxConnections {@code listener.name.NAME.max.connections} by the name of the listener
- * @param protectedListener the listener that may exceed {@code max.connections} of the node, or null; see {@link
+ * @param protectedListener the listener that may exceed {@code max.connections} of the node; see {@link
  *     dev.seedlog.base.config.NodeConfig#protectedListener()}
  */
-public record ListenerLimits(Map<String, Integer> maxConnections, String protectedListener) {
+public record ListenerLimits(Map<String, Integer> maxConnections, @Nullable String protectedListener) {
 
     /** No limits. */
     public static final ListenerLimits NONE = new ListenerLimits(Collections.emptyMap(), null);

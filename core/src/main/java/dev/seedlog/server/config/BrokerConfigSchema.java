@@ -15,6 +15,7 @@ import dev.seedlog.wire.message.CreateTopicsResponse.CreatableTopicConfigs;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -97,12 +98,12 @@ public final class BrokerConfigSchema implements ConfigSchema {
     }
 
     @Override
-    public String defaultValue(byte resourceType, String key) {
+    public @Nullable String defaultValue(byte resourceType, String key) {
         return find(resourceType, key).map(ConfigKey::defaultText).orElse(null);
     }
 
     @Override
-    public String effectiveTopicValue(ConfigsImage configs, String topic, String key) {
+    public @Nullable String effectiveTopicValue(ConfigsImage configs, String topic, String key) {
         return ConfigTexts.of(effective.of(configs, topic).value(ConfigDefinition.TOPIC.key(key)));
     }
 

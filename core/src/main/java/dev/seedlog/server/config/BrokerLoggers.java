@@ -1,5 +1,7 @@
 package dev.seedlog.server.config;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.env.LogLevels;
 import dev.seedlog.machine.RejectedException;
 import dev.seedlog.wire.ErrorCode;
@@ -7,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -48,10 +51,10 @@ public final class BrokerLoggers {
      * @param changes the level of each logger; null for that of its parent
      * @throws RejectedException if a logger or level does not exist
      */
-    public void alter(String node, Map<String, String> changes, boolean validateOnly) {
+    public void alter(String node, @Nullable Map<String, String> changes, boolean validateOnly) {
         requireHere(node);
         SortedMap<String, String> known = levels.all();
-        changes.forEach((logger, level) -> requireValid(known, logger, level));
+        requireNonNull(changes).forEach((logger, level) -> requireValid(known, logger, level));
         if (!validateOnly) {
             new LinkedHashMap<>(changes).forEach((logger, level) -> {
                 levels.set(logger, FATAL.equals(level) ? ERROR : level);

@@ -6,6 +6,7 @@ import dev.seedlog.wire.ErrorCode;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The clients that a metrics subscription applies to: those whose attributes match all of its regular expressions
@@ -70,7 +71,7 @@ public final class ClientMatcher {
         return patterns.entrySet().stream().allMatch(each -> matches(each.getValue(), attributes.get(each.getKey())));
     }
 
-    private static boolean matches(ClientPattern pattern, String value) {
+    private static boolean matches(ClientPattern pattern, @Nullable String value) {
         return value != null && value.length() <= LONGEST_VALUE && pattern.matches(value);
     }
 }

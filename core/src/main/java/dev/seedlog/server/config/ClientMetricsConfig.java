@@ -1,5 +1,7 @@
 package dev.seedlog.server.config;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.base.config.ConfigDefinition;
 import dev.seedlog.base.config.ConfigException;
 import dev.seedlog.base.config.ConfigKey;
@@ -21,7 +23,7 @@ import org.pcollections.TreePMap;
 public record ClientMetricsConfig(List<String> metrics, int intervalMs, ClientMatcher clients) {
 
     /** The interval of clients without a subscription. */
-    public static final int DEFAULT_INTERVAL_MS = (Integer) key("interval.ms").defaultValue();
+    public static final int DEFAULT_INTERVAL_MS = requireNonNull((Integer) key("interval.ms").defaultValue());
 
     /**
      * Parses and validates all settings of a subscription.
@@ -48,8 +50,8 @@ public record ClientMetricsConfig(List<String> metrics, int intervalMs, ClientMa
     private static Object value(String name, TreePMap<String, String> settings) {
         ConfigKey key = key(name);
         String text = settings.get(name);
-        return text == null ? key.defaultValue()
-                : parse(key, key.type() == ConfigType.LIST ? withoutDuplicates(text) : text);
+        return requireNonNull(text == null ? key.defaultValue()
+                : parse(key, key.type() == ConfigType.LIST ? withoutDuplicates(text) : text));
     }
 
     /** Duplicate items are accepted and ignored, unlike in the lists of other resources. */

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
 
 /** Describes configurations with all sources of their values, by precedence. */
@@ -36,13 +37,14 @@ public final class ConfigDescriber {
      * @param name the name, which can have the prefix of a listener
      * @param key the key
      * @param readOnly whether a change needs a restart
-     * @param prevailing the effective value in the key's own unit, or null
+     * @param prevailing the effective value in the key's own unit
      * @param values all values, by precedence; empty for a default without a broker key
      */
-    public record Described(String name, ConfigKey key, boolean readOnly, String prevailing, List<Value> values) {
+    public record Described(String name, ConfigKey key, boolean readOnly, @Nullable String prevailing,
+            List<Value> values) {
 
         /** The effective value; null if there is none or it is sensitive. */
-        public String value() {
+        public @Nullable String value() {
             return sensitive() ? null : prevailing;
         }
 
@@ -61,10 +63,10 @@ public final class ConfigDescriber {
      * A value of a configuration.
      *
      * @param name the key under which it was set
-     * @param text the value, or null
+     * @param text the value
      * @param source the source
      */
-    public record Value(String name, String text, ConfigSource source) {
+    public record Value(String name, @Nullable String text, ConfigSource source) {
     }
 
     /** All configurations of a topic, sorted by name. */

@@ -1,6 +1,7 @@
 package dev.seedlog.server.config;
 
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Formats configuration values for clients. */
 final class ConfigTexts {
@@ -9,7 +10,7 @@ final class ConfigTexts {
     }
 
     /** The text of a parsed value; null stays null. */
-    static String of(Object value) {
+    static @Nullable String of(@Nullable Object value) {
         if (value instanceof List<?> items) {
             StringBuilder text = new StringBuilder();
             for (Object item : items) {

@@ -1,5 +1,6 @@
 package dev.seedlog.server.config;
 
+import dev.seedlog.base.LateInit;
 import dev.seedlog.base.config.Config;
 import dev.seedlog.base.config.ConfigEntry;
 import dev.seedlog.base.config.ConfigException;
@@ -11,6 +12,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -26,7 +28,8 @@ public final class EffectiveBrokerConfigs {
     private final NodeConfig node;
     /** The logged warnings. The configuration is computed after each change of any resource. */
     private final Set<String> warnings = new LinkedHashSet<>();
-    private ConfigsImage newest;
+    private @Nullable ConfigsImage newest;
+    @LateInit
     private Config config;
 
     /** Uses the node's properties. */

@@ -1,5 +1,7 @@
 package dev.seedlog.server.config;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.base.config.Config;
 import dev.seedlog.base.config.ConfigDefinition;
 import dev.seedlog.base.config.ConfigException;
@@ -11,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
 
 /** Validates the configurations of groups, within the broker's limits. */
@@ -59,7 +62,7 @@ final class GroupKeys {
         }
     }
 
-    private static Object inherited(ConfigKey key, Config broker) {
+    private static @Nullable Object inherited(ConfigKey key, Config broker) {
         for (ConfigSynonym synonym : key.synonyms()) {
             return broker.value(ConfigDefinition.BROKER.key(synonym.name()));
         }
@@ -67,11 +70,11 @@ final class GroupKeys {
     }
 
     private static long number(Map<String, Object> values, String name) {
-        return ((Number) values.get(name)).longValue();
+        return requireNonNull(((Number) values.get(name))).longValue();
     }
 
     /** The limits of consumer.x are group.consumer.min.x and group.consumer.max.x. */
-    private static void checkBounds(ConfigKey key, Number value, Config broker, List<String> problems) {
+    private static void checkBounds(ConfigKey key, @Nullable Number value, Config broker, List<String> problems) {
         int dot = key.name().indexOf('.');
         String kind = "group." + key.name().substring(0, dot);
         String rest = key.name().substring(dot + 1);

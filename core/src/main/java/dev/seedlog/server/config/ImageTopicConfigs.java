@@ -16,6 +16,7 @@ import dev.seedlog.record.ValidationRules;
 import dev.seedlog.replica.TopicConfigs;
 import dev.seedlog.replica.leader.TopicSettings;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** The configurations of topics in the latest metadata, converted for logs and partitions. */
 public final class ImageTopicConfigs implements TopicConfigs {
@@ -25,10 +26,10 @@ public final class ImageTopicConfigs implements TopicConfigs {
     private final EffectiveTopicConfigs effective;
     private final EffectiveBrokerConfigs broker;
     /** The topic of the last call. Its partitions usually follow, and share the result. */
-    private ConfigsImage askedOf;
-    private String askedTopic;
-    private LogConfig lastLog;
-    private TopicSettings lastSettings;
+    private @Nullable ConfigsImage askedOf;
+    private @Nullable String askedTopic;
+    private @Nullable LogConfig lastLog;
+    private @Nullable TopicSettings lastSettings;
 
     /** Uses the node's properties as defaults. */
     public ImageTopicConfigs(NodeConfig node, MetadataView metadata) {

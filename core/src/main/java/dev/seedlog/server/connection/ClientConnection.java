@@ -21,6 +21,7 @@ import dev.seedlog.wire.frame.FrameHandler;
 import dev.seedlog.wire.frame.FrameSizeException;
 import java.util.ArrayDeque;
 import org.agrona.DirectBuffer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The connection of a client. It reads requests and sends responses in the same order.
@@ -38,7 +39,7 @@ public final class ClientConnection extends RequestOrigin implements ConnectionH
     private final ConnectionManager host;
     private final Connection connection;
     private final ListenerMetrics metrics;
-    private final ConnectionLogin login;
+    private final @Nullable ConnectionLogin login;
     private final MemoryAccount account;
     private final ConnectionMemory memory;
     private final FrameAssembler frames;
@@ -54,7 +55,7 @@ public final class ClientConnection extends RequestOrigin implements ConnectionH
     private boolean readsHeld;
     private boolean draining;
     private boolean closed;
-    private Timer muted;
+    private @Nullable Timer muted;
     private long mutedUntilNanos;
     private long lastActiveNanos;
     private long lastQueuedBytes;
@@ -86,7 +87,7 @@ public final class ClientConnection extends RequestOrigin implements ConnectionH
     }
 
     @Override
-    public ConnectionLogin login() {
+    public @Nullable ConnectionLogin login() {
         return login;
     }
 
@@ -116,7 +117,7 @@ public final class ClientConnection extends RequestOrigin implements ConnectionH
     }
 
     /** The client has logged in with SASL, with a delegation token unless its id is null. */
-    void loggedIn(Principal principal, String tokenId) {
+    void loggedIn(Principal principal, @Nullable String tokenId) {
         client = new ClientInfo(principal, client.address(), client.listenerName(), tokenId);
         frames.limit(host.maxFrameBytes());
     }
@@ -469,7 +470,7 @@ public final class ClientConnection extends RequestOrigin implements ConnectionH
 
         @Override
         public void onBadSize(FrameSizeException problem) {
-            reject(problem.getMessage());
+            reject(String.valueOf(problem.getMessage()));
         }
     }
 }

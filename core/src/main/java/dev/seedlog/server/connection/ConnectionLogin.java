@@ -1,6 +1,9 @@
 package dev.seedlog.server.connection;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.base.BufferSlice;
+import dev.seedlog.base.LateInit;
 import dev.seedlog.base.Nanos;
 import dev.seedlog.base.config.SaslMechanism;
 import dev.seedlog.env.CloseReason;
@@ -17,6 +20,7 @@ import dev.seedlog.wire.message.SaslAuthenticateResponse;
 import dev.seedlog.wire.message.SaslHandshakeRequest;
 import dev.seedlog.wire.message.SaslHandshakeResponse;
 import dev.seedlog.wire.sasl.SaslException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The login of a client with SASL. Each failed login gets the same response after the same delay, so guesses are slow
@@ -34,16 +38,17 @@ final class ConnectionLogin implements SaslLogin {
     private final ConnectionManager host;
     private final SaslListener listener;
     private LoginState state = LoginState.HANDSHAKE;
+    @LateInit
     private SaslMechanism mechanism;
-    private SaslExchange exchange;
-    private Principal principal;
+    private @Nullable SaslExchange exchange;
+    private @Nullable Principal principal;
     private boolean canLogInAgain;
     private boolean hasLoggedInAgain;
     private long exchangedBytes;
     private long startNanos;
     private long loggedInNanos;
     private long sessionNanos = NEVER;
-    private Timer delay;
+    private @Nullable Timer delay;
 
     ConnectionLogin(ClientConnection connection, ConnectionManager host, SaslListener listener) {
         this.connection = connection;
@@ -136,7 +141,7 @@ final class ConnectionLogin implements SaslLogin {
                             : Nanos.toMillis(sessionNanos))
                     .build());
         } catch (SaslException e) {
-            fail(e.getMessage(), () -> context.respond(SaslAuthenticateResponse.builder()
+            fail(String.valueOf(e.getMessage()), () -> context.respond(SaslAuthenticateResponse.builder()
                     .errorCode(ErrorCode.SASL_AUTHENTICATION_FAILED.code())
                     .errorMessage("Authentication failed with SASL mechanism " + mechanism.mechanismName()
                             + ": invalid credentials")
@@ -149,7 +154,7 @@ final class ConnectionLogin implements SaslLogin {
         try {
             connection.sendBare(respondTo(message));
         } catch (SaslException e) {
-            fail(e.getMessage(), () -> {});
+            fail(String.valueOf(e.getMessage()), () -> {});
         }
     }
 
@@ -159,15 +164,15 @@ final class ConnectionLogin implements SaslLogin {
             throw new SaslException("a message is larger than sasl.server.max.receive.size");
         }
         exchangedBytes += message.lengthBytes();
-        byte[] response = exchange.respondTo(message.toByteArray());
-        if (exchange.user() != null) {
-            String tokenId = exchange.delegationTokenId();
-            loggedIn(new Principal(Principal.ANONYMOUS.type(), exchange.user(), tokenId != null), tokenId);
+        byte[] response = requireExchange().respondTo(message.toByteArray());
+        if (requireExchange().user() != null) {
+            String tokenId = requireExchange().delegationTokenId();
+            loggedIn(new Principal(Principal.ANONYMOUS.type(), requireExchange().user(), tokenId != null), tokenId);
         }
         return response;
     }
 
-    private void loggedIn(Principal user, String tokenId) throws SaslException {
+    private void loggedIn(Principal user, @Nullable String tokenId) throws SaslException {
         if (principal != null && !principal.isSameUser(user)) {
             throw new SaslException("the client logs in again as another user");
         }
@@ -195,8 +200,8 @@ final class ConnectionLogin implements SaslLogin {
     private long lifetimeNanos() {
         long limitMs = listener.config().reauthenticationMs(mechanism);
         long lifetimeMs = limitMs == 0 ? NEVER : limitMs;
-        if (exchange.expiresAtMillis() != SaslExchange.NEVER) {
-            lifetimeMs = Math.min(lifetimeMs, Math.max(0, exchange.expiresAtMillis() - host.epochMillis()));
+        if (requireExchange().expiresAtMillis() != SaslExchange.NEVER) {
+            lifetimeMs = Math.min(lifetimeMs, Math.max(0, requireExchange().expiresAtMillis() - host.epochMillis()));
         }
         return lifetimeMs == NEVER ? NEVER : Nanos.ofMillis(lifetimeMs);
     }
@@ -212,5 +217,10 @@ final class ConnectionLogin implements SaslLogin {
             respond.run();
             connection.finish(CloseReason.AUTHENTICATION_FAILED);
         });
+    }
+
+    /** The exchange, during a login. */
+    private SaslExchange requireExchange() {
+        return requireNonNull(exchange);
     }
 }

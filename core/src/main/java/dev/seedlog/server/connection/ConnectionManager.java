@@ -30,6 +30,7 @@ import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -312,7 +313,7 @@ public final class ConnectionManager {
         }
     }
 
-    private ConnectionHandler accept(Connection connection, String listenerName) {
+    private @Nullable ConnectionHandler accept(Connection connection, String listenerName) {
         ClientConnection client = new ClientConnection(this, connection, listenerName);
         long askedNanos = nanoTime();
         ConnectionAdmission.Decision decision = admission.ask(listenerName, connection.remote().host(), later -> {

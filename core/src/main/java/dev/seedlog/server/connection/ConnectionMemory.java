@@ -5,6 +5,7 @@ import dev.seedlog.request.memory.MemoryBudget;
 import dev.seedlog.wire.frame.FrameBuffers;
 import dev.seedlog.wire.frame.FrameMemory;
 import org.agrona.MutableDirectBuffer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Charges the buffers of a connection to its account. The buffer of a frame grows as bytes arrive, by a factor of 16.
@@ -44,7 +45,7 @@ final class ConnectionMemory implements FrameMemory {
     }
 
     @Override
-    public MutableDirectBuffer acquire(int sizeBytes, int arrivedBytes, Runnable onFree) {
+    public @Nullable MutableDirectBuffer acquire(int sizeBytes, int arrivedBytes, Runnable onFree) {
         int wantedBytes = sizeBytes;
         while (wantedBytes > FrameBuffers.MIN_BYTES && wantedBytes / GROWTH > arrivedBytes) {
             wantedBytes /= GROWTH;

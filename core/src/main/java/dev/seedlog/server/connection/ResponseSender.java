@@ -1,5 +1,7 @@
 package dev.seedlog.server.connection;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.base.BufferSlice;
 import dev.seedlog.base.Outbound;
 import dev.seedlog.env.CloseReason;
@@ -95,7 +97,7 @@ final class ResponseSender {
         writer.wrap(encoded, 0).limitMemory(context.connection().maxRequestBytes());
         int frame = writer.beginFrame();
         ResponseHeader.builder().correlationId(context.correlationId()).build().write(writer, headerVersion);
-        context.response().write(writer, context.version());
+        requireNonNull(context.response()).write(writer, context.version());
         writer.endFrame(frame);
         writer.addTo(outbound.clear());
     }

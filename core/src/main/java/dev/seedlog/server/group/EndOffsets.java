@@ -56,7 +56,7 @@ public final class EndOffsets {
     long of(String topic, int partition) {
         Replica replica = replicas.find(topic, partition);
         if (replica != null && replica.leader() != null) {
-            return replica.log().highWatermark();
+            return replica.requireLog().highWatermark();
         }
         TopicPartition elsewhere = new TopicPartition(topic, partition);
         wanted.add(elsewhere);

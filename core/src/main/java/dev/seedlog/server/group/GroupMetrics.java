@@ -1,5 +1,7 @@
 package dev.seedlog.server.group;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.coordinator.CoordinatorRuntime;
 import dev.seedlog.group.GroupRecord;
 import dev.seedlog.group.machine.GroupMachine;
@@ -10,6 +12,7 @@ import dev.seedlog.metric.MetricTable;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The groups of a shard's coordinators ({@code kafka.coordinator.group:type=GroupMetadataManager}), and the lag of
@@ -69,7 +72,7 @@ public final class GroupMetrics {
 
     /** Compares committed offsets with the ends of the partitions. */
     private final class Lags {
-        private final MetricTable partitions;
+        private final @Nullable MetricTable partitions;
         private final Map<String, Long> byGroup = new LinkedHashMap<>();
         private int offsets;
 
@@ -86,7 +89,7 @@ public final class GroupMetrics {
             long lag = Math.max(0, end - offset);
             byGroup.merge(group, lag, Long::sum);
             if (eachPartition) {
-                partitions.add(new String[] {group, topic, String.valueOf(partition)}, lag, offset);
+                requireNonNull(partitions).add(new String[] {group, topic, String.valueOf(partition)}, lag, offset);
             }
         }
 

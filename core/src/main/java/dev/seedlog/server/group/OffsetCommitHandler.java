@@ -1,5 +1,7 @@
 package dev.seedlog.server.group;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.coordinator.CoordinatorRuntime;
 import dev.seedlog.group.GroupRecord;
 import dev.seedlog.group.machine.GroupMachine;
@@ -17,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Handles OffsetCommit, versions 2 to 10. Until version 4 a request may have its own retention. Version 6 has leader
@@ -110,7 +113,8 @@ public final class OffsetCommitHandler {
             }
         }
 
-        private void sort(TopicImage topic, OffsetCommitRequest.OffsetCommitRequestTopic asked, ErrorCode error) {
+        private void sort(@Nullable TopicImage topic, OffsetCommitRequest.OffsetCommitRequestTopic asked,
+                ErrorCode error) {
             List<OffsetCommitRequest.OffsetCommitRequestPartition> existing = new ArrayList<>();
             List<OffsetCommitResponse.OffsetCommitResponsePartition> missing = new ArrayList<>();
             for (OffsetCommitRequest.OffsetCommitRequestPartition partition : asked.partitions()) {
@@ -122,7 +126,8 @@ public final class OffsetCommitHandler {
             }
             places.add(existing.isEmpty() ? -1 : known.size());
             if (!existing.isEmpty()) {
-                known.add(asked.toBuilder().name(topic.name()).topicId(topic.id()).partitions(existing).build());
+                known.add(asked.toBuilder().name(requireNonNull(topic).name()).topicId(topic.id()).partitions(existing)
+                        .build());
             }
             errors.add(missing);
         }

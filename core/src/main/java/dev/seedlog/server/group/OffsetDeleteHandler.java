@@ -1,5 +1,7 @@
 package dev.seedlog.server.group;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.coordinator.CoordinatorRuntime;
 import dev.seedlog.group.GroupRecord;
 import dev.seedlog.group.machine.GroupMachine;
@@ -44,7 +46,8 @@ public final class OffsetDeleteHandler {
         coordinators.submit(request.groupId(), groups -> groups.deleteOffsets(existing), context.guard(new Reply<>() {
             @Override
             public void respond(OffsetDeleteResponse response) {
-                response.topics().forEach(topic -> results.get(topic.name()).addAll(topic.partitions()));
+                response.topics()
+                        .forEach(topic -> requireNonNull(results.get(topic.name())).addAll(topic.partitions()));
                 context.respond(response.toBuilder().topics(topics(results)).build());
             }
 

@@ -23,6 +23,7 @@ import dev.seedlog.wire.message.OffsetFetchResponse.OffsetFetchResponseTopic;
 import dev.seedlog.wire.message.OffsetFetchResponse.OffsetFetchResponseTopics;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The check of topics in OffsetFetch: DESCRIBE on each. A request for all topics only returns those. Versions before 8
@@ -42,11 +43,11 @@ public final class OffsetFetchFilter implements AccessFilter<OffsetFetchRequest>
         }
     }
 
-    private static boolean isAllowed(ClientAccess access, String name) {
+    private static boolean isAllowed(ClientAccess access, @Nullable String name) {
         return Checks.topic(access, AclOperation.DESCRIBE, name) == ErrorCode.NONE;
     }
 
-    private static boolean isVisible(ClientAccess access, String name) {
+    private static boolean isVisible(ClientAccess access, @Nullable String name) {
         return name == null || access.has(AclOperation.DESCRIBE, ResourceType.TOPIC, name);
     }
 

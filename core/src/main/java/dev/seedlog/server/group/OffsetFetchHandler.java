@@ -1,5 +1,7 @@
 package dev.seedlog.server.group;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.coordinator.CoordinatorRuntime;
 import dev.seedlog.group.GroupRecord;
 import dev.seedlog.group.machine.GroupMachine;
@@ -16,6 +18,7 @@ import dev.seedlog.wire.message.OffsetFetchRequest;
 import dev.seedlog.wire.message.OffsetFetchResponse;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Handles OffsetFetch, versions 1 to 10. Since version 2, no topics mean all. Version 7 can require stable offsets
@@ -174,7 +177,7 @@ public final class OffsetFetchHandler {
     private static OffsetFetchResponse.OffsetFetchResponseGroup rejectedEach(
             OffsetFetchRequest.OffsetFetchRequestGroup group, ErrorCode error) {
         List<OffsetFetchResponse.OffsetFetchResponseTopics> topics = new ArrayList<>();
-        group.topics().forEach(topic -> topics.add(rejected(topic, error)));
+        requireNonNull(group.topics()).forEach(topic -> topics.add(rejected(topic, error)));
         return OffsetFetchResponse.OffsetFetchResponseGroup.builder().groupId(group.groupId()).topics(topics).build();
     }
 
@@ -199,9 +202,10 @@ public final class OffsetFetchHandler {
     }
 
     /** The response if the whole request fails. */
-    static WireMessage failed(OffsetFetchRequest request, short version, ErrorCode error) {
+    static @Nullable WireMessage failed(OffsetFetchRequest request, short version, ErrorCode error) {
         if (version < FIRST_VERSION_WITH_ERROR) {
-            return request.topics().isEmpty() ? null : ofOnlyGroup(rejectedEach(onlyGroup(request), error));
+            return requireNonNull(request.topics()).isEmpty() ? null
+                    : ofOnlyGroup(rejectedEach(onlyGroup(request), error));
         }
         return version < FIRST_VERSION_OF_MANY ? OffsetFetchResponse.ofError(error)
                 : OffsetFetchResponse.builder()

@@ -65,7 +65,7 @@ final class TxnOffsetCommitHandler {
             return;
         }
         TransactionProtocol protocol = TransactionProtocol.ofOffsetCommit(context.version());
-        PartitionLeader leader = replica.leader();
+        PartitionLeader leader = replica.requireLeader();
         TransactionVerification verification = leader.verificationOf(request.producerId(),
                 request.producerEpoch(), protocol == TransactionProtocol.IMPLICIT);
         if (verification == null) {

@@ -5,4 +5,7 @@
  *
  * <p>A handler converts requests and responses. The group protocol is in {@code dev.seedlog.group}.
  */
+@NullMarked
 package dev.seedlog.server.group;
+
+import org.jspecify.annotations.NullMarked;

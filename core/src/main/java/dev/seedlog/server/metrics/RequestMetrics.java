@@ -1,5 +1,8 @@
 package dev.seedlog.server.metrics;
 
+import static java.util.Objects.requireNonNull;
+
+import dev.seedlog.base.LateInit;
 import dev.seedlog.env.Clock;
 import dev.seedlog.metric.MetricReport;
 import dev.seedlog.metric.RequestTimes;
@@ -7,6 +10,7 @@ import dev.seedlog.request.RequestContext;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.ErrorCounter;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The requests of a shard's clients, by API. Requests without a response (acks=0) count when they are handled; those of
@@ -22,13 +26,14 @@ public final class RequestMetrics {
     private final ApiMetrics[] byApi = new ApiMetrics[Api.values().length];
     private final ApiMetrics followerFetches;
     private final ErrorCounter errors = this::countError;
+    @LateInit
     private ApiMetrics counted;
     private int sizeBytes;
     private long startNanos;
     private long lastSentNanos;
     /** The last reading of the clock. Reading it costs more than all counting, so no moment is read twice. */
     private long nowNanos;
-    private RequestTimes inHandler;
+    private @Nullable RequestTimes inHandler;
 
     /** Starts without requests. */
     public RequestMetrics(Clock clock) {
@@ -68,13 +73,14 @@ public final class RequestMetrics {
 
     /** The response to a request is complete. */
     public void responded(RequestContext context) {
-        context.times().responded(now());
+        requireNonNull(context.times()).responded(now());
     }
 
     /** The response was handed to the network. */
     public void sent(RequestContext context) {
         counted = metricsOf(context);
-        counted.count(context.version(), context.throttleTimeMs(), context.times(), lastSentNanos, now());
+        counted.count(context.version(), context.throttleTimeMs(), requireNonNull(context.times()), lastSentNanos,
+                now());
         lastSentNanos = nowNanos;
         if (context.response() == null) {
             counted.countError(ErrorCode.NONE.code());
@@ -84,7 +90,7 @@ public final class RequestMetrics {
     }
 
     private ApiMetrics metricsOf(RequestContext context) {
-        if (context.times().isOfFollower()) {
+        if (requireNonNull(context.times()).isOfFollower()) {
             return followerFetches;
         }
         ApiMetrics found = byApi[context.api().ordinal()];

@@ -1,5 +1,7 @@
 package dev.seedlog.server.partition;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.base.InvariantViolation;
 import dev.seedlog.base.Nanos;
 import dev.seedlog.base.Uuid;
@@ -20,6 +22,7 @@ import dev.seedlog.wire.message.DeleteRecordsResponse;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Handles DeleteRecords, versions 0 to 2 (KIP-107): advances the log start offset, at most to the high watermark. The
@@ -51,7 +54,7 @@ public final class DeleteRecordsHandler {
         pending.begin(timers, Nanos.ofMillis(Math.max(0, request.timeoutMs())));
     }
 
-    private PendingDelete.Part delete(PendingDelete pending, Grant grant, String topic,
+    private PendingDelete.Part delete(PendingDelete pending, @Nullable Grant grant, String topic,
             DeleteRecordsRequest.DeleteRecordsPartition asked) {
         if (InternalTopics.contains(topic)) {
             return pending.addRejected(ErrorCode.INVALID_TOPIC_EXCEPTION);
@@ -62,7 +65,7 @@ public final class DeleteRecordsHandler {
         if (error != ErrorCode.NONE) {
             return pending.addRejected(error);
         }
-        PartitionLeader leader = replica.leader();
+        PartitionLeader leader = requireNonNull(replica).requireLeader();
         if (leader.log().config().compacts() && !leader.log().config().deletes()) {
             // Deleting records would break the guarantee of a compacted log to keep the latest value of every key.
             return pending.addRejected(ErrorCode.POLICY_VIOLATION);

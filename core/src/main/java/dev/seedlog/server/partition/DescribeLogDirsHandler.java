@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Handles DescribeLogDirs, versions 1 to 5 (KIP-113). Version 4 has the size and the free space of the file system
@@ -77,7 +78,7 @@ public final class DescribeLogDirsHandler {
     private static DescribeLogDirsResponse.DescribeLogDirsPartition describe(Replica replica, PartitionLog log) {
         return DescribeLogDirsResponse.DescribeLogDirsPartition.builder().partitionIndex(replica.partition())
                 .partitionSize(log.sizeBytes()).isFutureKey(log != replica.log())
-                .offsetLag(Math.max(0, replica.log().logEndOffset() - log.logEndOffset())).build();
+                .offsetLag(Math.max(0, replica.requireLog().logEndOffset() - log.logEndOffset())).build();
     }
 
     private static boolean isAskedFor(DescribeLogDirsRequest request, Replica replica) {
@@ -93,7 +94,7 @@ public final class DescribeLogDirsHandler {
     }
 
     /** The response if the whole request fails. Before version 3, a client without permission gets an empty list. */
-    static WireMessage failed(DescribeLogDirsRequest request, short version, ErrorCode error) {
+    static @Nullable WireMessage failed(DescribeLogDirsRequest request, short version, ErrorCode error) {
         if (version >= FIRST_VERSION_WITH_ERROR) {
             return DescribeLogDirsResponse.ofError(error);
         }

@@ -1,5 +1,7 @@
 package dev.seedlog.server.partition;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.base.Uuid;
 import dev.seedlog.controller.TopicNames;
 import dev.seedlog.log.producer.ProducerEntry;
@@ -15,6 +17,7 @@ import dev.seedlog.wire.message.DescribeProducersRequest;
 import dev.seedlog.wire.message.DescribeProducersResponse;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Handles DescribeProducers, version 0 (KIP-664): returns the idempotent producers with state in a partition. */
 public final class DescribeProducersHandler {
@@ -43,7 +46,7 @@ public final class DescribeProducersHandler {
         context.respond(DescribeProducersResponse.builder().topics(topics).build());
     }
 
-    private DescribeProducersResponse.PartitionResponse describe(Grant grant, String topic, int partition) {
+    private DescribeProducersResponse.PartitionResponse describe(@Nullable Grant grant, String topic, int partition) {
         String problem = TopicNames.problem(topic);
         if (problem != null) {
             return respond(partition, ErrorCode.INVALID_TOPIC_EXCEPTION, problem, List.of());
@@ -57,7 +60,7 @@ public final class DescribeProducersHandler {
         }
         List<DescribeProducersResponse.ProducerState> producers = new ArrayList<>();
         if (error == ErrorCode.NONE) {
-            for (ProducerEntry entry : replica.log().producers().entries()) {
+            for (ProducerEntry entry : requireNonNull(replica).requireLog().producers().entries()) {
                 producers.add(DescribeProducersResponse.ProducerState.builder().producerId(entry.producerId())
                         .producerEpoch(entry.epoch()).lastSequence(entry.lastSequence())
                         .lastTimestamp(entry.lastTimestampMs()).coordinatorEpoch(entry.coordinatorEpoch())
@@ -68,7 +71,8 @@ public final class DescribeProducersHandler {
     }
 
     private static DescribeProducersResponse.PartitionResponse respond(
-            int partition, ErrorCode error, String message, List<DescribeProducersResponse.ProducerState> producers) {
+            int partition, ErrorCode error, @Nullable String message,
+            List<DescribeProducersResponse.ProducerState> producers) {
         return DescribeProducersResponse.PartitionResponse.builder().partitionIndex(partition)
                 .errorCode(error.code()).errorMessage(message).activeProducers(producers).build();
     }

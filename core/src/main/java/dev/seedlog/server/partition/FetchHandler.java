@@ -25,6 +25,7 @@ import dev.seedlog.wire.message.FetchRequest;
 import dev.seedlog.wire.message.FetchResponse;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Handles Fetch, versions 4 to 18, for consumers and followers. {@link PendingFetch} has the details.
@@ -66,7 +67,7 @@ public final class FetchHandler {
     }
 
     void handle(RequestContext context, FetchRequest request) {
-        Principal principal = context.client().principal();
+        Principal principal = context.client().requirePrincipal();
         ErrorCode rejected = sessions.check(request, context.version(), principal);
         if (rejected != ErrorCode.NONE) {
             context.respond(FetchResponse.ofError(rejected));
@@ -149,7 +150,7 @@ public final class FetchHandler {
     }
 
     /** The response if the whole request fails. */
-    public static WireMessage failed(FetchRequest request, short version, ErrorCode error) {
+    public static @Nullable WireMessage failed(FetchRequest request, short version, ErrorCode error) {
         return version < FIRST_VERSION_WITH_ERROR ? null : FetchResponse.ofError(error);
     }
 }

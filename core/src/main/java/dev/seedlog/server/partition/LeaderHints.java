@@ -9,6 +9,7 @@ import dev.seedlog.wire.ErrorCode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The current leaders in error responses (KIP-951), so that clients need not request metadata first. They are from this
@@ -19,7 +20,7 @@ final class LeaderHints {
     private final MetadataImage image;
     private final String listener;
     /** Null until the first hint, because most responses have none. */
-    private TreeSet<Integer> leaders;
+    private @Nullable TreeSet<Integer> leaders;
 
     /** Creates the hints for a response to a client of this listener. */
     LeaderHints(MetadataImage image, String listener) {
@@ -33,7 +34,8 @@ final class LeaderHints {
     }
 
     /** The partition with its leader, or null if it is unknown. */
-    PartitionImage of(Uuid topicId, String topic, int partition) {
+    @Nullable
+    PartitionImage of(Uuid topicId, @Nullable String topic, int partition) {
         TopicImage known = topicId.isZero() ? topic == null ? null : image.topics().topic(topic)
                 : image.topics().topic(topicId);
         PartitionImage found = known == null ? null : known.partition(partition);

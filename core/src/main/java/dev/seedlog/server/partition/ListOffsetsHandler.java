@@ -1,5 +1,8 @@
 package dev.seedlog.server.partition;
 
+import static java.util.Objects.requireNonNull;
+
+import dev.seedlog.base.LateInit;
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.base.Uuid;
 import dev.seedlog.env.DiskException;
@@ -25,6 +28,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Handles ListOffsets, versions 1 to 11: returns the first or last offset, or that of a timestamp or of the largest
@@ -72,10 +76,11 @@ final class ListOffsetsHandler {
         private final List<ListOffsetsResponse.ListOffsetsTopicResponse> topics = new ArrayList<>();
         /** The responses for the topic that is being searched. */
         private List<ListOffsetsResponse.ListOffsetsPartitionResponse> partitions = new ArrayList<>();
-        /** The leader whose search takes several turns, or null. */
-        private PartitionLeader inSlices;
+        /** The leader whose search takes several turns. */
+        private @Nullable PartitionLeader inSlices;
         /** Whether the end offset was known when the search began. */
         private boolean wasEndKnown;
+        @LateInit
         private Progress progress;
 
         private PendingListOffsets(RequestContext context, ListOffsetsRequest request) {
@@ -131,10 +136,10 @@ final class ListOffsetsHandler {
         }
 
         /** Returns null if the search needs another slice. */
-        private ListOffsetsResponse.ListOffsetsPartitionResponse list(Grant grant, String topic,
+        private ListOffsetsResponse.@Nullable ListOffsetsPartitionResponse list(@Nullable Grant grant, String topic,
                 ListOffsetsRequest.ListOffsetsPartition asked, OffsetSearch with) {
             short version = context.version();
-            if (named.get(new TopicPartition(topic, asked.partitionIndex())) > 1) {
+            if (requireNonNull(named.get(new TopicPartition(topic, asked.partitionIndex()))) > 1) {
                 return respond(asked, ErrorCode.INVALID_REQUEST, OffsetFound.NOTHING, version);
             } else if (!isKnown(asked.timestamp(), version)) {
                 return respond(asked, ErrorCode.UNSUPPORTED_VERSION, OffsetFound.NOTHING, version);
@@ -143,19 +148,20 @@ final class ListOffsetsHandler {
             Replica replica = result.replica();
             ErrorCode error = result.error();
             if (error == ErrorCode.NONE) {
-                error = PartitionLookup.checkEpoch(asked.currentLeaderEpoch(), replica.leader().leaderEpoch());
+                error = PartitionLookup.checkEpoch(asked.currentLeaderEpoch(),
+                        requireNonNull(replica).requireLeader().leaderEpoch());
             }
             if (error != ErrorCode.NONE) {
                 return respond(asked, error, OffsetFound.NOTHING, version);
             }
             try {
-                return list(replica.leader(), asked, with);
+                return list(requireNonNull(replica).requireLeader(), asked, with);
             } catch (LogDirectoryOffline | CorruptFileException | DiskException e) {
                 return respond(asked, lookup.errorOf(e), OffsetFound.NOTHING, version);
             }
         }
 
-        private ListOffsetsResponse.ListOffsetsPartitionResponse list(PartitionLeader leader,
+        private ListOffsetsResponse.@Nullable ListOffsetsPartitionResponse list(PartitionLeader leader,
                 ListOffsetsRequest.ListOffsetsPartition asked, OffsetSearch with) {
             short version = context.version();
             if (request.replicaId() >= 0 && asked.timestamp() == LATEST) {
@@ -175,7 +181,7 @@ final class ListOffsetsHandler {
                     : respond(asked, ErrorCode.NONE, found, version);
         }
 
-        private OffsetFound find(PartitionLeader leader, long timestamp, OffsetSearch with) {
+        private @Nullable OffsetFound find(PartitionLeader leader, long timestamp, OffsetSearch with) {
             boolean committedOnly = request.isolationLevel() == READ_COMMITTED;
             if (timestamp == LATEST) {
                 long end = committedOnly ? leader.log().lastStableOffset() : leader.highWatermark();

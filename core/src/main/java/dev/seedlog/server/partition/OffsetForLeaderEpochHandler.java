@@ -1,5 +1,7 @@
 package dev.seedlog.server.partition;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.base.Uuid;
 import dev.seedlog.log.EpochEnd;
 import dev.seedlog.metadata.AclOperation;
@@ -14,6 +16,7 @@ import dev.seedlog.wire.message.OffsetForLeaderEpochRequest;
 import dev.seedlog.wire.message.OffsetForLeaderEpochResponse;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Handles OffsetForLeaderEpoch, versions 2 to 4 (KIP-101, KIP-320): returns the end offset of a leader epoch, so that
@@ -44,15 +47,16 @@ public final class OffsetForLeaderEpochHandler {
     }
 
     private OffsetForLeaderEpochResponse.EpochEndOffset find(
-            Grant grant, String topic, OffsetForLeaderEpochRequest.OffsetForLeaderPartition asked) {
+            @Nullable Grant grant, String topic, OffsetForLeaderEpochRequest.OffsetForLeaderPartition asked) {
         PartitionLookup.Result result = lookup.find(grant, Uuid.ZERO, topic, asked.partition());
         Replica replica = result.replica();
         ErrorCode error = result.error();
         if (error == ErrorCode.NONE) {
-            error = PartitionLookup.checkEpoch(asked.currentLeaderEpoch(), replica.leader().leaderEpoch());
+            error = PartitionLookup.checkEpoch(asked.currentLeaderEpoch(),
+                    requireNonNull(replica).requireLeader().leaderEpoch());
         }
         EpochEnd end = error != ErrorCode.NONE ? EpochEnd.UNKNOWN
-                : replica.leader().log().endOffsetFor(asked.leaderEpoch());
+                : requireNonNull(replica).requireLeader().log().endOffsetFor(asked.leaderEpoch());
         return OffsetForLeaderEpochResponse.EpochEndOffset.builder().partition(asked.partition())
                 .errorCode(error.code()).leaderEpoch(end.epoch()).endOffset(end.endOffset()).build();
     }

@@ -27,6 +27,7 @@ import dev.seedlog.wire.message.ListOffsetsResponse;
 import dev.seedlog.wire.message.OffsetForLeaderEpochRequest;
 import dev.seedlog.wire.message.OffsetForLeaderEpochResponse;
 import dev.seedlog.wire.message.ProduceRequest;
+import org.jspecify.annotations.Nullable;
 
 /** The rows of the APIs that each shard handles for its partitions. */
 final class PartitionApis {
@@ -99,11 +100,11 @@ final class PartitionApis {
     }
 
     /** Followers see uncommitted records and have no quotas, so only nodes may name a replica. */
-    private static String clusterIfReplica(int replicaId) {
+    private static @Nullable String clusterIfReplica(int replicaId) {
         return replicaId >= 0 ? Permission.CLUSTER_NAME : null;
     }
 
-    private static String clusterIfFollower(FetchRequest request) {
+    private static @Nullable String clusterIfFollower(FetchRequest request) {
         return FetchReader.isFollower(request) ? Permission.CLUSTER_NAME : null;
     }
 }

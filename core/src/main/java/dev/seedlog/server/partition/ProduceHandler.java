@@ -1,5 +1,7 @@
 package dev.seedlog.server.partition;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.base.BufferSlice;
 import dev.seedlog.base.Nanos;
 import dev.seedlog.base.config.BrokerConfigKeys;
@@ -30,6 +32,7 @@ import dev.seedlog.wire.message.ProduceRequest;
 import dev.seedlog.wire.message.ProduceResponse;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Handles Produce, versions 3 to 13. Version 5 has the log start offset, 7 zstd, 8 the invalid records (KIP-467), 10
@@ -75,12 +78,12 @@ final class ProduceHandler {
             }
         }
         if (!response.questions.isEmpty()) {
-            verifier.verify(request.transactionalId(), response.protocol(), response.questions);
+            verifier.verify(requireNonNull(request.transactionalId()), response.protocol(), response.questions);
         }
         response.oneDecided();
     }
 
-    private PendingProduce.Part append(Response response, Grant grant, String name,
+    private PendingProduce.@Nullable Part append(Response response, @Nullable Grant grant, @Nullable String name,
             ProduceRequest.TopicProduceData topic,
             ProduceRequest.PartitionProduceData partition) {
         if (response.acks == null) {
@@ -99,24 +102,25 @@ final class ProduceHandler {
         if (result.error() != ErrorCode.NONE) {
             return response.pending.addRejected(result.error(), null);
         }
-        Replica replica = result.replica();
+        Replica replica = requireNonNull(result.replica());
         BufferSlice records = partition.records() instanceof Payload.Bytes bytes ? bytes.slice() : BufferSlice.EMPTY;
         if (response.request.transactionalId() != null) {
-            TransactionVerification verification = replica.leader().verificationOf(records,
+            TransactionVerification verification = replica.requireLeader().verificationOf(records,
                     response.protocol() == TransactionProtocol.IMPLICIT);
             if (verification != null) {
                 if (!response.context.canHold(records.lengthBytes())) {
                     return response.pending.addRejected(ErrorCode.MESSAGE_TOO_LARGE, NO_MEMORY);
                 }
-                response.appendLater(grant, replica, records, verification);
+                response.appendLater(requireNonNull(grant), replica, records, verification);
                 return null;
             }
-        } else if (replica.leader().isTransactional(records)) {
+        } else if (replica.requireLeader().isTransactional(records)) {
             // Permission for the transactional id was only checked if the request names it.
             return response.pending.addRejected(ErrorCode.TRANSACTIONAL_ID_AUTHORIZATION_FAILED,
                     "the request has records of a transaction, but no transactional id");
         }
-        return response.appendOrDefer(response.parts.size(), grant, replica.leader(), records, null);
+        return response.appendOrDefer(response.parts.size(), requireNonNull(grant), replica.requireLeader(), records,
+                null);
     }
 
     /**
@@ -128,7 +132,7 @@ final class ProduceHandler {
     }
 
     private static ProduceResponse.PartitionProduceResponse withLeader(
-            ProduceResponse.PartitionProduceResponse response, PartitionImage known) {
+            ProduceResponse.PartitionProduceResponse response, @Nullable PartitionImage known) {
         return known == null ? response : response.toBuilder().currentLeader(ProduceResponse.LeaderIdAndEpoch.builder()
                 .leaderId(known.leader()).leaderEpoch(known.leaderEpoch()).build()).build();
     }
@@ -147,16 +151,16 @@ final class ProduceHandler {
         private final RequestContext context;
         /** Its topics are needed for the response. Its records are only valid in this turn. */
         private final ProduceRequest request;
-        private final Acks acks;
+        private final @Nullable Acks acks;
         private final PendingProduce pending;
         /** One for each partition of the request; null while its records wait for a verification or a turn. */
-        private final List<PendingProduce.Part> parts = new ArrayList<>();
+        private final List<PendingProduce.@Nullable Part> parts = new ArrayList<>();
         /** The partitions that the transaction coordinator has to verify. */
         private List<TransactionVerifier.Question> questions = List.of();
         /** The number of partitions whose records wait, plus one until all partitions were handled. */
         private int undecided = 1;
 
-        private Response(RequestContext context, ProduceRequest request, Acks acks) {
+        private Response(RequestContext context, ProduceRequest request, @Nullable Acks acks) {
             this.context = context;
             this.request = request;
             this.acks = acks;
@@ -168,12 +172,13 @@ final class ProduceHandler {
         }
 
         /** Appends records and returns their part, or returns null and sets the part at {@code place} later. */
-        private PendingProduce.Part appendOrDefer(int place, Grant grant, PartitionLeader leader, BufferSlice records,
-                TransactionVerification verification) {
+        private PendingProduce.@Nullable Part appendOrDefer(int place, Grant grant, PartitionLeader leader,
+                BufferSlice records,
+                @Nullable TransactionVerification verification) {
             boolean mayAttempt = deferred.mayAttempt(leader);
             if (mayAttempt) {
-                AppendOutcome outcome = verification == null ? leader.append(records, acks, context.version())
-                        : leader.append(records, acks, context.version(), verification);
+                AppendOutcome outcome = verification == null ? leader.append(records, requireAcks(), context.version())
+                        : leader.append(records, requireAcks(), context.version(), verification);
                 if (outcome != AppendOutcome.UNFINISHED) {
                     return pending.add(leader, outcome);
                 }
@@ -182,7 +187,8 @@ final class ProduceHandler {
                 return pending.addRejected(ErrorCode.MESSAGE_TOO_LARGE, NO_MEMORY);
             }
             undecided++;
-            deferred.add(leader, new DeferredAppends.Batch(context, grant, records, acks, verification), mayAttempt,
+            deferred.add(leader, new DeferredAppends.Batch(context, grant, records, requireAcks(), verification),
+                    mayAttempt,
                     outcome -> {
                         parts.set(place, pending.add(leader, outcome));
                         oneDecided();
@@ -194,7 +200,7 @@ final class ProduceHandler {
         private void appendLater(Grant grant, Replica replica, BufferSlice records,
                 TransactionVerification verification) {
             int place = parts.size();
-            PartitionLeader leader = replica.leader();
+            PartitionLeader leader = replica.requireLeader();
             context.hold(records.lengthBytes());
             BufferSlice copy = BufferSlice.of(records.toByteArray());
             undecided++;
@@ -269,10 +275,15 @@ final class ProduceHandler {
                     .logStartOffset(part.leader() == null ? -1 : part.leader().log().logStartOffset())
                     .recordErrors(rejected).errorMessage(part.outcome().message()).build();
         }
+
+        /** The acks of a request that has passed validation. */
+        private Acks requireAcks() {
+            return requireNonNull(acks);
+        }
     }
 
     /** The response if the whole request fails; null with acks=0. */
-    static WireMessage failed(ProduceRequest request, short version, ErrorCode error) {
+    static @Nullable WireMessage failed(ProduceRequest request, short version, ErrorCode error) {
         List<ProduceResponse.TopicProduceResponse> topics = new ArrayList<>();
         for (ProduceRequest.TopicProduceData topic : request.topicData()) {
             topics.add(ProduceResponse.TopicProduceResponse.builder().name(topic.name()).topicId(topic.topicId())

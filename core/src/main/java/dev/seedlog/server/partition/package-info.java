@@ -5,4 +5,7 @@
  *
  * <p>A handler converts requests and responses. Appends, reads and replication are in {@code dev.seedlog.replica}.
  */
+@NullMarked
 package dev.seedlog.server.partition;
+
+import org.jspecify.annotations.NullMarked;

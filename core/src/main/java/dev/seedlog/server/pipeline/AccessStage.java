@@ -1,11 +1,14 @@
 package dev.seedlog.server.pipeline;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.metadata.MetadataView;
 import dev.seedlog.request.RequestHandler;
 import dev.seedlog.request.grant.Authorizer;
 import dev.seedlog.server.security.ClientAccess;
 import dev.seedlog.server.security.Permission;
 import dev.seedlog.wire.WireMessage;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Checks the resources in a request one by one, after the request was routed to its shard. {@link AuthorizationStage}
@@ -23,7 +26,8 @@ public final class AccessStage implements RequestStage {
     }
 
     @Override
-    public <Q extends WireMessage> RequestHandler<Q> before(ApiDefinition<Q> api, RequestHandler<Q> next) {
+    public <Q extends WireMessage> @Nullable RequestHandler<Q> before(ApiDefinition<Q> api,
+            @Nullable RequestHandler<Q> next) {
         if (next == null) {
             return null;
         }
@@ -36,7 +40,7 @@ public final class AccessStage implements RequestStage {
         if (authorizer != Authorizer.NONE) {
             for (Permission<Q> permission : api.access().permissions()) {
                 if (!permission.isOfWholeRequest() && api.owner() instanceof RequestOwner.SeveralShards<Q> several) {
-                    handler = filtered(api, splitting(several.splitter(), permission), handler);
+                    handler = filtered(api, splitting(several.splitter(), permission), requireNonNull(handler));
                 }
             }
         }

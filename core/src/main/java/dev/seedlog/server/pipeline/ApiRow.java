@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Builds a row of an {@code ApiTable}. By default, all stable versions are supported, the first shard handles the
@@ -114,7 +115,7 @@ public final class ApiRow<Q extends WireMessage> {
      *
      * @param name returns the name of the resource, or null if the request does not need the permission
      */
-    public ApiRow<Q> needs(AclOperation operation, ResourceType type, Function<Q, String> name) {
+    public ApiRow<Q> needs(AclOperation operation, ResourceType type, @Nullable Function<Q, String> name) {
         permissions.add(new Permission<>(operation, type, name, false));
         return this;
     }

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The APIs of a listener, with one row each. ApiVersions responses, routing between shards, and authorization are
@@ -24,7 +25,7 @@ public final class ApiTable {
      * @param handler handles requests
      * @param <Q> the request's type
      */
-    public record Row<Q extends WireMessage>(ApiDefinition<Q> definition, RequestHandler<Q> handler) {
+    public record Row<Q extends WireMessage>(ApiDefinition<Q> definition, @Nullable RequestHandler<Q> handler) {
     }
 
     /** Starts a row, which {@link ApiRow#handledBy} adds to this table. */
@@ -33,7 +34,7 @@ public final class ApiTable {
     }
 
     /** Adds a row, replacing one of the same API. */
-    public <Q extends WireMessage> void add(ApiDefinition<Q> definition, RequestHandler<Q> handler) {
+    public <Q extends WireMessage> void add(ApiDefinition<Q> definition, @Nullable RequestHandler<Q> handler) {
         rows.put(definition.api(), new Row<>(definition, handler));
     }
 
@@ -62,7 +63,8 @@ public final class ApiTable {
     public RequestStage resumingAfter(RequestStage stage) {
         return new RequestStage() {
             @Override
-            public <Q extends WireMessage> RequestHandler<Q> before(ApiDefinition<Q> api, RequestHandler<Q> next) {
+            public <Q extends WireMessage> @Nullable RequestHandler<Q> before(ApiDefinition<Q> api,
+                    @Nullable RequestHandler<Q> next) {
                 if (next != null) {
                     add(api, next);
                 }
@@ -71,14 +73,14 @@ public final class ApiTable {
         };
     }
 
-    /** The row of an API, or null. */
-    public Row<?> find(Api api) {
+    /** The row of an API. */
+    public @Nullable Row<?> find(Api api) {
         return rows.get(api);
     }
 
-    /** The handler of an API, or null. */
+    /** The handler of an API. */
     @SuppressWarnings("unchecked")
-    public <Q extends WireMessage> RequestHandler<Q> handlerOf(ApiDefinition<Q> definition) {
+    public <Q extends WireMessage> @Nullable RequestHandler<Q> handlerOf(ApiDefinition<Q> definition) {
         Row<?> row = rows.get(definition.api());
         return row == null ? null : (RequestHandler<Q>) row.handler();
     }

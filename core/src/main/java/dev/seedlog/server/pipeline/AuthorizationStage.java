@@ -1,5 +1,7 @@
 package dev.seedlog.server.pipeline;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.env.CloseReason;
 import dev.seedlog.metadata.MetadataView;
 import dev.seedlog.request.RequestContext;
@@ -9,6 +11,7 @@ import dev.seedlog.server.security.ClientAccess;
 import dev.seedlog.server.security.Permission;
 import dev.seedlog.wire.WireMessage;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Rejects requests without a required permission. {@link AccessStage} checks permissions on single resources later,
@@ -26,7 +29,8 @@ public final class AuthorizationStage implements RequestStage {
     }
 
     @Override
-    public <Q extends WireMessage> RequestHandler<Q> before(ApiDefinition<Q> api, RequestHandler<Q> next) {
+    public <Q extends WireMessage> @Nullable RequestHandler<Q> before(ApiDefinition<Q> api,
+            @Nullable RequestHandler<Q> next) {
         List<Permission<Q>> needed = api.access().permissions().stream().filter(Permission::isOfWholeRequest).toList();
         if (authorizer == Authorizer.NONE || needed.isEmpty()) {
             return next;
@@ -34,17 +38,18 @@ public final class AuthorizationStage implements RequestStage {
         return (context, request) -> {
             Permission<Q> denied = firstDenied(needed, context, request);
             if (denied == null) {
-                next.handle(context, request);
+                requireNonNull(next).handle(context, request);
             } else {
                 reject(api, context, request, denied);
             }
         };
     }
 
-    private <Q extends WireMessage> Permission<Q> firstDenied(List<Permission<Q>> needed, RequestContext context,
+    private <Q extends WireMessage> @Nullable Permission<Q> firstDenied(List<Permission<Q>> needed,
+            RequestContext context,
             Q request) {
         for (Permission<Q> permission : needed) {
-            String name = permission.resourceName().apply(request);
+            String name = requireNonNull(permission.resourceName()).apply(request);
             if (name != null && !permission.isGranted(new ClientAccess(authorizer, metadata, context), name)) {
                 return permission;
             }

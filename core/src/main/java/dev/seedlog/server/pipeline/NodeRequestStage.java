@@ -1,9 +1,12 @@
 package dev.seedlog.server.pipeline;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.metadata.AclOperation;
 import dev.seedlog.request.RequestHandler;
 import dev.seedlog.server.security.Permission;
 import dev.seedlog.wire.WireMessage;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Recognizes the connections of other nodes, which may use the reserve of the memory budget. A node has sent a request
@@ -12,15 +15,16 @@ import dev.seedlog.wire.WireMessage;
 public final class NodeRequestStage implements RequestStage {
 
     @Override
-    public <Q extends WireMessage> RequestHandler<Q> before(ApiDefinition<Q> api, RequestHandler<Q> next) {
+    public <Q extends WireMessage> @Nullable RequestHandler<Q> before(ApiDefinition<Q> api,
+            @Nullable RequestHandler<Q> next) {
         Permission<Q> ofNodes = api.access().permissions().stream()
                 .filter(each -> each.isOfWholeRequest() && each.operation() == AclOperation.CLUSTER_ACTION)
                 .findFirst().orElse(null);
         return ofNodes == null ? next : (context, request) -> {
-            if (ofNodes.resourceName().apply(request) != null) {
+            if (requireNonNull(ofNodes.resourceName()).apply(request) != null) {
                 context.connection().markAsNode();
             }
-            next.handle(context, request);
+            requireNonNull(next).handle(context, request);
         };
     }
 }

@@ -6,6 +6,7 @@ import dev.seedlog.request.RequestContext;
 import dev.seedlog.request.RequestHandler;
 import dev.seedlog.wire.WireMessage;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /** Handles a part of a request, whose response is completed afterwards. */
 public final class PartialRequest {
@@ -23,7 +24,7 @@ public final class PartialRequest {
             RequestContext context, Q part, RequestHandler<Q> handler, UnaryOperator<A> complete) {
         ForwardedRequest origin = ForwardedRequest.of(context, context.client(), new ForwardedRequest.Sender() {
             @Override
-            public void onResponse(WireMessage response) {
+            public void onResponse(@Nullable WireMessage response) {
                 WireMessage whole = complete.apply((A) response);
                 if (whole == null) {
                     context.disconnect(CloseReason.DONE);

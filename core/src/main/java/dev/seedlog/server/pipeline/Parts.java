@@ -3,6 +3,7 @@ package dev.seedlog.server.pipeline;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A request that is split over shards.
@@ -31,10 +32,10 @@ public final class Parts<Q> {
     /**
      * Several shards get a part.
      *
-     * @param byShard the part of each shard, or null
+     * @param byShard the part of each shard
      * @param owners the shard of each item in the request
      */
-    public static <Q> Parts<Q> several(List<Q> byShard, int[] owners) {
+    public static <Q> Parts<Q> several(@Nullable List<Q> byShard, int[] owners) {
         return new Parts<>(Collections.unmodifiableList(new ArrayList<>(byShard)), owners, SEVERAL);
     }
 
@@ -43,8 +44,8 @@ public final class Parts<Q> {
         return only != SEVERAL;
     }
 
-    /** The part of a shard, or null. */
-    public Q of(int shard) {
+    /** The part of a shard. */
+    public @Nullable Q of(int shard) {
         if (isWhole()) {
             return shard == only ? byShard.get(0) : null;
         }

@@ -1,5 +1,7 @@
 package dev.seedlog.server.pipeline;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.env.Clock;
 import dev.seedlog.env.WorkTime;
 import dev.seedlog.request.RequestContext;
@@ -8,6 +10,7 @@ import dev.seedlog.server.quota.ClientQuotas;
 import dev.seedlog.server.quota.LimitedClient;
 import dev.seedlog.server.quota.QuotaClass;
 import dev.seedlog.wire.WireMessage;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Charges completed requests to the client's quotas, but not those whose client has disconnected. Above a quota, the
@@ -26,16 +29,17 @@ public final class QuotaStage implements RequestStage {
     }
 
     @Override
-    public <Q extends WireMessage> RequestHandler<Q> before(ApiDefinition<Q> api, RequestHandler<Q> next) {
+    public <Q extends WireMessage> @Nullable RequestHandler<Q> before(ApiDefinition<Q> api,
+            @Nullable RequestHandler<Q> next) {
         if (quotas == ClientQuotas.NONE || api.quota().kind() == QuotaClass.EXEMPT) {
             return next;
         }
         return (context, request) -> {
             LimitedClient client = api.quota().exempt().test(request) ? null : quotas.find(context);
             if (client == null) {
-                next.handle(context, request);
+                requireNonNull(next).handle(context, request);
             } else {
-                measure(client, api.quota().kind(), context, () -> next.handle(context, request));
+                measure(client, api.quota().kind(), context, () -> requireNonNull(next).handle(context, request));
             }
         };
     }

@@ -1,6 +1,9 @@
 package dev.seedlog.server.pipeline;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.base.BufferSlice;
+import dev.seedlog.base.LateInit;
 import dev.seedlog.env.RequestFailures;
 import dev.seedlog.request.RequestContext;
 import dev.seedlog.request.RequestOrigin;
@@ -32,6 +35,7 @@ public final class RequestPipeline {
     private final ApiTable apis;
     private final RequestFailures failures;
     private final WireReader reader = new WireReader();
+    @LateInit
     private RequestFrame frame;
 
     /** Creates the pipeline. Rows may still be added to the table. */
@@ -55,7 +59,7 @@ public final class RequestPipeline {
             frame = new RequestFrame(buffer, offset, lengthBytes);
             serve(connection, frame);
         } catch (InvalidRequestException e) {
-            connection.reject(e.getMessage());
+            connection.reject(String.valueOf(e.getMessage()));
         }
         return !connection.closed();
     }
@@ -66,7 +70,7 @@ public final class RequestPipeline {
         if (row == null) {
             throw new InvalidRequestException("API key " + request.apiKey() + " is not served");
         }
-        if (!LoginStage.allows(connection, api)) {
+        if (!LoginStage.allows(connection, requireNonNull(api))) {
             throw new InvalidRequestException(api + " needs a login");
         }
         if (row.definition().serves(request.version())) {
@@ -116,7 +120,7 @@ public final class RequestPipeline {
      * @throws IllegalArgumentException if this shard has no handler for it
      */
     public void serve(RequestOrigin origin, RequestHeader header, WireMessage request) {
-        Api api = Api.forId(header.requestApiKey());
+        Api api = requireNonNull(Api.forId(header.requestApiKey()));
         ApiTable.Row<?> row = apis.find(api);
         if (row == null) {
             throw new IllegalArgumentException(api + " is not served on this shard");
@@ -141,6 +145,6 @@ public final class RequestPipeline {
     private <Q extends WireMessage> void handle(RequestContext context, ApiTable.Row<Q> row, Q request) {
         context.whenFailed(failures, () -> row.definition().failure()
                 .of(request, context.version(), ErrorCode.UNKNOWN_SERVER_ERROR));
-        context.resume(() -> row.handler().handle(context, request));
+        context.resume(() -> requireNonNull(row.handler()).handle(context, request));
     }
 }

@@ -2,6 +2,7 @@ package dev.seedlog.server.pipeline;
 
 import dev.seedlog.request.RequestHandler;
 import dev.seedlog.wire.WireMessage;
+import org.jspecify.annotations.Nullable;
 
 /** A stage that decoded requests pass before their handler. */
 public interface RequestStage {
@@ -9,7 +10,8 @@ public interface RequestStage {
     /** Stands for a stage that a listener does not need. */
     RequestStage NONE = new RequestStage() {
         @Override
-        public <Q extends WireMessage> RequestHandler<Q> before(ApiDefinition<Q> api, RequestHandler<Q> next) {
+        public <Q extends WireMessage> @Nullable RequestHandler<Q> before(ApiDefinition<Q> api,
+                @Nullable RequestHandler<Q> next) {
             return next;
         }
     };
@@ -20,5 +22,5 @@ public interface RequestStage {
      * @param next the handler or the next stage
      * @return {@code next} itself if the API does not need this stage, which then costs nothing
      */
-    <Q extends WireMessage> RequestHandler<Q> before(ApiDefinition<Q> api, RequestHandler<Q> next);
+    <Q extends WireMessage> @Nullable RequestHandler<Q> before(ApiDefinition<Q> api, @Nullable RequestHandler<Q> next);
 }

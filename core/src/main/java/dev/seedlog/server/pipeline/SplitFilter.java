@@ -1,5 +1,7 @@
 package dev.seedlog.server.pipeline;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.base.Uuid;
 import dev.seedlog.env.CloseReason;
 import dev.seedlog.request.RequestContext;
@@ -8,6 +10,7 @@ import dev.seedlog.server.security.ClientAccess;
 import dev.seedlog.server.security.Permission;
 import dev.seedlog.wire.WireMessage;
 import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Filters the requests of an API that has a {@link Splitter}: it splits them into an allowed and a denied part, as if
@@ -38,9 +41,10 @@ final class SplitFilter<Q extends WireMessage, A extends WireMessage> implements
             return;
         }
         @SuppressWarnings("unchecked")
-        A denied = (A) failure.of(parts.of(DENIED), context.version(), permission.resourceType().denied());
+        A denied =
+                (A) failure.of(requireNonNull(parts.of(DENIED)), context.version(), permission.resourceType().denied());
         if (!parts.isWhole()) {
-            PartialRequest.<Q, A>handle(context, parts.of(ALLOWED), next,
+            PartialRequest.<Q, A>handle(context, requireNonNull(parts.of(ALLOWED)), next,
                     allowed -> allowed == null || denied == null ? null
                             : splitter.join(request, parts, Arrays.asList(allowed, denied)));
         } else if (denied == null) {
@@ -58,7 +62,7 @@ final class SplitFilter<Q extends WireMessage, A extends WireMessage> implements
             this.client = client;
         }
 
-        private int partOf(String name) {
+        private int partOf(@Nullable String name) {
             return name == null || permission.isGranted(client, name) ? ALLOWED : DENIED;
         }
 

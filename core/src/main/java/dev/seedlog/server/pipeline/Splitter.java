@@ -4,6 +4,7 @@ import dev.seedlog.base.BufferSlice;
 import dev.seedlog.wire.WireMessage;
 import java.util.List;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Splits the requests of an API over shards, and merges the responses. It is stateless and shared by all shards.
@@ -21,7 +22,7 @@ public interface Splitter<Q extends WireMessage, A extends WireMessage> {
      *
      * @param responses by shard; null for shards without a part
      */
-    A join(Q request, Parts<Q> parts, List<A> responses);
+    A join(Q request, Parts<Q> parts, List<@Nullable A> responses);
 
     /**
      * Replaces received bytes in a part by lent ones, before it is sent to another shard.

@@ -4,4 +4,7 @@
  * {@link dev.seedlog.server.pipeline.RequestStages} lists the stages in order.
  * The rows stand with their handlers, in {@code server.partition} and its sibling packages.
  */
+@NullMarked
 package dev.seedlog.server.pipeline;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,6 +1,7 @@
 package dev.seedlog.server.quota;
 
 import dev.seedlog.request.RequestContext;
+import org.jspecify.annotations.Nullable;
 
 /** Finds the quotas of clients. */
 @FunctionalInterface
@@ -10,5 +11,6 @@ public interface ClientQuotas {
     ClientQuotas NONE = context -> null;
 
     /** The quotas of the client that sent a request; null if it has none. */
+    @Nullable
     LimitedClient find(RequestContext context);
 }

@@ -1,5 +1,7 @@
 package dev.seedlog.server.quota;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.base.Nanos;
 import dev.seedlog.base.TokenBucket;
 import dev.seedlog.env.Clock;
@@ -19,6 +21,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
 
 /**
@@ -65,7 +68,7 @@ public final class ShardQuotas implements ClientQuotas {
     }
 
     @Override
-    public LimitedClient find(RequestContext context) {
+    public @Nullable LimitedClient find(RequestContext context) {
         TreePMap<QuotaEntity, TreePMap<String, Double>> current = metadata.image().security().quotas();
         if (current != quotas) {
             quotas = current;
@@ -154,9 +157,9 @@ public final class ShardQuotas implements ClientQuotas {
         private final long madeIn = generation;
         private final ClientInfo client;
         private final String clientId;
-        private final Limit produced;
-        private final Limit fetched;
-        private final Limit requests;
+        private final @Nullable Limit produced;
+        private final @Nullable Limit fetched;
+        private final @Nullable Limit requests;
 
         private Lookup(ClientInfo client, String clientId) {
             this.client = client;
@@ -166,8 +169,8 @@ public final class ShardQuotas implements ClientQuotas {
             this.requests = find(QuotaKey.REQUEST_PERCENTAGE);
         }
 
-        private Limit find(QuotaKey key) {
-            ClientQuota quota = ClientQuota.find(quotas, key, client.principal().name(), clientId);
+        private @Nullable Limit find(QuotaKey key) {
+            ClientQuota quota = ClientQuota.find(quotas, key, client.requirePrincipal().name(), clientId);
             return quota == null ? null : new Limit(usage(idOf(quota)), quota.limit());
         }
 
@@ -186,7 +189,8 @@ public final class ShardQuotas implements ClientQuotas {
             if (quota == QuotaClass.PRODUCE && produced != null) {
                 timeMs = Math.max(timeMs, produced.charge(context.requestBytes()));
             } else if (quota == QuotaClass.FETCH && fetched != null) {
-                timeMs = Math.max(timeMs, fetched.charge(context.response().sizeBytes(context.version())));
+                timeMs = Math.max(timeMs,
+                        fetched.charge(requireNonNull(context.response()).sizeBytes(context.version())));
             }
             return timeMs;
         }

@@ -5,4 +5,7 @@
  * its quota gets its response at once, with a throttle time for which its connection is not read (KIP-219). A quota
  * holds for the node, because shards report their usage to each other.
  */
+@NullMarked
 package dev.seedlog.server.quota;
+
+import org.jspecify.annotations.NullMarked;

@@ -5,6 +5,7 @@ import dev.seedlog.wire.sasl.ScramMessage;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** A login with PLAIN: one message with the name and the password (RFC 4616). */
 final class PlainExchange implements SaslExchange {
@@ -12,7 +13,7 @@ final class PlainExchange implements SaslExchange {
     private static final int FIELDS = 3;
 
     private final Map<String, String> users;
-    private String user;
+    private @Nullable String user;
 
     /**
      * Starts a login.
@@ -51,7 +52,7 @@ final class PlainExchange implements SaslExchange {
     }
 
     @Override
-    public String user() {
+    public @Nullable String user() {
         return user;
     }
 }

@@ -1,6 +1,7 @@
 package dev.seedlog.server.sasl;
 
 import dev.seedlog.wire.sasl.SaslException;
+import org.jspecify.annotations.Nullable;
 
 /** The server's side of one login with one mechanism. */
 public interface SaslExchange {
@@ -17,10 +18,11 @@ public interface SaslExchange {
     byte[] respondTo(byte[] message) throws SaslException;
 
     /** The name of the user after a successful login; null before. */
+    @Nullable
     String user();
 
-    /** The id of the user's delegation token with which the client has logged in, or null. */
-    default String delegationTokenId() {
+    /** The id of the user's delegation token with which the client has logged in. */
+    default @Nullable String delegationTokenId() {
         return null;
     }
 

@@ -1,5 +1,7 @@
 package dev.seedlog.server.sasl;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.base.config.SaslConfig;
 import dev.seedlog.base.config.SaslMechanism;
 import dev.seedlog.env.RandomSource;
@@ -7,6 +9,7 @@ import dev.seedlog.env.ShardEnv;
 import dev.seedlog.wire.sasl.SaslCredentials;
 import dev.seedlog.wire.sasl.ScramHash;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** A listener whose clients log in with SASL. */
 public final class SaslListener {
@@ -14,7 +17,7 @@ public final class SaslListener {
     private final SaslConfig config;
     private final ScramCredentials credentials;
     private final RandomSource random;
-    private final TokenVerifier tokens;
+    private final @Nullable TokenVerifier tokens;
 
     SaslListener(SaslConfig config, ScramCredentials credentials, ShardEnv env, RandomSource random) {
         this.config = config;
@@ -35,7 +38,7 @@ public final class SaslListener {
 
     /** Whether clients can use a mechanism yet. Tokens cannot be verified before the keys were read. */
     public boolean isReady(SaslMechanism mechanism) {
-        return mechanism != SaslMechanism.OAUTHBEARER || tokens.isReady();
+        return mechanism != SaslMechanism.OAUTHBEARER || requireNonNull(tokens).isReady();
     }
 
     /** Whether a delegation token was neither revoked nor has expired. */
@@ -49,7 +52,7 @@ public final class SaslListener {
             case PLAIN -> new PlainExchange(config.login(SaslMechanism.PLAIN).users());
             case SCRAM_SHA_256 -> new ScramExchange(ScramHash.SHA_256, credentials, SaslCredentials.nonce(random));
             case SCRAM_SHA_512 -> new ScramExchange(ScramHash.SHA_512, credentials, SaslCredentials.nonce(random));
-            case OAUTHBEARER -> new TokenExchange(tokens);
+            case OAUTHBEARER -> new TokenExchange(requireNonNull(tokens));
         };
     }
 }

@@ -1,5 +1,7 @@
 package dev.seedlog.server.sasl;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.base.config.ListenerConfig;
 import dev.seedlog.base.config.NodeConfig;
 import dev.seedlog.env.ShardEnv;
@@ -7,6 +9,7 @@ import dev.seedlog.metadata.MetadataView;
 import dev.seedlog.wire.sasl.DelegationTokenKey;
 import java.util.Map;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /** The listeners of a node whose clients log in with SASL, as one shard uses them. */
 public final class SaslListeners {
@@ -31,7 +34,7 @@ public final class SaslListeners {
         Map<String, SaslListener> byName = new TreeMap<>();
         for (ListenerConfig listener : config.listeners()) {
             if (listener.protocol().hasSasl()) {
-                byName.put(listener.name(), new SaslListener(config.sasl(listener.name()), credentials,
+                byName.put(listener.name(), new SaslListener(requireNonNull(config.sasl(listener.name())), credentials,
                         env, env.random().fork("sasl-" + listener.name())));
             }
         }
@@ -39,7 +42,7 @@ public final class SaslListeners {
     }
 
     /** The listener with this name; null if its clients do not log in. */
-    public SaslListener find(String listenerName) {
+    public @Nullable SaslListener find(String listenerName) {
         return byName.get(listenerName);
     }
 }

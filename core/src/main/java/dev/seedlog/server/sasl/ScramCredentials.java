@@ -1,5 +1,7 @@
 package dev.seedlog.server.sasl;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.base.Uuid;
 import dev.seedlog.env.Clock;
 import dev.seedlog.metadata.MetadataView;
@@ -19,6 +21,7 @@ import java.util.Collections;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** Finds the SCRAM credentials of users and delegation tokens in the cluster's metadata. */
 final class ScramCredentials {
@@ -31,7 +34,7 @@ final class ScramCredentials {
 
     private final Clock clock;
     private final MetadataView metadata;
-    private final DelegationTokenKey tokenKey;
+    private final @Nullable DelegationTokenKey tokenKey;
     private final Map<ScramUser, Credential> ofTokens = new LinkedHashMap<>();
     /** The iterations of all users of a mechanism, ascending, and the users from which they were collected. */
     private final Map<ScramHash, int[]> iterations = new EnumMap<>(ScramHash.class);
@@ -43,7 +46,7 @@ final class ScramCredentials {
      * @param clock decides which delegation tokens have expired
      * @param tokenKey computes the passwords of delegation tokens; null if those are disabled
      */
-    ScramCredentials(Clock clock, MetadataView metadata, DelegationTokenKey tokenKey) {
+    ScramCredentials(Clock clock, MetadataView metadata, @Nullable DelegationTokenKey tokenKey) {
         this.clock = clock;
         this.metadata = metadata;
         this.tokenKey = tokenKey;
@@ -55,7 +58,7 @@ final class ScramCredentials {
      * @param user the user; null if the values only look like a credential
      * @param expiresAtMillis the wall-clock time at which it expires, or {@link SaslExchange#NEVER}
      */
-    record Credential(String user, long expiresAtMillis, byte[] salt, int iterations, byte[] storedKey,
+    record Credential(@Nullable String user, long expiresAtMillis, byte[] salt, int iterations, byte[] storedKey,
             byte[] serverKey) {
     }
 
@@ -93,21 +96,23 @@ final class ScramCredentials {
     }
 
     /** A delegation token; null if it was revoked or has expired. */
+    @Nullable
     DelegationTokenRecord validToken(String tokenId) {
         return metadata.image().security().validToken(tokenId, clock.epochMillis());
     }
 
     private Credential salted(ScramHash hash, String tokenId) {
         byte[] salt = inventToken(hash, tokenId).salt();
-        byte[] password = SaltedPassword.compute(hash, ScramMessage.base64(tokenKey.hmacOf(tokenId)), salt,
-                ScramHash.MIN_ITERATIONS);
+        byte[] password =
+                SaltedPassword.compute(hash, ScramMessage.base64(requireNonNull(tokenKey).hmacOf(tokenId)), salt,
+                        ScramHash.MIN_ITERATIONS);
         return new Credential(null, SaslExchange.NEVER, salt, ScramHash.MIN_ITERATIONS, hash.storedKey(password),
                 hash.serverKey(password));
     }
 
     /** The salt and the iterations are those that a real token would have, so clients cannot find out which exist. */
     private Credential inventToken(ScramHash hash, String tokenId) {
-        return invent(hash, tokenKey.hmacOf("salts"), tokenId, ScramHash.MIN_ITERATIONS);
+        return invent(hash, requireNonNull(tokenKey).hmacOf("salts"), tokenId, ScramHash.MIN_ITERATIONS);
     }
 
     /**

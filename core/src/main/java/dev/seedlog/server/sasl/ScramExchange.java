@@ -1,9 +1,13 @@
 package dev.seedlog.server.sasl;
 
+import static java.util.Objects.requireNonNull;
+
+import dev.seedlog.base.LateInit;
 import dev.seedlog.wire.sasl.SaslException;
 import dev.seedlog.wire.sasl.ScramHash;
 import dev.seedlog.wire.sasl.ScramMessage;
 import java.nio.charset.StandardCharsets;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A login with SCRAM (RFC 5802): the client names itself, gets the salt of its password, and proves that it knows it.
@@ -16,11 +20,14 @@ final class ScramExchange implements SaslExchange {
     private final ScramHash hash;
     private final ScramCredentials credentials;
     private final String serverNonce;
-    private String tokenId;
-    private String user;
-    private ScramCredentials.Credential credential;
+    private @Nullable String tokenId;
+    private @Nullable String user;
+    private ScramCredentials.@Nullable Credential credential;
+    @LateInit
     private String header;
+    @LateInit
     private String nonce;
+    @LateInit
     private String firstMessages;
 
     /**
@@ -73,7 +80,7 @@ final class ScramExchange implements SaslExchange {
             throw new SaslException("the last SCRAM message does not belong to the first");
         }
         String authMessage = firstMessages + "," + text.substring(0, text.lastIndexOf(",p="));
-        boolean proven = hash.isProof(proof, credential.storedKey(), authMessage);
+        boolean proven = hash.isProof(proof, requireNonNull(credential).storedKey(), authMessage);
         if (!proven || credential.user() == null) {
             throw new SaslException("Authentication failed: Invalid username or password");
         }
@@ -82,17 +89,17 @@ final class ScramExchange implements SaslExchange {
     }
 
     @Override
-    public String user() {
+    public @Nullable String user() {
         return user;
     }
 
     @Override
-    public String delegationTokenId() {
+    public @Nullable String delegationTokenId() {
         return tokenId;
     }
 
     @Override
     public long expiresAtMillis() {
-        return credential.expiresAtMillis();
+        return requireNonNull(credential).expiresAtMillis();
     }
 }

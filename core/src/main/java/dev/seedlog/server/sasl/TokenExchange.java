@@ -1,9 +1,12 @@
 package dev.seedlog.server.sasl;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.wire.sasl.SaslException;
 import dev.seedlog.wire.sasl.ScramMessage;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A login with OAUTHBEARER: one message with a token (RFC 7628). After an invalid one, the client gets the error and
@@ -16,8 +19,8 @@ final class TokenExchange implements SaslExchange {
     private static final String SCHEME = "bearer ";
 
     private final TokenVerifier verifier;
-    private TokenVerifier.Token token;
-    private SaslException failure;
+    private TokenVerifier.@Nullable Token token;
+    private @Nullable SaslException failure;
 
     TokenExchange(TokenVerifier verifier) {
         this.verifier = verifier;
@@ -60,12 +63,12 @@ final class TokenExchange implements SaslExchange {
     }
 
     @Override
-    public String user() {
+    public @Nullable String user() {
         return token == null ? null : token.user();
     }
 
     @Override
     public long expiresAtMillis() {
-        return token.expiresAtMillis();
+        return requireNonNull(token).expiresAtMillis();
     }
 }

@@ -16,6 +16,7 @@ import org.jose4j.keys.resolvers.JwksVerificationKeyResolver;
 import org.jose4j.keys.resolvers.VerificationKeyResolver;
 import org.jose4j.lang.JoseException;
 import org.jose4j.lang.UnresolvableKeyException;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -32,7 +33,7 @@ final class TokenKeys implements VerificationKeyResolver, DocumentHandler {
     private final ShardEnv env;
     private final TokenConfig config;
     private final Timer refresh;
-    private List<JsonWebKey> keys;
+    private @Nullable List<JsonWebKey> keys;
     private long retryMs;
     private long readNanos;
     private boolean reading;

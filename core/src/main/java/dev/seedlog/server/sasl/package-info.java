@@ -4,4 +4,7 @@
  * dev.seedlog.server.sasl.SaslExchange} the messages of one login. The connection, which delays and answers failures,
  * is in {@code server.connection}.
  */
+@NullMarked
 package dev.seedlog.server.sasl;
+
+import org.jspecify.annotations.NullMarked;

@@ -6,6 +6,7 @@ import dev.seedlog.base.config.SslConfigKeys;
 import dev.seedlog.request.Principal;
 import java.util.Map;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /** The principals of clients that authenticate themselves with a certificate instead of SASL. */
 public final class CertificatePrincipals {
@@ -31,7 +32,7 @@ public final class CertificatePrincipals {
         for (String listener : node.tlsListeners()) {
             Config config = node.config().forListener(listener);
             byListener.put(listener,
-                    SslPrincipalMapper.parse(config.getString(SslConfigKeys.PRINCIPAL_MAPPING_RULES)));
+                    SslPrincipalMapper.parse(config.getRequiredString(SslConfigKeys.PRINCIPAL_MAPPING_RULES)));
         }
         return new CertificatePrincipals(byListener);
     }
@@ -44,10 +45,10 @@ public final class CertificatePrincipals {
     /**
      * The principal of a client.
      *
-     * @param certificateName the distinguished name in the client's certificate, or null
+     * @param certificateName the distinguished name in the client's certificate
      * @return null if no rule matches, so that the client must be rejected
      */
-    public Principal of(String listener, String certificateName) {
+    public @Nullable Principal of(String listener, @Nullable String certificateName) {
         SslPrincipalMapper mapper = byListener.get(listener);
         if (certificateName == null || mapper == null) {
             return Principal.ANONYMOUS;

@@ -9,6 +9,7 @@ import dev.seedlog.metadata.TopicImage;
 import dev.seedlog.request.Principal;
 import dev.seedlog.request.RequestContext;
 import dev.seedlog.request.grant.Authorizer;
+import org.jspecify.annotations.Nullable;
 
 /** The permissions of the client of a request. */
 public final class ClientAccess {
@@ -31,7 +32,7 @@ public final class ClientAccess {
 
     /** The identity of the client. */
     public Principal principal() {
-        return context.client().principal();
+        return context.client().requirePrincipal();
     }
 
     /** The current metadata. */
@@ -40,7 +41,7 @@ public final class ClientAccess {
     }
 
     /** The name of a topic that a request names by id, or by name if the id is zero; null if the id is unknown. */
-    public String nameOf(Uuid id, String name) {
+    public @Nullable String nameOf(Uuid id, @Nullable String name) {
         TopicImage topic = id.isZero() ? null : image().topics().topic(id);
         return id.isZero() ? name : topic == null ? null : topic.name();
     }

@@ -1,5 +1,7 @@
 package dev.seedlog.server.security;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.metadata.AclOperation;
 import dev.seedlog.metadata.AclResource;
 import dev.seedlog.metadata.AclsImage;
@@ -135,7 +137,7 @@ final class ClientPermissions {
     }
 
     private boolean has(AclResource resource, AclOperation operation, boolean deny) {
-        return acls.byResource().get(resource).values().stream()
+        return requireNonNull(acls.byResource().get(resource)).values().stream()
                 .anyMatch(acl -> acl.permissionType() == DENY == deny && isAboutClient(acl)
                         && (acl.operation() == ALL || acl.operation() == operation.code()));
     }

@@ -23,7 +23,7 @@ final class DenialLog {
     }
 
     void add(RequestContext context, AclOperation operation, ResourceType type, String name) {
-        Principal principal = context.client().principal();
+        Principal principal = context.client().requirePrincipal();
         denials.add(clock.nanoTime(), "Denied " + operation + " on " + type + " " + printable(name) + " to "
                 + principal.type() + ":" + principal.name() + " from " + context.client().address().host(),
                 " (" + context.api() + " of client " + printable(String.valueOf(context.clientId())) + ")");

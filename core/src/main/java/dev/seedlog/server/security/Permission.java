@@ -4,6 +4,7 @@ import dev.seedlog.metadata.AclOperation;
 import dev.seedlog.metadata.AclResource;
 import dev.seedlog.metadata.ResourceType;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A permission that the client of a request needs.
@@ -13,7 +14,8 @@ import java.util.function.Function;
  * @param nodesExempt whether the nodes of the cluster do not need it: clients with CLUSTER_ACTION
  * @param <Q> the request's type
  */
-public record Permission<Q>(AclOperation operation, ResourceType resourceType, Function<Q, String> resourceName,
+public record Permission<Q>(AclOperation operation, ResourceType resourceType,
+        @Nullable Function<Q, String> resourceName,
         boolean nodesExempt) {
 
     /** The name of the resource with type {@link ResourceType#CLUSTER}. */

@@ -1,5 +1,7 @@
 package dev.seedlog.server.security;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.base.config.ConfigException;
 import java.util.ArrayList;
 import java.util.List;
@@ -7,6 +9,7 @@ import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Derives the name of a principal from the distinguished name of its certificate, by the rules of {@code
@@ -58,7 +61,7 @@ public final class SslPrincipalMapper {
     }
 
     /** The name of the principal; null if no rule matches, so that the client must be rejected. */
-    public String map(String distinguishedName) {
+    public @Nullable String map(String distinguishedName) {
         for (Rule rule : rules) {
             String name = rule.apply(distinguishedName);
             if (name != null) {
@@ -69,8 +72,9 @@ public final class SslPrincipalMapper {
     }
 
     /** A rule; without a pattern it keeps every name. */
-    private record Rule(Pattern pattern, String replacement, String letterCase) {
+    private record Rule(@Nullable Pattern pattern, @Nullable String replacement, String letterCase) {
 
+        @Nullable
         String apply(String name) {
             if (pattern == null) {
                 return name;
@@ -98,7 +102,7 @@ public final class SslPrincipalMapper {
                 escaped.append(exists ? "" : "\\").append(reference.group());
                 copied = reference.end();
             }
-            return escaped.append(replacement, copied, replacement.length()).toString();
+            return escaped.append(replacement, copied, requireNonNull(replacement).length()).toString();
         }
     }
 }

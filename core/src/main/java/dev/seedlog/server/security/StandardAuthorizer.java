@@ -56,7 +56,7 @@ public final class StandardAuthorizer implements Authorizer {
 
     /** The authorizer in a node's configuration. */
     public static Authorizer of(NodeConfig node, MetadataView metadata, Clock clock, MemoryBudget budget) {
-        return node.config().getString(BrokerConfigKeys.AUTHORIZER_CLASS_NAME).isEmpty() ? NONE
+        return node.config().getRequiredString(BrokerConfigKeys.AUTHORIZER_CLASS_NAME).isEmpty() ? NONE
                 : new StandardAuthorizer(metadata, node.superUsers(),
                         node.config().getBoolean(BrokerConfigKeys.ALLOW_EVERYONE_IF_NO_ACL_FOUND), clock, budget);
     }
@@ -82,10 +82,10 @@ public final class StandardAuthorizer implements Authorizer {
             memory.evict();
             acls = current;
         }
-        Identity identity = new Identity(client.principal(), client.address().host());
+        Identity identity = new Identity(client.requirePrincipal(), client.address().host());
         ClientPermissions known = clients.get(identity);
         if (known == null) {
-            String principal = client.principal().inAcls();
+            String principal = client.requirePrincipal().inAcls();
             known = new ClientPermissions(acls, principal, identity.host(), superUsers.contains(principal),
                     // Before the metadata is loaded, there may be ACLs.
                     allowsWithoutAcl && !metadata.image().isEmpty(), memory);

@@ -6,6 +6,7 @@ import dev.seedlog.metadata.ResourceType;
 import dev.seedlog.server.security.ClientAccess;
 import dev.seedlog.server.security.Permission;
 import dev.seedlog.wire.ErrorCode;
+import org.jspecify.annotations.Nullable;
 
 /** Checks that several APIs have in common, and the authorized operations in responses. */
 public final class Checks {
@@ -17,7 +18,7 @@ public final class Checks {
     }
 
     /** The error for an operation on a topic. A null name is that of an unknown topic id, which the handler reports. */
-    public static ErrorCode topic(ClientAccess access, AclOperation operation, String name) {
+    public static ErrorCode topic(ClientAccess access, AclOperation operation, @Nullable String name) {
         return name == null ? ErrorCode.NONE : resource(access, operation, ResourceType.TOPIC, name);
     }
 

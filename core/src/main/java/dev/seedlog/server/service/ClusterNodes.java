@@ -9,6 +9,7 @@ import dev.seedlog.wire.metadata.RegisterBrokerRecord;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** The brokers with their addresses on the client's listener. */
 public final class ClusterNodes {
@@ -79,8 +80,8 @@ public final class ClusterNodes {
         return IntList.of(Arrays.copyOf(offline, count));
     }
 
-    /** A broker that is not fenced, or null. */
-    public static Node find(MetadataImage image, String listener, int brokerId) {
+    /** A broker that is not fenced. */
+    public static @Nullable Node find(MetadataImage image, String listener, int brokerId) {
         for (Node node : active(image, listener)) {
             if (node.id() == brokerId) {
                 return node;

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Removes denied items from requests, and adds their errors to the response, after the results of the others.
@@ -76,7 +77,8 @@ public record ItemFilter<Q extends WireMessage, I, A extends WireMessage, R>(
     }
 
     @SuppressWarnings("unchecked")
-    private static <Q extends WireMessage, A extends WireMessage> A failed(FailureResponse<Q> failure, Q request,
+    private static <Q extends WireMessage, A extends WireMessage> @Nullable A failed(FailureResponse<Q> failure,
+            Q request,
             short version, ErrorCode error) {
         return (A) failure.of(request, version, error);
     }

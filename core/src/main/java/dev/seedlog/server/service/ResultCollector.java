@@ -1,5 +1,7 @@
 package dev.seedlog.server.service;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.machine.Command;
 import dev.seedlog.machine.Decision;
 import dev.seedlog.machine.RejectedException;
@@ -68,7 +70,7 @@ public final class ResultCollector<A> {
                 throw new RejectedException(ErrorCode.MESSAGE_TOO_LARGE, RESPONSE_FULL);
             }
             Decision<T, P> decision = read.decide(at);
-            context.holdPart(decision.response());
+            context.holdPart(requireNonNull(decision.response()));
             return decision;
         };
     }

@@ -1,5 +1,6 @@
 package dev.seedlog.server.service;
 
+import dev.seedlog.base.LateInit;
 import dev.seedlog.server.pipeline.Parts;
 import dev.seedlog.server.pipeline.ShardOwnership;
 import dev.seedlog.server.pipeline.Splitter;
@@ -117,6 +118,7 @@ public class TopicSplitter<Q extends WireMessage, T, P, A extends WireMessage, R
     private final class Cursor {
         private final List<R> topics;
         private int nextTopic;
+        @LateInit
         private R topic;
         private List<S> partitions = List.of();
         private int nextPartition;

@@ -27,6 +27,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Verifies with the transaction coordinators that partitions belong to open transactions (KIP-890). For clients that do
@@ -106,7 +107,7 @@ public final class TransactionVerifier {
         private final long startNanos = env.clock().nanoTime();
         private final long lastRetryNanos = startNanos + maxRetryNanos;
         private long pauseNanos = Math.min(FIRST_RETRY_NANOS, retryNanos);
-        private Timer retry;
+        private @Nullable Timer retry;
 
         private Attempts(String transactionalId, TransactionProtocol protocol, List<Question> questions) {
             this.transactionalId = transactionalId;

@@ -8,4 +8,7 @@
  *
  * <p>ApiVersions and the SASL APIs are here as well, because every listener serves them.
  */
+@NullMarked
 package dev.seedlog.server.service;
+
+import org.jspecify.annotations.NullMarked;

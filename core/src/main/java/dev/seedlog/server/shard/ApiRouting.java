@@ -8,6 +8,7 @@ import dev.seedlog.server.pipeline.RequestStage;
 import dev.seedlog.server.pipeline.ShardOwnership;
 import dev.seedlog.server.pipeline.Splitter;
 import dev.seedlog.wire.WireMessage;
+import org.jspecify.annotations.Nullable;
 
 /** Routes the requests of a shard's clients to the owning shards, according to the API table. */
 public final class ApiRouting implements RequestStage {
@@ -33,10 +34,11 @@ public final class ApiRouting implements RequestStage {
     /**
      * Returns the handler that routes requests.
      *
-     * @param here the handler on this shard, or null
+     * @param here the handler on this shard
      */
     @Override
-    public <Q extends WireMessage> RequestHandler<Q> before(ApiDefinition<Q> api, RequestHandler<Q> here) {
+    public <Q extends WireMessage> @Nullable RequestHandler<Q> before(ApiDefinition<Q> api,
+            @Nullable RequestHandler<Q> here) {
         RequestOwner<Q> owner = api.owner();
         if (shards.shards() == 1 || owner instanceof RequestOwner.AnyShard) {
             return here;
@@ -49,7 +51,7 @@ public final class ApiRouting implements RequestStage {
     }
 
     private <Q extends WireMessage, A extends WireMessage> RequestHandler<Q> split(Splitter<Q, A> splitter,
-            RequestHandler<Q> here) {
+            @Nullable RequestHandler<Q> here) {
         return new SplitHandler<>(requests, splitter, shards, here);
     }
 }

@@ -1,5 +1,7 @@
 package dev.seedlog.server.shard;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.env.CloseReason;
 import dev.seedlog.request.ForwardedRequest;
 import dev.seedlog.request.RequestContext;
@@ -7,6 +9,7 @@ import dev.seedlog.request.RequestHandler;
 import dev.seedlog.server.pipeline.RequestPipeline;
 import dev.seedlog.wire.WireMessage;
 import java.util.function.ToIntFunction;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Handles requests that belong to one shard. Those of other shards are forwarded as received.
@@ -18,16 +21,17 @@ final class ForwardHandler<Q extends WireMessage> implements RequestHandler<Q> {
     private final ShardRequests requests;
     private final RequestPipeline clients;
     private final ToIntFunction<Q> shardOf;
-    private final RequestHandler<Q> here;
+    private final @Nullable RequestHandler<Q> here;
 
     /**
      * Creates the handler.
      *
      * @param clients the pipeline that has the current frame
      * @param shardOf returns the shard of a request
-     * @param here the handler on this shard, or null
+     * @param here the handler on this shard
      */
-    ForwardHandler(ShardRequests requests, RequestPipeline clients, ToIntFunction<Q> shardOf, RequestHandler<Q> here) {
+    ForwardHandler(ShardRequests requests, RequestPipeline clients, ToIntFunction<Q> shardOf,
+            @Nullable RequestHandler<Q> here) {
         this.requests = requests;
         this.clients = clients;
         this.shardOf = shardOf;
@@ -38,12 +42,12 @@ final class ForwardHandler<Q extends WireMessage> implements RequestHandler<Q> {
     public void handle(RequestContext context, Q request) {
         int shard = shardOf.applyAsInt(request);
         if (shard == requests.self()) {
-            here.handle(context, request);
+            requireNonNull(here).handle(context, request);
             return;
         }
         long number = requests.forward(shard, context, clients.frame(), new ForwardedRequest.Sender() {
             @Override
-            public void onResponse(WireMessage response) {
+            public void onResponse(@Nullable WireMessage response) {
                 if (response == null) {
                     context.respondNothing();
                 } else {

@@ -10,6 +10,7 @@ import dev.seedlog.server.pipeline.ApiDefinition;
 import dev.seedlog.server.pipeline.RequestPipeline;
 import dev.seedlog.server.pipeline.RequestStage;
 import dev.seedlog.wire.WireMessage;
+import org.jspecify.annotations.Nullable;
 
 /** Delays the responses of APIs that only the first shard handles, because they may contain new metadata. */
 public final class MetadataGateStage implements RequestStage {
@@ -30,14 +31,15 @@ public final class MetadataGateStage implements RequestStage {
     }
 
     @Override
-    public <Q extends WireMessage> RequestHandler<Q> before(ApiDefinition<Q> api, RequestHandler<Q> next) {
+    public <Q extends WireMessage> @Nullable RequestHandler<Q> before(ApiDefinition<Q> api,
+            @Nullable RequestHandler<Q> next) {
         return api.isOnEveryShard() ? next : this::handle;
     }
 
     private void handle(RequestContext context, WireMessage request) {
         ForwardedRequest origin = ForwardedRequest.of(context, context.client(), new ForwardedRequest.Sender() {
             @Override
-            public void onResponse(WireMessage response) {
+            public void onResponse(@Nullable WireMessage response) {
                 if (!gate.isHolding()) {
                     waiting.clear();
                 }

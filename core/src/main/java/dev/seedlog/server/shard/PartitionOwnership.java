@@ -4,6 +4,7 @@ import dev.seedlog.base.Uuid;
 import dev.seedlog.metadata.MetadataView;
 import dev.seedlog.metadata.TopicImage;
 import dev.seedlog.replica.PartitionOwners;
+import org.jspecify.annotations.Nullable;
 
 /** Finds the shard of a partition by topic id or name. */
 public final class PartitionOwnership {
@@ -32,7 +33,7 @@ public final class PartitionOwnership {
      *
      * @param topic null or empty in requests with topic ids
      */
-    public int of(Uuid topicId, String topic, int partition) {
+    public int of(Uuid topicId, @Nullable String topic, int partition) {
         if (topic != null && !topic.isEmpty()) {
             return owners.of(topic, partition);
         }

@@ -8,6 +8,7 @@ import dev.seedlog.server.connection.Loan;
 import dev.seedlog.wire.WireMessage;
 import dev.seedlog.wire.message.RequestHeader;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Messages between shards about clients' requests. Each request gets one {@link Response} or {@link Disconnect} with
@@ -41,7 +42,7 @@ sealed interface RequestMessage extends ShardMessage {
      * @param response the response, whose regions the receiver takes over; null if none is sent
      * @param workNanos the time that the shard has worked on the request
      */
-    record Response(long number, WireMessage response, long workNanos) implements RequestMessage {
+    record Response(long number, @Nullable WireMessage response, long workNanos) implements RequestMessage {
     }
 
     /** The client's connection must be closed. */

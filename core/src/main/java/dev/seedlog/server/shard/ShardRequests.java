@@ -1,6 +1,7 @@
 package dev.seedlog.server.shard;
 
 import dev.seedlog.base.BufferSlice;
+import dev.seedlog.base.LateInit;
 import dev.seedlog.env.Clock;
 import dev.seedlog.env.CloseReason;
 import dev.seedlog.env.WorkTime;
@@ -19,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import org.agrona.collections.Long2ObjectHashMap;
+import org.jspecify.annotations.Nullable;
 
 /** Sends requests to other shards, and handles theirs. */
 public final class ShardRequests {
@@ -31,6 +33,7 @@ public final class ShardRequests {
     private final Long2ObjectHashMap<Asked> asked = new Long2ObjectHashMap<>();
     private final List<Long2ObjectHashMap<ForwardedRequest>> served = new ArrayList<>();
     private final List<List<Loan>> borrowed = new ArrayList<>();
+    @LateInit
     private FrameLoans loans;
     private long lastNumber;
     private boolean closed;
@@ -165,7 +168,7 @@ public final class ShardRequests {
         WorkTime time = new WorkTime(clock);
         ForwardedRequest source = ForwardedRequest.of(budget, client, new ForwardedRequest.Sender() {
             @Override
-            public void onResponse(WireMessage response) {
+            public void onResponse(@Nullable WireMessage response) {
                 ForwardedRequest done = served.get(from).get(number);
                 // The response to a produce is no larger than its request, which is charged.
                 if (response instanceof ProduceResponse || mailed.tryAdd(response, done.version())) {

@@ -1,5 +1,7 @@
 package dev.seedlog.server.shard;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.env.CloseReason;
 import dev.seedlog.request.ForwardedRequest;
 import dev.seedlog.request.RequestContext;
@@ -14,6 +16,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Handles requests that may belong to several shards: splits them, and merges the responses. A request that only
@@ -27,7 +30,7 @@ final class SplitHandler<Q extends WireMessage, A extends WireMessage> implement
     private final ShardRequests requests;
     private final Splitter<Q, A> splitter;
     private final ShardOwnership shards;
-    private final RequestHandler<Q> here;
+    private final @Nullable RequestHandler<Q> here;
 
     /**
      * Creates the handler.
@@ -35,7 +38,7 @@ final class SplitHandler<Q extends WireMessage, A extends WireMessage> implement
      * @param here the handler on this shard
      */
     SplitHandler(ShardRequests requests, Splitter<Q, A> splitter, ShardOwnership shards,
-            RequestHandler<Q> here) {
+            @Nullable RequestHandler<Q> here) {
         this.requests = requests;
         this.splitter = splitter;
         this.shards = shards;
@@ -46,18 +49,18 @@ final class SplitHandler<Q extends WireMessage, A extends WireMessage> implement
     public void handle(RequestContext context, Q request) {
         Parts<Q> parts = splitter.split(request, shards);
         if (parts.isWhole() && parts.only() == requests.self()) {
-            here.handle(context, request);
+            requireNonNull(here).handle(context, request);
             return;
         }
         Joined joined = new Joined(context, request, parts);
         context.whenAbandoned(joined::abandon);
         for (int shard = 0; shard < requests.shards(); shard++) {
             if (parts.of(shard) != null && shard != requests.self()) {
-                joined.ask(shard, parts.of(shard));
+                joined.ask(shard, requireNonNull(parts.of(shard)));
             }
         }
         if (parts.of(requests.self()) != null) {
-            joined.askHere(parts.of(requests.self()));
+            joined.askHere(requireNonNull(parts.of(requests.self())));
         }
         joined.allAsked();
     }
@@ -71,10 +74,10 @@ final class SplitHandler<Q extends WireMessage, A extends WireMessage> implement
         private final Parts<Q> parts;
         private final List<A> responses = new ArrayList<>(Collections.nCopies(requests.shards(), null));
         private final long[] numbers = new long[requests.shards()];
-        private ForwardedRequest own;
+        private @Nullable ForwardedRequest own;
         private int missing = 1;
         private boolean responseWanted;
-        private CloseReason disconnect;
+        private @Nullable CloseReason disconnect;
         private boolean abandoned;
 
         private Joined(RequestContext context, Q request, Parts<Q> parts) {
@@ -108,7 +111,7 @@ final class SplitHandler<Q extends WireMessage, A extends WireMessage> implement
             return new ForwardedRequest.Sender() {
                 @Override
                 @SuppressWarnings("unchecked")
-                public void onResponse(WireMessage response) {
+                public void onResponse(@Nullable WireMessage response) {
                     numbers[shard] = NOT_ASKED;
                     responseWanted |= response != null;
                     responses.set(shard, (A) response);

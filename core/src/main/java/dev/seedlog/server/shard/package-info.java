@@ -17,4 +17,7 @@
  * <p><b>Metadata.</b> Each committed image goes to the other shards in order. A response that may reveal new metadata
  * waits until every shard has applied it ({@code MetadataGate}).
  */
+@NullMarked
 package dev.seedlog.server.shard;
+
+import org.jspecify.annotations.NullMarked;

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.zip.CRC32C;
+import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -27,7 +28,7 @@ final class MetricsSubscriptions {
     private static final String ALL_METRICS = "*";
 
     private final MetadataView metadata;
-    private ConfigsImage newest;
+    private @Nullable ConfigsImage newest;
     private Map<String, TreePMap<String, String>> settings = new TreeMap<>();
     private List<ClientMetricsConfig> subscriptions = List.of();
     private int version;

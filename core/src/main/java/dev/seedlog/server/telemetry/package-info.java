@@ -5,4 +5,7 @@
  * <p>The shard of a client's connection has its telemetry. A client can reconnect to any shard or node,
  * because all of them compute the same subscription.
  */
+@NullMarked
 package dev.seedlog.server.telemetry;
+
+import org.jspecify.annotations.NullMarked;

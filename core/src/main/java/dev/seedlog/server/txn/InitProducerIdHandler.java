@@ -1,5 +1,7 @@
 package dev.seedlog.server.txn;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.coordinator.CoordinatorRuntime;
 import dev.seedlog.machine.Producer;
 import dev.seedlog.machine.Rejection;
@@ -57,7 +59,7 @@ public final class InitProducerIdHandler {
                 : new Producer(request.producerId(), request.producerEpoch());
         Reply<InitProducerIdResponse> reply = MachineReplies.of(context,
                 rejection -> rejected(TransactionErrors.known(rejection.error(), knowsFenced)));
-        String id = request.transactionalId();
+        String id = requireNonNull(request.transactionalId());
         int timeoutMs = request.transactionTimeoutMs();
         coordinators.submit(id, machine -> machine.init(id, timeoutMs, present), context.guard(new Reply<>() {
             @Override

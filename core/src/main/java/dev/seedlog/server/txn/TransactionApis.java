@@ -23,6 +23,7 @@ import dev.seedlog.wire.message.InitProducerIdRequest;
 import dev.seedlog.wire.message.ListTransactionsRequest;
 import dev.seedlog.wire.message.ListTransactionsResponse;
 import dev.seedlog.wire.message.WriteTxnMarkersRequest;
+import org.jspecify.annotations.Nullable;
 
 /** The rows of producer ids and transactions. The shard of the transaction coordinator handles all but the markers. */
 final class TransactionApis {
@@ -84,11 +85,11 @@ final class TransactionApis {
     }
 
     /** Only brokers send several transactions in a request. */
-    private static String clusterIfBatched(AddPartitionsToTxnRequest request) {
+    private static @Nullable String clusterIfBatched(AddPartitionsToTxnRequest request) {
         return request.transactions().isEmpty() ? null : Permission.CLUSTER_NAME;
     }
 
-    private static String idIfSingle(AddPartitionsToTxnRequest request) {
+    private static @Nullable String idIfSingle(AddPartitionsToTxnRequest request) {
         return request.transactions().isEmpty() ? request.v3AndBelowTransactionalId() : null;
     }
 }

@@ -1,5 +1,7 @@
 package dev.seedlog.server.txn;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.base.Nanos;
 import dev.seedlog.base.Uuid;
 import dev.seedlog.coordinator.CoordinatorRuntime;
@@ -121,7 +123,7 @@ final class WriteTxnMarkersHandler {
         if (error != ErrorCode.NONE) {
             return pending.addRejected(error, null);
         }
-        AppendOutcome outcome = replica.leader().endTransaction(marker);
+        AppendOutcome outcome = requireNonNull(replica).requireLeader().endTransaction(marker);
         if (outcome.accepted() && outcome.baseOffset() < 0) {
             probes.hit("broker.marker.repeated");
         }

@@ -6,4 +6,7 @@
  *
  * <p>A handler converts requests and responses. The state of a transaction is in {@code dev.seedlog.txn}.
  */
+@NullMarked
 package dev.seedlog.server.txn;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,9 +1,12 @@
 package dev.seedlog.wire.frame;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.env.Connection;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Splits the byte stream of a connection into frames.
@@ -28,13 +31,13 @@ public final class FrameAssembler {
     private int sizeFilled;
 
     /** The buffer of the incomplete frame, or null, and the number of bytes in it. */
-    private MutableDirectBuffer partial;
+    private @Nullable MutableDirectBuffer partial;
     private int partialFilled;
 
-    /** Received bytes that are split later, because reads are held or a frame waits for memory; or null. */
-    private DirectBuffer waiting;
-    /** The former {@link #waiting} while it is split, or null. */
-    private DirectBuffer resumed;
+    /** Received bytes that are split later, because reads are held or a frame waits for memory. */
+    private @Nullable DirectBuffer waiting;
+    /** The former {@link #waiting} while it is split. */
+    private @Nullable DirectBuffer resumed;
     private boolean needsMemory;
     private boolean resuming;
 
@@ -212,7 +215,7 @@ public final class FrameAssembler {
             }
             return false;
         }
-        partial.putBytes(partialFilled, buffer, offset, copied);
+        requireNonNull(partial).putBytes(partialFilled, buffer, offset, copied);
         partialFilled = arrived;
         if (arrived < size) {
             connection.receiveInto(partial, arrived, Math.min(size, partial.capacity()) - arrived);
@@ -241,7 +244,7 @@ public final class FrameAssembler {
     }
 
     private void finishPartial() {
-        MutableDirectBuffer frame = partial;
+        MutableDirectBuffer frame = requireNonNull(partial);
         partial = null;
         partialFilled = 0;
         sizeFilled = 0;

@@ -11,6 +11,7 @@ import org.agrona.BitUtil;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The buffers of a shard for frames that arrive in several pieces. Sizes are powers of two, and common ones are reused.
@@ -55,7 +56,7 @@ public final class FrameBuffers implements FrameMemory {
     }
 
     @Override
-    public MutableDirectBuffer acquire(int frameBytes, int arrivedBytes, Runnable onFree) {
+    public @Nullable MutableDirectBuffer acquire(int frameBytes, int arrivedBytes, Runnable onFree) {
         return acquire(frameBytes, onFree);
     }
 
@@ -65,7 +66,7 @@ public final class FrameBuffers implements FrameMemory {
      *
      * @throws FrameSizeException if the process does not have enough memory at all
      */
-    public MutableDirectBuffer acquire(int sizeBytes, Runnable onFree) {
+    public @Nullable MutableDirectBuffer acquire(int sizeBytes, Runnable onFree) {
         int capacity = capacityFor(sizeBytes);
         if (capacity > MIN_BYTES && isFull()) {
             waiters.add(onFree);
@@ -90,7 +91,7 @@ public final class FrameBuffers implements FrameMemory {
      * Returns null if the process is out of direct memory while other buffers are in use. A client must not be able to
      * crash the node by announcing a large frame.
      */
-    private MutableDirectBuffer allocate(int capacity) {
+    private @Nullable MutableDirectBuffer allocate(int capacity) {
         try {
             return new UnsafeBuffer(memory.apply(capacity));
         } catch (OutOfMemoryError e) {
@@ -117,7 +118,7 @@ public final class FrameBuffers implements FrameMemory {
      *
      * @return the buffer; null if it was not released in this turn
      */
-    public MutableDirectBuffer keepReleased(DirectBuffer buffer) {
+    public @Nullable MutableDirectBuffer keepReleased(DirectBuffer buffer) {
         for (int i = freedThisTurn.size() - 1; i >= 0; i--) {
             if (freedThisTurn.get(i) == buffer) {
                 return freedThisTurn.remove(i);
@@ -199,7 +200,7 @@ public final class FrameBuffers implements FrameMemory {
         }
     }
 
-    private ArrayDeque<MutableDirectBuffer> shelf(int capacity) {
+    private @Nullable ArrayDeque<MutableDirectBuffer> shelf(int capacity) {
         return capacity > LARGEST_KEPT_BYTES
                 ? null : kept.get(Integer.numberOfTrailingZeros(capacity / MIN_BYTES));
     }

@@ -1,6 +1,7 @@
 package dev.seedlog.wire.frame;
 
 import org.agrona.MutableDirectBuffer;
+import org.jspecify.annotations.Nullable;
 
 /** The source of buffers for a connection's frames that arrive in several pieces. */
 public interface FrameMemory {
@@ -12,6 +13,7 @@ public interface FrameMemory {
      * @return null if there is no memory; then {@code onFree} is called once, in a later turn
      * @throws FrameSizeException if the process does not have enough memory at all
      */
+    @Nullable
     MutableDirectBuffer acquire(int frameBytes, int arrivedBytes, Runnable onFree);
 
     /** Releases a buffer. Its bytes are valid until the end of the turn. */

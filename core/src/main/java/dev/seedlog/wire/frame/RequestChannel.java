@@ -18,6 +18,7 @@ import dev.seedlog.wire.message.ResponseHeader;
 import java.util.ArrayDeque;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableDirectByteBuffer;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -101,7 +102,8 @@ public final class RequestChannel {
         }
     }
 
-    private boolean trySend(Api api, short version, WireMessage request, long timeoutNanos, ResponseHandler handler) {
+    private boolean trySend(Api api, short version, WireMessage request, long timeoutNanos,
+            @Nullable ResponseHandler handler) {
         int correlationId = nextCorrelationId;
         writer.wrap(encoded, 0);
         int frame = writer.beginFrame();

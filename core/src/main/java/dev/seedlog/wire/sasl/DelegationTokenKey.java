@@ -3,6 +3,7 @@ package dev.seedlog.wire.sasl;
 import dev.seedlog.base.config.BrokerConfigKeys;
 import dev.seedlog.base.config.Config;
 import java.nio.charset.StandardCharsets;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Computes the passwords of delegation tokens (KIP-48): a password is the HMAC of the token's id. All nodes have the
@@ -17,7 +18,7 @@ public final class DelegationTokenKey {
     }
 
     /** The key in {@code delegation.token.secret.key}; null if it is not set, which disables delegation tokens. */
-    public static DelegationTokenKey of(Config config) {
+    public static @Nullable DelegationTokenKey of(Config config) {
         String secret = config.getString(BrokerConfigKeys.DELEGATION_TOKEN_SECRET_KEY);
         return secret == null || secret.isEmpty() ? null
                 : new DelegationTokenKey(secret.getBytes(StandardCharsets.UTF_8));

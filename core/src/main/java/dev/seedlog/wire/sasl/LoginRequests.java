@@ -17,6 +17,7 @@ import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
+import org.jspecify.annotations.Nullable;
 
 /** The requests of a login as a client, and their responses: one SaslHandshake, then SaslAuthenticate. */
 final class LoginRequests {
@@ -47,7 +48,7 @@ final class LoginRequests {
     }
 
     /** The next request as a frame; null if the login is complete. */
-    byte[] next() {
+    byte @Nullable [] next() {
         if (!mechanismAccepted) {
             return frame(Api.SASL_HANDSHAKE, HANDSHAKE_VERSION, SaslHandshakeRequest.builder()
                     .mechanism(credentials.mechanismName()).build());

@@ -16,6 +16,7 @@ import org.jose4j.jwt.NumericDate;
 import org.jose4j.jwt.consumer.InvalidJwtException;
 import org.jose4j.jwt.consumer.JwtConsumerBuilder;
 import org.jose4j.lang.JoseException;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -32,7 +33,7 @@ final class NodeToken implements DocumentHandler {
     private final TokenEndpoint endpoint;
     private final Timer refresh;
     private final RepeatedEvents failures = new RepeatedEvents(LOG::error);
-    private String current;
+    private @Nullable String current;
     private long retryMs;
 
     /** Starts to read the token. */
@@ -45,6 +46,7 @@ final class NodeToken implements DocumentHandler {
     }
 
     /** The token; null before the first one was read. */
+    @Nullable
     String current() {
         return current;
     }

@@ -1,11 +1,12 @@
 package dev.seedlog.wire.sasl;
 
 import java.nio.charset.StandardCharsets;
+import org.jspecify.annotations.Nullable;
 
 /** Logs in with PLAIN. */
 final class PlainClient implements SaslClient {
 
-    private byte[] next;
+    private byte @Nullable [] next;
 
     PlainClient(String username, String password) {
         next = ("\u0000" + username + "\u0000" + password).getBytes(StandardCharsets.UTF_8);
@@ -22,7 +23,7 @@ final class PlainClient implements SaslClient {
     }
 
     @Override
-    public byte[] next() {
+    public byte @Nullable [] next() {
         return next;
     }
 }

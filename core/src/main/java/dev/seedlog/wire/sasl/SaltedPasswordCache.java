@@ -1,21 +1,22 @@
 package dev.seedlog.wire.sasl;
 
 import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 
 /** A password with its last salted form, so that a node computes it once and not for each connection. */
 final class SaltedPasswordCache {
 
     private final String password;
-    private byte[] salt;
+    private byte @Nullable [] salt;
     private int iterations;
-    private byte[] salted;
+    private byte @Nullable [] salted;
 
     SaltedPasswordCache(String password) {
         this.password = password;
     }
 
-    /** The salted password, or null. */
-    byte[] find(byte[] wantedSalt, int wantedIterations) {
+    /** The salted password. */
+    byte @Nullable [] find(byte[] wantedSalt, int wantedIterations) {
         return wantedIterations == iterations && Arrays.equals(wantedSalt, salt) ? salted : null;
     }
 

@@ -1,5 +1,7 @@
 package dev.seedlog.wire.sasl;
 
+import org.jspecify.annotations.Nullable;
+
 /** The client's side of one login with one mechanism. */
 public interface SaslClient {
 
@@ -23,5 +25,5 @@ public interface SaslClient {
     }
 
     /** The next message for the server; null if the login is complete. */
-    byte[] next();
+    byte @Nullable [] next();
 }

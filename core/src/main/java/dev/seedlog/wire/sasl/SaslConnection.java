@@ -1,5 +1,7 @@
 package dev.seedlog.wire.sasl;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.base.HostPort;
 import dev.seedlog.base.Nanos;
 import dev.seedlog.base.Outbound;
@@ -78,7 +80,7 @@ final class SaslConnection implements Connection {
         byte[] copy = new byte[(int) message.sizeBytes()];
         int at = 0;
         for (int i = 0; i < message.parts(); i++) {
-            message.buffer(i).getBytes(message.offset(i), copy, at, message.lengthBytes(i));
+            requireNonNull(message.buffer(i)).getBytes(message.offset(i), copy, at, message.lengthBytes(i));
             at += message.lengthBytes(i);
         }
         waiting.add(copy);
@@ -191,7 +193,7 @@ final class SaslConnection implements Connection {
                     advance();
                 }
             } catch (SaslException e) {
-                fail(e.getMessage(), CloseReason.AUTHENTICATION_FAILED);
+                fail(String.valueOf(e.getMessage()), CloseReason.AUTHENTICATION_FAILED);
             }
         }
 

@@ -1,7 +1,11 @@
 package dev.seedlog.wire.sasl;
 
+import static java.util.Objects.requireNonNull;
+
+import dev.seedlog.base.LateInit;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
+import org.jspecify.annotations.Nullable;
 
 /** Logs in with SCRAM, and checks that the server knows the credential as well (RFC 5802). */
 final class ScramClient implements SaslClient {
@@ -15,12 +19,13 @@ final class ScramClient implements SaslClient {
     private final SaltedPasswordCache passwords;
     private final String bareFirst;
     private final String nonce;
-    private String next;
+    private @Nullable String next;
+    @LateInit
     private byte[] salt;
     private int iterations;
-    private String authMessage;
-    private byte[] saltedPassword;
-    private SaltedPassword computation;
+    private @Nullable String authMessage;
+    private byte @Nullable [] saltedPassword;
+    private @Nullable SaltedPassword computation;
 
     ScramClient(ScramHash hash, String username, SaltedPasswordCache passwords, String nonce) {
         this.hash = hash;
@@ -81,11 +86,11 @@ final class ScramClient implements SaslClient {
     }
 
     private void prove() {
-        next += ",p=" + ScramMessage.base64(hash.proof(saltedPassword, authMessage));
+        next += ",p=" + ScramMessage.base64(hash.proof(requireNonNull(saltedPassword), requireNonNull(authMessage)));
     }
 
     @Override
-    public byte[] next() {
+    public byte @Nullable [] next() {
         return next == null ? null : next.getBytes(StandardCharsets.UTF_8);
     }
 }

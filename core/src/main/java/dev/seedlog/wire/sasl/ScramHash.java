@@ -6,6 +6,7 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
+import org.jspecify.annotations.Nullable;
 
 /** The hash function of a SCRAM mechanism, and the keys that are derived with it (RFC 5802, section 3). */
 public enum ScramHash {
@@ -30,8 +31,8 @@ public enum ScramHash {
         this.hmac = hmac;
     }
 
-    /** The hash with this number, or null. */
-    public static ScramHash forId(byte id) {
+    /** The hash with this number. */
+    public static @Nullable ScramHash forId(byte id) {
         for (ScramHash hash : values()) {
             if (hash.id == id) {
                 return hash;

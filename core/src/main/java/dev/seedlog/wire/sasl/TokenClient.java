@@ -2,6 +2,7 @@ package dev.seedlog.wire.sasl;
 
 import dev.seedlog.base.Nanos;
 import java.nio.charset.StandardCharsets;
+import org.jspecify.annotations.Nullable;
 
 /** Logs in with OAUTHBEARER (RFC 7628). */
 final class TokenClient implements SaslClient {
@@ -35,7 +36,7 @@ final class TokenClient implements SaslClient {
     }
 
     @Override
-    public byte[] next() {
+    public byte @Nullable [] next() {
         return accepted ? null
                 : ("n,,\u0001auth=Bearer " + token.current() + "\u0001\u0001").getBytes(StandardCharsets.UTF_8);
     }

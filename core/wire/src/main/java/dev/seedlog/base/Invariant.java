@@ -18,6 +18,7 @@ public final class Invariant {
      *
      * @throws InvariantViolation if it does not hold
      */
+    @Contract("false, _, _ -> fail")
     public static void check(boolean holds, String id, String what) {
         if (!holds) {
             throw new InvariantViolation(id, what);
@@ -30,6 +31,7 @@ public final class Invariant {
      * @param what the error message, with a {@code %d} for each number
      * @throws InvariantViolation if it does not hold
      */
+    @Contract("false, _, _, _, _ -> fail")
     public static void check(boolean holds, String id, String what, long first, long second) {
         if (!holds) {
             throw new InvariantViolation(id, String.format(Locale.ROOT, what, first, second));
@@ -41,6 +43,7 @@ public final class Invariant {
      *
      * @throws InvariantViolation if it does not hold
      */
+    @Contract("false, _, _, _ -> fail")
     public static void check(boolean holds, String id, TopicPartition partition, String what) {
         if (!holds) {
             throw new InvariantViolation(id, partition + ": " + what);
@@ -53,6 +56,7 @@ public final class Invariant {
      * @param what the error message, with a {@code %d} for each number
      * @throws InvariantViolation if it does not hold
      */
+    @Contract("false, _, _, _, _, _ -> fail")
     public static void check(boolean holds, String id, TopicPartition partition, String what, long first,
             long second) {
         if (!holds) {

@@ -2,6 +2,7 @@ package dev.seedlog.base;
 
 import java.util.Arrays;
 import org.agrona.DirectBuffer;
+import org.jspecify.annotations.Nullable;
 
 /** A message to send: a sequence of byte ranges and file regions. It is reusable, to avoid allocations. */
 public final class Outbound {
@@ -55,12 +56,12 @@ public final class Outbound {
     }
 
     /** The file region of a part, or null if the part is a byte range. */
-    public FileRegion region(int part) {
+    public @Nullable FileRegion region(int part) {
         return regions[part];
     }
 
     /** The buffer of a part, or null if the part is a file region. */
-    public DirectBuffer buffer(int part) {
+    public @Nullable DirectBuffer buffer(int part) {
         return buffers[part];
     }
 

@@ -1,10 +1,12 @@
 package dev.seedlog.wire;
 
+import dev.seedlog.base.Contract;
 import java.util.AbstractList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.RandomAccess;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An immutable list without null elements, backed by an array that is not shared. {@link List#copyOf} would copy the
@@ -32,7 +34,8 @@ public final class FixedList<T> extends AbstractList<T> implements RandomAccess 
      * @throws NullPointerException if an element is null
      */
     @SuppressWarnings("unchecked")
-    public static <T> FixedList<T> copyOf(Collection<? extends T> source) {
+    @Contract("!null -> !null")
+    public static <T> @Nullable FixedList<T> copyOf(@Nullable Collection<? extends T> source) {
         if (source == null || source instanceof FixedList) {
             return (FixedList<T>) source;
         }

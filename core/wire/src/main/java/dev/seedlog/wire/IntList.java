@@ -1,9 +1,11 @@
 package dev.seedlog.wire;
 
+import dev.seedlog.base.Contract;
 import java.util.AbstractList;
 import java.util.Collection;
 import java.util.List;
 import java.util.RandomAccess;
+import org.jspecify.annotations.Nullable;
 
 /** An immutable list of unboxed ints, such as replica ids and partition numbers. */
 public final class IntList extends AbstractList<Integer> implements RandomAccess {
@@ -35,7 +37,8 @@ public final class IntList extends AbstractList<Integer> implements RandomAccess
      *
      * @throws NullPointerException if an element is null
      */
-    public static IntList copyOf(Collection<Integer> source) {
+    @Contract("!null -> !null")
+    public static @Nullable IntList copyOf(@Nullable Collection<Integer> source) {
         if (source == null || source instanceof IntList) {
             return (IntList) source;
         }

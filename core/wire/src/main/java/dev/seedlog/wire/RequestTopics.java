@@ -19,7 +19,7 @@ public interface RequestTopics<Q, T, P> {
     /** A copy of a request with other topics. */
     Q withTopics(Q request, List<T> topics);
 
-    /** The name of a topic; null or empty in versions with topic ids. */
+    /** The name of a topic; empty in versions with topic ids. */
     String name(T topic);
 
     /** The id of a topic; zero in versions without topic ids. */

@@ -1,11 +1,15 @@
 package dev.seedlog.wire;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.base.BufferSlice;
+import dev.seedlog.base.LateInit;
 import dev.seedlog.base.Uuid;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.agrona.DirectBuffer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the protocol's types from a buffer. Each length and count is checked against the remaining bytes before memory
@@ -32,6 +36,7 @@ public final class WireReader {
     /** The estimate for a byte of a string or of a field of bytes, which handlers copy and responses repeat. */
     private static final int COPIES = 4;
 
+    @LateInit
     private DirectBuffer buffer;
     private int start;
     private int position;
@@ -161,7 +166,7 @@ public final class WireReader {
      * Reads a string. As in Kafka, invalid UTF-8 becomes replacement characters. These are longer than what they
      * replace, but each string that is read can be written.
      */
-    public String readString(boolean flexible, boolean nullable, String field) {
+    public @Nullable String readString(boolean flexible, boolean nullable, String field) {
         int length = checkedLength(flexible ? compactLength(field) : readInt16(field), nullable, field);
         if (length > MAX_STRING_BYTES) {
             throw malformed(field, "a string of " + length + " bytes is longer than " + MAX_STRING_BYTES);
@@ -181,13 +186,13 @@ public final class WireReader {
     }
 
     /** Reads bytes as a view of the buffer. */
-    public BufferSlice readBytes(boolean flexible, boolean nullable, String field) {
+    public @Nullable BufferSlice readBytes(boolean flexible, boolean nullable, String field) {
         BufferSlice bytes = readView(flexible, nullable, field);
         count(bytes == null ? 0 : (long) COPIES * bytes.lengthBytes(), field);
         return bytes;
     }
 
-    private BufferSlice readView(boolean flexible, boolean nullable, String field) {
+    private @Nullable BufferSlice readView(boolean flexible, boolean nullable, String field) {
         int length = checkedLength(flexible ? compactLength(field) : readInt32(field), nullable, field);
         if (length <= 0) {
             return length == 0 ? BufferSlice.EMPTY : null;
@@ -196,7 +201,7 @@ public final class WireReader {
     }
 
     /** Reads records as a view of the buffer. */
-    public Payload readRecords(boolean flexible, boolean nullable, String field) {
+    public @Nullable Payload readRecords(boolean flexible, boolean nullable, String field) {
         BufferSlice bytes = readView(flexible, nullable, field);
         return bytes == null ? null : Payload.of(bytes);
     }
@@ -234,7 +239,7 @@ public final class WireReader {
     }
 
     /** Reads an array of 1-byte numbers. */
-    public List<Byte> readInt8List(boolean flexible, boolean nullable, String field) {
+    public @Nullable List<Byte> readInt8List(boolean flexible, boolean nullable, String field) {
         int count = readCount(flexible, nullable, Byte.BYTES, field);
         if (count <= 0) {
             return count == 0 ? FixedList.empty() : null;
@@ -247,7 +252,7 @@ public final class WireReader {
     }
 
     /** Reads an array of 2-byte numbers. */
-    public List<Short> readInt16List(boolean flexible, boolean nullable, String field) {
+    public @Nullable List<Short> readInt16List(boolean flexible, boolean nullable, String field) {
         int count = readCount(flexible, nullable, Short.BYTES, field);
         if (count <= 0) {
             return count == 0 ? FixedList.empty() : null;
@@ -260,7 +265,7 @@ public final class WireReader {
     }
 
     /** Reads an array of 4-byte numbers. */
-    public IntList readInt32List(boolean flexible, boolean nullable, String field) {
+    public @Nullable IntList readInt32List(boolean flexible, boolean nullable, String field) {
         int count = readCount(flexible, nullable, Integer.BYTES, field);
         if (count <= 0) {
             return count == 0 ? IntList.empty() : null;
@@ -273,7 +278,7 @@ public final class WireReader {
     }
 
     /** Reads an array of 8-byte numbers. */
-    public List<Long> readInt64List(boolean flexible, boolean nullable, String field) {
+    public @Nullable List<Long> readInt64List(boolean flexible, boolean nullable, String field) {
         int count = readCount(flexible, nullable, Long.BYTES, field);
         if (count <= 0) {
             return count == 0 ? FixedList.empty() : null;
@@ -286,7 +291,7 @@ public final class WireReader {
     }
 
     /** Reads an array of UUIDs. */
-    public List<Uuid> readUuidList(boolean flexible, boolean nullable, String field) {
+    public @Nullable List<Uuid> readUuidList(boolean flexible, boolean nullable, String field) {
         int count = readCount(flexible, nullable, 2 * Long.BYTES, field);
         if (count <= 0) {
             return count == 0 ? FixedList.empty() : null;
@@ -299,14 +304,14 @@ public final class WireReader {
     }
 
     /** Reads an array of strings. */
-    public List<String> readStringList(boolean flexible, boolean nullable, String field) {
+    public @Nullable List<String> readStringList(boolean flexible, boolean nullable, String field) {
         int count = readCount(flexible, nullable, flexible ? Byte.BYTES : Short.BYTES, field);
         if (count <= 0) {
             return count == 0 ? FixedList.empty() : null;
         }
         FixedList.Filler<String> list = new FixedList.Filler<>(count);
         for (int i = 0; i < count; i++) {
-            list.add(readString(flexible, false, field));
+            list.add(requireNonNull(readString(flexible, false, field)));
         }
         return list.finish();
     }

@@ -1,5 +1,7 @@
 package dev.seedlog.wire;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.base.BufferSlice;
 import dev.seedlog.base.FileRegion;
 import dev.seedlog.base.Outbound;
@@ -11,6 +13,7 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import org.agrona.MutableDirectBuffer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Writes the protocol's types to a buffer, or only computes their size. File regions are not copied: {@link #addTo}
@@ -25,7 +28,7 @@ public final class WireWriter {
     private static final int VARINT_BITS = 7;
     private static final int VARINT_MORE = 0x80;
 
-    private MutableDirectBuffer buffer;
+    private @Nullable MutableDirectBuffer buffer;
     private int start;
     private int position;
     private long objects;
@@ -85,13 +88,13 @@ public final class WireWriter {
         for (int i = 0; i < regions.size(); i++) {
             int to = regionPositions[i];
             if (to > from) {
-                out.add(buffer, from, to - from);
+                out.add(requireNonNull(buffer), from, to - from);
             }
             out.add(regions.get(i));
             from = to;
         }
         if (position > from) {
-            out.add(buffer, from, position - from);
+            out.add(requireNonNull(buffer), from, position - from);
         }
     }
 

@@ -8,4 +8,7 @@
  * <p>Code for many APIs reaches topics and partitions through {@link dev.seedlog.wire.RequestTopics} and
  * {@link dev.seedlog.wire.ResponseTopics}. A response with a top-level error code has a factory {@code ofError}.
  */
+@NullMarked
 package dev.seedlog.wire;
+
+import org.jspecify.annotations.NullMarked;

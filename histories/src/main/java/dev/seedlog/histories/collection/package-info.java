@@ -1,2 +1,5 @@
 /** Checks sets and queues. */
+@NullMarked
 package dev.seedlog.histories.collection;
+
+import org.jspecify.annotations.NullMarked;

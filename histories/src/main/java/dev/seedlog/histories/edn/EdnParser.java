@@ -67,7 +67,7 @@ final class EdnParser {
         } catch (EdnIOException e) {
             throw e.getCause();
         } catch (EdnException | NumberFormatException e) {
-            throw error(in.isAtEnd() ? "the history is cut short: " + e.getMessage() : e.getMessage());
+            throw error(String.valueOf(in.isAtEnd() ? "the history is cut short: " + e.getMessage() : e.getMessage()));
         } catch (StackOverflowError e) {
             // edn-java recurses for each tag and within discarded values, where it calls no builder.
             throw error("values are nested too deep");

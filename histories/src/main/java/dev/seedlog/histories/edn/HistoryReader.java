@@ -38,7 +38,7 @@ public final class HistoryReader {
             rules.finish();
             return count;
         } catch (BadShapeException e) {
-            throw new UnreadableHistoryException(parser.line(), e.getMessage());
+            throw new UnreadableHistoryException(parser.line(), String.valueOf(e.getMessage()));
         } catch (UncheckedIOException e) {
             throw e.getCause();
         }

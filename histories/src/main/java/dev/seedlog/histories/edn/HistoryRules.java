@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Validates the entries of a history: indexes and times grow, a process runs one operation at a time and ends with an
@@ -22,7 +23,7 @@ final class HistoryRules {
 
     /** The state of a process. Without an invocation, no operation is open. */
     private static final class Process {
-        private Op open;
+        private @Nullable Op open;
         private long openLine;
         private long endedLine;
     }

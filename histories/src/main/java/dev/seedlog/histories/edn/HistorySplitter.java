@@ -20,6 +20,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Splits a history into files for other checkers: {@code partitions.edn} for Jepsen's Kafka workload, {@code lists.edn}
@@ -43,8 +44,8 @@ public final class HistorySplitter implements OpSink, Closeable {
     private final Deque<Entry> held = new ArrayDeque<>();
     /** The open invocations, by process. */
     private final Map<Integer, Entry> open = new HashMap<>();
-    /** The part of the last read or write of a register or a set, or null. */
-    private String lastPartOfReads;
+    /** The part of the last read or write of a register or a set. */
+    private @Nullable String lastPartOfReads;
 
     /** A file and its number of entries. */
     private static final class Part {
@@ -64,11 +65,11 @@ public final class HistorySplitter implements OpSink, Closeable {
     private static final class Entry {
         private final Op op;
         /** The file without its extension, or null for a read whose file is not known yet. */
-        private String part;
+        private @Nullable String part;
         /** Whether the read ended without a result. */
         private boolean unanswered;
 
-        private Entry(Op op, String part) {
+        private Entry(Op op, @Nullable String part) {
             this.op = op;
             this.part = part;
         }
@@ -130,7 +131,7 @@ public final class HistorySplitter implements OpSink, Closeable {
     }
 
     /** The file of an entry, or null if only its completion can show it. */
-    private String partOf(Op op) {
+    private @Nullable String partOf(Op op) {
         if (op.isNemesis()) {
             return op.f().equals(F.HISTORY_BEGIN) || op.f().equals(F.HISTORY_END) ? NONE : "partitions";
         }
@@ -151,7 +152,7 @@ public final class HistorySplitter implements OpSink, Closeable {
                 .anyMatch(step -> step instanceof Mop.Append || step instanceof Mop.ReadList);
     }
 
-    private String register(Object key) {
+    private String register(@Nullable Object key) {
         return key == null ? REGISTER : registers.computeIfAbsent(key, this::fileName);
     }
 

@@ -1,5 +1,7 @@
 package dev.seedlog.histories.edn;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.histories.Extras;
 import dev.seedlog.histories.F;
 import dev.seedlog.histories.Keyword;
@@ -10,6 +12,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** Converts the parsed maps of a history to entries. */
 final class OpDecoder {
@@ -52,14 +55,14 @@ final class OpDecoder {
         }
         if (hasKey(f, value) && extras.get(Extras.KEY) == null) {
             List<?> pair = (List<?>) value;
-            extras = extras.with(Extras.KEY, pair.get(0));
+            extras = extras.with(Extras.KEY, requireNonNull(pair).get(0));
             value = pair.get(1);
         }
         return new Op(index, time, process, type, f, ValueDecoder.client(f, value), extras);
     }
 
     /** Whether a value is {@code [key value]}, as in Jepsen's tests with independent registers. */
-    private static boolean hasKey(F f, Object value) {
+    private static boolean hasKey(F f, @Nullable Object value) {
         return value instanceof List<?> pair && pair.size() == 2
                 && (f.equals(F.READ) || f.equals(F.WRITE) || f.equals(F.CAS) && pair.get(1) instanceof List<?>);
     }

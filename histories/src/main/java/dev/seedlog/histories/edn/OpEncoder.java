@@ -14,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** Converts an entry to the maps, lists and keywords of the notation. Each map has its keys in a fixed order. */
 final class OpEncoder {
@@ -35,7 +36,7 @@ final class OpEncoder {
         return fields.map;
     }
 
-    private static Object value(OpValue value) {
+    private static @Nullable Object value(OpValue value) {
         if (value instanceof OpValue.Mops mops) {
             return mops.steps().stream().map(OpEncoder::mop).toList();
         } else if (value instanceof OpValue.Num num) {
@@ -134,7 +135,7 @@ final class OpEncoder {
         return Arrays.asList(offsetOrNil(offset), value);
     }
 
-    private static Long offsetOrNil(long offset) {
+    private static @Nullable Long offsetOrNil(long offset) {
         return offset < 0 ? null : offset;
     }
 
@@ -143,7 +144,7 @@ final class OpEncoder {
 
         private final Map<Keyword, Object> map = new LinkedHashMap<>();
 
-        private Fields put(String name, Object value) {
+        private Fields put(String name, @Nullable Object value) {
             map.put(new Keyword(name), value);
             return this;
         }

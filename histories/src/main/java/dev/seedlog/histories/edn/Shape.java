@@ -4,6 +4,7 @@ import dev.seedlog.histories.Keyword;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** Validates the types of parsed values. */
 final class Shape {
@@ -13,14 +14,14 @@ final class Shape {
     private Shape() {
     }
 
-    static long number(Object value, String what) {
+    static long number(@Nullable Object value, String what) {
         if (value instanceof Long number) {
             return number;
         }
         throw new BadShapeException(what + " should be a whole number and is " + text(value));
     }
 
-    static long numberOrNil(Object value, long nil, String what) {
+    static long numberOrNil(@Nullable Object value, long nil, String what) {
         return value == null ? nil : notNegative(value, what);
     }
 
@@ -62,14 +63,14 @@ final class Shape {
         throw new BadShapeException(what + " should be a keyword and is " + text(value));
     }
 
-    static List<?> list(Object value, String what) {
+    static List<?> list(@Nullable Object value, String what) {
         if (value instanceof List<?> list) {
             return list;
         }
         throw new BadShapeException(what + " should be a vector and is " + text(value));
     }
 
-    static List<?> pair(Object value, String what) {
+    static List<?> pair(@Nullable Object value, String what) {
         List<?> list = list(value, what);
         if (list.size() != 2) {
             throw new BadShapeException(what + " should have two elements and is " + text(value));
@@ -77,7 +78,7 @@ final class Shape {
         return list;
     }
 
-    static Map<?, ?> map(Object value, String what) {
+    static Map<?, ?> map(@Nullable Object value, String what) {
         if (value instanceof Map<?, ?> map) {
             return map;
         }
@@ -93,7 +94,7 @@ final class Shape {
     }
 
     /** Requires a map with no other keys than these. */
-    static Map<?, ?> fields(Object value, String what, String... names) {
+    static Map<?, ?> fields(@Nullable Object value, String what, String... names) {
         Map<?, ?> map = map(value, what);
         for (Object key : map.keySet()) {
             if (!(key instanceof Keyword keyword) || !List.of(names).contains(keyword.name())) {
@@ -111,11 +112,11 @@ final class Shape {
         return map.get(key);
     }
 
-    static Object fieldOrNil(Map<?, ?> map, String name) {
+    static @Nullable Object fieldOrNil(Map<?, ?> map, String name) {
         return map.get(new Keyword(name));
     }
 
-    static String text(Object value) {
+    static String text(@Nullable Object value) {
         String text = value == null ? "nil" : String.valueOf(value);
         return text.length() <= MAX_SHOWN ? text : text.substring(0, MAX_SHOWN) + "...";
     }

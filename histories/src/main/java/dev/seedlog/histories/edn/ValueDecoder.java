@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** Converts parsed values to the type that the function of their operation needs. */
 final class ValueDecoder {
@@ -25,7 +26,7 @@ final class ValueDecoder {
      *
      * @throws BadShapeException if it does not fit the function
      */
-    static OpValue client(F f, Object value) {
+    static OpValue client(F f, @Nullable Object value) {
         return switch (f.name()) {
             case "send", "poll", "txn" -> value == null ? OpValue.NIL : mops(value);
             case "assign", "subscribe" -> value == null ? OpValue.NIL
@@ -45,7 +46,7 @@ final class ValueDecoder {
     }
 
     /** Converts a value of a nemesis entry. */
-    static OpValue nemesis(F f, Object value) {
+    static OpValue nemesis(F f, @Nullable Object value) {
         return switch (f.name()) {
             case "history-begin", "history-end" -> num(value);
             case "key-profile" -> keyProfile(value);
@@ -55,15 +56,15 @@ final class ValueDecoder {
         };
     }
 
-    private static OpValue free(Object value) {
+    private static OpValue free(@Nullable Object value) {
         return value == null ? OpValue.NIL : new OpValue.Free(value);
     }
 
-    private static OpValue num(Object value) {
+    private static OpValue num(@Nullable Object value) {
         return OpValue.num(Shape.number(value, "the value"));
     }
 
-    private static OpValue cas(Object value) {
+    private static OpValue cas(@Nullable Object value) {
         List<?> pair = Shape.pair(value, "the value");
         return new OpValue.Cas(Shape.number(pair.get(0), "the old value"), Shape.number(pair.get(1), "the new value"));
     }
@@ -124,14 +125,14 @@ final class ValueDecoder {
         return new Polled(key, offsets, values);
     }
 
-    private static OpValue bounds(Object value) {
+    private static OpValue bounds(@Nullable Object value) {
         Map<?, ?> map = Shape.fields(value, "the value", "key", "start", "end");
         return new OpValue.Bounds(Shape.key(Shape.field(map, "key"), ":key"),
                 Shape.numberOrNil(Shape.fieldOrNil(map, "start"), NONE, ":start"),
                 Shape.numberOrNil(Shape.fieldOrNil(map, "end"), NONE, ":end"));
     }
 
-    private static OpValue membership(Object value) {
+    private static OpValue membership(@Nullable Object value) {
         Map<?, ?> map = Shape.fields(value, "the value", "group", "member", "generation", "keys");
         Object keys = Shape.fieldOrNil(map, "keys");
         return new OpValue.Membership(Shape.string(Shape.field(map, "group"), ":group"), member(map), generation(map),
@@ -147,7 +148,7 @@ final class ValueDecoder {
         return Shape.numberOrNil(Shape.fieldOrNil(map, "generation"), NONE, ":generation");
     }
 
-    private static OpValue offsets(Object value) {
+    private static OpValue offsets(@Nullable Object value) {
         Map<?, ?> map = Shape.fields(value, "the value", "group", "member", "generation", "keys", "offsets");
         String group = Shape.string(Shape.field(map, "group"), ":group");
         Object offsets = Shape.fieldOrNil(map, "offsets");
@@ -164,7 +165,7 @@ final class ValueDecoder {
         return new OpValue.Offsets(group, member(map), generation(map), keys, positions);
     }
 
-    private static OpValue keyProfile(Object value) {
+    private static OpValue keyProfile(@Nullable Object value) {
         Map<?, ?> map = Shape.fields(value, "the value", "key", "topic-id", "topic-partition", "replicas",
                 "cleanup", "unclean-election?", "read-committed?", "transactional?");
         String word = Shape.string(Shape.field(map, "cleanup"), ":cleanup");
@@ -181,7 +182,7 @@ final class ValueDecoder {
                 Shape.flag(Shape.field(map, "transactional?"), ":transactional?"));
     }
 
-    private static OpValue producerProfile(Object value) {
+    private static OpValue producerProfile(@Nullable Object value) {
         Map<?, ?> map = Shape.fields(value, "the value", "producer", "acks", "idempotent?", "ordered?");
         long acks = Shape.number(Shape.field(map, "acks"), ":acks");
         if (acks < ProducerProfile.ACKS_ALL || acks > 1) {
@@ -192,7 +193,7 @@ final class ValueDecoder {
                 Shape.flag(Shape.field(map, "ordered?"), ":ordered?"));
     }
 
-    private static OpValue seen(Object value) {
+    private static OpValue seen(@Nullable Object value) {
         Map<?, ?> map = Shape.fields(value, "the value", "anomaly", "what");
         return new Seen(Shape.keyword(Shape.field(map, "anomaly"), ":anomaly"),
                 Shape.string(Shape.field(map, "what"), ":what"));

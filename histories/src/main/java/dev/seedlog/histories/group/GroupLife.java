@@ -1,5 +1,7 @@
 package dev.seedlog.histories.group;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.histories.OpValue;
 import dev.seedlog.histories.Violation;
 import dev.seedlog.histories.Violations;
@@ -73,7 +75,7 @@ final class GroupLife {
             largest.remove(largest.size() - 1);
         }
         largest.add(new Joined(value.generation(), index));
-        for (long key : value.keys()) {
+        for (long key : requireNonNull(value.keys())) {
             Owner owner = owners.put(key, new Owner(member, value.generation(), index));
             if (owner != null && owner.member != member && owner.generation == value.generation()
                     && owner.member.generation == owner.generation && !owner.member.gone) {
@@ -88,8 +90,9 @@ final class GroupLife {
     void revoked(OpValue.Membership value) {
         Member member = members.get(value.member());
         if (member != null) {
-            value.keys().forEach(key -> owners.computeIfPresent(key, (same, owner) -> owner.member == member
-                    ? null : owner));
+            requireNonNull(value.keys())
+                    .forEach(key -> owners.computeIfPresent(key, (same, owner) -> owner.member == member
+                            ? null : owner));
             member.gone |= owners.values().stream().noneMatch(owner -> owner.member == member);
         }
     }

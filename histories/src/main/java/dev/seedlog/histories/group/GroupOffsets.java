@@ -3,6 +3,7 @@ package dev.seedlog.histories.group;
 import dev.seedlog.histories.Violations;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** The possible committed offsets of a group in one partition, in their order. */
 final class GroupOffsets {
@@ -59,7 +60,7 @@ final class GroupOffsets {
                 && writes.stream().noneMatch(each -> each.mayPart(other, write));
     }
 
-    private OffsetWrite largestBefore(OffsetWrite write) {
+    private @Nullable OffsetWrite largestBefore(OffsetWrite write) {
         OffsetWrite largest = null;
         for (OffsetWrite other : writes) {
             boolean before = other.byMember() && other.returnedAt() < write.invokedAt();

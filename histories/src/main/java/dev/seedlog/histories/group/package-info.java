@@ -1,2 +1,5 @@
 /** Checks consumer groups: the owners of partitions in each generation, and the committed offsets. */
+@NullMarked
 package dev.seedlog.histories.group;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,7 @@
 package dev.seedlog.histories.lists;
 
+import static java.util.Objects.requireNonNull;
+
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -8,6 +10,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** The dependencies between transactions, which are numbers here. An edge may have several types. */
 final class DependencyGraph {
@@ -84,10 +87,10 @@ final class DependencyGraph {
     }
 
     /**
-     * The shortest path, or null. Each transaction is visited at most twice: after an edge of the first type, and
+     * The shortest path. Each transaction is visited at most twice: after an edge of the first type, and
      * otherwise.
      */
-    private List<Integer> path(int start, int goal, CycleKind kind, int[] components) {
+    private @Nullable List<Integer> path(int start, int goal, CycleKind kind, int[] components) {
         Map<Integer, Integer> cameFrom = new HashMap<>();
         ArrayDeque<Integer> next = new ArrayDeque<>();
         int begin = 2 * start + (kind.apart() ? 1 : 0);
@@ -119,7 +122,7 @@ final class DependencyGraph {
 
     private static List<Integer> backwards(int end, int begin, Map<Integer, Integer> cameFrom) {
         List<Integer> way = new ArrayList<>();
-        for (int state = end;; state = cameFrom.get(state)) {
+        for (int state = end;; state = requireNonNull(cameFrom.get(state))) {
             way.add(state / 2);
             if (state == begin) {
                 Collections.reverse(way);

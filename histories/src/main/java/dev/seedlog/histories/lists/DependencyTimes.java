@@ -1,5 +1,7 @@
 package dev.seedlog.histories.lists;
 
+import static java.util.Objects.requireNonNull;
+
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -35,7 +37,7 @@ final class DependencyTimes {
     /** The outcome is unknown: the transaction may have taken effect at any time since it began, or not at all. */
     List<Long> ended(long transaction) {
         List<Long> all = before.remove(transaction);
-        all.forEach(from -> edges.add(new Edge(from, transaction)));
+        requireNonNull(all).forEach(from -> edges.add(new Edge(from, transaction)));
         return all;
     }
 
@@ -48,7 +50,7 @@ final class DependencyTimes {
         for (Edge edge : edges) {
             Integer to = numbers.get(edge.to);
             if (to != null) {
-                graph.add(numbers.get(edge.from), to, DependencyGraph.REALTIME);
+                graph.add(requireNonNull(numbers.get(edge.from)), to, DependencyGraph.REALTIME);
             }
         }
     }

@@ -1,5 +1,7 @@
 package dev.seedlog.histories.lists;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.histories.Mop;
 import dev.seedlog.histories.Op;
 import dev.seedlog.histories.OpSink;
@@ -97,8 +99,9 @@ public final class ListAppendChecker implements OpSink {
     /** Ends the history and returns the violations. Open transactions may have taken effect. */
     public Violations summary() {
         for (Op invoked : List.copyOf(open.values())) {
-            complete(open.remove(invoked.process()), new Op(invoked.index(), invoked.timeNanos(), invoked.process(),
-                    OpType.INFO, invoked.f(), invoked.value(), invoked.extras()));
+            complete(requireNonNull(open.remove(invoked.process())),
+                    new Op(invoked.index(), invoked.timeNanos(), invoked.process(),
+                            OpType.INFO, invoked.f(), invoked.value(), invoked.extras()));
         }
         ReadCheck reads = new ReadCheck(violations, this::list);
         possible.stream().filter(ListTxn::certain).forEach(reads::check);

@@ -1,5 +1,7 @@
 package dev.seedlog.histories.lists;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.histories.Mop;
 import dev.seedlog.histories.Violation;
 import dev.seedlog.histories.Violations;
@@ -11,12 +13,13 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** The appends and reads of a list, and the order of its values as far as reads show it. */
 final class Versions {
 
     /** The last value of an empty list. */
-    private static final Long NOTHING = null;
+    private static final @Nullable Long NOTHING = null;
 
     private final Object key;
     private final Map<Long, ListTxn> writers = new HashMap<>();
@@ -41,12 +44,13 @@ final class Versions {
         }
     }
 
-    /** The transaction that appended a value, or null. */
+    /** The transaction that appended a value. */
+    @Nullable
     ListTxn writer(Long value) {
         return writers.get(value);
     }
 
-    private static Long last(List<Long> values) {
+    private static @Nullable Long last(List<Long> values) {
         return values.isEmpty() ? NOTHING : values.get(values.size() - 1);
     }
 
@@ -55,8 +59,8 @@ final class Versions {
         List<Long> before = List.of();
         for (List<Long> values : sorted()) {
             if (!values.subList(0, Math.min(before.size(), values.size())).equals(before)) {
-                ListTxn one = reads.get(before);
-                ListTxn other = reads.get(values);
+                ListTxn one = requireNonNull(reads.get(before));
+                ListTxn other = requireNonNull(reads.get(values));
                 violations.add(ListAnomaly.INCOMPATIBLE_ORDER, Violation.NO_KEY, "list " + key + " was read as "
                         + before + " and as " + values, one.invokedAt(), one.returnedAt(), other.invokedAt(),
                         other.returnedAt());
@@ -98,7 +102,7 @@ final class Versions {
         }
     }
 
-    private void append(DependencyGraph graph, ListTxn by, Long before) {
+    private void append(DependencyGraph graph, ListTxn by, @Nullable Long before) {
         ListTxn writer = before == null ? null : writers.get(before);
         if (writer != null && writer.number() >= 0) {
             graph.add(writer.number(), by.number(), DependencyGraph.WW);

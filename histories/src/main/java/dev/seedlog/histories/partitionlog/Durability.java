@@ -1,5 +1,7 @@
 package dev.seedlog.histories.partitionlog;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.histories.partitionlog.Sent.Outcome;
 import java.util.HashMap;
 import java.util.List;
@@ -101,7 +103,7 @@ final class Durability {
                 .forEach(fact -> log.report(Anomaly.LOST_WRITE, fact,
                         fact + " was acknowledged and never read, though offset " + end
                                 + " was",
-                        fact.sent.invokedAt, fact.learntAt, lastRead.learntAt));
+                        fact.sent.invokedAt, fact.learntAt, requireNonNull(lastRead).learntAt));
         List<Fact> unseen = List.copyOf(log.facts.tailMap(end, false).values());
         if (!unseen.isEmpty()) {
             log.report(Anomaly.UNSEEN, unseen.size() + " acknowledged values were never read; the first one is "

@@ -1,6 +1,7 @@
 package dev.seedlog.histories.partitionlog;
 
 import dev.seedlog.histories.ProducerProfile;
+import org.jspecify.annotations.Nullable;
 
 /** A value of a partition and its send. It exists from the first entry that names it, which may be a read. */
 final class Sent {
@@ -17,9 +18,11 @@ final class Sent {
     long session;
     /** The number of sends before it. */
     int number;
-    /** The last record that was known to be in the log when this one was sent, or null. */
+    /** The last record that was known to be in the log when this one was sent. */
+    @Nullable
     Fact behind;
     /** The record key, or null if it is unknown. */
+    @Nullable
     Long recordKey;
     Outcome outcome = Outcome.PENDING;
     /** Whether it was sent at most once. */

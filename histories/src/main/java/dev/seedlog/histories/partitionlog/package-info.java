@@ -1,2 +1,5 @@
 /** Finds records that were lost, duplicated, reordered or skipped. Begin with {@code PartitionLogChecker}. */
+@NullMarked
 package dev.seedlog.histories.partitionlog;
+
+import org.jspecify.annotations.NullMarked;

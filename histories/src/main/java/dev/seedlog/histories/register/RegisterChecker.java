@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Checks that registers with reads, writes and compare-and-sets are linearizable: there must be an order of the
@@ -87,7 +88,7 @@ public final class RegisterChecker implements OpSink {
         }
     }
 
-    private static Access access(Op op, long invokedAt, long returnedAt) {
+    private static @Nullable Access access(Op op, long invokedAt, long returnedAt) {
         if (op.f().equals(F.READ)) {
             return op.value() instanceof OpValue.Num num
                     ? new Access(Access.Kind.READ, num.value(), num.value(), invokedAt, returnedAt)

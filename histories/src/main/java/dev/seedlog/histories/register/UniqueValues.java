@@ -1,5 +1,7 @@
 package dev.seedlog.histories.register;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.histories.Violations;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -7,6 +9,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Checks a register to which no value is written twice, in O(n log n). The write of a value and all reads of it are
@@ -23,7 +26,7 @@ final class UniqueValues {
     private static final class Value {
         private final Access writer;
         private final List<Access> readers = new ArrayList<>();
-        private Access replacedBy;
+        private @Nullable Access replacedBy;
 
         private Value(Access writer) {
             this.writer = writer;
@@ -33,8 +36,8 @@ final class UniqueValues {
     /** Values that follow each other immediately, with their earliest completion and latest invocation. */
     private static final class Block {
         private final List<Value> values = new ArrayList<>();
-        private Access earliestReturn;
-        private Access latestInvocation;
+        private @Nullable Access earliestReturn;
+        private @Nullable Access latestInvocation;
 
         private void extend(Value value) {
             extend(value.writer);
@@ -51,11 +54,11 @@ final class UniqueValues {
         }
 
         private long from() {
-            return earliestReturn.returnedAt();
+            return requireNonNull(earliestReturn).returnedAt();
         }
 
         private long to() {
-            return latestInvocation.invokedAt();
+            return requireNonNull(latestInvocation).invokedAt();
         }
     }
 
@@ -74,7 +77,7 @@ final class UniqueValues {
     }
 
     /** Creates the values of a register; null if a value is written twice. */
-    static UniqueValues of(String name, List<Access> accesses, Violations violations) {
+    static @Nullable UniqueValues of(String name, List<Access> accesses, Violations violations) {
         UniqueValues register = new UniqueValues(name, accesses, violations);
         for (Access access : accesses) {
             if (access.writes() && register.values.put(access.written(), new Value(access)) != null) {
@@ -127,7 +130,7 @@ final class UniqueValues {
     }
 
     /** All blocks; null if there are values that only explain each other. */
-    private List<Block> blocks() {
+    private @Nullable List<Block> blocks() {
         List<Block> blocks = new ArrayList<>();
         blocks.add(block(nothing));
         int placed = 0;
@@ -170,13 +173,14 @@ final class UniqueValues {
             Block own = new Block();
             own.extend(value);
             if (own.from() < value.writer.invokedAt()) {
-                add("value " + value.writer.written() + " was read before it was written", own.earliestReturn,
+                add("value " + value.writer.written() + " was read before it was written",
+                        requireNonNull(own.earliestReturn),
                         value.writer);
                 return false;
             }
             if (latest != null && own.from() < latest.invokedAt()) {
                 add("value " + latest.read() + " was found after value " + value.writer.written()
-                        + " had taken its place", own.earliestReturn, latest);
+                        + " had taken its place", requireNonNull(own.earliestReturn), latest);
                 return false;
             }
             latest = latest == null || latest.invokedAt() < own.to() ? own.latestInvocation : latest;
@@ -208,10 +212,12 @@ final class UniqueValues {
     }
 
     private void circle(Block one, Block other) {
-        RegisterChecker.report(violations, name, "value " + one.earliestReturn.written() + " was there "
-                + "before value " + other.latestInvocation.written() + ", and the other way round",
-                one.earliestReturn.invokedAt(), one.earliestReturn.returnedAt(), one.latestInvocation.invokedAt(),
-                one.latestInvocation.returnedAt(), other.earliestReturn.invokedAt(), other.earliestReturn.returnedAt(),
+        RegisterChecker.report(violations, name, "value " + requireNonNull(one.earliestReturn).written() + " was there "
+                + "before value " + requireNonNull(other.latestInvocation).written() + ", and the other way round",
+                one.earliestReturn.invokedAt(), one.earliestReturn.returnedAt(),
+                requireNonNull(one.latestInvocation).invokedAt(),
+                one.latestInvocation.returnedAt(), requireNonNull(other.earliestReturn).invokedAt(),
+                other.earliestReturn.returnedAt(),
                 other.latestInvocation.invokedAt(), other.latestInvocation.returnedAt());
     }
 

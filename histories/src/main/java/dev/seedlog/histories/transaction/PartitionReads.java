@@ -1,13 +1,14 @@
 package dev.seedlog.histories.transaction;
 
 import dev.seedlog.histories.KeyProfile;
+import org.jspecify.annotations.Nullable;
 
 /** The records that consumers have read from a transactional partition, to find missing ones. */
 final class PartitionReads {
 
     private static final long NEVER = Long.MAX_VALUE;
 
-    private KeyProfile profile;
+    private @Nullable KeyProfile profile;
     private boolean deletesRecords;
     private long highestOffset = -1;
     private long highestBy = -1;

@@ -16,6 +16,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Checks transactions that send to partitions and poll them. The guarantees for read_committed consumers:
@@ -139,7 +140,7 @@ public final class TransactionChecker implements OpSink {
         }
     }
 
-    private void read(Polled polled, Txn reader, long index) {
+    private void read(Polled polled, @Nullable Txn reader, long index) {
         PartitionReads partition = partition(polled.key());
         Map<Long, Txn.Sent> written = records.getOrDefault(polled.key(), Map.of());
         for (int i = 0; i < polled.size(); i++) {

@@ -2,6 +2,7 @@ package dev.seedlog.cli;
 
 import com.sun.management.HotSpotDiagnosticMXBean;
 import java.lang.management.ManagementFactory;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Some versions of the JDK corrupt memory when they decode hostile Base64 (CVE-2026-114938), which clients can send
@@ -19,7 +20,7 @@ final class Base64Flaw {
     }
 
     /** The warning for this JVM; null if it is safe. */
-    static String warning() {
+    static @Nullable String warning() {
         Runtime.Version version = Runtime.version();
         if (!isIn(version) || Boolean.getBoolean(AVOIDED) || !usesIntrinsics()) {
             return null;

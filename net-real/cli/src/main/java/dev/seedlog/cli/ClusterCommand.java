@@ -1,6 +1,7 @@
 package dev.seedlog.cli;
 
 import dev.seedlog.base.AgronaAccess;
+import dev.seedlog.base.LateInit;
 import dev.seedlog.base.config.ConfigException;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -25,6 +26,7 @@ public final class ClusterCommand implements Callable<Integer> {
     private final Class<?> nodeMain;
 
     @Spec
+    @LateInit
     private CommandSpec spec;
 
     @Option(names = {"-n", "--nodes"}, paramLabel = "N", defaultValue = "3",
@@ -43,6 +45,7 @@ public final class ClusterCommand implements Callable<Integer> {
 
     @Option(names = {"-d", "--dir"}, paramLabel = "DIR", defaultValue = "data/cluster",
             description = "The directory of the cluster, created if it does not exist (default: ${DEFAULT-VALUE}).")
+    @LateInit
     private Path folder;
 
     @Option(names = "--secure",

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Replaces references to secrets in configuration values, such as {@code ${file:/run/secrets/tls.properties:password}},
@@ -132,7 +133,7 @@ final class ConfigProviders {
         return settings.getOrDefault(PROVIDERS + "." + provider + PARAMETER + key, "");
     }
 
-    private static String found(String value, String problem) throws IOException {
+    private static String found(@Nullable String value, String problem) throws IOException {
         if (value == null) {
             throw new IOException(problem);
         }

@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The configuration of a node from all sources.
@@ -29,13 +30,13 @@ record ConfigSources(List<ConfigEntry> entries, List<String> warnings) {
     /**
      * Reads all sources.
      *
-     * @param file the properties file, or null
+     * @param file the properties file
      * @param overrides items of the form {@code key=value}
-     * @param dataDirectory the value of {@code --dir}, or null
+     * @param dataDirectory the value of {@code --dir}
      * @throws ConfigException if the file cannot be read or an override is malformed
      */
-    static ConfigSources read(Path file, Map<String, String> environment, List<String> overrides,
-            Path dataDirectory) {
+    static ConfigSources read(@Nullable Path file, Map<String, String> environment, List<String> overrides,
+            @Nullable Path dataDirectory) {
         EnvironmentEntries fromEnvironment = EnvironmentEntries.of(environment);
         List<ConfigEntry> entries = new ArrayList<>(fromEnvironment.entries());
         for (String override : overrides) {

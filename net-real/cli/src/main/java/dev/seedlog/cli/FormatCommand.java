@@ -1,5 +1,6 @@
 package dev.seedlog.cli;
 
+import dev.seedlog.base.LateInit;
 import dev.seedlog.base.config.NodeConfig;
 import dev.seedlog.metadata.ClusterFeatures;
 import dev.seedlog.metadata.MetadataRecord;
@@ -14,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -32,6 +34,7 @@ public final class FormatCommand implements Callable<Integer> {
     private final Map<String, String> environment;
 
     @Spec
+    @LateInit
     private CommandSpec spec;
 
     @Mixin
@@ -39,6 +42,7 @@ public final class FormatCommand implements Callable<Integer> {
 
     @Option(names = {"-t", "--cluster-id"}, paramLabel = "ID", required = true,
             description = "The cluster id, the same for all nodes.")
+    @LateInit
     private String clusterId;
 
     @Option(names = {"-s", "--standalone"},
@@ -51,7 +55,7 @@ public final class FormatCommand implements Callable<Integer> {
 
     @Option(names = {"-r", "--release-version"}, paramLabel = "VERSION",
             description = "The Kafka release whose metadata version and features the new cluster has (default: 4.3).")
-    private String release;
+    private @Nullable String release;
 
     @Option(names = {"-f", "--feature"}, paramLabel = "NAME=LEVEL",
             description = "Sets the level of a feature, instead of the release's; repeatable.")

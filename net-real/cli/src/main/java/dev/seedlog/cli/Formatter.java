@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Formats log directories on this machine. */
 final class Formatter {
@@ -38,7 +39,7 @@ final class Formatter {
     }
 
     /** The cluster id of these nodes, or a new one. */
-    static String clusterIdOf(List<NodeConfig> nodes) throws IOException {
+    static @Nullable String clusterIdOf(List<NodeConfig> nodes) throws IOException {
         for (NodeConfig node : nodes) {
             Path file = identityOf(node);
             if (isFormatted(node)) {

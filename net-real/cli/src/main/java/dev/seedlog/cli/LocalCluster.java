@@ -1,5 +1,7 @@
 package dev.seedlog.cli;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.base.HostPort;
 import dev.seedlog.base.config.Config;
 import dev.seedlog.base.config.ConfigException;
@@ -26,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A cluster of local processes. Each node is a broker and voter. Its folder has its configuration, data and log, so it
@@ -57,7 +60,7 @@ public final class LocalCluster implements AutoCloseable {
     private final List<String> overrides;
     private final Listener listener;
     private final Map<Integer, Process> processes = new TreeMap<>();
-    private ClusterSecurity security;
+    private @Nullable ClusterSecurity security;
     private int metricsPort;
 
     /**
@@ -154,8 +157,9 @@ public final class LocalCluster implements AutoCloseable {
         for (int node = 1; node <= ports.nodes(); node++) {
             configs.add(prepare(node));
         }
-        FormatOptions options = new FormatOptions(Formatter.clusterIdOf(configs), false, true, ClusterFeatures.LATEST,
-                credentials(configs.get(0)));
+        FormatOptions options =
+                new FormatOptions(requireNonNull(Formatter.clusterIdOf(configs)), false, true, ClusterFeatures.LATEST,
+                        credentials(configs.get(0)));
         for (NodeConfig config : configs) {
             Formatter.format(config, new FormatProgram(config, CodecInstances.fastest(), options));
         }
@@ -219,7 +223,7 @@ public final class LocalCluster implements AutoCloseable {
 
     /** The last process of a node. */
     public synchronized ProcessHandle process(int node) {
-        return processes.get(node).toHandle();
+        return requireNonNull(processes.get(node)).toHandle();
     }
 
     /** Kills the process of a node if it is running. */

@@ -9,6 +9,7 @@ import dev.seedlog.monitor.MonitoredNode;
 import dev.seedlog.monitor.ProcessMetrics;
 import dev.seedlog.real.RealNode;
 import java.io.IOException;
+import org.jspecify.annotations.Nullable;
 
 /** Shows a node by JMX and, if a port is configured, over HTTP. */
 final class NodeMonitor {
@@ -22,10 +23,10 @@ final class NodeMonitor {
      * @return the HTTP server, or null without a port
      * @throws IOException if the port cannot be bound
      */
-    static MonitorServer start(Config config, RealNode node) throws IOException {
+    static @Nullable MonitorServer start(Config config, RealNode node) throws IOException {
         MonitoredNode monitored = new MonitoredNode() {
             @Override
-            public MetricReport report(long timeoutMs) {
+            public @Nullable MetricReport report(long timeoutMs) {
                 MetricReport report = node.report(timeoutMs);
                 if (report != null) {
                     ProcessMetrics.addTo(report, BuildVersion.version(), BuildVersion.commit());
@@ -45,7 +46,7 @@ final class NodeMonitor {
         };
         MetricsMBeanServerBuilder.show(monitored);
         return config.isSet(BrokerConfigKeys.SEEDLOG_METRICS_PORT)
-                ? MonitorServer.start(config.getString(BrokerConfigKeys.SEEDLOG_METRICS_HOST),
+                ? MonitorServer.start(config.getRequiredString(BrokerConfigKeys.SEEDLOG_METRICS_HOST),
                         config.getInt(BrokerConfigKeys.SEEDLOG_METRICS_PORT), monitored)
                 : null;
     }

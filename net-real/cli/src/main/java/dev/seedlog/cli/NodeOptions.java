@@ -8,13 +8,14 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** The command line options for a node's configuration. */
 public final class NodeOptions {
 
     @Option(names = {"-c", "--config"}, paramLabel = "FILE", description = "The file server.properties.")
-    private Path configFile;
+    private @Nullable Path configFile;
 
     @Option(names = {"-o", "--override"}, paramLabel = "KEY=VALUE", arity = "1",
             description = "Sets a configuration; repeatable.")
@@ -22,7 +23,7 @@ public final class NodeOptions {
 
     @Option(names = {"-d", "--dir"}, paramLabel = "DIR",
             description = "The data directory, instead of log.dirs; created if it does not exist.")
-    private Path dataDirectory;
+    private @Nullable Path dataDirectory;
 
     /**
      * Reads and validates the configuration, prints warnings to {@code err}, and prepares the directories.

@@ -1,6 +1,7 @@
 package dev.seedlog.cli;
 
 import dev.seedlog.base.HostPort;
+import dev.seedlog.base.LateInit;
 import dev.seedlog.base.config.NodeConfig;
 import dev.seedlog.monitor.MonitorServer;
 import dev.seedlog.node.BrokerProgram;
@@ -84,6 +85,7 @@ final class RealNodeRunner implements NodeRunner {
         private final boolean stopWhenReady;
         private final CountDownLatch ended = new CountDownLatch(1);
         private final CountDownLatch known = new CountDownLatch(1);
+        @LateInit
         private volatile RealNode node;
         private volatile int status = ExitStatus.OK;
 

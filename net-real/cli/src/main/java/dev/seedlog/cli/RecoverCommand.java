@@ -1,5 +1,6 @@
 package dev.seedlog.cli;
 
+import dev.seedlog.base.LateInit;
 import dev.seedlog.base.config.NodeConfig;
 import dev.seedlog.node.RecoverOptions;
 import dev.seedlog.node.RecoverProgram;
@@ -10,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -28,6 +30,7 @@ public final class RecoverCommand implements Callable<Integer> {
     private final Map<String, String> environment;
 
     @Spec
+    @LateInit
     private CommandSpec spec;
 
     @Mixin
@@ -39,7 +42,7 @@ public final class RecoverCommand implements Callable<Integer> {
 
     @Option(names = "--use", paramLabel = "DIR",
             description = "Takes the copy in this directory even if it is not the newest.")
-    private Path chosen;
+    private @Nullable Path chosen;
 
     @Option(names = "--execute", description = "Carries out the plan. All nodes of the cluster must be stopped.")
     private boolean execute;

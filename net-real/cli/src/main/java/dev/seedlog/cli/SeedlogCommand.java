@@ -1,5 +1,6 @@
 package dev.seedlog.cli;
 
+import dev.seedlog.base.LateInit;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -19,6 +20,7 @@ public final class SeedlogCommand implements Runnable {
     private static final int HELP_WIDTH = 110;
 
     @Spec
+    @LateInit
     private CommandSpec spec;
 
     /** A command line with these commands and {@code help}. */
@@ -58,7 +60,7 @@ public final class SeedlogCommand implements Runnable {
         boolean noSuchCommand = command.getCommandSpec().parent() == null && arguments.length > 0
                 && error instanceof UnmatchedArgumentException && !arguments[0].startsWith("-");
         String what = noSuchCommand ? "there is no command '" + arguments[0] + "'"
-                : error.getMessage().lines().findFirst().orElse("");
+                : String.valueOf(error.getMessage()).lines().findFirst().orElse("");
         command.getErr().println(name + ": " + what + " ('" + name + " --help' shows the usage)");
         return ExitStatus.USAGE;
     }

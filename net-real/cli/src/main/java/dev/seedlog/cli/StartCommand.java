@@ -1,5 +1,6 @@
 package dev.seedlog.cli;
 
+import dev.seedlog.base.LateInit;
 import dev.seedlog.base.config.ConfigException;
 import dev.seedlog.base.config.NodeConfig;
 import dev.seedlog.logging.LogOutput;
@@ -30,6 +31,7 @@ public final class StartCommand implements Callable<Integer> {
     private final Map<String, String> environment;
 
     @Spec
+    @LateInit
     private CommandSpec spec;
 
     @Mixin

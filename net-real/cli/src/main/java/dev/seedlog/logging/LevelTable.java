@@ -1,10 +1,13 @@
 package dev.seedlog.logging;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.env.LogLevels;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.event.Level;
 
 /** The levels of packages and loggers. A logger without a level has that of the closest package, or else the root's. */
@@ -23,17 +26,17 @@ final class LevelTable {
      *
      * @param root the lowest printed level; null for none
      */
-    LevelTable(Level root) {
+    LevelTable(@Nullable Level root) {
         this(Map.of(LogLevels.ROOT, root == null ? OFF : root.toInt()));
     }
 
     private LevelTable(Map<String, Integer> set) {
         this.set = set;
-        this.root = set.get(LogLevels.ROOT);
+        this.root = requireNonNull(set.get(LogLevels.ROOT));
     }
 
     /** This table with another level for a logger or package; null removes it. */
-    LevelTable with(String name, Level level) {
+    LevelTable with(String name, @Nullable Level level) {
         Map<String, Integer> changed = new TreeMap<>(set);
         if (level == null) {
             changed.remove(name);

@@ -4,6 +4,7 @@ import java.io.PrintStream;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.Locale;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.event.Level;
 
 /**
@@ -46,7 +47,7 @@ public final class LogOutput {
     }
 
     /** Sets the level of a logger or package; null for that of its parent. */
-    static synchronized void level(String logger, Level level) {
+    static synchronized void level(String logger, @Nullable Level level) {
         LogOutput before = current;
         current = new LogOutput(before.out, before.clock, before.levels.with(logger, level), before.format,
                 before.nodeId);
@@ -57,7 +58,7 @@ public final class LogOutput {
     }
 
     /** Sets another time and node for the log lines of this thread; null restores the default. */
-    public static void onThisThread(ThreadLog log) {
+    public static void onThisThread(@Nullable ThreadLog log) {
         if (log == null) {
             THREAD.remove();
         } else {
@@ -77,7 +78,7 @@ public final class LogOutput {
     }
 
     /** Parses a level; null for {@code off}. */
-    static Level parseLevel(String name) {
+    static @Nullable Level parseLevel(String name) {
         if (name.strip().equalsIgnoreCase(OFF)) {
             return null;
         }
@@ -90,7 +91,7 @@ public final class LogOutput {
         }
     }
 
-    private static Level configuredLevel() {
+    private static @Nullable Level configuredLevel() {
         String name = configured(LEVEL_PROPERTY, LEVEL_VARIABLE);
         return name == null ? Level.INFO : parseLevel(name);
     }
@@ -100,7 +101,7 @@ public final class LogOutput {
         return name == null ? LogFormat.TEXT : LogFormat.parse(name);
     }
 
-    private static String configured(String property, String variable) {
+    private static @Nullable String configured(String property, String variable) {
         String value = System.getProperty(property);
         if (value == null) {
             value = System.getenv(variable);

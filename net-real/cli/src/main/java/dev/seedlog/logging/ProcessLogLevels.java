@@ -3,6 +3,7 @@ package dev.seedlog.logging;
 import dev.seedlog.env.LogLevels;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
@@ -21,7 +22,7 @@ public final class ProcessLogLevels implements LogLevels {
     }
 
     @Override
-    public void set(String logger, String level) {
+    public void set(String logger, @Nullable String level) {
         LogOutput.level(logger, level == null ? null : Level.valueOf(level));
     }
 }

@@ -2,6 +2,7 @@ package dev.seedlog.logging;
 
 import java.util.LinkedHashMap;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** Suppresses equal lines for a minute and counts them, so that a loop of errors does not fill the disk. */
 final class RepeatedLines {
@@ -29,7 +30,7 @@ final class RepeatedLines {
      * @param message the line
      * @return the line with the number of suppressed ones, or null to suppress it
      */
-    synchronized String admit(String message, long nowMillis) {
+    synchronized @Nullable String admit(String message, long nowMillis) {
         Line line = known.get(message);
         if (line == null) {
             line = new Line();

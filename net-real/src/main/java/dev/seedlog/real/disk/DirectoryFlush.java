@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** A flush of a directory. Requests before its start share it, because thousands of logs may be in one directory. */
 final class DirectoryFlush {
@@ -43,8 +44,9 @@ final class DirectoryFlush {
     /**
      * Flushes the directory, on a helper thread.
      *
-     * @return the error, or null
+     * @return the error, if any
      */
+    @Nullable
     DiskException run() {
         begin();
         try (FileChannel channel = FileChannel.open(at, StandardOpenOption.READ)) {
@@ -56,7 +58,7 @@ final class DirectoryFlush {
     }
 
     /** Reports the result to all, on the shard. */
-    void complete(DiskException failure) {
+    void complete(@Nullable DiskException failure) {
         for (DiskDone done : waiting) {
             done.onDone(failure);
         }

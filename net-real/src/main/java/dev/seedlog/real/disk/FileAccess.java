@@ -36,7 +36,7 @@ public enum FileAccess {
 
     /** The access in a node's configuration. */
     public static FileAccess of(Config config) {
-        return valueOf(config.getString(BrokerConfigKeys.SEEDLOG_FILE_ACCESS).toUpperCase(Locale.ROOT));
+        return valueOf(config.getRequiredString(BrokerConfigKeys.SEEDLOG_FILE_ACCESS).toUpperCase(Locale.ROOT));
     }
 
     /** Creates a directory and its missing parents. */

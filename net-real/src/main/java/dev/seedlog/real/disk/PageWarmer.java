@@ -6,6 +6,7 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Loads file ranges into the page cache; each helper thread has one. On Linux they are sent to the null device, which
@@ -17,15 +18,15 @@ final class PageWarmer {
     private static final String NULL_DEVICE = "/dev/null";
     private static final ThreadLocal<PageWarmer> OF_THREAD = ThreadLocal.withInitial(PageWarmer::new);
 
-    private FileChannel nullDevice = openNullDevice();
-    private ByteBuffer scratch;
+    private @Nullable FileChannel nullDevice = openNullDevice();
+    private @Nullable ByteBuffer scratch;
 
     static PageWarmer ofThread() {
         return OF_THREAD.get();
     }
 
     /** On other systems, a transfer may use a mapping that a null device never reads. */
-    private static FileChannel openNullDevice() {
+    private static @Nullable FileChannel openNullDevice() {
         if (!System.getProperty("os.name").equals("Linux") || !new File(NULL_DEVICE).exists()) {
             return null;
         }

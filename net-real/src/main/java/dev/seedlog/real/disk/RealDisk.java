@@ -1,5 +1,7 @@
 package dev.seedlog.real.disk;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.env.DirectoryEntry;
 import dev.seedlog.env.Disk;
 import dev.seedlog.env.DiskDone;
@@ -27,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.ToLongFunction;
+import org.jspecify.annotations.Nullable;
 
 /** The file system for one shard. */
 public final class RealDisk implements Disk {
@@ -87,7 +90,7 @@ public final class RealDisk implements Disk {
                 entries.add(new DirectoryEntry(entry.getFileName().toString(), Files.isDirectory(entry)));
             }
         } catch (DirectoryIteratorException e) {
-            throw DiskErrors.of(directory, "listing", e.getCause());
+            throw DiskErrors.of(directory, "listing", requireNonNull(e.getCause()));
         } catch (IOException e) {
             throw DiskErrors.of(directory, "listing", e);
         }
@@ -169,7 +172,7 @@ public final class RealDisk implements Disk {
     }
 
     @Override
-    public DiskLock tryLock(String path) {
+    public @Nullable DiskLock tryLock(String path) {
         try {
             return RealDiskLock.tryLock(pathOf(path), openFiles, access);
         } catch (IOException e) {

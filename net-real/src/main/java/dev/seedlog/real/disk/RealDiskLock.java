@@ -1,5 +1,7 @@
 package dev.seedlog.real.disk;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.env.DiskLock;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -8,6 +10,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -38,9 +41,9 @@ final class RealDiskLock implements DiskLock, OpenFiles.Entry {
      *
      * @return null if it is locked already
      */
-    static RealDiskLock tryLock(Path file, OpenFiles openFiles, FileAccess access) throws IOException {
+    static @Nullable RealDiskLock tryLock(Path file, OpenFiles openFiles, FileAccess access) throws IOException {
         Path absolute = file.toAbsolutePath();
-        Path path = absolute.getParent().toRealPath().resolve(absolute.getFileName());
+        Path path = requireNonNull(absolute.getParent()).toRealPath().resolve(absolute.getFileName());
         if (!HELD_BY_THIS_PROCESS.add(path)) {
             return null;
         }

@@ -6,6 +6,7 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.StampedLock;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -24,8 +25,8 @@ final class SharedFile implements OpenFiles.Entry {
     /** Regions are sent with the read lock, so that a truncation cannot change bytes during a transfer. */
     private final StampedLock truncations = new StampedLock();
     private volatile long generation;
-    /** The first failed flush, after which no other can be trusted, or null. */
-    private volatile DiskException flushFailure;
+    /** The first failed flush, after which no other can be trusted. */
+    private volatile @Nullable DiskException flushFailure;
 
     SharedFile(String path, FileChannel channel, OpenFiles openFiles) {
         this.path = path;
@@ -91,8 +92,9 @@ final class SharedFile implements OpenFiles.Entry {
      * Flushes the file. After a failure, the system may have dropped the dirty pages, so a later flush would succeed
      * without effect.
      *
-     * @return the first error, or null
+     * @return the first error
      */
+    @Nullable
     DiskException flush(boolean withMetadata) {
         if (flushFailure == null) {
             try {

@@ -3,4 +3,7 @@
  * dev.seedlog.real.disk.DiskTasks} runs its flushes and prefetches on other threads. A {@link
  * dev.seedlog.real.disk.RealFileRegion} can be sent by any shard.
  */
+@NullMarked
 package dev.seedlog.real.disk;
+
+import org.jspecify.annotations.NullMarked;

@@ -6,6 +6,7 @@ import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -35,7 +36,7 @@ final class HostNames {
     }
 
     /** The addresses of a literal address or of localhost; null if DNS is needed; empty if malformed. */
-    static InetAddress[] withoutLookup(String host) {
+    static InetAddress @Nullable [] withoutLookup(String host) {
         try {
             if (host.indexOf(':') >= 0) {
                 return new InetAddress[] {InetAddress.getByName("[" + host + "]")};
@@ -72,8 +73,8 @@ final class HostNames {
         thread.shutdown();
     }
 
-    /** The bytes of a dotted IPv4 address, or null. */
-    private static byte[] ipv4Of(String host) {
+    /** The bytes of a dotted IPv4 address. */
+    private static byte @Nullable [] ipv4Of(String host) {
         String[] numbers = host.split("\\.", -1);
         if (numbers.length != IPV4_BYTES) {
             return null;

@@ -2,6 +2,7 @@ package dev.seedlog.real.network;
 
 import dev.seedlog.real.base.NioViews;
 import java.nio.ByteBuffer;
+import org.jspecify.annotations.Nullable;
 
 /** The buffers that the connections of a shard share. */
 final class NetworkBuffers {
@@ -11,8 +12,8 @@ final class NetworkBuffers {
     private final ReceiveSlab slab;
     private final SendArena arena = new SendArena();
     private final NioViews views = new NioViews();
-    private ByteBuffer discarded;
-    private TlsBuffers tls;
+    private @Nullable ByteBuffer discarded;
+    private @Nullable TlsBuffers tls;
 
     NetworkBuffers(int receiveSlabBytes) {
         this.slab = new ReceiveSlab(receiveSlabBytes);

@@ -1,7 +1,10 @@
 package dev.seedlog.real.network;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.base.HostPort;
 import dev.seedlog.base.Invariant;
+import dev.seedlog.base.LateInit;
 import dev.seedlog.base.Outbound;
 import dev.seedlog.env.CloseReason;
 import dev.seedlog.env.Connection;
@@ -15,6 +18,7 @@ import java.nio.channels.SocketChannel;
 import java.util.concurrent.TimeUnit;
 import org.agrona.CloseHelper;
 import org.agrona.MutableDirectBuffer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A TCP connection. It is read at most once per turn, and written once at its end. Events outside of the network phase,
@@ -32,15 +36,18 @@ class RealConnection implements Connection, SelectableConnection {
     private final HostPort remote;
     private final SendQueue sends;
     private HostPort local = SocketAddresses.UNKNOWN;
-    private ConnectionHandler handler;
+    private @Nullable ConnectionHandler handler;
     private ConnectionState state = ConnectionState.NEW;
+    @LateInit
     private CloseReason failure;
 
+    @LateInit
     private SocketChannel channel;
+    @LateInit
     private SocketOutput output;
-    private SelectionKey key;
+    private @Nullable SelectionKey key;
     private int interest;
-    private InetAddress[] addresses;
+    private InetAddress @Nullable [] addresses;
     private int nextAddress;
 
     /** No more callbacks. */
@@ -56,9 +63,9 @@ class RealConnection implements Connection, SelectableConnection {
     private boolean connectedNotice;
     private boolean writableNotice;
     private boolean noticeQueued;
-    private Timer closeTimer;
+    private @Nullable Timer closeTimer;
 
-    private MutableDirectBuffer target;
+    private @Nullable MutableDirectBuffer target;
     private int targetOffset;
     private int targetLeft;
 
@@ -87,7 +94,7 @@ class RealConnection implements Connection, SelectableConnection {
     }
 
     /** Sets the handler of an accepted connection; null closes it. */
-    void serveBy(ConnectionHandler newHandler) {
+    void serveBy(@Nullable ConnectionHandler newHandler) {
         handler = newHandler;
         output = outputTo(channel);
         if (newHandler == null) {
@@ -255,7 +262,7 @@ class RealConnection implements Connection, SelectableConnection {
         boolean toTarget = targetLeft > 0;
         int from = toTarget ? targetOffset : buffers.slab().used();
         try {
-            read = toTarget ? channel.read(buffers.views().once(target, from, targetLeft))
+            read = toTarget ? channel.read(buffers.views().once(requireNonNull(target), from, targetLeft))
                     : buffers.slab().read(channel, maxReadBytes);
         } catch (IOException e) {
             fail(NetworkErrors.ofTransfer(e));
@@ -266,7 +273,7 @@ class RealConnection implements Connection, SelectableConnection {
         } else if (read > 0 && toTarget) {
             deliverTarget(read);
         } else if (read > 0) {
-            handler.onBytes(buffers.slab().buffer(), from, read);
+            requireHandler().onBytes(buffers.slab().buffer(), from, read);
         }
     }
 
@@ -279,7 +286,7 @@ class RealConnection implements Connection, SelectableConnection {
         if (targetLeft == 0) {
             target = null;
         }
-        handler.onBytes(received, from, read);
+        requireHandler().onBytes(requireNonNull(received), from, read);
     }
 
     private void discard() {
@@ -325,7 +332,7 @@ class RealConnection implements Connection, SelectableConnection {
     /** Called when an outgoing connection is established. */
     void onEstablished() {
         if (!silent) {
-            handler.onConnected();
+            requireHandler().onConnected();
         }
     }
 
@@ -345,7 +352,7 @@ class RealConnection implements Connection, SelectableConnection {
         if (writableNotice) {
             writableNotice = false;
             if (!silent) {
-                handler.onWritable();
+                requireHandler().onWritable();
             }
         }
     }
@@ -424,7 +431,7 @@ class RealConnection implements Connection, SelectableConnection {
     }
 
     private void connectNext() {
-        if (nextAddress == addresses.length) {
+        if (nextAddress == requireNonNull(addresses).length) {
             fail(CloseReason.UNREACHABLE);
             return;
         }
@@ -447,7 +454,7 @@ class RealConnection implements Connection, SelectableConnection {
     }
 
     private void connectFailed(Exception failed) {
-        if (nextAddress >= addresses.length) {
+        if (nextAddress >= requireNonNull(addresses).length) {
             fail(NetworkErrors.ofConnect(failed));
             return;
         }
@@ -496,7 +503,7 @@ class RealConnection implements Connection, SelectableConnection {
     }
 
     final ConnectionHandler handler() {
-        return handler;
+        return requireHandler();
     }
 
     /** Whether there are no more callbacks. */
@@ -504,8 +511,8 @@ class RealConnection implements Connection, SelectableConnection {
         return silent;
     }
 
-    /** The buffer for the next bytes, or null. */
-    final MutableDirectBuffer target() {
+    /** The buffer for the next bytes. */
+    final @Nullable MutableDirectBuffer target() {
         return target;
     }
 
@@ -535,7 +542,7 @@ class RealConnection implements Connection, SelectableConnection {
     private void tellClosed() {
         become(ConnectionState.CLOSED);
         silent = true;
-        handler.onClosed(failure);
+        requireHandler().onClosed(failure);
     }
 
     final void dropSends() {
@@ -592,5 +599,10 @@ class RealConnection implements Connection, SelectableConnection {
         Invariant.check(state.mayBecome(next), "real-connection-state",
                 "a connection's state changed from number %d to %d", state.ordinal(), next.ordinal());
         state = next;
+    }
+
+    /** The handler. A connection without one is silent. */
+    private ConnectionHandler requireHandler() {
+        return requireNonNull(handler);
     }
 }

@@ -22,6 +22,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.function.Consumer;
 import org.agrona.CloseHelper;
+import org.jspecify.annotations.Nullable;
 
 /** The network of a shard: creates its listeners and connections. */
 public final class RealNetwork implements Network {
@@ -51,7 +52,7 @@ public final class RealNetwork implements Network {
         return listen(at, tls.get(tlsName), acceptor);
     }
 
-    private Listener listen(HostPort at, TlsContext context, Acceptor acceptor) {
+    private Listener listen(HostPort at, @Nullable TlsContext context, Acceptor acceptor) {
         ServerSocketChannel channel = null;
         try {
             channel = ServerSocketChannel.open();
@@ -136,7 +137,7 @@ public final class RealNetwork implements Network {
         return connect(to, tls.get(tlsName), handler);
     }
 
-    private Connection connect(HostPort to, TlsContext context, ConnectionHandler handler) {
+    private Connection connect(HostPort to, @Nullable TlsContext context, ConnectionHandler handler) {
         RealConnection connection = context == null
                 ? new RealConnection(sockets, ++lastId, to, handler)
                 : new TlsConnection(sockets, ++lastId, to, context, handler);
@@ -154,7 +155,7 @@ public final class RealNetwork implements Network {
         tls.check(name, config);
     }
 
-    private void accepted(SocketChannel channel, TlsContext context, Acceptor acceptor) {
+    private void accepted(SocketChannel channel, @Nullable TlsContext context, Acceptor acceptor) {
         RealConnection connection;
         try {
             settings.apply(channel);

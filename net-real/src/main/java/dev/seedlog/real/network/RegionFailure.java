@@ -1,6 +1,7 @@
 package dev.seedlog.real.network;
 
 import dev.seedlog.env.CloseReason;
+import org.jspecify.annotations.Nullable;
 
 /** A file region cannot be sent, so its response is incomplete and the connection must be closed. */
 final class RegionFailure extends Exception {
@@ -9,7 +10,7 @@ final class RegionFailure extends Exception {
 
     private final CloseReason reason;
 
-    RegionFailure(CloseReason reason, Throwable cause) {
+    RegionFailure(CloseReason reason, @Nullable Throwable cause) {
         super(reason.name(), cause);
         this.reason = reason;
     }

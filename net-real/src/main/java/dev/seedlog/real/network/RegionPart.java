@@ -1,11 +1,14 @@
 package dev.seedlog.real.network;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.real.disk.RealFileRegion;
+import org.jspecify.annotations.Nullable;
 
 /** A file region to send; reused. */
 final class RegionPart extends SendPart {
 
-    private RealFileRegion region;
+    private @Nullable RealFileRegion region;
     private int sent;
 
     void hold(RealFileRegion newRegion) {
@@ -14,7 +17,7 @@ final class RegionPart extends SendPart {
     }
 
     RealFileRegion region() {
-        return region;
+        return requireNonNull(region);
     }
 
     int sent() {
@@ -27,13 +30,13 @@ final class RegionPart extends SendPart {
 
     @Override
     int remaining() {
-        return region.sizeBytes() - sent;
+        return requireNonNull(region).sizeBytes() - sent;
     }
 
     /** Releases the region. */
     void drop() {
         RealFileRegion done = region;
         region = null;
-        done.release();
+        requireNonNull(done).release();
     }
 }

@@ -1,5 +1,7 @@
 package dev.seedlog.real.network;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.base.FileRegion;
 import dev.seedlog.base.Outbound;
 import dev.seedlog.env.CloseReason;
@@ -9,6 +11,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import org.agrona.DirectBuffer;
+import org.jspecify.annotations.Nullable;
 
 /** The output of a connection: bytes in chunks, and file regions. */
 final class SendQueue {
@@ -32,7 +35,7 @@ final class SendQueue {
     private long copiedBytes;
     /** The chunks that the queue keeps from being reused, because a flush has left parts in them; and the last one. */
     private int keptChunks;
-    private SendChunk lastKept;
+    private @Nullable SendChunk lastKept;
 
     SendQueue(SendArena arena) {
         this.arena = arena;
@@ -63,7 +66,7 @@ final class SendQueue {
         for (int i = 0; i < message.parts(); i++) {
             FileRegion region = message.region(i);
             if (region == null) {
-                copy(message.buffer(i), message.offset(i), message.lengthBytes(i));
+                copy(requireNonNull(message.buffer(i)), message.offset(i), message.lengthBytes(i));
             } else if (region.sizeBytes() == 0) {
                 region.release();
             } else {
@@ -100,7 +103,7 @@ final class SendQueue {
         }
     }
 
-    private SendChunk.Part lastIfContinuedBy(SendChunk chunk) {
+    private SendChunk.@Nullable Part lastIfContinuedBy(SendChunk chunk) {
         if (count == 0 || !(at(count - 1) instanceof SendChunk.Part last)) {
             return null;
         }

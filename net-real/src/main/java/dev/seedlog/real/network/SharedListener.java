@@ -5,6 +5,7 @@ import dev.seedlog.real.tls.TlsContext;
 import java.nio.channels.SocketChannel;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.jspecify.annotations.Nullable;
 
 /** An address at which a node listens, and the shards that get its connections. */
 final class SharedListener {
@@ -19,7 +20,7 @@ final class SharedListener {
     private static final Share[] NO_SHARES = {};
 
     private final HostPort boundTo;
-    private final TlsContext tls;
+    private final @Nullable TlsContext tls;
     /** Other shards add and remove their shares. */
     private final List<Share> shares = new CopyOnWriteArrayList<>();
     private int last;
@@ -28,7 +29,7 @@ final class SharedListener {
      * @param tls the keys and certificates; null without TLS
      * @param own the share of the shard that accepts the connections
      */
-    SharedListener(HostPort boundTo, TlsContext tls, Share own) {
+    SharedListener(HostPort boundTo, @Nullable TlsContext tls, Share own) {
         this.boundTo = boundTo;
         this.tls = tls;
         shares.add(own);
@@ -39,6 +40,7 @@ final class SharedListener {
     }
 
     /** The keys and certificates; null without TLS. */
+    @Nullable
     TlsContext tls() {
         return tls;
     }

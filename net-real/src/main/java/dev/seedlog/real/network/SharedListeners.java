@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.agrona.CloseHelper;
+import org.jspecify.annotations.Nullable;
 
 /** The listeners of a node, and accepted connections on their way to other shards. */
 final class SharedListeners {
@@ -21,7 +22,8 @@ final class SharedListeners {
         bound.remove(listener.boundTo(), listener);
     }
 
-    /** The listener at an address, or null. */
+    /** The listener at an address. */
+    @Nullable
     SharedListener find(HostPort at) {
         return bound.get(at);
     }

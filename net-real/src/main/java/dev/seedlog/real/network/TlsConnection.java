@@ -1,5 +1,7 @@
 package dev.seedlog.real.network;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.base.HostPort;
 import dev.seedlog.env.CloseReason;
 import dev.seedlog.env.ConnectionHandler;
@@ -9,6 +11,7 @@ import java.io.IOException;
 import java.nio.channels.SocketChannel;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLException;
+import org.jspecify.annotations.Nullable;
 
 /** A TCP connection with TLS. Its handler gets and sends plain bytes, and messages wait for the handshake. */
 final class TlsConnection extends RealConnection {
@@ -21,8 +24,8 @@ final class TlsConnection extends RealConnection {
     private final ReceiveSlab slab;
     private final TlsContext context;
     private final boolean accepted;
-    private TlsSession tls;
-    private Timer handshakeLimit;
+    private @Nullable TlsSession tls;
+    private @Nullable Timer handshakeLimit;
     private boolean unreadInput;
     private int maxReadBytes = Integer.MAX_VALUE;
 
@@ -45,7 +48,7 @@ final class TlsConnection extends RealConnection {
     }
 
     @Override
-    public String peerName() {
+    public @Nullable String peerName() {
         return tls == null ? null : tls.peerName();
     }
 
@@ -86,7 +89,7 @@ final class TlsConnection extends RealConnection {
     @Override
     void onEstablished() {
         try {
-            tls.connect(remote());
+            requireTls().connect(remote());
             handshakeAdvanced();
         } catch (SSLException e) {
             reject(e);
@@ -101,8 +104,8 @@ final class TlsConnection extends RealConnection {
     @Override
     boolean wantsInput() {
         if (isShakingHands()) {
-            return (state() == ConnectionState.OPEN || state() == ConnectionState.DRAINING) && !tls.isWorking()
-                    && !tls.isEnded() && mayHandshake();
+            return (state() == ConnectionState.OPEN || state() == ConnectionState.DRAINING) && !requireTls().isWorking()
+                    && !requireTls().isEnded() && mayHandshake();
         }
         return super.wantsInput();
     }
@@ -112,7 +115,7 @@ final class TlsConnection extends RealConnection {
      * sends nothing, it does not begin: limits on the connection rate limit handshakes too (KIP-612).
      */
     private boolean mayHandshake() {
-        return tls.isStarted() || super.wantsInput() || queuedBytes() > 0;
+        return requireTls().isStarted() || super.wantsInput() || queuedBytes() > 0;
     }
 
     @Override
@@ -126,7 +129,7 @@ final class TlsConnection extends RealConnection {
         boolean shaking = isShakingHands();
         int inTarget;
         try {
-            inTarget = tls.receive(target(), targetOffset(), targetLeft(), super.wantsInput(), maxReadBytes);
+            inTarget = requireTls().receive(target(), targetOffset(), targetLeft(), super.wantsInput(), maxReadBytes);
         } catch (SSLException e) {
             reject(e);
             return;
@@ -142,7 +145,7 @@ final class TlsConnection extends RealConnection {
         }
         deliver(slabFrom, slab.used() - slabFrom);
         // The handler may have paused reads to handle what it has received. It must do that before the end.
-        if (tls.isEnded() && (isShakingHands() || !areReadsPaused())) {
+        if (requireTls().isEnded() && (isShakingHands() || !areReadsPaused())) {
             if (isShakingHands() && !accepted) {
                 sockets.logTlsFailure(remote() + " closed the connection during the TLS handshake");
             }
@@ -158,7 +161,7 @@ final class TlsConnection extends RealConnection {
         int left = length;
         while (left > 0 && targetLeft() > 0 && !isSilent()) {
             int moved = Math.min(left, targetLeft());
-            target().putBytes(targetOffset(), slab.buffer(), from, moved);
+            requireNonNull(target()).putBytes(targetOffset(), slab.buffer(), from, moved);
             deliverTarget(moved);
             from += moved;
             left -= moved;
@@ -169,12 +172,12 @@ final class TlsConnection extends RealConnection {
     }
 
     private void handshakeAdvanced() {
-        if (tls.isOpen()) {
-            handshakeLimit.stop();
+        if (requireTls().isOpen()) {
+            requireNonNull(handshakeLimit).stop();
             if (!accepted && !isSilent()) {
                 handler().onConnected();
             }
-        } else if (handshakeLimit == null && tls.isStarted()) {
+        } else if (handshakeLimit == null && requireTls().isStarted()) {
             handshakeLimit = sockets.timers().create("TLS handshake " + id(), this::handshakeTimedOut);
             handshakeLimit.startIn(sockets.settings().handshakeNanos());
         }
@@ -193,7 +196,7 @@ final class TlsConnection extends RealConnection {
             close(CloseReason.TLS_FAILED);
             return;
         }
-        tls.reject();
+        requireTls().reject();
         dropSends();
         closeAfterSends(CloseReason.TLS_FAILED);
         armCloseTimer(ALERT_NANOS);
@@ -207,7 +210,7 @@ final class TlsConnection extends RealConnection {
 
     @Override
     boolean endOutput() throws IOException {
-        return tls.closeOutput();
+        return requireTls().closeOutput();
     }
 
     @Override
@@ -219,5 +222,10 @@ final class TlsConnection extends RealConnection {
         if (tls != null) {
             tls.close();
         }
+    }
+
+    /** The session, once the socket is connected. */
+    private TlsSession requireTls() {
+        return requireNonNull(tls);
     }
 }

@@ -1,5 +1,7 @@
 package dev.seedlog.real.network;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.base.HostPort;
 import dev.seedlog.env.CloseReason;
 import dev.seedlog.env.DiskException;
@@ -14,6 +16,7 @@ import javax.net.ssl.SSLEngineResult.HandshakeStatus;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import org.agrona.MutableDirectBuffer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * TLS on one connection. The shard encrypts and decrypts; the slow steps of a handshake run on other threads.
@@ -40,9 +43,9 @@ final class TlsSession implements SocketOutput {
     private final SocketOutput socket;
     /** Encrypted bytes that the socket did not take yet. */
     private final SendQueue unsent;
-    private SSLEngine engine;
-    /** Input that was not decrypted yet: an incomplete record, or null. */
-    private ByteBuffer kept;
+    private @Nullable SSLEngine engine;
+    /** Input that was not decrypted yet: an incomplete record. */
+    private @Nullable ByteBuffer kept;
     private boolean open;
     private boolean working;
     private boolean ended;
@@ -102,10 +105,11 @@ final class TlsSession implements SocketOutput {
         return unsent.memoryBytes();
     }
 
-    /** The distinguished name of the peer's certificate, or null. */
+    /** The distinguished name of the peer's certificate. */
+    @Nullable
     String peerName() {
         try {
-            return open ? engine.getSession().getPeerPrincipal().getName() : null;
+            return open ? requireEngine().getSession().getPeerPrincipal().getName() : null;
         } catch (SSLPeerUnverifiedException e) {
             return null;
         }
@@ -114,14 +118,14 @@ final class TlsSession implements SocketOutput {
     /**
      * Reads from the socket and decrypts: first into {@code target}, the rest into the shard's receive buffer.
      *
-     * @param target the preferred destination, or null
+     * @param target the preferred destination
      * @param wanted whether decrypted bytes are accepted; otherwise only the handshake continues
      * @param maxBytes the limit for the rest; a whole record is read in any case
      * @return the number of bytes in {@code target}
      * @throws SSLException if the peer violates the protocol or is not trusted
      * @throws IOException if the connection failed
      */
-    int receive(MutableDirectBuffer target, int offset, int lengthBytes, boolean wanted, int maxBytes)
+    int receive(@Nullable MutableDirectBuffer target, int offset, int lengthBytes, boolean wanted, int maxBytes)
             throws IOException {
         if (working) {
             return 0;
@@ -153,10 +157,12 @@ final class TlsSession implements SocketOutput {
         return decrypted;
     }
 
-    private int decrypt(ByteBuffer in, MutableDirectBuffer target, int offset, int lengthBytes, boolean wanted)
+    private int decrypt(ByteBuffer in, @Nullable MutableDirectBuffer target, int offset, int lengthBytes,
+            boolean wanted)
             throws SSLException {
         ByteBuffer[] plain = buffers.decrypted();
-        ByteBuffer first = lengthBytes == 0 ? NOTHING[0] : sockets.buffers().views().once(target, offset, lengthBytes);
+        ByteBuffer first = lengthBytes == 0 ? NOTHING[0]
+                : sockets.buffers().views().once(requireNonNull(target), offset, lengthBytes);
         int from = first.position();
         plain[0] = first;
         plain[1] = slab.room();
@@ -189,7 +195,7 @@ final class TlsSession implements SocketOutput {
 
     private SSLEngineResult unwrap(ByteBuffer in, ByteBuffer[] plain) throws SSLException {
         try {
-            return engine.unwrap(in, plain);
+            return requireEngine().unwrap(in, plain);
         } catch (RuntimeException e) {
             // An engine that cannot cope with its input must not end the shard.
             throw new SSLException("invalid input: " + e, e);
@@ -199,7 +205,7 @@ final class TlsSession implements SocketOutput {
     /** Clients could make the server work by renegotiating again and again (CVE-2011-1473). */
     private void rejectRenegotiation(SSLEngineResult result) throws SSLException {
         if (open && isHandshaking(result.getHandshakeStatus())
-                && !engine.getSession().getProtocol().equals(LATEST)) {
+                && !requireEngine().getSession().getProtocol().equals(LATEST)) {
             throw new SSLException("renegotiation is not allowed");
         }
     }
@@ -211,9 +217,9 @@ final class TlsSession implements SocketOutput {
     /** Does what the engine needs before it can take more input. */
     private void advance() throws SSLException {
         while (!working) {
-            HandshakeStatus status = engine.getHandshakeStatus();
+            HandshakeStatus status = requireEngine().getHandshakeStatus();
             if (status == HandshakeStatus.NEED_WRAP) {
-                if (!wrapOwn() && engine.getHandshakeStatus() == HandshakeStatus.NEED_WRAP) {
+                if (!wrapOwn() && requireEngine().getHandshakeStatus() == HandshakeStatus.NEED_WRAP) {
                     return;
                 }
             } else if (status == HandshakeStatus.NEED_TASK) {
@@ -228,11 +234,11 @@ final class TlsSession implements SocketOutput {
     private void runTasks() {
         if (open) {
             // After the handshake there are only small tasks, such as a change of keys.
-            runAll(engine);
+            runAll(requireEngine());
             return;
         }
         working = true;
-        SSLEngine busy = engine;
+        SSLEngine busy = requireNonNull(engine);
         sockets.services().tls().execute(() -> {
             try {
                 // An exception is thrown again by the engine's next call.
@@ -261,7 +267,7 @@ final class TlsSession implements SocketOutput {
      */
     private boolean wrapOwn() throws SSLException {
         ByteBuffer out = buffers.sent();
-        SSLEngineResult result = engine.wrap(NOTHING, 0, 1, out);
+        SSLEngineResult result = requireEngine().wrap(NOTHING, 0, 1, out);
         unsent.append(buffers.sentBytes(), 0, out.position());
         return result.bytesProduced() > 0;
     }
@@ -321,7 +327,7 @@ final class TlsSession implements SocketOutput {
         while (views[count - 1].hasRemaining() && flush()) {
             ByteBuffer out = buffers.sent();
             while (out.remaining() >= TlsBuffers.RECORD_BYTES && views[count - 1].hasRemaining()) {
-                SSLEngineResult result = engine.wrap(views, 0, count, out);
+                SSLEngineResult result = requireEngine().wrap(views, 0, count, out);
                 if (result.getStatus() != SSLEngineResult.Status.OK) {
                     throw new SSLException("the session is closed: " + result.getStatus());
                 }
@@ -356,5 +362,10 @@ final class TlsSession implements SocketOutput {
             sent += write(buffers.regionViews(), 1);
         }
         return sent;
+    }
+
+    /** The engine, once the handshake has begun. */
+    private SSLEngine requireEngine() {
+        return requireNonNull(engine);
     }
 }

@@ -3,4 +3,7 @@
  * connections of a shard, and {@link dev.seedlog.real.network.ShardSockets} calls them in each turn. Output waits in a
  * send queue until the end of the turn.
  */
+@NullMarked
 package dev.seedlog.real.network;
+
+import org.jspecify.annotations.NullMarked;

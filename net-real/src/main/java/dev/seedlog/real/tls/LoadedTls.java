@@ -14,6 +14,7 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.TrustManagerFactory;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The keys and certificates of one configuration at one moment, ready for use.
@@ -60,7 +61,8 @@ record LoadedTls(TlsConfig config, StoreFile keys, StoreFile trusted, OwnCertifi
                 + failure.getClass().getSimpleName() + ")" : failure.getMessage();
     }
 
-    private static KeyManager[] keyManagers(TlsAlgorithms algorithms, KeyStore store, char[] password)
+    private static KeyManager @Nullable [] keyManagers(TlsAlgorithms algorithms, @Nullable KeyStore store,
+            char @Nullable [] password)
             throws GeneralSecurityException {
         if (store == null) {
             return null;
@@ -73,7 +75,7 @@ record LoadedTls(TlsConfig config, StoreFile keys, StoreFile trusted, OwnCertifi
     }
 
     /** A null store stands for the JDK's own certificates. */
-    private static TrustManagerFactory trustManagers(TlsAlgorithms algorithms, KeyStore store)
+    private static TrustManagerFactory trustManagers(TlsAlgorithms algorithms, @Nullable KeyStore store)
             throws GeneralSecurityException {
         TrustManagerFactory factory = algorithms.provider() == null
                 ? TrustManagerFactory.getInstance(algorithms.trustManager())
@@ -87,7 +89,7 @@ record LoadedTls(TlsConfig config, StoreFile keys, StoreFile trusted, OwnCertifi
                 : SSLContext.getInstance(algorithms.protocol(), algorithms.provider());
     }
 
-    private static SecureRandom random(TlsAlgorithms algorithms) throws GeneralSecurityException {
+    private static @Nullable SecureRandom random(TlsAlgorithms algorithms) throws GeneralSecurityException {
         return algorithms.secureRandom() == null ? null : SecureRandom.getInstance(algorithms.secureRandom());
     }
 

@@ -10,6 +10,7 @@ import java.util.Date;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The names in the certificates of a key store. A certificate that replaces another one while the node runs must have
@@ -24,7 +25,7 @@ record OwnCertificates(List<X509Certificate> certificates) {
      *
      * @throws GeneralSecurityException if the store has no private key
      */
-    static OwnCertificates of(KeyStore store) throws GeneralSecurityException {
+    static OwnCertificates of(@Nullable KeyStore store) throws GeneralSecurityException {
         List<X509Certificate> found = new ArrayList<>();
         if (store != null) {
             for (String alias : Collections.list(store.aliases())) {

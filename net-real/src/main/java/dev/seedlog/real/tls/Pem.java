@@ -19,6 +19,7 @@ import javax.crypto.Cipher;
 import javax.crypto.EncryptedPrivateKeyInfo;
 import javax.crypto.SecretKeyFactory;
 import javax.crypto.spec.PBEKeySpec;
+import org.jspecify.annotations.Nullable;
 
 /** Reads certificates and private keys from PEM texts (RFC 7468). Text around the blocks is ignored. */
 final class Pem {
@@ -47,10 +48,10 @@ final class Pem {
     /**
      * The private key.
      *
-     * @param password the password of an encrypted key, or null
+     * @param password the password of an encrypted key
      * @throws GeneralSecurityException if there is none, or it cannot be read with this password
      */
-    static PrivateKey privateKey(String text, char[] password) throws GeneralSecurityException, IOException {
+    static PrivateKey privateKey(String text, char @Nullable [] password) throws GeneralSecurityException, IOException {
         for (Matcher block = BLOCK.matcher(text); block.find();) {
             String label = block.group(1);
             if (label.equals(KEY)) {

@@ -1,5 +1,7 @@
 package dev.seedlog.real.tls;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.base.config.TlsStore;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -12,6 +14,7 @@ import java.security.KeyStore;
 import java.security.cert.Certificate;
 import java.util.Arrays;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** The content of a key or trust store at one moment. */
 final class StoreFile {
@@ -51,18 +54,19 @@ final class StoreFile {
     }
 
     /** The password for the private key in {@link #load()}. */
-    char[] keyPassword() {
+    char @Nullable [] keyPassword() {
         if (config.isPem()) {
             return IN_MEMORY;
         }
         return config.keyPassword() != null ? config.keyPassword().toCharArray() : password();
     }
 
-    private char[] password() {
+    private char @Nullable [] password() {
         return config.password() == null ? null : config.password().toCharArray();
     }
 
     /** The parsed store; null if none is configured. */
+    @Nullable
     KeyStore load() throws GeneralSecurityException, IOException {
         if (!config.isPresent()) {
             return null;
@@ -78,7 +82,7 @@ final class StoreFile {
     private KeyStore ofPem() throws GeneralSecurityException, IOException {
         String text = new String(content, StandardCharsets.UTF_8);
         boolean inline = config.location() == null;
-        List<Certificate> certificates = Pem.certificates(inline ? config.certificates() : text);
+        List<Certificate> certificates = Pem.certificates(requireNonNull(inline ? config.certificates() : text));
         if (certificates.isEmpty()) {
             throw new GeneralSecurityException("there is no certificate");
         }
@@ -86,7 +90,8 @@ final class StoreFile {
         store.load(null, null);
         if (ofKeys) {
             char[] password = config.keyPassword() == null ? null : config.keyPassword().toCharArray();
-            store.setKeyEntry("key", Pem.privateKey(inline ? config.privateKey() : text, password), IN_MEMORY,
+            store.setKeyEntry("key", Pem.privateKey(requireNonNull(inline ? config.privateKey() : text), password),
+                    IN_MEMORY,
                     certificates.toArray(Certificate[]::new));
         } else {
             for (int i = 0; i < certificates.size(); i++) {

@@ -10,6 +10,7 @@ import java.util.List;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSocketFactory;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -21,7 +22,7 @@ public final class TlsContext {
     private final String name;
     private volatile LoadedTls loaded;
     /** The last failure to load changed files, so that it is logged once. */
-    private String lastFailure;
+    private @Nullable String lastFailure;
 
     /** Loads the keys and certificates of {@code name} for the first time. */
     TlsContext(String name, TlsConfig config) throws GeneralSecurityException, IOException {

@@ -1,5 +1,7 @@
 package dev.seedlog.real.tls;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.base.config.TlsConfig;
 import dev.seedlog.env.NetworkException;
 import java.io.IOException;
@@ -8,6 +10,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The TLS contexts of a node by the names of listeners, and the threads for slow steps of handshakes. Without TLS there
@@ -20,7 +23,7 @@ public final class TlsContexts {
 
     private final String nodeName;
     private final Map<String, TlsContext> byName = new ConcurrentHashMap<>();
-    private ScheduledThreadPoolExecutor threads;
+    private @Nullable ScheduledThreadPoolExecutor threads;
 
     /** Creates it without contexts. */
     public TlsContexts(String nodeName) {
@@ -93,7 +96,7 @@ public final class TlsContexts {
 
     /** Runs a step of a handshake on another thread. */
     public void execute(Runnable step) {
-        threads.execute(step);
+        requireNonNull(threads).execute(step);
     }
 
     /** Ends the threads. */

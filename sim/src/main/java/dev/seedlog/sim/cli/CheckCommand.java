@@ -1,5 +1,8 @@
 package dev.seedlog.sim.cli;
 
+import static java.util.Objects.requireNonNull;
+
+import dev.seedlog.base.LateInit;
 import dev.seedlog.base.json.JsonObject;
 import dev.seedlog.cli.BuildVersion;
 import dev.seedlog.cli.ExitStatus;
@@ -28,6 +31,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -50,18 +54,20 @@ import picocli.CommandLine.Spec;
 final class CheckCommand implements Callable<Integer> {
 
     @Spec
+    @LateInit
     private CommandSpec spec;
 
     @Option(names = "--split", paramLabel = "DIR",
             description = {"Writes the history to files in DIR as well, one for each checker of others:",
                 "partitions.edn for Jepsen, register-NAME.edn for Knossos, lists.edn for Elle. For one FILE."})
-    private Path splitDirectory;
+    private @Nullable Path splitDirectory;
 
     @Option(names = "--json", description = {"Prints one JSON object a line for each file, with all violations",
         "and the faults that the history has."})
     private boolean json;
 
     @Parameters(paramLabel = "FILE", arity = "1..*", description = "The histories to check.")
+    @LateInit
     private List<Path> files;
 
     @Override
@@ -79,7 +85,7 @@ final class CheckCommand implements Callable<Integer> {
 
     private void split(Path file) {
         try (InputStream in = Files.newInputStream(file);
-                HistorySplitter splitter = new HistorySplitter(splitDirectory)) {
+                HistorySplitter splitter = new HistorySplitter(requireNonNull(splitDirectory))) {
             HistoryReader.read(in, splitter);
         } catch (IOException e) {
             throw new ParameterException(spec.commandLine(), "--split " + splitDirectory + ": it cannot be written ("

@@ -8,6 +8,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 
@@ -15,14 +16,14 @@ import picocli.CommandLine.ParameterException;
 final class HistoryFile {
 
     private final CommandSpec spec;
-    private final Path file;
+    private final @Nullable Path file;
     private final OutputStream out;
 
     /**
      * @param file the path, or null to write no history
      * @throws ParameterException if the file cannot be written
      */
-    HistoryFile(CommandSpec spec, Path file) {
+    HistoryFile(CommandSpec spec, @Nullable Path file) {
         this.spec = spec;
         this.file = file;
         try {

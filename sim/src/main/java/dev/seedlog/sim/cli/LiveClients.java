@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 
 /** Runs the simulator's clients on a real cluster, and reports the result. */
@@ -114,7 +115,7 @@ final class LiveClients {
     /** Waits for the end of the clients' node. */
     private static final class Listener implements NodeListener {
         private final CountDownLatch over;
-        private volatile String why;
+        private volatile @Nullable String why;
 
         private Listener(CountDownLatch over) {
             this.over = over;

@@ -1,18 +1,19 @@
 package dev.seedlog.sim.cli;
 
 import java.time.Duration;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The seeds to run.
  *
  * @param first the first seed
  * @param last the last seed
- * @param limit the time after which no further seed starts, or null
+ * @param limit the time after which no further seed starts
  */
-record SeedChoice(long first, long last, Duration limit) {
+record SeedChoice(long first, long last, @Nullable Duration limit) {
 
     /** Parses the options {@code --seed}, {@code --seeds} and {@code --for}, which may be null. */
-    static SeedChoice of(String seed, String seeds, String duration) {
+    static SeedChoice of(@Nullable String seed, @Nullable String seeds, @Nullable String duration) {
         if (seed != null && seeds != null || seed == null && seeds == null && duration == null) {
             throw new IllegalArgumentException("give either --seed N or --seeds A..B, or --for a time");
         }
@@ -29,7 +30,7 @@ record SeedChoice(long first, long last, Duration limit) {
         return new SeedChoice(one, limit == null ? one : Long.MAX_VALUE - 1, limit);
     }
 
-    private static SeedChoice range(String seeds, Duration limit) {
+    private static SeedChoice range(String seeds, @Nullable Duration limit) {
         int dots = seeds.indexOf("..");
         if (dots < 0) {
             throw new IllegalArgumentException("--seeds '" + seeds + "' is not A..B");

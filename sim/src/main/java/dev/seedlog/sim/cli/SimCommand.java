@@ -1,6 +1,9 @@
 package dev.seedlog.sim.cli;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.base.AgronaAccess;
+import dev.seedlog.base.LateInit;
 import dev.seedlog.cli.BuildVersion;
 import dev.seedlog.cli.ExitStatus;
 import dev.seedlog.sim.draw.FaultKind;
@@ -28,6 +31,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongFunction;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -53,35 +57,36 @@ final class SimCommand implements Callable<Integer> {
     private static final int MAX_TOLD = 10;
     private static final double NANOS_PER_SECOND = 1e9;
 
-    private final LongFunction<SeedResult> runner;
+    private final @Nullable LongFunction<SeedResult> runner;
 
     @Spec
+    @LateInit
     private CommandSpec spec;
 
     @Option(names = "--seed", paramLabel = "N", description = "The seed to run.")
-    private String seed;
+    private @Nullable String seed;
 
     @Option(names = "--seeds", paramLabel = "A..B", description = "The seeds to run, both ends included.")
-    private String seeds;
+    private @Nullable String seeds;
 
     @Option(names = "--for", paramLabel = "TIME",
             description = "Runs seeds for this long, such as 30s, 5m or 2h, from --seed on or from a random one.")
-    private String duration;
+    private @Nullable String duration;
 
     @Option(names = {"-j", "--jobs"}, paramLabel = "J", defaultValue = "1",
             description = "The number of seeds that run at a time (default: ${DEFAULT-VALUE}).")
     private int jobs;
 
     @Option(names = "--trace", paramLabel = "FILE", description = "Writes every event of the run, with --seed.")
-    private Path traceFile;
+    private @Nullable Path traceFile;
 
     @Option(names = "--history", paramLabel = "FILE",
             description = "Writes the clients' operations, with --seed; 'check' checks them.")
-    private Path historyFile;
+    private @Nullable Path historyFile;
 
     @Option(names = "--compare-trace", paramLabel = "FILE",
             description = "Compares every event of the run with a file written by --trace, with --seed.")
-    private Path comparedFile;
+    private @Nullable Path comparedFile;
 
     @Option(names = "--stop-at-first", description = "Ends the range at the first seed with a violation.")
     private boolean stopAtFirst;
@@ -106,7 +111,7 @@ final class SimCommand implements Callable<Integer> {
     }
 
     /** Creates the command with another runner, for tests; null for the normal one. */
-    SimCommand(LongFunction<SeedResult> runner) {
+    SimCommand(@Nullable LongFunction<SeedResult> runner) {
         this.runner = runner;
     }
 
@@ -117,7 +122,7 @@ final class SimCommand implements Callable<Integer> {
         try {
             AgronaAccess.verify();
         } catch (IllegalStateException e) {
-            throw usage(e.getMessage());
+            throw usage(String.valueOf(e.getMessage()));
         }
         if (historyFile != null) {
             options = options.recordedBy(new HistoryFile(spec, historyFile)::write);
@@ -143,7 +148,8 @@ final class SimCommand implements Callable<Integer> {
     }
 
     private int trace(SeedChoice choice, RunOptions options) {
-        try (TraceFile.Writer writer = new TraceFile.Writer(traceFile, choice.first(), options.without())) {
+        try (TraceFile.Writer writer =
+                new TraceFile.Writer(requireNonNull(traceFile), choice.first(), options.without())) {
             return run(choice, recordingFirst(options.tracedBy(writer)));
         } catch (IOException e) {
             throw usage("--trace " + traceFile + ": it cannot be written (" + e + ")");
@@ -151,7 +157,8 @@ final class SimCommand implements Callable<Integer> {
     }
 
     private int compare(SeedChoice choice, RunOptions options) {
-        try (var comparison = new TraceFile.Comparison(comparedFile, choice.first(), options.without())) {
+        try (var comparison =
+                new TraceFile.Comparison(requireNonNull(comparedFile), choice.first(), options.without())) {
             int status = run(choice, recordingFirst(options.tracedBy(comparison)));
             String difference = comparison.difference();
             if (difference != null) {
@@ -266,7 +273,7 @@ final class SimCommand implements Callable<Integer> {
         try {
             choice = SeedChoice.of(seed, seeds, duration);
         } catch (IllegalArgumentException e) {
-            throw usage(e.getMessage());
+            throw usage(String.valueOf(e.getMessage()));
         }
         if (jobs < 1) {
             throw usage("--jobs " + jobs + " is not a positive number");

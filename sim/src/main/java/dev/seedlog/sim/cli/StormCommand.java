@@ -1,6 +1,9 @@
 package dev.seedlog.sim.cli;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.base.AgronaAccess;
+import dev.seedlog.base.LateInit;
 import dev.seedlog.base.config.ConfigException;
 import dev.seedlog.cli.BuildVersion;
 import dev.seedlog.cli.ExitStatus;
@@ -22,6 +25,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -47,6 +51,7 @@ final class StormCommand implements Callable<Integer> {
     private static final long DISK_BYTES_PER_SECOND = 1L << 19;
 
     @Spec
+    @LateInit
     private CommandSpec spec;
 
     @Option(names = {"-n", "--nodes"}, paramLabel = "N", defaultValue = "3",
@@ -55,14 +60,14 @@ final class StormCommand implements Callable<Integer> {
 
     @Option(names = "--for", paramLabel = "TIME", defaultValue = "2m",
             description = "The time that clients work, such as 30s or 1h (default: ${DEFAULT-VALUE}).")
-    private String duration;
+    private @Nullable String duration;
 
     @Option(names = "--seed", paramLabel = "N", description = "Decides the faults and the clients' work (default: "
             + "a new one each time).")
-    private String seed;
+    private @Nullable String seed;
 
     @Option(names = "--history", paramLabel = "FILE", description = "Writes the clients' operations and the faults.")
-    private Path historyFile;
+    private @Nullable Path historyFile;
 
     @Option(names = "--json", description = "Prints the verdict as one JSON object on the last line.")
     private boolean json;
@@ -70,7 +75,7 @@ final class StormCommand implements Callable<Integer> {
     @Option(names = {"-d", "--dir"}, paramLabel = "DIR",
             description = {"The directory for the nodes' configurations, data and logs; new or empty (default: a",
                 "temporary one, deleted if there is no violation)."})
-    private Path folder;
+    private @Nullable Path folder;
 
     @Option(names = "--without", paramLabel = "FAULT", split = ",",
             description = "Injects no faults of this kind; repeatable.")
@@ -97,7 +102,7 @@ final class StormCommand implements Callable<Integer> {
         boolean temporary = folder == null;
         if (temporary) {
             folder = Files.createTempDirectory("seedlog-storm-");
-        } else if (Files.isDirectory(folder) && !isEmpty(folder)) {
+        } else if (Files.isDirectory(requireNonNull(folder)) && !isEmpty(requireNonNull(folder))) {
             throw new ParameterException(spec.commandLine(), "--dir " + folder + ": it is not empty");
         }
         Files.createDirectories(folder);
@@ -109,7 +114,7 @@ final class StormCommand implements Callable<Integer> {
             throw new ParameterException(spec.commandLine(), String.join("; ", e.problems()));
         }
         if (temporary && status == ExitStatus.OK) {
-            delete(folder);
+            delete(requireNonNull(folder));
         }
         return status;
     }
@@ -129,7 +134,7 @@ final class StormCommand implements Callable<Integer> {
     private int run(SeedChoice choice, Set<StormFault> kinds, HistoryFile history)
             throws IOException, InterruptedException {
         PrintWriter out = spec.commandLine().getOut();
-        long nanos = choice.limit().toNanos();
+        long nanos = requireNonNull(choice.limit()).toNanos();
         StormPlan settings = StormPlan.draw(choice.first(), nodes, nanos, kinds, nodes);
         List<String> all = new ArrayList<>();
         settings.settings().forEach((key, value) -> all.add(key + "=" + value));
@@ -137,7 +142,7 @@ final class StormCommand implements Callable<Integer> {
         out.println("seed " + choice.first() + ", " + nodes + " nodes with " + String.join(" ", all));
         out.println("the nodes' logs and data are in " + folder);
         out.flush();
-        try (StormCluster cluster = new StormCluster(nodes, folder, jvm(), all)) {
+        try (StormCluster cluster = new StormCluster(nodes, requireNonNull(folder), jvm(), all)) {
             Thread interrupted = new Thread(cluster::close, "interrupted");
             Runtime.getRuntime().addShutdownHook(interrupted);
             StormPlan plan = withDisk(cluster, choice, kinds, settings);
@@ -161,7 +166,7 @@ final class StormCommand implements Callable<Integer> {
         if (kinds.contains(StormFault.FULL_DISK)) {
             try {
                 cluster.giveSmallDisk(nodes, Math.max(MIN_DISK_BYTES,
-                        choice.limit().toSeconds() * DISK_BYTES_PER_SECOND));
+                        requireNonNull(choice.limit()).toSeconds() * DISK_BYTES_PER_SECOND));
             } catch (IOException e) {
                 kinds.remove(StormFault.FULL_DISK);
                 spec.commandLine().getOut().println("full-disk is left out: no tmpfs can be mounted here ("

@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A file with the trace of a run: a header with version, seed and options, a line for each entry, and the number of
@@ -68,7 +69,7 @@ final class TraceFile {
         private final Path file;
         private final BufferedReader lines;
         private long entries;
-        private String difference;
+        private @Nullable String difference;
 
         /**
          * Opens a trace.
@@ -114,6 +115,7 @@ final class TraceFile {
         }
 
         /** Describes the first difference after the run; null if there is none. */
+        @Nullable
         String difference() {
             if (difference == null) {
                 String last = next();

@@ -1,7 +1,10 @@
 package dev.seedlog.sim.cli;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.base.AgronaAccess;
 import dev.seedlog.base.HostPort;
+import dev.seedlog.base.LateInit;
 import dev.seedlog.cli.BuildVersion;
 import dev.seedlog.sim.live.FaultInjector;
 import dev.seedlog.sim.live.LiveRun;
@@ -10,6 +13,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -30,32 +34,34 @@ final class WorkloadCommand implements Callable<Integer> {
     private static final int REPLICAS = 3;
 
     @Spec
+    @LateInit
     private CommandSpec spec;
 
     @Option(names = "--bootstrap", paramLabel = "HOST:PORT", required = true,
             description = "Brokers to connect to first, separated by commas.")
+    @LateInit
     private String bootstrap;
 
     @Option(names = "--history", paramLabel = "FILE", description = "Writes the clients' operations.")
-    private Path historyFile;
+    private @Nullable Path historyFile;
 
     @Option(names = "--json", description = "Prints the verdict as one JSON object on the last line.")
     private boolean json;
 
     @Option(names = "--for", paramLabel = "TIME", defaultValue = "30s",
             description = "The time that clients work, such as 30s or 5m (default: ${DEFAULT-VALUE}).")
-    private String duration;
+    private @Nullable String duration;
 
     @Option(names = "--seed", paramLabel = "N", description = "Decides the clients' work (default: a new one each "
             + "time).")
-    private String seed;
+    private @Nullable String seed;
 
     @Override
     public Integer call() throws IOException {
         LiveRun.Plan plan;
         try {
             SeedChoice choice = SeedChoice.of(seed, null, duration);
-            long seconds = choice.limit().toSeconds();
+            long seconds = requireNonNull(choice.limit()).toSeconds();
             plan = new LiveRun.Plan(brokers(), choice.first(), choice.limit().toNanos(),
                     Math.toIntExact(seconds * LiveClients.BATCHES_PER_SECOND),
                     "workload-" + Long.toString(System.currentTimeMillis(), Character.MAX_RADIX) + "-", REPLICAS);

@@ -1,2 +1,5 @@
 /** The commands {@code sim}, {@code storm}, {@code workload} and {@code check}. */
+@NullMarked
 package dev.seedlog.sim.cli;
+
+import org.jspecify.annotations.NullMarked;

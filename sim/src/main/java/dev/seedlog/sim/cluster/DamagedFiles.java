@@ -5,6 +5,7 @@ import dev.seedlog.log.file.DamageMarker;
 import dev.seedlog.simworld.SimDisk;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Finds damage in the logs on simulated disks: the bytes that a fault has changed, and what the broker has noticed. */
 public final class DamagedFiles {
@@ -13,7 +14,7 @@ public final class DamagedFiles {
     }
 
     /** Whether the broker has marked a log as damaged. The directory may be null. */
-    public static boolean isMarked(SimDisk disk, String directory) {
+    public static boolean isMarked(SimDisk disk, @Nullable String directory) {
         return directory != null
                 && disk.names(directory, false).stream().anyMatch(name -> DamageMarker.of(name) != null);
     }

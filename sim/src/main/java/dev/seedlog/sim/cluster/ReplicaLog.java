@@ -15,6 +15,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The log of a replica on a node's simulated disk. If bytes are damaged at present, the original ones are read.
@@ -58,7 +59,7 @@ public record ReplicaLog(long firstOffset, long endOffset, TreeMap<Long, Entry> 
      * @param kind its role in a transaction
      * @param producerId the id of its producer, or -1
      */
-    public record Entry(int epoch, int hash, Integer key, Kind kind, long producerId) {
+    public record Entry(int epoch, int hash, @Nullable Integer key, Kind kind, long producerId) {
 
         /** The record at the reader's position. */
         public static Entry of(RecordReader record) {

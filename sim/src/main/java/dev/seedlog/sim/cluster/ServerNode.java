@@ -279,7 +279,7 @@ public final class ServerNode {
     }
 
     /** The directory of a partition's log; null if it has none, or two at the moment because the replica moves. */
-    public String directoryOf(TopicPartition partition) {
+    public @Nullable String directoryOf(TopicPartition partition) {
         String found = null;
         for (String directory : directories) {
             if (node.disk().isDirectory(directory + "/" + partition)) {

@@ -13,6 +13,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /** Draws the operator of a seed's cluster. */
 final class ClusterDraw {
@@ -26,8 +27,8 @@ final class ClusterDraw {
     private ClusterDraw() {
     }
 
-    /** The operator's actions, or null. */
-    static ClusterPlan draw(RandomSource random, SimTopology topology, RunSettings settings) {
+    /** The operator's actions. */
+    static @Nullable ClusterPlan draw(RandomSource random, SimTopology topology, RunSettings settings) {
         MetadataVersion initialVersion = settings.features().version();
         boolean operated = random.nextInt(100) < OPERATED_PERCENT;
         long meanPauseNanos = MILLI * List.of(300, 1_000, 3_000).get(random.nextInt(3));

@@ -1,6 +1,7 @@
 package dev.seedlog.sim.draw;
 
 import dev.seedlog.simworld.Hits;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The kinds of faults. Each seed draws which of them it has, and how often; {@code --without} disables some. See
@@ -84,11 +85,11 @@ public enum FaultKind {
     }
 
     private final String id;
-    private final Hits.Kind hit;
+    private final Hits.@Nullable Kind hit;
     private final Scope scope;
     private final int maxDurationMs;
 
-    FaultKind(String id, Hits.Kind hit, Scope scope, int maxDurationMs) {
+    FaultKind(String id, Hits.@Nullable Kind hit, Scope scope, int maxDurationMs) {
         this.id = id;
         this.hit = hit;
         this.scope = scope;
@@ -101,7 +102,7 @@ public enum FaultKind {
     }
 
     /** The effect that the simulated world counts; null if the fault always has one. */
-    public Hits.Kind hit() {
+    public Hits.@Nullable Kind hit() {
         return hit;
     }
 
@@ -161,8 +162,8 @@ public enum FaultKind {
         return this == FAILOVER_CHAIN || this == ISOLATED_LEADER || this == CONTROLLER_CHAIN || this == BLACKOUT;
     }
 
-    /** The kind with this name, or null. */
-    public static FaultKind of(String id) {
+    /** The kind with this name. */
+    public static @Nullable FaultKind of(String id) {
         for (FaultKind kind : values()) {
             if (kind.id.equals(id)) {
                 return kind;

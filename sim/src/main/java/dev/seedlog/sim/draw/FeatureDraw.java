@@ -1,5 +1,7 @@
 package dev.seedlog.sim.draw;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.env.RandomSource;
 import dev.seedlog.metadata.ClusterFeatures;
 import dev.seedlog.metadata.MetadataVersion;
@@ -35,7 +37,7 @@ final class FeatureDraw {
         boolean old = random.nextInt(100) < OLD_PERCENT;
         int levels = MetadataVersion.LATEST.level() - lowest.level();
         MetadataVersion drawn = MetadataVersion.ofLevel(lowest.level() + random.nextInt(levels));
-        return old ? drawn : MetadataVersion.LATEST;
+        return requireNonNull(old ? drawn : MetadataVersion.LATEST);
     }
 
     /** The lowest metadata version with dynamic voters or several log directories, if the cluster has them. */

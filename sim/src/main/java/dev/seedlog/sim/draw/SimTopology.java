@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The topology of a simulated run, with the addresses of its nodes and the settings that a seed draws for it.
@@ -22,10 +23,10 @@ import java.util.stream.Collectors;
  * @param movingController the controller that may change its port in a restart, or 0. Only one does, because voters
  *     find each other with the addresses in the log
  * @param racks the number of racks, or 0
- * @param roles configurations in which brokers differ from controllers, or null
+ * @param roles configurations in which brokers differ from controllers
  */
 public record SimTopology(Topology nodes, int replicas, Map<String, String> replication,
-        int movingController, int racks, RoleSettings roles) {
+        int movingController, int racks, @Nullable RoleSettings roles) {
 
     /** One node with both roles. */
     public static final SimTopology SOLE = new SimTopology(Topology.combined(1), 1, Map.of());

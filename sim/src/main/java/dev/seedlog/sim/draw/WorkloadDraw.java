@@ -1,5 +1,7 @@
 package dev.seedlog.sim.draw;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.client.ClientSettings;
 import dev.seedlog.client.FetcherSettings;
 import dev.seedlog.client.GroupProtocol;
@@ -149,7 +151,8 @@ public final class WorkloadDraw {
     private ConsumerPlan consumer(String name) {
         Map<Api, Short> versions = new EnumMap<>(Api.class);
         FetcherSettings settings = fetching(versions);
-        return new ConsumerPlan(client(name, versions), settings, topicsFor(versions.get(Api.FETCH) >= FIRST_BY_ID),
+        return new ConsumerPlan(client(name, versions), settings,
+                topicsFor(requireNonNull(versions.get(Api.FETCH)) >= FIRST_BY_ID),
                 pick(300, 700, 1_000), chance(70), chance(40) ? SECOND * between(3, 20) : 0);
     }
 

@@ -7,6 +7,7 @@ import dev.seedlog.sim.draw.FaultKind;
 import dev.seedlog.simworld.SimNode;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Stops a broker, sometimes together with all others, makes one of the {@link OperatorMistakes} on its disk, and starts
@@ -21,8 +22,8 @@ final class CarelessOperator {
     private final FaultSite site;
     private final MachineFaults machines;
     private final List<Broker> brokers = new ArrayList<>();
-    /** The node whose clean shutdown is awaited, or null. */
-    private SimNode stopping;
+    /** The node whose clean shutdown is awaited. */
+    private @Nullable SimNode stopping;
     private boolean busy;
     private boolean over;
 

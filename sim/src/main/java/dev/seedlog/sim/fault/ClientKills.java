@@ -1,5 +1,7 @@
 package dev.seedlog.sim.fault;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.sim.draw.FaultKind;
 import dev.seedlog.sim.workload.client.KillableProgram;
 import dev.seedlog.simworld.SimNode;
@@ -20,7 +22,7 @@ final class ClientKills {
         if (victim.running() && killable.containsKey(victim)) {
             victim.resume();
             victim.kill();
-            killable.get(victim).died();
+            requireNonNull(killable.get(victim)).died();
             site.episodes().happened(FaultKind.CLIENT_KILL);
             site.world().in(downNanos, () -> start(victim));
         }
@@ -33,7 +35,7 @@ final class ClientKills {
 
     private void start(SimNode client) {
         if (!client.running()) {
-            client.start(1, killable.get(client));
+            client.start(1, requireNonNull(killable.get(client)));
         }
     }
 }

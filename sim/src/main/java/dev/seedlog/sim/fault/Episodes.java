@@ -1,5 +1,7 @@
 package dev.seedlog.sim.fault;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.sim.draw.FaultKind;
 import dev.seedlog.sim.report.Totals;
 import dev.seedlog.simworld.SimWorld;
@@ -89,6 +91,6 @@ public final class Episodes {
     }
 
     private long hitsOf(FaultKind kind) {
-        return world.hits().count(kind.hit());
+        return world.hits().count(requireNonNull(kind.hit()));
     }
 }

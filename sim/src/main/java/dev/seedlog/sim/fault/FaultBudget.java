@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Decides right before a fault whether it may happen. Within the budget, acknowledged records with acks=all survive:
@@ -152,7 +153,7 @@ public final class FaultBudget {
         unreported.add(Map.entry(server.id(), partition));
     }
 
-    private static PartitionImage partition(MetadataImage image, TopicPartition name) {
+    private static @Nullable PartitionImage partition(MetadataImage image, TopicPartition name) {
         TopicImage topic = image.topics().topic(name.topic());
         return topic == null ? null : topic.partition(name.partition());
     }
@@ -198,7 +199,7 @@ public final class FaultBudget {
                 metadata.newest().cluster().broker(other)));
     }
 
-    private static boolean isOnline(Uuid directory, BrokerImage broker) {
+    private static boolean isOnline(@Nullable Uuid directory, @Nullable BrokerImage broker) {
         return directory != null && broker != null && broker.hasOnlineDirectory(directory);
     }
 

@@ -1,5 +1,7 @@
 package dev.seedlog.sim.fault;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.base.Uuid;
 import dev.seedlog.base.config.ProcessRole;
 import dev.seedlog.env.RandomSource;
@@ -11,6 +13,7 @@ import dev.seedlog.sim.draw.FaultKind;
 import dev.seedlog.sim.draw.Target;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Injects faults into the leader of a partition, then into its successor. Replicas are most likely to have wrong logs
@@ -80,7 +83,7 @@ final class LeaderFaults {
         }
         // Two of these faults at once could leave no available leader.
         freeAtNanos = site.world().nowNanos() + 2 * PATIENCE_NANOS;
-        int leader = partition(target).leader();
+        int leader = requireNonNull(partition(target)).leader();
         if (random.nextInt(2) == 0) {
             // Right after the election, no follower has fetched in the new epoch.
             faults.kill(leader, FaultSite.MILLI);
@@ -117,7 +120,8 @@ final class LeaderFaults {
                 // Before the new leader has appended more than the old one.
                 moments.in(TargetedFaults.shortly(random), reunite);
             }
-            moments.once(() -> anotherLeads(target, leader) && partition(target).isr().containsInt(leader),
+            moments.once(
+                    () -> anotherLeads(target, leader) && requireNonNull(partition(target)).isr().containsInt(leader),
                     nanos + PATIENCE_NANOS,
                     () -> moments.in(TargetedFaults.shortly(random), () -> hitNext(target, random)));
         });
@@ -133,7 +137,7 @@ final class LeaderFaults {
         return new PartitionId(metadata.topicId(role.topic()), role.partition());
     }
 
-    private PartitionImage partition(PartitionId target) {
+    private @Nullable PartitionImage partition(PartitionId target) {
         return metadata.newest().topics().partition(target.topic(), target.partition());
     }
 

@@ -1,5 +1,7 @@
 package dev.seedlog.sim.fault;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.env.RandomSource;
 import dev.seedlog.log.file.LogFileNames;
@@ -14,6 +16,7 @@ import dev.seedlog.simworld.SimDisk;
 import java.util.ArrayList;
 import java.util.List;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Damages a partition's log: a bit flips, or a part of a batch is written over the records of another one on the same
@@ -51,7 +54,7 @@ public final class LogDamage {
     private final Operator operator;
     private final Recorder recorder;
     private final FaultBudget budget;
-    private Damage damage;
+    private @Nullable Damage damage;
 
     /** The position of a batch in its file. */
     private record Batch(long baseOffset, int position, int sizeBytes) {
@@ -102,7 +105,7 @@ public final class LogDamage {
                 DamagedBatches batches = new DamagedBatches(List.of(segment.place(batch)), repair);
                 if (isClosed(segment) && budget.isReplicated(server, segment.partition, batch.baseOffset)) {
                     begin(FaultKind.BIT_ROT, batches, true);
-                    watch(damage);
+                    watch(requireNonNull(damage));
                 } else {
                     begin(FaultKind.BIT_ROT, nanos, batches);
                 }
@@ -203,7 +206,7 @@ public final class LogDamage {
     }
 
     /** Draws a segment that may be damaged; null if there is none, or if there is other damage. */
-    private Segment drawSegment(RandomSource random) {
+    private @Nullable Segment drawSegment(RandomSource random) {
         List<TopicPartition> partitions = recorder.partitions();
         if (damage != null || partitions.isEmpty() || !server.node().running() || !budget.allowsDamagedLog(server)) {
             return null;
@@ -219,10 +222,10 @@ public final class LogDamage {
         List<Batch> batches = batches(path);
         if (site.nodes().size() > 1 || server.node().incarnation() > 1) {
             // The node may still be recovering its logs, even long after its start.
-            long recoveryPoint = recoveryPoint(partition, directory);
+            long recoveryPoint = recoveryPoint(partition, requireNonNull(directory));
             batches.removeIf(batch -> batch.baseOffset >= recoveryPoint);
         }
-        return batches.isEmpty() ? null : new Segment(partition, directory, path, batches);
+        return batches.isEmpty() ? null : new Segment(partition, requireNonNull(directory), path, batches);
     }
 
     private List<Batch> batches(String path) {
@@ -238,7 +241,7 @@ public final class LogDamage {
 
     private void begin(FaultKind kind, long nanos, DamagedBatches batches) {
         begin(kind, batches, false);
-        site.world().in(nanos, damage.episode::end);
+        site.world().in(nanos, requireNonNull(damage).episode::end);
     }
 
     private void begin(FaultKind kind, DamagedBatches batches, boolean lasting) {
@@ -295,7 +298,7 @@ public final class LogDamage {
      * rebuilt the producer state without them.
      */
     private void end(boolean restores) {
-        Damage over = damage;
+        Damage over = requireNonNull(damage);
         damage = null;
         over.episode.end();
         if (restores) {

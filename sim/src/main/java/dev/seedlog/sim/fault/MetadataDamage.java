@@ -1,9 +1,11 @@
 package dev.seedlog.sim.fault;
 
+import dev.seedlog.base.LateInit;
 import dev.seedlog.env.RandomSource;
 import dev.seedlog.sim.cluster.ServerNode;
 import dev.seedlog.sim.draw.FaultKind;
 import dev.seedlog.sim.draw.Plan;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Flips bits in the metadata log and its snapshots. The files are not restored: the node must find the damage and fetch
@@ -21,7 +23,8 @@ final class MetadataDamage {
     private final FaultSite site;
     private final Plan plan;
     private final boolean keepsCheckpoints;
-    private MetadataFiles damagedVoter;
+    private @Nullable MetadataFiles damagedVoter;
+    @LateInit
     private String damagedFile;
     private long setAsideBefore;
     private long healedAtNanos;

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.jspecify.annotations.Nullable;
 
 /** The files of a node's metadata log: damages them for good, and shows how far their repair is. */
 public final class MetadataFiles {
@@ -45,18 +46,18 @@ public final class MetadataFiles {
      * @param belowOffset the batch begins below this offset
      * @return the name of the segment; null if there is no such batch
      */
-    public String damageSegment(RandomSource random, long belowOffset) {
+    public @Nullable String damageSegment(RandomSource random, long belowOffset) {
         return damage(random, names(LogFileNames.LOG), belowOffset);
     }
 
     /** Flips a bit in the newest snapshot, and returns its name; null if there is none. */
-    public String damageSnapshot(RandomSource random) {
+    public @Nullable String damageSnapshot(RandomSource random) {
         List<String> names = names(SnapshotId.SUFFIX);
         return damage(random, names.subList(Math.max(0, names.size() - 1), names.size()), Long.MAX_VALUE);
     }
 
     /** Spares the base offset and the leader epoch, which no checksum covers. */
-    private String damage(RandomSource random, List<String> names, long belowOffset) {
+    private @Nullable String damage(RandomSource random, List<String> names, long belowOffset) {
         if (names.isEmpty()) {
             return null;
         }

@@ -1,5 +1,7 @@
 package dev.seedlog.sim.fault;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.base.Nanos;
 import dev.seedlog.env.RandomSource;
 import dev.seedlog.env.SeededRandom;
@@ -18,6 +20,7 @@ import dev.seedlog.simworld.SimNode;
 import dev.seedlog.simworld.SimWorld;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Injects the faults of a {@link Plan}, and ends them. All random details of a fault come from its own variant, so they
@@ -166,8 +169,8 @@ public final class Nemesis {
         countLasting();
     }
 
-    /** The violation that was found during the faults, or null. */
-    public Violation gaveUp() {
+    /** The violation that was found during the faults. */
+    public @Nullable Violation gaveUp() {
         Violation found = null;
         for (NodeFaults node : nodes) {
             found = found != null ? found : node.operator().gaveUp();
@@ -179,7 +182,7 @@ public final class Nemesis {
         for (FaultKind kind : FaultKind.values()) {
             boolean hit = kind == FaultKind.RARE_PATHS
                     ? site.world().faults().taken().values().stream().anyMatch(times -> times > 0)
-                    : kind.lasting() && site.world().hits().count(kind.hit()) > 0;
+                    : kind.lasting() && site.world().hits().count(requireNonNull(kind.hit())) > 0;
             if (hit) {
                 totals.hit(kind, 1);
             }

@@ -1,11 +1,14 @@
 package dev.seedlog.sim.fault;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.base.config.BrokerConfigKeys;
 import dev.seedlog.sim.cluster.ServerNode;
 import dev.seedlog.sim.report.Violation;
 import dev.seedlog.simworld.SimDisk;
 import dev.seedlog.simworld.SimNode;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Restarts a stopped node, replaces disks after failed flushes, and detects whether the node has stopped without a
@@ -24,7 +27,7 @@ public final class Operator {
     private long errorsAtStart;
     private long startedAtNanos;
     private int judgedIncarnation;
-    private Violation gaveUp;
+    private @Nullable Violation gaveUp;
     private Runnable beforeStart = () -> {};
 
     Operator(ServerNode server, FaultSite site, FaultBudget budget) {
@@ -90,11 +93,13 @@ public final class Operator {
 
     /** Whether faults may have prevented the registration for the whole timeout. */
     private boolean foundNoController() {
-        return node().fatalReason().contains(BrokerConfigKeys.INITIAL_BROKER_REGISTRATION_TIMEOUT_MS.name())
+        return requireNonNull(node().fatalReason())
+                .contains(BrokerConfigKeys.INITIAL_BROKER_REGISTRATION_TIMEOUT_MS.name())
                 && site.world().nowNanos() - startedAtNanos > REGISTRATION_NANOS;
     }
 
-    /** The violation if the node has stopped without a reason, or null. */
+    /** The violation if the node has stopped without a reason. */
+    @Nullable
     Violation gaveUp() {
         watch();
         return gaveUp;

@@ -1,5 +1,7 @@
 package dev.seedlog.sim.fault;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.base.Uuid;
 import dev.seedlog.env.RandomSource;
@@ -15,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The mistakes on the disk of a stopped broker: a partition's directory is emptied, removed or restored from a backup,
@@ -37,7 +40,7 @@ final class OperatorMistakes {
     }
 
     /** The backup of a log directory, with the number of the broker's processes until then. */
-    private record DiskBackup(Runnable restore, int processes, Uuid directoryId, long epoch) {
+    private record DiskBackup(Runnable restore, int processes, @Nullable Uuid directoryId, long epoch) {
     }
 
     OperatorMistakes(ServerNode server, CommittedMetadata metadata, FaultBudget budget) {
@@ -61,18 +64,19 @@ final class OperatorMistakes {
     }
 
     /** Returns null if the directory is not formatted. */
-    private DiskBackup backUpDisk(String directory) {
+    private @Nullable DiskBackup backUpDisk(String directory) {
         byte[] identity = content(directory, LogFileNames.META_PROPERTIES);
         return identity == null ? null : new DiskBackup(disk().backUp(directory),
                 metadata.processesOf(server.id()).size(), MetaProperties.decode(directory, identity).directoryId(),
                 DirectoryEpoch.decode(directory, content(directory, LogFileNames.EPOCH)));
     }
 
-    private byte[] content(String directory, String name) {
+    private byte @Nullable [] content(String directory, String name) {
         return disk().names(directory, false).contains(name) ? disk().content(directory + "/" + name) : null;
     }
 
-    /** Returns one of the mistakes that are possible now, or null. */
+    /** Returns one of the mistakes that are possible now. */
+    @Nullable
     Runnable draw(RandomSource random) {
         List<String> logs = logs();
         if (logs.isEmpty() || !metadata.newest().metadataVersion().hasDirectories()) {
@@ -92,14 +96,15 @@ final class OperatorMistakes {
             mistakes.add(inLog(log, () -> delete(log, segment.substring(0, segment.indexOf('.')))));
         }
         closed.stream().filter(log -> logBackups.containsKey(log) && logBackups.get(log).endOffset < endOffset(log))
-                .findFirst().ifPresent(log -> mistakes.add(inLog(log, () -> logBackups.remove(log).restore.run())));
-        BrokerImage registered = metadata.newest().cluster().broker(server.id());
+                .findFirst()
+                .ifPresent(log -> mistakes.add(inLog(log, () -> requireNonNull(logBackups.remove(log)).restore.run())));
+        BrokerImage registered = requireNonNull(metadata.newest().cluster().broker(server.id()));
         int process = metadata.processesOf(server.id()).indexOf(registered.incarnationId());
         diskBackups.forEach((directory, backup) -> {
             boolean isOlder = backup.processes <= process
-                    || backup.epoch < registered.directoryEpochs().of(backup.directoryId);
+                    || backup.epoch < registered.directoryEpochs().of(requireNonNull(backup.directoryId));
             if (isOlder && registered.logDirs().size() == server.directories().size()) {
-                mistakes.add(() -> diskBackups.remove(directory).restore.run());
+                mistakes.add(() -> requireNonNull(diskBackups.remove(directory)).restore.run());
             }
         });
         return FaultSite.one(mistakes, random);
@@ -107,7 +112,7 @@ final class OperatorMistakes {
 
     private Runnable inLog(String log, Runnable mistake) {
         return () -> {
-            budget.logLost(server, partitionOf(log));
+            budget.logLost(server, requireNonNull(partitionOf(log)));
             mistake.run();
         };
     }
@@ -122,13 +127,13 @@ final class OperatorMistakes {
         for (String directory : server.directories()) {
             disk().names(directory, true).stream().map(name -> directory + "/" + name)
                     .filter(path -> disk().isDirectory(path) && partitionOf(path) != null
-                            && !partitionOf(path).isMetadata())
+                            && !requireNonNull(partitionOf(path)).isMetadata())
                     .forEach(logs::add);
         }
         return logs;
     }
 
-    private static TopicPartition partitionOf(String log) {
+    private static @Nullable TopicPartition partitionOf(String log) {
         return LogFileNames.partitionOf(log.substring(log.lastIndexOf('/') + 1));
     }
 

@@ -7,6 +7,7 @@ import dev.seedlog.simworld.DiskFaults;
 import dev.seedlog.simworld.SimDisk;
 import dev.seedlog.simworld.SimNode;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Disk faults of a node. Slowness ends by itself. An error takes a log directory offline, and stops the node if it has
@@ -25,7 +26,7 @@ final class ServerDiskFaults {
     private final ServerNode server;
     private final Operator operator;
     private final MachineFaults machines;
-    private Episodes.Episode error;
+    private Episodes.@Nullable Episode error;
 
     ServerDiskFaults(FaultSite site, ServerNode server, Operator operator, MachineFaults machines) {
         this.site = site;

@@ -2,6 +2,7 @@ package dev.seedlog.sim.live;
 
 import dev.seedlog.env.ShardEnv;
 import dev.seedlog.sim.workload.history.Recorder;
+import org.jspecify.annotations.Nullable;
 
 /** Injects faults into a cluster during a workload. All methods are called on the clients' shard. */
 public interface FaultInjector {
@@ -17,7 +18,7 @@ public interface FaultInjector {
         }
 
         @Override
-        public String unhealed() {
+        public @Nullable String unhealed() {
             return null;
         }
     };
@@ -34,5 +35,6 @@ public interface FaultInjector {
     void end();
 
     /** Describes what has not recovered yet; null if nothing is left. */
+    @Nullable
     String unhealed();
 }

@@ -1,6 +1,9 @@
 package dev.seedlog.sim.live;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.base.HostPort;
+import dev.seedlog.base.LateInit;
 import dev.seedlog.client.ClientSettings;
 import dev.seedlog.env.NodeControl;
 import dev.seedlog.env.NodeProgram;
@@ -23,6 +26,7 @@ import dev.seedlog.sim.workload.plan.WorkloadPlan;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Runs the simulator's clients on a real cluster. All clients share one shard, so that one thread records the history.
@@ -44,7 +48,7 @@ public final class LiveRun implements NodeProgram {
     private final Plan plan;
     private final FaultInjector troubles;
     private final Runnable over;
-    private Recorder recorder;
+    private @Nullable Recorder recorder;
     private boolean converged;
     private long beganMillis;
 
@@ -93,7 +97,7 @@ public final class LiveRun implements NodeProgram {
 
     /** The counts of the workload. */
     public WorkCounts counts() {
-        return recorder.counts();
+        return requireRecorder().counts();
     }
 
     /** The seed of the workload. */
@@ -128,7 +132,9 @@ public final class LiveRun implements NodeProgram {
         private final long beganNanos;
         private State state = State.WORKING;
         private long stateNanos;
+        @LateInit
         private AuditorProgram early;
+        @LateInit
         private AuditorProgram last;
         private int stopped;
 
@@ -151,7 +157,7 @@ public final class LiveRun implements NodeProgram {
         @Override
         public void start() {
             programs.all().forEach(this::add);
-            troubles.begin(env, recorder);
+            troubles.begin(env, requireRecorder());
             look.startIn(LOOK_NANOS);
         }
 
@@ -193,7 +199,7 @@ public final class LiveRun implements NodeProgram {
             }
         }
 
-        private String unread() {
+        private @Nullable String unread() {
             if (!early.done() || !last.done()) {
                 return (early.done() ? last : early).unfinished();
             }
@@ -202,7 +208,7 @@ public final class LiveRun implements NodeProgram {
         }
 
         /** Enters the next state if nothing is missing, and the last one if that takes too long. */
-        private void enterIfComplete(State next, String missing) {
+        private void enterIfComplete(State next, @Nullable String missing) {
             if (missing == null) {
                 converged = next == State.OVER;
                 if (converged) {
@@ -210,7 +216,7 @@ public final class LiveRun implements NodeProgram {
                 }
                 become(next);
             } else if (env.clock().nanoTime() - stateNanos > PATIENCE_NANOS) {
-                recorder.broken("no-progress", "after the work had ended: " + missing);
+                requireRecorder().broken("no-progress", "after the work had ended: " + missing);
                 become(State.OVER);
             }
         }
@@ -222,7 +228,7 @@ public final class LiveRun implements NodeProgram {
             state = next;
             stateNanos = env.clock().nanoTime();
             if (state == State.FINISHING) {
-                recorder.healed();
+                requireRecorder().healed();
                 early = programs.auditor(false);
                 add("early auditor", early);
             } else if (state == State.OVER) {
@@ -245,7 +251,7 @@ public final class LiveRun implements NodeProgram {
             look.stop();
             clients.forEach(ShardProgram::stop);
             // Clients may still send requests until now, which belong to the history.
-            recorder.finish();
+            requireRecorder().finish();
         }
 
         /** Waits for the last client. */
@@ -269,5 +275,10 @@ public final class LiveRun implements NodeProgram {
                 control.fatal(exitStatus, why);
             }
         }
+    }
+
+    /** The recorder, once the run has begun. */
+    private Recorder requireRecorder() {
+        return requireNonNull(recorder);
     }
 }

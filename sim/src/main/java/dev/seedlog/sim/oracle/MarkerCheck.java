@@ -1,5 +1,7 @@
 package dev.seedlog.sim.oracle;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.record.ControlRecordType;
 import dev.seedlog.record.RecordReader;
@@ -12,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Checks that each partition has the transaction markers that the coordinator has decided, in the same order. */
 final class MarkerCheck {
@@ -33,14 +36,14 @@ final class MarkerCheck {
     /** Reads the next committed record of a transactional partition, or of the coordinator's topic. */
     void committed(TopicPartition partition, RecordReader record) {
         if (partition.topic().equals(DECISIONS_TOPIC)) {
-            readDecision(codec.read(record.key(), record.hasValue() ? record.value() : null));
+            readDecision(codec.read(requireNonNull(record.key()), record.hasValue() ? record.value() : null));
         } else if (record.batch().isControl()) {
             add(written, new Writer(partition, record.batch().producerId()), new Marker(record.batch().producerEpoch(),
                     ControlRecordType.of(record) == ControlRecordType.COMMIT));
         }
     }
 
-    private void readDecision(TransactionRecord record) {
+    private void readDecision(@Nullable TransactionRecord record) {
         if (record != null && record.value() != null) {
             Transaction transaction = new Transaction(record.transactionalId(), record.value());
             prepared.remove(record.transactionalId());

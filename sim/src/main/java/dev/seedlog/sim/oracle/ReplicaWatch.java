@@ -1,5 +1,7 @@
 package dev.seedlog.sim.oracle;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.base.Nanos;
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.base.Uuid;
@@ -25,6 +27,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Compares each replica with the {@link CommittedLog} of its partition: a leader after its election, and a broker when
@@ -80,7 +83,7 @@ public final class ReplicaWatch implements LogObserver {
     @Override
     public void leads(SimNode node, Uuid topicId, String directory, int leaderEpoch) {
         change(node, topicId, directory).electedInEpoch = leaderEpoch;
-        leaders.add(new Leader(node, node.incarnation(), topicId, partition(directory)));
+        leaders.add(new Leader(node, node.incarnation(), topicId, requireNonNull(partition(directory))));
     }
 
     /** Whether the current process of a broker has taken up the leadership of a partition at some time. */
@@ -181,14 +184,15 @@ public final class ReplicaWatch implements LogObserver {
     private void compareWhenComplete(Replica replica) {
         SimNode node = replica.node;
         TopicPartition partition = partition(replica.directory);
-        PartitionImage image = cluster.metadata().newest().topics().partition(replica.topicId, partition.partition());
+        PartitionImage image =
+                cluster.metadata().newest().topics().partition(replica.topicId, requireNonNull(partition).partition());
         if (broken || image == null || !node.running() || node.incarnation() != replica.incarnation
                 || !node.disk().isDirectory(replica.directory)) {
             changes.remove(replica);
         } else if (ReplicaLog.isBeingReplaced(node.disk(), replica.directory)) {
             world.in(10 * BATCH_NANOS, () -> compareWhenComplete(replica));
         } else {
-            compare(replica, partition, image.leaderEpoch(), changes.remove(replica));
+            compare(replica, partition, image.leaderEpoch(), requireNonNull(changes.remove(replica)));
         }
     }
 
@@ -248,7 +252,7 @@ public final class ReplicaWatch implements LogObserver {
     }
 
     /** The partition of a log, or null for a future replica, which clients cannot read. */
-    private static TopicPartition partition(String directory) {
+    private static @Nullable TopicPartition partition(String directory) {
         return LogFileNames.partitionOf(directory.substring(directory.lastIndexOf('/') + 1));
     }
 }

@@ -10,6 +10,7 @@ import dev.seedlog.simworld.SimNode;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Checks that retention deletes a segment only if all its records are older than {@code retention.ms}, or if the
@@ -44,6 +45,7 @@ record RetentionCheck(String policy, long retentionMs, long retentionBytes) {
     }
 
     /** Describes why a log must not advance its start offset from {@code before} to {@code start}; null if it may. */
+    @Nullable
     String violation(SimNode node, String directory, long before, long start) {
         List<String> segments = ReplicaLog.segments(node.disk(), directory);
         if (!policy.contains("delete") || segments.stream().noneMatch(name -> LogFileNames.offsetOf(name) == start)) {

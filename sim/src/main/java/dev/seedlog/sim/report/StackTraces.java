@@ -3,6 +3,7 @@ package dev.seedlog.sim.report;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Formats exceptions for the report. */
 public final class StackTraces {
@@ -19,7 +20,7 @@ public final class StackTraces {
     }
 
     /** The frames of an exception, then its causes with theirs. Frames of libraries are mostly omitted. */
-    public static List<String> lines(Throwable failure) {
+    public static List<String> lines(@Nullable Throwable failure) {
         List<String> lines = new ArrayList<>();
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
             if (cause != failure) {

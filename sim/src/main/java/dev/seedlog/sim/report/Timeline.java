@@ -1,5 +1,7 @@
 package dev.seedlog.sim.report;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.coordinator.CoordinatorRuntime;
 import dev.seedlog.metadata.ClusterChanges;
 import dev.seedlog.metadata.MetadataImage;
@@ -17,6 +19,7 @@ import java.util.TreeSet;
 import java.util.function.LongSupplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Collects the events of partitions, groups and nodes, to explain violations. They are only sorted if there is a
@@ -116,8 +119,8 @@ public final class Timeline {
         return before == null || before <= now ? "" : ", " + (before - now) + EventSelection.LOST;
     }
 
-    /** The first partition or group that is mentioned in a text, or null. */
-    private String mentioned(String text) {
+    /** The first partition or group that is mentioned in a text. */
+    private @Nullable String mentioned(String text) {
         int from = 0;
         for (int i = 0; i <= text.length(); i++) {
             if (i == text.length() || !isOfName(text.charAt(i))) {
@@ -146,7 +149,7 @@ public final class Timeline {
                 String subject = topic.name() + "-" + partition;
                 add(bySubject, subject, "", what);
                 Set<String> nodes = replicas.computeIfAbsent(subject, unseen -> new TreeSet<>());
-                topic.partition(partition).replicas().forEach(id -> nodes.add(server(id)));
+                requireNonNull(topic.partition(partition)).replicas().forEach(id -> nodes.add(server(id)));
             }
         });
     }

@@ -11,6 +11,7 @@ import dev.seedlog.sim.workload.history.Recorder;
 import dev.seedlog.sim.workload.partition.AuditorProgram;
 import dev.seedlog.simworld.SimWorld;
 import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Checks after the end of all faults that the cluster recovers in bounded time, that every partition can be read
@@ -60,9 +61,9 @@ public final class ConvergenceCheck {
      * Runs the world until the cluster has recovered and everything was read.
      *
      * @param settleNanos how long requests without a waiting client may be in flight
-     * @return what has not recovered, or null
+     * @return what has not recovered
      */
-    public String problem(long settleNanos) {
+    public @Nullable String problem(long settleNanos) {
         recorder.healed();
         waitsSinceNanos = world.nowNanos();
         // The first reader after the restart must not see a lower end offset than clients saw before.
@@ -87,7 +88,7 @@ public final class ConvergenceCheck {
                 && world.nowNanos() - waitsSinceNanos > timeoutNanos + TRANSACTION_SCAN_NANOS + MARKERS_NANOS;
     }
 
-    private String unrecovered(long settleNanos) {
+    private @Nullable String unrecovered(long settleNanos) {
         if (!converges(() -> clients.unfinished() == null)) {
             String unfinished = clients.unfinished();
             return unfinished == null ? "a node has ended" : unfinished;

@@ -5,21 +5,23 @@ import dev.seedlog.sim.draw.FaultKind;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The options of a run.
  *
  * @param without disabled kinds of faults
- * @param trace receives each line of the trace, or null
- * @param history receives the history at the end, or null
+ * @param trace receives each line of the trace
+ * @param history receives the history at the end
  */
-public record RunOptions(Set<FaultKind> without, Consumer<String> trace, Consumer<List<Op>> history) {
+public record RunOptions(Set<FaultKind> without, @Nullable Consumer<String> trace,
+        @Nullable Consumer<List<Op>> history) {
 
     /** The defaults. */
     public static final RunOptions USUAL = new RunOptions(Set.of(), null);
 
     /** Options without a receiver of the history. */
-    public RunOptions(Set<FaultKind> without, Consumer<String> trace) {
+    public RunOptions(Set<FaultKind> without, @Nullable Consumer<String> trace) {
         this(without, trace, ops -> {});
     }
 

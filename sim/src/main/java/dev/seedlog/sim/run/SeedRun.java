@@ -1,5 +1,7 @@
 package dev.seedlog.sim.run;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.client.ClientSettings;
 import dev.seedlog.histories.Extras;
 import dev.seedlog.histories.Op;
@@ -33,6 +35,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Runs a {@link Plan}: a cluster with a workload and faults. Then all faults end, the cluster must recover in bounded
@@ -51,7 +54,7 @@ public final class SeedRun {
             Map.of());
 
     private final Plan plan;
-    private final Consumer<List<Op>> history;
+    private final @Nullable Consumer<List<Op>> history;
     private final SimWorld world;
     private final Totals totals = new Totals();
     private final Recorder recorder;
@@ -140,8 +143,9 @@ public final class SeedRun {
         } catch (SimFailure failure) {
             return threw(failure);
         } catch (EventRate.Exceeded failure) {
-            return result(Verdict.VIOLATED, List.of(new Violation("hot-loop", failure.getMessage(), world.nowNanos(),
-                    List.of())));
+            return result(Verdict.VIOLATED,
+                    List.of(new Violation("hot-loop", String.valueOf(failure.getMessage()), world.nowNanos(),
+                            List.of())));
         } catch (RuntimeException failure) {
             return broken(failure);
         }
@@ -207,7 +211,7 @@ public final class SeedRun {
 
     private SeedResult result(Verdict verdict, List<Violation> violations) {
         recorder.finish();
-        history.accept(recorder.ops());
+        requireNonNull(history).accept(recorder.ops());
         addTotals();
         return new SeedResult(plan.noiseSeed(), verdict, world.nowNanos(), world.events(),
                 new SeedResult.TraceMark(world.trace().hex(), world.trace().checkpoints()), totals, violations,

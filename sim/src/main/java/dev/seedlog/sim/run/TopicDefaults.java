@@ -1,5 +1,7 @@
 package dev.seedlog.sim.run;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.TopicImage;
 import dev.seedlog.sim.draw.Plan;
@@ -22,7 +24,7 @@ record TopicDefaults(Plan plan, Recorder recorder) {
     }
 
     private void check(TopicImage topic, RoleSettings roles) {
-        int replicas = topic.partition(0).replicas().size();
+        int replicas = requireNonNull(topic.partition(0)).replicas().size();
         if (topic.name().startsWith(TopicUserProgram.PREFIX)) {
             check(topic, "partitions", topic.partitionCount(), roles.partitions());
             check(topic, "replicas", replicas, roles.replicas());

@@ -177,16 +177,16 @@ public final class Scenario implements AutoCloseable {
         TopicPartition partition = Story.partition(name);
         cluster().awaitUntil(partition + " " + what, () -> story.image(partition) != null
                 && condition.test(story.image(partition)), () -> story.text(partition));
-        return node(story.image(partition).leader());
+        return node(story.requireImage(partition).leader());
     }
 
     /** Expects that a partition has no leader for this time. */
     public Scenario expectLeaderless(String name, long forMs) {
         TopicPartition partition = Story.partition(name);
-        cluster().awaitUntil(partition + " has no leader", () -> !story.image(partition).hasLeader(),
+        cluster().awaitUntil(partition + " has no leader", () -> !story.requireImage(partition).hasLeader(),
                 () -> story.text(partition));
         cluster().assertHolds(Duration.ofMillis(forMs), partition + " has no leader",
-                () -> !story.image(partition).hasLeader(),
+                () -> !story.requireImage(partition).hasLeader(),
                 () -> story.text(partition));
         return this;
     }
@@ -195,7 +195,7 @@ public final class Scenario implements AutoCloseable {
     public List<ScenarioNode> followersOf(String name) {
         ScenarioNode leader = leaderOf(name);
         List<ScenarioNode> followers = new ArrayList<>();
-        for (int id : story.image(Story.partition(name)).replicas()) {
+        for (int id : story.requireImage(Story.partition(name)).replicas()) {
             if (id != leader.id()) {
                 followers.add(node(id));
             }
@@ -208,7 +208,7 @@ public final class Scenario implements AutoCloseable {
         TopicPartition partition = Story.partition(name);
         List<Integer> wanted = Stream.of(nodes).map(ScenarioNode::id).sorted().toList();
         cluster().awaitUntil("the ISR of " + partition + " is " + wanted,
-                () -> sorted(story.image(partition).isr()).equals(wanted), () -> story.text(partition));
+                () -> sorted(story.requireImage(partition).isr()).equals(wanted), () -> story.text(partition));
         return this;
     }
 
@@ -217,7 +217,7 @@ public final class Scenario implements AutoCloseable {
         TopicPartition partition = Story.partition(name);
         List<Integer> wanted = Stream.of(nodes).map(ScenarioNode::id).sorted().toList();
         cluster().awaitUntil("the ELR of " + partition + " is " + wanted,
-                () -> sorted(story.image(partition).elr()).equals(wanted), () -> story.text(partition));
+                () -> sorted(story.requireImage(partition).elr()).equals(wanted), () -> story.text(partition));
         return this;
     }
 

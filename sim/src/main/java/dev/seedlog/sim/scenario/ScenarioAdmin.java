@@ -4,16 +4,17 @@ import dev.seedlog.client.AdminCall;
 import dev.seedlog.client.AdminListener;
 import dev.seedlog.sim.workload.admin.CommandedAdmin;
 import dev.seedlog.wire.ErrorCode;
+import org.jspecify.annotations.Nullable;
 
 /** Sends admin requests and waits for the results. */
 final class ScenarioAdmin {
 
     private final Story story;
-    private final ScenarioNode pinnedTo;
-    private CommandedAdmin admin;
+    private final @Nullable ScenarioNode pinnedTo;
+    private @Nullable CommandedAdmin admin;
 
     /** Creates a client that only connects to {@code pinnedTo}, unless that is null. */
-    ScenarioAdmin(Story story, ScenarioNode pinnedTo) {
+    ScenarioAdmin(Story story, @Nullable ScenarioNode pinnedTo) {
         this.story = story;
         this.pinnedTo = pinnedTo;
     }
@@ -26,16 +27,16 @@ final class ScenarioAdmin {
     static final class Outcome<T> implements AdminListener<T> {
         private boolean over;
         private ErrorCode error = ErrorCode.NONE;
-        private T result;
+        private @Nullable T result;
 
         @Override
-        public void onDone(T value) {
+        public void onDone(@Nullable T value) {
             over = true;
             result = value;
         }
 
         @Override
-        public void onFailed(ErrorCode why, String message, boolean certain) {
+        public void onFailed(ErrorCode why, @Nullable String message, boolean certain) {
             over = true;
             error = why;
         }
@@ -44,6 +45,7 @@ final class ScenarioAdmin {
             return error;
         }
 
+        @Nullable
         T result() {
             return result;
         }

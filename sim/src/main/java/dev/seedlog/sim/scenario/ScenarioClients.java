@@ -6,6 +6,7 @@ import dev.seedlog.sim.workload.partition.AuditorProgram;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** The producers of a scenario. The check at its end waits until they have all results. */
 final class ScenarioClients implements Clients {
@@ -18,7 +19,7 @@ final class ScenarioClients implements Clients {
     }
 
     /** Creates a producer. It only connects to {@code pinnedTo}, unless that is null. */
-    ScenarioProducer producer(ScenarioNode pinnedTo) {
+    ScenarioProducer producer(@Nullable ScenarioNode pinnedTo) {
         ScenarioProducer producer = new ScenarioProducer(story, pinnedTo);
         producers.add(producer);
         return producer;
@@ -30,7 +31,7 @@ final class ScenarioClients implements Clients {
     }
 
     @Override
-    public String unfinished() {
+    public @Nullable String unfinished() {
         for (ScenarioProducer producer : producers) {
             if (producer.pending() > 0) {
                 return producer + " waits for the results of " + producer.pending() + " records";

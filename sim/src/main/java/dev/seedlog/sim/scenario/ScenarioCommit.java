@@ -8,6 +8,7 @@ import dev.seedlog.wire.Api;
 import dev.seedlog.wire.ErrorCode;
 import java.time.Duration;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** An offset commit for a group without members, without retries. */
 public final class ScenarioCommit {
@@ -19,7 +20,7 @@ public final class ScenarioCommit {
     private final Story story;
     private String outcome = "no response";
 
-    ScenarioCommit(Story story, ScenarioNode pinnedTo, String group, String partition, long offset) {
+    ScenarioCommit(Story story, @Nullable ScenarioNode pinnedTo, String group, String partition, long offset) {
         this.story = story;
         CommandedAdmin admin = new CommandedAdmin(story.workload(), PATIENT);
         var client = story.client("committer", admin);
@@ -28,12 +29,12 @@ public final class ScenarioCommit {
         }
         admin.call(GroupCalls.commitOffset(group, Story.partition(partition), offset), new AdminListener<Void>() {
             @Override
-            public void onDone(Void nothing) {
+            public void onDone(@Nullable Void nothing) {
                 outcome = "acknowledged";
             }
 
             @Override
-            public void onFailed(ErrorCode error, String message, boolean certain) {
+            public void onFailed(ErrorCode error, @Nullable String message, boolean certain) {
                 outcome = error.name();
             }
         });

@@ -3,14 +3,15 @@ package dev.seedlog.sim.scenario;
 import dev.seedlog.sim.workload.partition.AuditorProgram;
 import dev.seedlog.simworld.SimNode;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** A consumer that reads all topics from start to end. */
 public final class ScenarioConsumer {
 
     private final Story story;
-    private final ScenarioNode pinnedTo;
+    private final @Nullable ScenarioNode pinnedTo;
 
-    ScenarioConsumer(Story story, ScenarioNode pinnedTo) {
+    ScenarioConsumer(Story story, @Nullable ScenarioNode pinnedTo) {
         this.story = story;
         this.pinnedTo = pinnedTo;
     }

@@ -6,6 +6,7 @@ import dev.seedlog.sim.fault.MetadataFiles;
 import dev.seedlog.simworld.SimNode;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** A node's copy of the metadata log, with its faults and the operator's tools. */
 public final class ScenarioMetadataLog {
@@ -34,7 +35,7 @@ public final class ScenarioMetadataLog {
         return story.cluster().world().random("metadata damage");
     }
 
-    private ScenarioMetadataLog damaged(String name) {
+    private ScenarioMetadataLog damaged(@Nullable String name) {
         if (name == null) {
             throw story.cluster().failure(node + " has a metadata file to damage", "it has none");
         }

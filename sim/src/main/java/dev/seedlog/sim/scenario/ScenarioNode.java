@@ -1,5 +1,7 @@
 package dev.seedlog.sim.scenario;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.metadata.BrokerImage;
 import dev.seedlog.metadata.PartitionImage;
@@ -10,6 +12,7 @@ import dev.seedlog.testkit.SimulatedNode;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A node of a scenario: the faults of a {@link SimulatedNode}, and expectations about its logs. Each method returns the
@@ -166,7 +169,7 @@ public final class ScenarioNode {
         }
     }
 
-    private ReplicaLog log(TopicPartition partition) {
+    private @Nullable ReplicaLog log(TopicPartition partition) {
         return node.server().log(partition);
     }
 
@@ -214,11 +217,11 @@ public final class ScenarioNode {
     public ScenarioNode expectInSync(String name) {
         TopicPartition partition = Story.partition(name);
         story.cluster().awaitUntil(this + " is in the ISR of " + partition,
-                () -> story.image(partition).isr().containsInt(id()), () -> story.text(partition));
+                () -> story.requireImage(partition).isr().containsInt(id()), () -> story.text(partition));
         long known = story.recorder().counts()
-                .knownEnd(story.recorder().presentKey(partition));
-        int leader = story.image(partition).leader();
-        long shared = kept(story.cluster().node(leader).server().log(partition), partition);
+                .knownEnd(requireNonNull(story.recorder().presentKey(partition)));
+        int leader = story.requireImage(partition).leader();
+        long shared = kept(requireNonNull(story.cluster().node(leader).server().log(partition)), partition);
         if (shared < known) {
             throw story.cluster().failure(this + " has the log of " + partition + ", up to " + known,
                     "it matches the leader, node " + leader + ", only up to " + shared);
@@ -291,7 +294,7 @@ public final class ScenarioNode {
         return this;
     }
 
-    private BrokerImage broker() {
+    private @Nullable BrokerImage broker() {
         return story.image().cluster().broker(id());
     }
 

@@ -1,5 +1,7 @@
 package dev.seedlog.sim.scenario;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.client.GroupCalls;
 import dev.seedlog.wire.ErrorCode;
@@ -16,7 +18,7 @@ public final class ScenarioOffsetFetch {
         this.what = "the committed offset of " + name + " for " + group;
         TopicPartition partition = Story.partition(name);
         this.outcome = new ScenarioAdmin(story, pinnedTo).call(GroupCalls.committedOffset(group, partition,
-                story.image().topics().topic(partition.topic()).id()));
+                requireNonNull(story.image().topics().topic(partition.topic())).id()));
     }
 
     /** Expects this offset. */
@@ -30,7 +32,8 @@ public final class ScenarioOffsetFetch {
     }
 
     private void expect(String expected) {
-        String seen = outcome.error() == ErrorCode.NONE ? outcome.result().toString() : outcome.error().name();
+        String seen = outcome.error() == ErrorCode.NONE ? requireNonNull(outcome.result()).toString()
+                : outcome.error().name();
         if (!seen.equals(expected)) {
             throw story.cluster().failure(what + " is " + expected, seen);
         }

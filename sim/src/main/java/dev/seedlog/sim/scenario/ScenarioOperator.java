@@ -1,5 +1,7 @@
 package dev.seedlog.sim.scenario;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.client.ConfigCalls;
 import dev.seedlog.client.PlacementCalls;
 import dev.seedlog.client.RecordCalls;
@@ -11,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Reassigns partitions and throttles replication. */
 public final class ScenarioOperator {
@@ -33,7 +36,7 @@ public final class ScenarioOperator {
     /** Deletes the records of a partition before an offset. */
     public ScenarioOperator deleteBefore(String partition, long offset) {
         Recorder recorder = story.recorder();
-        int key = recorder.presentKey(Story.partition(partition));
+        int key = requireNonNull(recorder.presentKey(Story.partition(partition)));
         Invocation open = recorder.deletesRecords(key, offset);
         admin.have(partition + " begins at " + offset, RecordCalls.deleteBefore(Story.partition(partition), offset));
         open.ok(new OpValue.Bounds(key, offset, -1));
@@ -50,7 +53,7 @@ public final class ScenarioOperator {
         return throttle(topic, null, null);
     }
 
-    private ScenarioOperator throttle(String topic, String replicas, String rate) {
+    private ScenarioOperator throttle(String topic, @Nullable String replicas, @Nullable String rate) {
         for (SimulatedNode node : story.cluster().nodes()) {
             if (node.isBroker()) {
                 admin.have("node " + node.id() + " has the throttled rate " + rate, ConfigCalls.alterBroker(node.id(),
@@ -62,7 +65,7 @@ public final class ScenarioOperator {
         return this;
     }
 
-    private static Map<String, String> bothWays(String setting, String value) {
+    private static Map<String, String> bothWays(String setting, @Nullable String value) {
         Map<String, String> settings = new TreeMap<>();
         settings.put("leader" + setting, value);
         settings.put("follower" + setting, value);

@@ -1,5 +1,7 @@
 package dev.seedlog.sim.scenario;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.client.ClientSettings;
 import dev.seedlog.client.ProducerSettings;
@@ -8,6 +10,7 @@ import dev.seedlog.simworld.SimNode;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A producer. Each record is sent at once as a batch of its own, by default to the first partition of the first topic.
@@ -26,13 +29,13 @@ public final class ScenarioProducer {
     private static final Duration SILENCE = Duration.ofSeconds(5);
 
     private final Story story;
-    private final ScenarioNode pinnedTo;
+    private final @Nullable ScenarioNode pinnedTo;
     private short acks = ALL;
-    private TopicPartition partition;
-    private CommandedProducer program;
+    private @Nullable TopicPartition partition;
+    private @Nullable CommandedProducer program;
     private String name = "a producer";
 
-    ScenarioProducer(Story story, ScenarioNode pinnedTo) {
+    ScenarioProducer(Story story, @Nullable ScenarioNode pinnedTo) {
         this.story = story;
         this.pinnedTo = pinnedTo;
     }
@@ -140,7 +143,7 @@ public final class ScenarioProducer {
         if (program == null) {
             begin();
         }
-        return program;
+        return requireNonNull(program);
     }
 
     private void begin() {
@@ -151,12 +154,14 @@ public final class ScenarioProducer {
                 : new ProducerSettings(acks, acks == ALL, acks == ALL ? MAX_IN_FLIGHT : 1, TIMEOUT_MS, BACKOFF_NANOS);
         ClientSettings client = pinned ? new ClientSettings("pinned", 2 * PINNED_TIMEOUT_MS * Story.MILLI,
                 50 * Story.MILLI, Story.SECOND, Map.of()) : Story.calm();
-        program = new CommandedProducer(pinned ? story.workload(List.of(pinnedTo.node().address()), story.topics())
-                : story.workload(), client, settings);
+        program = new CommandedProducer(
+                pinned ? story.workload(List.of(requireNonNull(pinnedTo).node().address()), story.topics())
+                        : story.workload(),
+                client, settings);
         SimNode machine = story.client("producer", program);
         name = machine.name();
         if (pinned) {
-            story.pin(machine, pinnedTo);
+            story.pin(machine, requireNonNull(pinnedTo));
         }
     }
 

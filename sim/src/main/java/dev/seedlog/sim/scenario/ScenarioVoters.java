@@ -1,5 +1,7 @@
 package dev.seedlog.sim.scenario;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.base.Uuid;
 import dev.seedlog.client.AdminCall;
 import dev.seedlog.client.QuorumCalls;
@@ -9,6 +11,7 @@ import dev.seedlog.wire.ErrorCode;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The voters of the metadata quorum. */
 public final class ScenarioVoters {
@@ -29,7 +32,7 @@ public final class ScenarioVoters {
         for (int tries = 0; tries < MAX_TRIES; tries++) {
             ScenarioAdmin.Outcome<Quorum> outcome = admin.call(QuorumCalls.describe());
             if (outcome.error() == ErrorCode.NONE) {
-                return outcome.result();
+                return requireNonNull(outcome.result());
             }
             story.cluster().runFor(PAUSE);
         }
@@ -82,7 +85,7 @@ public final class ScenarioVoters {
         return this;
     }
 
-    private static Uuid directory(List<Replica> replicas, ScenarioNode node) {
+    private static @Nullable Uuid directory(List<Replica> replicas, ScenarioNode node) {
         return replicas.stream().filter(replica -> replica.id() == node.id() && !replica.directoryId().isZero())
                 .max((one, other) -> Long.compare(one.logEndOffset(), other.logEndOffset()))
                 .map(Replica::directoryId).orElse(null);

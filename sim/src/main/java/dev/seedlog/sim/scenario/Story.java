@@ -1,5 +1,7 @@
 package dev.seedlog.sim.scenario;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.base.HostPort;
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.client.ClientSettings;
@@ -18,6 +20,7 @@ import dev.seedlog.testkit.SimulatedNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** The parts that all objects of a scenario share: the cluster, its topics and its clients. */
 final class Story {
@@ -66,7 +69,8 @@ final class Story {
         return cluster.metadata();
     }
 
-    /** The committed state of a partition, or null. */
+    /** The committed state of a partition. */
+    @Nullable
     PartitionImage image(TopicPartition partition) {
         TopicImage topic = image().topics().topic(partition.topic());
         return topic == null ? null : topic.partition(partition.partition());
@@ -117,4 +121,8 @@ final class Story {
         workloads.forEach(Workload::close);
     }
 
+    /** The image of a partition that the scenario has created. */
+    PartitionImage requireImage(TopicPartition partition) {
+        return requireNonNull(image(partition), () -> "there is no partition " + partition);
+    }
 }

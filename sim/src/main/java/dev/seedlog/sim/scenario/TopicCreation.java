@@ -1,5 +1,7 @@
 package dev.seedlog.sim.scenario;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.metadata.PartitionImage;
 import dev.seedlog.metadata.TopicImage;
@@ -29,7 +31,7 @@ public final class TopicCreation {
         story.cluster().awaitUntil("topic " + plan.name() + " is created", workload::topicsCreated,
                 () -> "no successful response");
         story.cluster().awaitUntil("topic " + plan.name() + " is as it was asked for", this::complete, this::text);
-        TopicImage topic = story.image().topics().topic(plan.name());
+        TopicImage topic = requireNonNull(story.image().topics().topic(plan.name()));
         story.recorder().withReplicas(plan.replicas());
         for (int i = 0; i < plan.partitions(); i++) {
             story.recorder().key(new TopicPartition(plan.name(), i), topic.id());
@@ -51,7 +53,7 @@ public final class TopicCreation {
             return false;
         }
         for (int i = 0; i < plan.partitions(); i++) {
-            PartitionImage partition = topic.partition(i);
+            PartitionImage partition = requireNonNull(topic.partition(i));
             if (!partition.hasLeader() || partition.replicas().size() != plan.replicas()) {
                 return false;
             }

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
 import java.util.ArrayDeque;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One direction of a proxied connection, with the bytes that were not passed on yet. The end of the stream is passed on
@@ -16,7 +17,7 @@ final class Flow {
     private static final long NO_CUT = Long.MAX_VALUE;
 
     /** Bytes that were read together; empty for the end of the stream. */
-    private record Chunk(ByteBuffer bytes, long dueNanos) {
+    private record Chunk(@Nullable ByteBuffer bytes, long dueNanos) {
     }
 
     private final SocketChannel source;
@@ -44,7 +45,8 @@ final class Flow {
         return stuck;
     }
 
-    /** The first chunk, or null. */
+    /** The first chunk. */
+    @Nullable
     ByteBuffer first() {
         return held.isEmpty() ? null : held.peek().bytes;
     }

@@ -1,5 +1,7 @@
 package dev.seedlog.sim.storm;
 
+import static java.util.Objects.requireNonNull;
+
 import java.io.Closeable;
 import java.io.IOException;
 import java.net.BindException;
@@ -18,6 +20,7 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.IntPredicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The proxies in front of all nodes. They delay, block, cut and reset connections, on a single thread. Commands from
@@ -37,7 +40,7 @@ final class Proxy implements Closeable {
         private final int node;
         private final InetSocketAddress at;
         private final InetSocketAddress target;
-        private ServerSocketChannel channel;
+        private @Nullable ServerSocketChannel channel;
         private boolean refuses;
         private long takenSince;
 
@@ -90,7 +93,7 @@ final class Proxy implements Closeable {
 
         private void accept() throws IOException {
             for (SocketChannel near = channel == null ? null : channel.accept(); near != null; near =
-                    channel.accept()) {
+                    requireNonNull(channel).accept()) {
                 near.configureBlocking(false);
                 connections.add(new ProxiedConnection(parties, node, target, near, selector));
             }
@@ -142,7 +145,8 @@ final class Proxy implements Closeable {
         thread.start();
     }
 
-    /** The exception that has stopped the thread, or null. */
+    /** The exception that has stopped the thread. */
+    @Nullable
     Throwable failure() {
         return failure.get();
     }

@@ -1,5 +1,8 @@
 package dev.seedlog.sim.storm;
 
+import static java.util.Objects.requireNonNull;
+
+import dev.seedlog.base.LateInit;
 import dev.seedlog.cli.ExitStatus;
 import dev.seedlog.env.ShardEnv;
 import dev.seedlog.sim.live.FaultInjector;
@@ -9,6 +12,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.IntPredicate;
+import org.jspecify.annotations.Nullable;
 
 /** Injects the faults of a plan into a cluster. A fault that is impossible because of another one is skipped. */
 public final class Storm implements FaultInjector {
@@ -38,7 +42,9 @@ public final class Storm implements FaultInjector {
     private final List<StormNode> nodes = new ArrayList<>();
     private final List<Episode> open = new ArrayList<>();
     private final Map<StormFault, Integer> hits = new EnumMap<>(StormFault.class);
+    @LateInit
     private TimedActions actions;
+    @LateInit
     private Recorder recorder;
 
     /** Creates the storm over a running cluster. */
@@ -73,7 +79,7 @@ public final class Storm implements FaultInjector {
     }
 
     @Override
-    public String unhealed() {
+    public @Nullable String unhealed() {
         return nodes.stream().filter(node -> node.paused() || !node.is(NodeState.SERVING)).map(StormNode::toString)
                 .findFirst().orElse(null);
     }
@@ -147,7 +153,7 @@ public final class Storm implements FaultInjector {
                 yield () -> cluster.proxy().endDeafness(node.id());
             }
             default -> {
-                StormLinks.Rule rule = links.rule(planned);
+                StormLinks.Rule rule = requireNonNull(links.rule(planned));
                 links.add(rule);
                 yield () -> links.remove(rule);
             }

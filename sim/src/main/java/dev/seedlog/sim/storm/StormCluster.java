@@ -1,5 +1,7 @@
 package dev.seedlog.sim.storm;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.base.HostPort;
 import dev.seedlog.cli.LocalCluster;
 import dev.seedlog.cli.NodeJvm;
@@ -23,6 +25,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A cluster of local processes behind proxies. Faults of processes are injected by a separate thread in order, because
@@ -64,7 +67,7 @@ public final class StormCluster implements Closeable {
         thread.setDaemon(true);
         return thread;
     });
-    private SmallDisk disk;
+    private @Nullable SmallDisk disk;
 
     /**
      * Creates the cluster without starting it.
@@ -150,7 +153,8 @@ public final class StormCluster implements Closeable {
         return proxy;
     }
 
-    /** The next event, or null. */
+    /** The next event. */
+    @Nullable
     Event nextEvent() {
         return events.poll();
     }
@@ -208,11 +212,11 @@ public final class StormCluster implements Closeable {
     }
 
     void fillDisk() {
-        ask(() -> disk.fill());
+        ask(() -> requireNonNull(disk).fill());
     }
 
     void freeDisk() {
-        ask(() -> disk.free());
+        ask(() -> requireNonNull(disk).free());
     }
 
     /** The log files of the nodes, by id. */

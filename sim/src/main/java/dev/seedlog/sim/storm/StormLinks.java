@@ -2,6 +2,7 @@ package dev.seedlog.sim.storm;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** The active faults of each link; there may be several. */
 final class StormLinks {
@@ -35,6 +36,7 @@ final class StormLinks {
     }
 
     /** The link state of a planned fault, or null if it does not affect links. */
+    @Nullable
     Rule rule(PlannedFault planned) {
         Link blocked = new Link(false, false, 0);
         Link late = new Link(true, true, planned.amount() * 1_000_000L);

@@ -5,4 +5,7 @@
  * <p>Each port of each node has a proxy, for other nodes and clients. It recognizes the sender by the first request, so
  * it can partition two nodes. After the faults, the cluster must recover in bounded time.
  */
+@NullMarked
 package dev.seedlog.sim.storm;
+
+import org.jspecify.annotations.NullMarked;

@@ -28,6 +28,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /** The client programs of a workload, for the simulator and for real clusters. */
 public final class ClientPrograms implements Clients {
@@ -97,7 +98,7 @@ public final class ClientPrograms implements Clients {
     }
 
     @Override
-    public String unfinished() {
+    public @Nullable String unfinished() {
         if (producers.stream().anyMatch(producer -> producer.pending() > 0)) {
             return "producers wait for results";
         }

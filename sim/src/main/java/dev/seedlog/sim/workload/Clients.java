@@ -5,11 +5,13 @@ import dev.seedlog.sim.workload.client.ClusterWork;
 import dev.seedlog.sim.workload.partition.AuditorProgram;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** The clients of a run, and their pending work at the end. */
 public interface Clients {
 
     /** Describes the pending work, or returns null. */
+    @Nullable
     String unfinished();
 
     /**

@@ -8,4 +8,7 @@
  * <p>The same clients run in the simulator, on a real cluster ({@code seedlog workload}) and in a storm. Topics that
  * are deleted and created again are only used by clients that know topic ids, because their names are ambiguous.
  */
+@NullMarked
 package dev.seedlog.sim.workload;
+
+import org.jspecify.annotations.NullMarked;

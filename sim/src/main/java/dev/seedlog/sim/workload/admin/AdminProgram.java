@@ -1,5 +1,6 @@
 package dev.seedlog.sim.workload.admin;
 
+import dev.seedlog.base.LateInit;
 import dev.seedlog.base.Uuid;
 import dev.seedlog.env.NodeControl;
 import dev.seedlog.env.NodeProgram;
@@ -11,13 +12,14 @@ import dev.seedlog.sim.workload.plan.AdminAction;
 import dev.seedlog.sim.workload.plan.AdminPlan;
 import dev.seedlog.sim.workload.plan.TopicPlan;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** An administrator that runs random actions. At the end, it creates all topics that are missing. */
 public final class AdminProgram implements NodeProgram {
 
     private final Workload workload;
     private final AdminPlan plan;
-    private Shard shard;
+    private @Nullable Shard shard;
 
     public AdminProgram(Workload workload, AdminPlan plan) {
         this.workload = workload;
@@ -39,8 +41,11 @@ public final class AdminProgram implements NodeProgram {
     /** The only shard. */
     private static final class Shard extends ActingShard<AdminAction> {
 
+        @LateInit
         private TopicActions topics;
+        @LateInit
         private RecordActions records;
+        @LateInit
         private GroupActions groups;
 
         private Shard(Workload workload, AdminPlan plan, ShardEnv env, NodeControl control) {

@@ -1,5 +1,6 @@
 package dev.seedlog.sim.workload.admin;
 
+import dev.seedlog.base.LateInit;
 import dev.seedlog.client.AdminCall;
 import dev.seedlog.client.AdminClient;
 import dev.seedlog.client.AdminListener;
@@ -51,6 +52,7 @@ public final class CommandedAdmin implements NodeProgram {
     private final class Shard extends ClientShard {
 
         private final Timer look;
+        @LateInit
         private AdminClient admin;
 
         private Shard(ShardEnv env, NodeControl control) {

@@ -1,5 +1,6 @@
 package dev.seedlog.sim.workload.admin;
 
+import dev.seedlog.base.LateInit;
 import dev.seedlog.base.Uuid;
 import dev.seedlog.client.AdminClient;
 import dev.seedlog.client.AdminListener;
@@ -16,6 +17,7 @@ import dev.seedlog.sim.workload.history.RegisterOp;
 import dev.seedlog.sim.workload.plan.TopicPlan;
 import dev.seedlog.wire.ErrorCode;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /** Creates the topics of a workload, with retries. */
 public final class SetupProgram implements NodeProgram {
@@ -43,6 +45,7 @@ public final class SetupProgram implements NodeProgram {
     private static final class Shard extends ClientShard {
 
         private final TreeSet<String> missing = new TreeSet<>();
+        @LateInit
         private AdminClient admin;
 
         private Shard(Workload workload, ClientSettings settings, ShardEnv env, NodeControl control) {
@@ -89,13 +92,13 @@ public final class SetupProgram implements NodeProgram {
             }
 
             @Override
-            public void onDone(Uuid id) {
+            public void onDone(@Nullable Uuid id) {
                 write.done();
                 created(topic.name());
             }
 
             @Override
-            public void onFailed(ErrorCode error, String message, boolean certain) {
+            public void onFailed(ErrorCode error, @Nullable String message, boolean certain) {
                 // An earlier request without a response may have created it.
                 if (error == ErrorCode.TOPIC_ALREADY_EXISTS) {
                     write.done();

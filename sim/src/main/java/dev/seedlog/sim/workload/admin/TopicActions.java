@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /** The actions of an administrator on topics and their configurations. */
 final class TopicActions {
@@ -92,7 +93,7 @@ final class TopicActions {
         }
     }
 
-    private String pick(String... values) {
+    private @Nullable String pick(@Nullable String... values) {
         return values[random.nextInt(values.length)];
     }
 

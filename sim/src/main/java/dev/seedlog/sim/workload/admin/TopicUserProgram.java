@@ -1,5 +1,6 @@
 package dev.seedlog.sim.workload.admin;
 
+import dev.seedlog.base.LateInit;
 import dev.seedlog.base.Nanos;
 import dev.seedlog.client.AdminCall;
 import dev.seedlog.client.AdminClient;
@@ -20,6 +21,7 @@ import dev.seedlog.wire.WireReader;
 import dev.seedlog.wire.message.MetadataRequest;
 import dev.seedlog.wire.message.MetadataResponse;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** A client that requests metadata of missing topics, so that brokers create them automatically. */
 public final class TopicUserProgram implements NodeProgram {
@@ -74,6 +76,7 @@ public final class TopicUserProgram implements NodeProgram {
 
         private final RandomSource random;
         private final Timer next;
+        @LateInit
         private AdminClient admin;
         private int known;
 
@@ -102,13 +105,13 @@ public final class TopicUserProgram implements NodeProgram {
         }
 
         @Override
-        public void onDone(Void nothing) {
+        public void onDone(@Nullable Void nothing) {
             known++;
             next.startIn(Nanos.ofMillis(random.nextInt(LONGEST_PAUSE_MS)));
         }
 
         @Override
-        public void onFailed(ErrorCode error, String message, boolean certain) {
+        public void onFailed(ErrorCode error, @Nullable String message, boolean certain) {
             next.startIn(Nanos.ofMillis(random.nextInt(LONGEST_PAUSE_MS) / TOPICS));
         }
     }

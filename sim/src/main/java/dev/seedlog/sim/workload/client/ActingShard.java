@@ -1,5 +1,6 @@
 package dev.seedlog.sim.workload.client;
 
+import dev.seedlog.base.LateInit;
 import dev.seedlog.client.AdminClient;
 import dev.seedlog.client.ClientSettings;
 import dev.seedlog.env.NodeControl;
@@ -23,6 +24,7 @@ public abstract class ActingShard<A> extends ClientShard {
     private final long meanPauseNanos;
     private final RandomSource random;
     private final Timer next;
+    @LateInit
     private AdminClient admin;
 
     protected ActingShard(Workload workload, ClientSettings client, ShardEnv env, NodeControl control, String name,

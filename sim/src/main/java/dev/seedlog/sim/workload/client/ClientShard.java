@@ -1,5 +1,7 @@
 package dev.seedlog.sim.workload.client;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.client.ClientChannel;
 import dev.seedlog.client.ClientSettings;
 import dev.seedlog.client.ClusterClient;
@@ -9,6 +11,7 @@ import dev.seedlog.env.ShardMessage;
 import dev.seedlog.env.ShardProgram;
 import dev.seedlog.sim.workload.history.Recorder;
 import dev.seedlog.wire.Api;
+import org.jspecify.annotations.Nullable;
 
 /** The base of all clients: a program with one shard. */
 public abstract class ClientShard implements ShardProgram {
@@ -19,7 +22,7 @@ public abstract class ClientShard implements ShardProgram {
     private final ShardEnv env;
     private final NodeControl control;
     private final ClientSettings settings;
-    private ClusterClient cluster;
+    private @Nullable ClusterClient cluster;
 
     protected ClientShard(Workload workload, ClientSettings settings, ShardEnv env, NodeControl control) {
         this.workload = workload;
@@ -49,7 +52,7 @@ public abstract class ClientShard implements ShardProgram {
     }
 
     public ClusterClient cluster() {
-        return cluster;
+        return requireCluster();
     }
 
     @Override
@@ -89,7 +92,12 @@ public abstract class ClientShard implements ShardProgram {
     @Override
     public void stop() {
         end();
-        cluster.stop();
+        requireCluster().stop();
         control.stopped();
+    }
+
+    /** The client, once this shard has begun. */
+    private ClusterClient requireCluster() {
+        return requireNonNull(cluster);
     }
 }

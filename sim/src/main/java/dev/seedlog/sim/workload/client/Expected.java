@@ -6,6 +6,7 @@ import dev.seedlog.wire.ErrorCode;
 import java.util.EnumSet;
 import java.util.Set;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Handles the result of an admin call. An unexpected error is recorded as a violation.
@@ -39,12 +40,12 @@ public final class Expected<T> implements AdminListener<T> {
     }
 
     @Override
-    public void onDone(T result) {
+    public void onDone(@Nullable T result) {
         then.accept(result);
     }
 
     @Override
-    public void onFailed(ErrorCode error, String message, boolean certain) {
+    public void onFailed(ErrorCode error, @Nullable String message, boolean certain) {
         if (!allowed.contains(error)) {
             recorder.broken("admin-rejected", what + " is answered with " + error + " (" + message + ")");
         }

@@ -1,5 +1,8 @@
 package dev.seedlog.sim.workload.group;
 
+import static java.util.Objects.requireNonNull;
+
+import dev.seedlog.base.LateInit;
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.base.Uuid;
 import dev.seedlog.client.ClientChannel;
@@ -28,13 +31,14 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /** A group member that consumes, commits, leaves or crashes, and joins again. */
 public final class MemberProgram implements KillableProgram {
 
     private final Workload workload;
     private final MemberPlan plan;
-    private Shard shard;
+    private @Nullable Shard shard;
 
     public MemberProgram(Workload workload, MemberPlan plan) {
         this.workload = workload;
@@ -58,7 +62,8 @@ public final class MemberProgram implements KillableProgram {
     /** The positions of its partitions; -1 if unknown. */
     public Map<TopicPartition, Long> positions() {
         Map<TopicPartition, Long> positions = new TreeMap<>();
-        owned().forEach(partition -> positions.put(partition, shard.member.fetcher().position(partition)));
+        owned().forEach(partition -> positions.put(partition,
+                requireNonNull(shard).requireMember().fetcher().position(partition)));
         return positions;
     }
 
@@ -88,8 +93,9 @@ public final class MemberProgram implements KillableProgram {
         private final Timer death;
         private final Timer commit;
         private final PollBuffer records = new PollBuffer(recorder());
+        @LateInit
         private MemberRecorder recording;
-        private GroupConsumer member;
+        private @Nullable GroupConsumer member;
 
         private Shard(Workload workload, MemberPlan plan, ShardEnv env, NodeControl control) {
             super(workload, plan.client(), env, control);
@@ -135,20 +141,20 @@ public final class MemberProgram implements KillableProgram {
         }
 
         private void commit() {
-            if (member.state() == MemberState.STABLE) {
-                member.commit();
+            if (requireMember().state() == MemberState.STABLE) {
+                requireMember().commit();
             }
             start(commit, plan.meanCommitNanos());
         }
 
         private void die() {
             commit.stop();
-            if (member.state() == MemberState.STOPPED || member.state() == MemberState.LEAVING) {
+            if (requireMember().state() == MemberState.STOPPED || requireMember().state() == MemberState.LEAVING) {
                 again();
             } else if (workload().ending()) {
                 start(commit, plan.meanCommitNanos());
             } else if (random.nextInt(2) == 0) {
-                member.close();
+                requireMember().close();
                 // The next life starts even if the last request gets no response.
                 death.startIn(plan.client().requestTimeoutNanos());
             } else {
@@ -157,8 +163,8 @@ public final class MemberProgram implements KillableProgram {
         }
 
         private void again() {
-            member.abandon();
-            recording.crashed(member.generation());
+            requireMember().abandon();
+            recording.crashed(requireMember().generation());
             death.stop();
             commit.stop();
             connect();
@@ -216,7 +222,7 @@ public final class MemberProgram implements KillableProgram {
         }
 
         /** The number of a partition; null if this member does not know the topic yet. */
-        private Integer key(TopicPartition partition) {
+        private @Nullable Integer key(TopicPartition partition) {
             Uuid id = cluster().view().topicId(partition.topic());
             if (!id.isZero()) {
                 return recorder().key(partition, id);
@@ -225,12 +231,12 @@ public final class MemberProgram implements KillableProgram {
         }
 
         private int readKey(TopicPartition partition) {
-            return recorder().key(partition, member.fetcher().topicId(partition));
+            return recorder().key(partition, requireMember().fetcher().topicId(partition));
         }
 
         @Override
         public void onRecord(TopicPartition partition, RecordReader record) {
-            records.add(partition, member.fetcher().topicId(partition), record);
+            records.add(partition, requireMember().fetcher().topicId(partition), record);
         }
 
         @Override
@@ -258,6 +264,11 @@ public final class MemberProgram implements KillableProgram {
         @Override
         public void onCorrupt(TopicPartition partition, long position, String what) {
             recorder().corrupt(partition, position, what);
+        }
+
+        /** The member, once this shard has begun. */
+        private GroupConsumer requireMember() {
+            return requireNonNull(member);
         }
     }
 }

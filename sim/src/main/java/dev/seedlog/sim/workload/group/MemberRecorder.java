@@ -1,5 +1,7 @@
 package dev.seedlog.sim.workload.group;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.client.CommitListener;
 import dev.seedlog.client.GroupGeneration;
@@ -17,6 +19,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
+import org.jspecify.annotations.Nullable;
 
 /** Records the assignments, reads and commits of a group member. */
 final class MemberRecorder {
@@ -63,7 +66,7 @@ final class MemberRecorder {
         polls.crashed();
     }
 
-    private OpValue membership(GroupGeneration generation, Collection<Integer> keys) {
+    private OpValue membership(GroupGeneration generation, @Nullable Collection<Integer> keys) {
         return new OpValue.Membership(group, generation.memberId(), generation.id(),
                 keys == null ? null : keys.stream().map(Integer::longValue).toList());
     }
@@ -95,7 +98,7 @@ final class MemberRecorder {
             List<Long> numbers = new ArrayList<>();
             List<Long> positions = new ArrayList<>();
             for (TopicPartition partition : partitions) {
-                numbers.add((long) keys.get(partition));
+                numbers.add((long) requireNonNull(keys.get(partition)));
                 positions.add(offsets.get(partition));
             }
             return new OpValue.Offsets(group, generation.memberId(), generation.id(), numbers, positions);

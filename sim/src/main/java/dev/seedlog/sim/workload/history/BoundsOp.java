@@ -7,13 +7,14 @@ import dev.seedlog.histories.Keyword;
 import dev.seedlog.histories.OpValue;
 import dev.seedlog.sim.workload.plan.TopicPlan;
 import dev.seedlog.wire.ErrorCode;
+import org.jspecify.annotations.Nullable;
 
 /** A ListOffsets operation in the history. It is not recorded for topics that are deleted and created again. */
 public final class BoundsOp {
 
     private final Recorder recorder;
     private final int key;
-    private final Invocation open;
+    private final @Nullable Invocation open;
 
     public BoundsOp(Recorder recorder, TopicPlan topic, int key) {
         this.recorder = recorder;

@@ -1,5 +1,7 @@
 package dev.seedlog.sim.workload.history;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.base.Uuid;
 import dev.seedlog.client.ProducerSession;
@@ -26,6 +28,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /** Records the operations of all clients as one history, and assigns numbers to partitions and producers. */
 public final class Recorder {
@@ -177,7 +180,7 @@ public final class Recorder {
             present.put(partition, key);
         }
         history.nemesis(F.KEY_PROFILE, new KeyProfile(key, topicId.toString(), partition.toString(), replicas,
-                cleanups.get(partition.topic()), false, transactional.contains(partition.topic()),
+                requireNonNull(cleanups.get(partition.topic())), false, transactional.contains(partition.topic()),
                 transactional.contains(partition.topic())));
         return key;
     }
@@ -188,7 +191,7 @@ public final class Recorder {
     }
 
     /** The number of a partition of the current topic with this name; null if it was not used yet. */
-    public Integer presentKey(TopicPartition partition) {
+    public @Nullable Integer presentKey(TopicPartition partition) {
         return present.get(partition);
     }
 

@@ -1,5 +1,7 @@
 package dev.seedlog.sim.workload.history;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.histories.Extras;
 import dev.seedlog.histories.F;
 import dev.seedlog.histories.Invocation;
@@ -8,6 +10,7 @@ import dev.seedlog.histories.OpValue;
 import dev.seedlog.sim.workload.plan.TopicPlan;
 import dev.seedlog.wire.ErrorCode;
 import java.util.Locale;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A write or read of a topic configuration that serves as a register in the history: {@code max.message.bytes}, with
@@ -20,10 +23,10 @@ public final class RegisterOp {
 
     private static final long FIRST_VALUE = 2_000_000;
 
-    private final Invocation open;
-    private final Extras about;
+    private final @Nullable Invocation open;
+    private final @Nullable Extras about;
 
-    private RegisterOp(Invocation open, Extras about) {
+    private RegisterOp(@Nullable Invocation open, @Nullable Extras about) {
         this.open = open;
         this.about = about;
     }
@@ -53,18 +56,18 @@ public final class RegisterOp {
     /** The write has succeeded. */
     public void done() {
         if (open != null) {
-            open.ok(open.invoked().value(), about);
+            open.ok(open.invoked().value(), requireNonNull(about));
         }
     }
 
     /** The read has returned this value. */
     public void found(long value) {
-        open.ok(OpValue.num(value), about);
+        requireNonNull(open).ok(OpValue.num(value), requireNonNull(about));
     }
 
     public void failed(ErrorCode error, boolean certain) {
         if (open != null) {
-            Extras why = about.with(Extras.ERROR, keyword(error));
+            Extras why = requireNonNull(about).with(Extras.ERROR, keyword(error));
             if (certain || open.invoked().f().equals(F.READ)) {
                 open.fail(why);
             } else {

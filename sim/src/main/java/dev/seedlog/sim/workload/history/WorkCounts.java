@@ -1,5 +1,7 @@
 package dev.seedlog.sim.workload.history;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.histories.Extras;
 import dev.seedlog.histories.F;
 import dev.seedlog.histories.Mop;
@@ -62,7 +64,7 @@ public final class WorkCounts {
             acked++;
             knows(send.key(), send.offset());
         } else if (step instanceof Mop.Poll poll) {
-            poll.response().forEach(shown -> {
+            requireNonNull(poll.response()).forEach(shown -> {
                 polled += shown.size();
                 if (shown.size() > 0) {
                     knows(shown.key(), shown.offsets()[shown.size() - 1]);

@@ -1,2 +1,5 @@
 /** Records the operations of all clients as one history. Begin with {@code Recorder}. */
+@NullMarked
 package dev.seedlog.sim.workload.history;
+
+import org.jspecify.annotations.NullMarked;

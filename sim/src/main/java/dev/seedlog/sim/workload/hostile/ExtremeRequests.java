@@ -1,5 +1,7 @@
 package dev.seedlog.sim.workload.hostile;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.Payload;
@@ -41,7 +43,7 @@ final class ExtremeRequests implements HostileAction {
         private Conversation(HostileClient client, ApiVersionsResponse.ApiVersion served) {
             this.client = client;
             this.connection = client.connect();
-            Api api = Api.forId(served.apiKey());
+            Api api = requireNonNull(Api.forId(served.apiKey()));
             this.steps = new ArrayDeque<>(ValidValues.stepsBefore(api));
             steps.add(new ValidValues.Step(api,
                     (short) Math.min(served.maxVersion(), client.version(api, served.minVersion()))));

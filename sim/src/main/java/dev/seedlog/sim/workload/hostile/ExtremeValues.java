@@ -7,6 +7,7 @@ import dev.seedlog.wire.Payload;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The content of one request in which a few values are extreme: the limits of numbers, empty, null, repeated or very
@@ -35,13 +36,13 @@ public final class ExtremeValues implements RequestGenerator.Values {
     }
 
     @Override
-    public Object of(RequestGenerator.Field field) {
+    public @Nullable Object of(RequestGenerator.Field field) {
         Object value = valid.of(field);
         if (random.nextInt(oneIn) != 0) {
             return value;
         }
         if (field.isStruct()) {
-            return field.isList() ? oneOf(null, 0, 2, manyStructs()) : null;
+            return field.isList() ? nullOr(0, 2, manyStructs()) : null;
         }
         if (!field.isList()) {
             return extreme(field.type(), value);
@@ -50,7 +51,7 @@ public final class ExtremeValues implements RequestGenerator.Values {
         Object other = extreme(field.type(), element);
         Object repeated = element == null || random.nextInt(2) == 0 ? other : element;
         if (repeated == null || random.nextInt(4) == 0) {
-            return oneOf(null, List.of());
+            return nullOr(List.of());
         }
         boolean isLong = repeated.toString().length() > MAX_ELEMENTS;
         return Collections.nCopies(isLong || isRepeating ? 2 : oneOf(1, 2, MAX_ELEMENTS), repeated);
@@ -65,7 +66,7 @@ public final class ExtremeValues implements RequestGenerator.Values {
         return MAX_ELEMENTS;
     }
 
-    private Object extreme(Class<?> type, Object value) {
+    private @Nullable Object extreme(Class<?> type, @Nullable Object value) {
         return switch (type.getSimpleName()) {
             case "boolean" -> oneOf(true, false);
             case "byte", "Byte" -> (byte) number(Byte.MAX_VALUE);
@@ -75,8 +76,8 @@ public final class ExtremeValues implements RequestGenerator.Values {
             case "double" -> oneOf(0.0, -1.0, Double.MIN_VALUE, Double.MAX_VALUE, Double.NaN);
             case "String" -> text(value instanceof String known ? known : "");
             case "Uuid" -> oneOf(Uuid.ZERO, new Uuid(0, 1), new Uuid(random.nextLong(), random.nextLong()));
-            case "BufferSlice" -> oneOf(null, bytes());
-            case "Payload" -> oneOf(null, Payload.of(bytes()));
+            case "BufferSlice" -> nullOr(bytes());
+            case "Payload" -> nullOr(Payload.of(bytes()));
             default -> throw new IllegalArgumentException("no extreme values of " + type);
         };
     }
@@ -86,7 +87,7 @@ public final class ExtremeValues implements RequestGenerator.Values {
     }
 
     /** A long text begins like the valid one, so that ACLs with a prefix allow it. */
-    private String text(String known) {
+    private @Nullable String text(String known) {
         if (random.nextInt(2) == 0 && largeValues-- > 0) {
             String start = known.length() < MAX_ELEMENTS ? known : "";
             return start + "x".repeat(oneOf(249, 250, MAX_STRING_BYTES - 40, MAX_STRING_BYTES) - start.length());
@@ -103,5 +104,10 @@ public final class ExtremeValues implements RequestGenerator.Values {
     @SafeVarargs
     private <T> T oneOf(T... choices) {
         return choices[random.nextInt(choices.length)];
+    }
+
+    private @Nullable Object nullOr(Object... others) {
+        int choice = random.nextInt(others.length + 1);
+        return choice == 0 ? null : others[choice - 1];
     }
 }

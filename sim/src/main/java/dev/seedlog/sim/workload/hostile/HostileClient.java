@@ -1,6 +1,7 @@
 package dev.seedlog.sim.workload.hostile;
 
 import dev.seedlog.base.HostPort;
+import dev.seedlog.base.LateInit;
 import dev.seedlog.base.Nanos;
 import dev.seedlog.base.config.SaslMechanism;
 import dev.seedlog.env.RandomSource;
@@ -19,6 +20,7 @@ final class HostileClient {
     private final Workload workload;
     private final HostileTopics topics;
     private final RandomSource random;
+    @LateInit
     private HostPort broker;
 
     HostileClient(ShardEnv env, Workload workload, HostileTopics topics) {

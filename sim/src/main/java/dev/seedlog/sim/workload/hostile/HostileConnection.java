@@ -1,5 +1,7 @@
 package dev.seedlog.sim.workload.hostile;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.base.HostPort;
 import dev.seedlog.base.Nanos;
 import dev.seedlog.base.Outbound;
@@ -22,6 +24,7 @@ import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A connection that sends any requests or bytes without waiting for responses. It searches all received bytes for the
@@ -41,7 +44,7 @@ final class HostileConnection {
     private int receivedBytes;
     private int matchedSecretBytes;
     private int nextCorrelationId;
-    private String clientId = HostileUser.NAME;
+    private @Nullable String clientId = HostileUser.NAME;
     private Runnable onReady = () -> {};
     private Consumer<CloseReason> onClosed = why -> {};
     private boolean closed;
@@ -62,7 +65,8 @@ final class HostileConnection {
         return frame(api, version, correlationId, HostileUser.NAME, request);
     }
 
-    private static byte[] frame(Api api, short version, int correlationId, String clientId, WireMessage request) {
+    private static byte[] frame(Api api, short version, int correlationId, @Nullable String clientId,
+            WireMessage request) {
         WireWriter writer = new WireWriter().wrap(new ExpandableArrayBuffer(), 0);
         int frame = writer.beginFrame();
         RequestHeader.builder().requestApiKey(api.id()).requestApiVersion(version).correlationId(correlationId)
@@ -74,7 +78,7 @@ final class HostileConnection {
         byte[] bytes = new byte[(int) parts.sizeBytes()];
         int at = 0;
         for (int i = 0; i < parts.parts(); i++) {
-            parts.buffer(i).getBytes(parts.offset(i), bytes, at, parts.lengthBytes(i));
+            requireNonNull(parts.buffer(i)).getBytes(parts.offset(i), bytes, at, parts.lengthBytes(i));
             at += parts.lengthBytes(i);
         }
         return bytes;
@@ -94,7 +98,7 @@ final class HostileConnection {
     }
 
     /** Sets the client id of later requests, which may be null. */
-    void clientId(String id) {
+    void clientId(@Nullable String id) {
         clientId = id;
     }
 

@@ -1,5 +1,8 @@
 package dev.seedlog.sim.workload.hostile;
 
+import static java.util.Objects.requireNonNull;
+
+import dev.seedlog.base.LateInit;
 import dev.seedlog.base.Nanos;
 import dev.seedlog.client.ClientSettings;
 import dev.seedlog.client.ClusterClient;
@@ -12,6 +15,7 @@ import dev.seedlog.env.Timer;
 import dev.seedlog.sim.workload.client.Workload;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** The hostile client of a run. It starts a random action about once a second, until the faults end. */
 public final class HostileProgram implements NodeProgram {
@@ -54,8 +58,10 @@ public final class HostileProgram implements NodeProgram {
         private final NodeControl control;
         private final List<HostileAction> actions = actions();
         private final Timer next;
-        private ClusterClient cluster;
+        private @Nullable ClusterClient cluster;
+        @LateInit
         private HostileTopics topics;
+        @LateInit
         private HostileClient client;
 
         private Shard(ShardEnv env, NodeControl control) {
@@ -100,7 +106,7 @@ public final class HostileProgram implements NodeProgram {
         public void stop() {
             next.stop();
             topics.stop();
-            cluster.stop();
+            requireNonNull(cluster).stop();
             control.stopped();
         }
     }

@@ -30,6 +30,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The two topics of the hostile client, which a super user creates. The hostile user may read and write {@link
@@ -118,12 +119,12 @@ final class HostileTopics {
     <T> void call(AdminCall<T> call, Runnable then) {
         admin.call(call, new AdminListener<T>() {
             @Override
-            public void onDone(T result) {
+            public void onDone(@Nullable T result) {
                 then.run();
             }
 
             @Override
-            public void onFailed(ErrorCode error, String message, boolean certain) {
+            public void onFailed(ErrorCode error, @Nullable String message, boolean certain) {
                 if (error == ErrorCode.TOPIC_ALREADY_EXISTS) {
                     then.run();
                 } else if (!workload.ending()) {
@@ -138,7 +139,8 @@ final class HostileTopics {
         return cluster.view().topicId(topic);
     }
 
-    /** The address of the denied topic's leader, or null. Also refreshes the metadata for the next call. */
+    /** The address of the denied topic's leader. Also refreshes the metadata for the next call. */
+    @Nullable
     HostPort findLeader() {
         cluster.requestMetadata();
         return cluster.view().broker(leaderId(DENIED));

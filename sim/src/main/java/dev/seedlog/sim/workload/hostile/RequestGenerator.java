@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Builds a request of any API and version from the builders of its wire types. A value is left out if the version
@@ -43,6 +44,7 @@ public final class RequestGenerator {
     public interface Values {
 
         /** The value of a field, null or {@link #DEFAULT}. Structures can be given as their number, by default 1. */
+        @Nullable
         Object of(Field field);
     }
 
@@ -92,7 +94,7 @@ public final class RequestGenerator {
         return new Field(api, struct.getSimpleName(), setter.getName(), type, isList);
     }
 
-    private Object valueOf(Field field) throws ReflectiveOperationException {
+    private @Nullable Object valueOf(Field field) throws ReflectiveOperationException {
         Object value = values.of(field);
         if (!field.isStruct() || value == null || value instanceof List) {
             return value;

@@ -15,6 +15,7 @@ import dev.seedlog.wire.message.ProduceResponse;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Lets a fetch wait while its user loses READ. A record that is appended after the broker has removed the ACL must not
@@ -33,7 +34,7 @@ final class RevokedFetch implements HostileAction {
     private static final int STEP_MS = 300;
     private static final int MAX_WAIT_MS = 3_000;
 
-    private Attempt attempt;
+    private @Nullable Attempt attempt;
     private int attempts;
 
     @Override

@@ -14,6 +14,7 @@ import dev.seedlog.wire.message.JoinGroupResponse;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The content with which a request of a client succeeds: an existing topic, and the ids from earlier responses. A value
@@ -140,7 +141,7 @@ public final class ValidValues implements RequestGenerator.Values {
     }
 
     /** Sets the value of fields. */
-    public void put(Object value, String... fields) {
+    public void put(@Nullable Object value, String... fields) {
         for (String field : fields) {
             values.put(field, value);
         }

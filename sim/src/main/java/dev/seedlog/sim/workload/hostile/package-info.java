@@ -5,4 +5,7 @@
  * <p>Each of its connections checks that no byte of a denied topic arrives. The checks of every run notice if a node
  * stops or other clients make no progress.
  */
+@NullMarked
 package dev.seedlog.sim.workload.hostile;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,6 @@
 package dev.seedlog.sim.workload.operator;
 
+import dev.seedlog.base.LateInit;
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.client.PlacementCalls;
 import dev.seedlog.env.NodeControl;
@@ -12,6 +13,7 @@ import dev.seedlog.sim.workload.plan.ClusterAction;
 import dev.seedlog.sim.workload.plan.ClusterPlan;
 import dev.seedlog.sim.workload.plan.TopicPlan;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** An operator that runs random actions. At the end, it reassigns all partitions once more. */
 public final class ClusterProgram implements NodeProgram {
@@ -21,7 +23,7 @@ public final class ClusterProgram implements NodeProgram {
 
     private final Workload workload;
     private final ClusterPlan plan;
-    private Shard shard;
+    private @Nullable Shard shard;
 
     public ClusterProgram(Workload workload, ClusterPlan plan) {
         this.workload = workload;
@@ -46,9 +48,13 @@ public final class ClusterProgram implements NodeProgram {
 
         private final ClusterPlan plan;
         private final StrayRequests strays = new StrayRequests(STRAY_NANOS);
+        @LateInit
         private PlacementActions placement;
+        @LateInit
         private ThrottleActions throttle;
+        @LateInit
         private QuorumActions quorum;
+        @LateInit
         private FeatureActions features;
         private boolean settled;
 

@@ -1,5 +1,7 @@
 package dev.seedlog.sim.workload.operator;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.client.AdminClient;
 import dev.seedlog.client.FeatureCalls;
 import dev.seedlog.env.RandomSource;
@@ -46,7 +48,7 @@ final class FeatureActions {
     void upgrade() {
         int above = MetadataVersion.LATEST.level() - asked.level();
         int levels = above == 0 ? 0 : 1 + random.nextInt(random.nextInt(2) == 0 ? 1 : above);
-        upgradeTo(MetadataVersion.ofLevel(asked.level() + levels));
+        upgradeTo(requireNonNull(MetadataVersion.ofLevel(asked.level() + levels)));
     }
 
     /** Requests the latest metadata.version. */
@@ -90,7 +92,8 @@ final class FeatureActions {
 
     private void goBack() {
         int newRecords = reached.level();
-        while (newRecords > MetadataVersion.LOWEST.level() && !MetadataVersion.ofLevel(newRecords).changesRecords()) {
+        while (newRecords > MetadataVersion.LOWEST.level()
+                && !requireNonNull(MetadataVersion.ofLevel(newRecords)).changesRecords()) {
             newRecords--;
         }
         short level = (short) (newRecords - 1 - random.nextInt(MAX_LEVELS_BACK));

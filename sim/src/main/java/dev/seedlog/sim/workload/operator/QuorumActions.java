@@ -1,5 +1,7 @@
 package dev.seedlog.sim.workload.operator;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.client.AdminCall;
 import dev.seedlog.client.AdminClient;
 import dev.seedlog.client.QuorumCalls;
@@ -55,7 +57,7 @@ final class QuorumActions {
             if (!candidates.isEmpty()) {
                 Replica drawn = candidates.get(random.nextInt(candidates.size()));
                 change("making " + drawn.id() + " a voter", QuorumCalls.addVoter(drawn.id(), drawn.directoryId(),
-                        LISTENER, shape.controllers().get(drawn.id())), ErrorCode.DUPLICATE_VOTER,
+                        LISTENER, requireNonNull(shape.controllers().get(drawn.id()))), ErrorCode.DUPLICATE_VOTER,
                         ClusterAction.ADD_VOTER, () -> voters.added(drawn.id()));
             }
         });

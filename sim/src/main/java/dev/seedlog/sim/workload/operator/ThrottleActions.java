@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Throttles replication during reassignments, with the configurations of {@code kafka-reassign-partitions --throttle}
@@ -68,20 +69,20 @@ final class ThrottleActions {
         return String.join(",", replicas);
     }
 
-    private static Map<String, String> settings(String what, String value) {
+    private static Map<String, String> settings(String what, @Nullable String value) {
         Map<String, String> settings = new TreeMap<>();
         settings.put("leader" + what, value);
         settings.put("follower" + what, value);
         return settings;
     }
 
-    private void alterBroker(int broker, String rate, Runnable then) {
+    private void alterBroker(int broker, @Nullable String rate, Runnable then) {
         // A broker that never started is not registered.
         alter(ConfigCalls.alterBroker(broker, settings(RATE, rate)), "the throttled rate " + rate + " of broker "
                 + broker, EnumSet.of(ErrorCode.BROKER_ID_NOT_REGISTERED), then);
     }
 
-    private void alterTopic(String topic, String replicas, Runnable then) {
+    private void alterTopic(String topic, @Nullable String replicas, Runnable then) {
         alter(ConfigCalls.alterTopic(topic, settings(REPLICAS, replicas)), "the throttled replicas of " + topic,
                 workload.topic(topic).churned() ? EnumSet.of(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION)
                         : EnumSet.noneOf(ErrorCode.class),

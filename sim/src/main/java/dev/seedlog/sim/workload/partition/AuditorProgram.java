@@ -1,5 +1,8 @@
 package dev.seedlog.sim.workload.partition;
 
+import static java.util.Objects.requireNonNull;
+
+import dev.seedlog.base.LateInit;
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.base.Uuid;
 import dev.seedlog.client.AdminClient;
@@ -32,6 +35,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A client that reads every partition of every topic once, from its start to its end. The last auditor also reads the
@@ -51,6 +55,7 @@ public final class AuditorProgram implements NodeProgram {
     private int registersLeft;
     private final Map<TopicPartition, NavigableMap<Long, Long>> content = new TreeMap<>();
     private int records;
+    @LateInit
     private OffsetLookups lookups;
 
     /**
@@ -96,7 +101,7 @@ public final class AuditorProgram implements NodeProgram {
 
     /** The partitions that were not read to their end. */
     public List<TopicPartition> missing() {
-        return done.keySet().stream().filter(partition -> !done.get(partition)).toList();
+        return done.keySet().stream().filter(partition -> !requireNonNull(done.get(partition))).toList();
     }
 
     @Override
@@ -108,8 +113,11 @@ public final class AuditorProgram implements NodeProgram {
     private final class Shard extends ClientShard implements FetchListener {
 
         private final PollBuffer response = new PollBuffer(recorder());
+        @LateInit
         private PollRecorder polls;
+        @LateInit
         private AdminClient admin;
+        @LateInit
         private Fetcher fetcher;
 
         private Shard(ShardEnv env, NodeControl control) {
@@ -157,13 +165,13 @@ public final class AuditorProgram implements NodeProgram {
             RegisterOp read = RegisterOp.read(recorder(), topic);
             admin.call(ConfigCalls.describeTopic(topic, List.of(RegisterOp.CONFIG)), new AdminListener<>() {
                 @Override
-                public void onDone(SortedMap<String, String> values) {
-                    read.found(Long.parseLong(values.get(RegisterOp.CONFIG)));
+                public void onDone(@Nullable SortedMap<String, String> values) {
+                    read.found(Long.parseLong(requireNonNull(values).get(RegisterOp.CONFIG)));
                     registersLeft--;
                 }
 
                 @Override
-                public void onFailed(ErrorCode error, String message, boolean certain) {
+                public void onFailed(ErrorCode error, @Nullable String message, boolean certain) {
                     read.failed(error, certain);
                     readRegister(topic);
                 }
@@ -181,11 +189,11 @@ public final class AuditorProgram implements NodeProgram {
                     recorder().key(partition, topicId));
             admin.call(RecordCalls.offset(partition, RecordCalls.EARLIEST), new Asked(partition, op) {
                 @Override
-                public void onDone(Long start) {
+                public void onDone(@Nullable Long start) {
                     admin.call(RecordCalls.offset(partition, RecordCalls.LATEST), new Asked(partition, op) {
                         @Override
-                        public void onDone(Long end) {
-                            op.found(start, end);
+                        public void onDone(@Nullable Long end) {
+                            op.found(requireNonNull(start), requireNonNull(end));
                             if (topicId.equals(cluster().view().topicId(partition.topic()))) {
                                 found(partition, start, end);
                             } else {
@@ -228,7 +236,7 @@ public final class AuditorProgram implements NodeProgram {
                 long highWatermark) {
             int key = recorder().key(partition, fetcher.topicId(partition));
             polls.polled(response.take(key), position, nextPosition, last);
-            if (nextPosition >= ends.get(partition)) {
+            if (nextPosition >= requireNonNull(ends.get(partition))) {
                 fetcher.unassign(partition);
                 done.put(partition, true);
                 lookups.ask(partition, nextPosition);
@@ -286,7 +294,7 @@ public final class AuditorProgram implements NodeProgram {
             }
 
             @Override
-            public void onFailed(ErrorCode error, String message, boolean certain) {
+            public void onFailed(ErrorCode error, @Nullable String message, boolean certain) {
                 op.failed(error);
                 askBounds(partition);
             }

@@ -1,6 +1,7 @@
 package dev.seedlog.sim.workload.partition;
 
 import dev.seedlog.base.BufferSlice;
+import dev.seedlog.base.LateInit;
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.client.ClientChannel;
 import dev.seedlog.client.ClientSettings;
@@ -25,6 +26,7 @@ import dev.seedlog.wire.ErrorCode;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** A producer that is controlled from outside, for scenarios. Each record is a batch of its own. */
 public final class CommandedProducer implements NodeProgram {
@@ -37,7 +39,7 @@ public final class CommandedProducer implements NodeProgram {
     private final ProducerSettings settings;
     /** The records that were not sent yet. They are sent in the client's own turns. */
     private final Deque<TopicPartition> orders = new ArrayDeque<>();
-    private TopicPartition steadyTo;
+    private @Nullable TopicPartition steadyTo;
     private long steadyNanos;
     private int requested;
     private int acked;
@@ -103,7 +105,9 @@ public final class CommandedProducer implements NodeProgram {
     private final class Shard extends ClientShard implements ProducerListener {
 
         private final Timer look;
+        @LateInit
         private SendRecorder sends;
+        @LateInit
         private Producer producer;
         private long counter;
         private long nextSteadyNanos = Long.MIN_VALUE;

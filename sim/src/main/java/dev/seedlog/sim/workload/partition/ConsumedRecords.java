@@ -6,6 +6,7 @@ import dev.seedlog.sim.workload.history.Values;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /** The records that a consumer has read since its last seek. */
 final class ConsumedRecords {
@@ -44,6 +45,7 @@ final class ConsumedRecords {
      *
      * @param compacted whether the replica that the consumer has read may have fewer records
      */
+    @Nullable
     String difference(TopicPartition partition, NavigableMap<Long, Long> content, boolean compacted) {
         Run run = runs.get(partition);
         if (run == null) {

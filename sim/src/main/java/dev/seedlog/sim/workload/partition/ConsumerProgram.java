@@ -1,5 +1,7 @@
 package dev.seedlog.sim.workload.partition;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.client.ClientChannel;
 import dev.seedlog.client.FetchListener;
@@ -22,6 +24,7 @@ import dev.seedlog.wire.Api;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /** A consumer without a group. Now and then it seeks or changes its assignment. */
 public final class ConsumerProgram implements KillableProgram {
@@ -31,7 +34,7 @@ public final class ConsumerProgram implements KillableProgram {
 
     private final Workload workload;
     private final ConsumerPlan plan;
-    private Shard shard;
+    private @Nullable Shard shard;
 
     public ConsumerProgram(Workload workload, ConsumerPlan plan) {
         this.workload = workload;
@@ -52,7 +55,8 @@ public final class ConsumerProgram implements KillableProgram {
      * have read the new records (KIP-320). Old versions of Fetch do not support that.
      */
     public void compare(AuditorProgram auditor) {
-        if (shard != null && plan.client().highestVersions().get(Api.FETCH) >= FIRST_WITH_FETCHED_EPOCH) {
+        if (shard != null
+                && requireNonNull(plan.client().highestVersions().get(Api.FETCH)) >= FIRST_WITH_FETCHED_EPOCH) {
             positions().keySet().forEach(partition -> {
                 String difference = shard.consumed.difference(partition, auditor.content(partition),
                         workload.topic(partition.topic()).compacted());
@@ -89,8 +93,8 @@ public final class ConsumerProgram implements KillableProgram {
         private final PollBuffer records = new PollBuffer(recorder());
         private final Map<TopicPartition, BoundsOp> asking = new TreeMap<>();
         private final ConsumedRecords consumed = new ConsumedRecords();
-        private PollRecorder polls;
-        private Fetcher fetcher;
+        private @Nullable PollRecorder polls;
+        private @Nullable Fetcher fetcher;
 
         private Shard(Workload workload, ConsumerPlan plan, ShardEnv env, NodeControl control) {
             super(workload, plan.client(), env, control);
@@ -113,7 +117,7 @@ public final class ConsumerProgram implements KillableProgram {
         protected void end() {
             begin.stop();
             seek.stop();
-            fetcher.stop();
+            requireFetcher().stop();
         }
 
         private void assign() {
@@ -128,7 +132,7 @@ public final class ConsumerProgram implements KillableProgram {
                     }
                 }
             }
-            fetcher.advance();
+            requireFetcher().advance();
             seekLater();
         }
 
@@ -139,7 +143,7 @@ public final class ConsumerProgram implements KillableProgram {
                 asking.put(partition, new BoundsOp(recorder(), workload().topic(partition.topic()),
                         recorder().key(partition, cluster().view().topicId(partition.topic()))));
             }
-            fetcher.assign(partition, fromEarliest);
+            requireFetcher().assign(partition, fromEarliest);
         }
 
         private void seekLater() {
@@ -149,7 +153,7 @@ public final class ConsumerProgram implements KillableProgram {
         }
 
         private void seek() {
-            List<TopicPartition> assigned = fetcher.assigned();
+            List<TopicPartition> assigned = requireFetcher().assigned();
             if (workload().ending()) {
                 return;
             }
@@ -157,19 +161,19 @@ public final class ConsumerProgram implements KillableProgram {
                 swap();
             } else if (!assigned.isEmpty()) {
                 TopicPartition partition = assigned.get(random.nextInt(assigned.size()));
-                long position = fetcher.position(partition);
+                long position = requireFetcher().position(partition);
                 int kind = random.nextInt(4);
                 if (kind < 2) {
                     assign(partition, kind == 0);
-                } else if (position > 0 && !fetcher.topicId(partition).isZero()) {
+                } else if (position > 0 && !requireFetcher().topicId(partition).isZero()) {
                     abandonQuestion(partition);
-                    polls.begins(recorder().key(partition, fetcher.topicId(partition)));
+                    requirePolls().begins(recorder().key(partition, requireFetcher().topicId(partition)));
                     consumed.forget(partition);
-                    fetcher.moveTo(partition, position / PERMILLE * random.nextInt(PERMILLE)
+                    requireFetcher().moveTo(partition, position / PERMILLE * random.nextInt(PERMILLE)
                             + random.nextInt((int) Math.min(PERMILLE, position)) % position);
                 }
             }
-            fetcher.advance();
+            requireFetcher().advance();
             seekLater();
         }
 
@@ -181,14 +185,14 @@ public final class ConsumerProgram implements KillableProgram {
                 return;
             }
             TopicPartition partition = new TopicPartition(topic, random.nextInt(partitions));
-            if (!fetcher.assigned().contains(partition)) {
+            if (!requireFetcher().assigned().contains(partition)) {
                 assign(partition, plan.fromEarliest());
             } else {
                 abandonQuestion(partition);
-                if (!fetcher.topicId(partition).isZero()) {
-                    polls.ends(recorder().key(partition, fetcher.topicId(partition)));
+                if (!requireFetcher().topicId(partition).isZero()) {
+                    requirePolls().ends(recorder().key(partition, requireFetcher().topicId(partition)));
                 }
-                fetcher.unassign(partition);
+                requireFetcher().unassign(partition);
             }
         }
 
@@ -201,15 +205,15 @@ public final class ConsumerProgram implements KillableProgram {
 
         @Override
         public void onRecord(TopicPartition partition, RecordReader record) {
-            records.add(partition, fetcher.topicId(partition), record);
+            records.add(partition, requireFetcher().topicId(partition), record);
         }
 
         @Override
         public void onFetched(TopicPartition partition, ClientChannel channel, long position, long nextPosition,
                 long highWatermark) {
-            Polled shown = records.take(recorder().key(partition, fetcher.topicId(partition)));
+            Polled shown = records.take(recorder().key(partition, requireFetcher().topicId(partition)));
             consumed.add(partition, position, shown);
-            polls.polled(shown, position, nextPosition, false);
+            requirePolls().polled(shown, position, nextPosition, false);
             // The position of a new leader may be above the high watermark; records may not.
             if (nextPosition > highWatermark && shown.size() > 0) {
                 recorder().broken("above-high-watermark", partition + " shows records up to " + nextPosition
@@ -223,19 +227,20 @@ public final class ConsumerProgram implements KillableProgram {
             if (open != null) {
                 open.found(-1, position);
             }
-            polls.begins(recorder().key(partition, fetcher.topicId(partition)));
+            requirePolls().begins(recorder().key(partition, requireFetcher().topicId(partition)));
         }
 
         @Override
         public void onTruncated(TopicPartition partition, ClientChannel channel, long position, long next) {
             consumed.truncate(partition, next);
-            polls.begins(recorder().key(partition, fetcher.topicId(partition)));
+            requirePolls().begins(recorder().key(partition, requireFetcher().topicId(partition)));
         }
 
         @Override
         public void onOutOfRange(TopicPartition partition, ClientChannel channel, long position) {
             consumed.forget(partition);
-            polls.outOfRange(recorder().key(partition, fetcher.topicId(partition)), position, surelyLeads(channel));
+            requirePolls().outOfRange(recorder().key(partition, requireFetcher().topicId(partition)), position,
+                    surelyLeads(channel));
         }
 
         @Override
@@ -247,6 +252,16 @@ public final class ConsumerProgram implements KillableProgram {
         @Override
         public void onCorrupt(TopicPartition partition, long position, String what) {
             recorder().corrupt(partition, position, what);
+        }
+
+        /** The fetcher, once this shard has begun. */
+        private Fetcher requireFetcher() {
+            return requireNonNull(fetcher);
+        }
+
+        /** The recorder of polls, once this shard has begun. */
+        private PollRecorder requirePolls() {
+            return requireNonNull(polls);
         }
     }
 }

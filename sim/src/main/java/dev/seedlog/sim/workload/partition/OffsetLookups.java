@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Looks up offsets by timestamp (ListOffsets) and by leader epoch (OffsetForLeaderEpoch), and compares the results with
@@ -130,13 +131,13 @@ final class OffsetLookups {
         pending.add(partition);
         admin.call(question, new AdminListener<>() {
             @Override
-            public void onDone(T response) {
+            public void onDone(@Nullable T response) {
                 pending.remove(partition);
                 then.accept(response);
             }
 
             @Override
-            public void onFailed(ErrorCode error, String message, boolean certain) {
+            public void onFailed(ErrorCode error, @Nullable String message, boolean certain) {
                 pending.remove(partition);
                 call(partition, question, then);
             }

@@ -1,5 +1,7 @@
 package dev.seedlog.sim.workload.partition;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.base.BufferSlice;
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.client.Producer;
@@ -21,13 +23,14 @@ import dev.seedlog.sim.workload.history.Values;
 import dev.seedlog.sim.workload.plan.ProducerPlan;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** A producer that sends batches of unique values to random partitions, with pauses. */
 public final class ProducerProgram implements KillableProgram {
 
     private final Workload workload;
     private final ProducerPlan plan;
-    private Shard shard;
+    private @Nullable Shard shard;
 
     public ProducerProgram(Workload workload, ProducerPlan plan) {
         this.workload = workload;
@@ -64,8 +67,8 @@ public final class ProducerProgram implements KillableProgram {
         private final RandomSource random;
         private final Timer next;
         private final LaneGroup lanes;
-        private SendRecorder sends;
-        private Producer producer;
+        private @Nullable SendRecorder sends;
+        private @Nullable Producer producer;
         private long counter;
 
         private Shard(Workload workload, ProducerPlan plan, ShardEnv env, NodeControl control) {
@@ -87,7 +90,7 @@ public final class ProducerProgram implements KillableProgram {
         @Override
         protected void end() {
             next.stop();
-            producer.stop();
+            requireProducer().stop();
         }
 
         private void produce() {
@@ -101,9 +104,9 @@ public final class ProducerProgram implements KillableProgram {
             cluster().want(plan.topics());
             String topic = plan.topics().get(random.nextInt(plan.topics().size()));
             int partitions = cluster().view().partitionCount(topic);
-            if (producer.pending() < plan.maxPending() && partitions > 0) {
-                producer.add(drawBatch(new TopicPartition(topic, random.nextInt(partitions))));
-                producer.advance();
+            if (requireProducer().pending() < plan.maxPending() && partitions > 0) {
+                requireProducer().add(drawBatch(new TopicPartition(topic, random.nextInt(partitions))));
+                requireProducer().advance();
             }
             // Short pauses, and a long one now and then, cause both bursts and idle times.
             long mean = plan.meanPauseNanos();
@@ -123,7 +126,8 @@ public final class ProducerProgram implements KillableProgram {
             List<BufferSlice> values = new ArrayList<>();
             for (int i = 0; i < count; i++) {
                 int size = RecordBytes.MIN_BYTES + random.nextInt(plan.sizes().maxValueBytes());
-                values.add(tombstones ? null : RecordBytes.encode(Values.of(sends.producer(), counter + i), size));
+                values.add(tombstones ? null
+                        : RecordBytes.encode(Values.of(requireSends().producer(), counter + i), size));
                 if (keyed) {
                     long key = random.nextInt(KEYS);
                     recordKeys.add(key);
@@ -131,9 +135,19 @@ public final class ProducerProgram implements KillableProgram {
                 }
             }
             ProducerBatch batch = new ProducerBatch(partition, compression, env().clock().epochMillis(), keys, values);
-            sends.open(batch, counter, recordKeys);
+            requireSends().open(batch, counter, recordKeys);
             counter += count;
             return batch;
+        }
+
+        /** The producer, once this shard has begun. */
+        private Producer requireProducer() {
+            return requireNonNull(producer);
+        }
+
+        /** The recorder of sends, once this shard has begun. */
+        private SendRecorder requireSends() {
+            return requireNonNull(sends);
         }
     }
 }

@@ -1,5 +1,7 @@
 package dev.seedlog.sim.workload.partition;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.client.ClientChannel;
 import dev.seedlog.client.ClusterClient;
 import dev.seedlog.client.ProducerBatch;
@@ -21,6 +23,7 @@ import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** Records the batches of one producer. */
 final class SendRecorder implements ProducerListener {
@@ -66,17 +69,18 @@ final class SendRecorder implements ProducerListener {
 
     @Override
     public void onSending(ProducerBatch batch, ClientChannel channel) {
-        open.get(batch).attempt(recorder.key(batch.partition(), cluster.view().topicId(batch.partition().topic())));
+        requireNonNull(open.get(batch))
+                .attempt(recorder.key(batch.partition(), cluster.view().topicId(batch.partition().topic())));
     }
 
     @Override
     public void onAcked(ProducerBatch batch, ClientChannel channel, long baseOffset) {
-        open.remove(batch).acked(baseOffset);
+        requireNonNull(open.remove(batch)).acked(baseOffset);
     }
 
     @Override
     public void onUnknown(ProducerBatch batch) {
-        open.remove(batch).unknown();
+        requireNonNull(open.remove(batch)).unknown();
     }
 
     @Override
@@ -87,7 +91,7 @@ final class SendRecorder implements ProducerListener {
         if (!expected) {
             recorder.broken("rejected", "a batch for " + batch.partition() + " is rejected with " + why);
         }
-        open.remove(batch).rejected(why);
+        requireNonNull(open.remove(batch)).rejected(why);
     }
 
     /** A batch and its operation, which begins with the first attempt. */
@@ -98,7 +102,7 @@ final class SendRecorder implements ProducerListener {
         private final boolean tombstones;
         private int attempts;
         private int key;
-        private Invocation operation;
+        private @Nullable Invocation operation;
 
         private Sending(long firstCounter, int count, List<Long> recordKeys, boolean tombstones) {
             this.tombstones = tombstones;
@@ -122,7 +126,7 @@ final class SendRecorder implements ProducerListener {
                 unknown();
                 return;
             }
-            operation.ok(steps(baseOffset < 0 ? Mop.Send.UNKNOWN : baseOffset),
+            requireNonNull(operation).ok(steps(baseOffset < 0 ? Mop.Send.UNKNOWN : baseOffset),
                     attempts > 1 ? producerIs().with(Extras.ATTEMPTS, attempts) : producerIs());
         }
 

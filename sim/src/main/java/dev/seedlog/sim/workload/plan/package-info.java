@@ -1,2 +1,5 @@
 /** The topics and clients of a workload, as immutable values. Begin with {@code WorkloadPlan}. */
+@NullMarked
 package dev.seedlog.sim.workload.plan;
+
+import org.jspecify.annotations.NullMarked;

@@ -2,6 +2,7 @@ package dev.seedlog.sim.workload.quota;
 
 import dev.seedlog.base.BufferSlice;
 import dev.seedlog.base.HostPort;
+import dev.seedlog.base.LateInit;
 import dev.seedlog.base.Nanos;
 import dev.seedlog.env.CloseReason;
 import dev.seedlog.env.ShardEnv;
@@ -54,6 +55,7 @@ final class GreedyClient implements ChannelListener {
     private final int bytesPerSecond;
     private final WireMessage request;
     private final Timer pause;
+    @LateInit
     private RequestChannel channel;
     private int lowestBytesPerSecond;
     private int requests;

@@ -10,6 +10,7 @@ import dev.seedlog.wire.message.AlterClientQuotasRequest.EntryData;
 import dev.seedlog.wire.message.AlterClientQuotasRequest.OpData;
 import dev.seedlog.wire.message.AlterClientQuotasResponse;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Sets or removes a quota of a client id, through any broker.
@@ -17,7 +18,7 @@ import java.util.List;
  * @param key the kind of quota, such as {@code producer_byte_rate}
  * @param limit the new limit; null to remove the quota
  */
-record QuotaChange(String clientId, String key, Double limit) implements AdminCall<Void> {
+record QuotaChange(String clientId, String key, @Nullable Double limit) implements AdminCall<Void> {
 
     /** Removes the quota. */
     QuotaChange removal() {

@@ -1,6 +1,9 @@
 package dev.seedlog.sim.workload.quota;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.base.HostPort;
+import dev.seedlog.base.LateInit;
 import dev.seedlog.base.Nanos;
 import dev.seedlog.client.AdminClient;
 import dev.seedlog.client.AdminListener;
@@ -19,6 +22,7 @@ import dev.seedlog.wire.frame.FrameBuffers;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An operator that sets and removes quotas of producers and consumers while they work. In addition, one {@link
@@ -60,8 +64,10 @@ public final class QuotaProgram implements NodeProgram {
         private final List<String> clientIds = new ArrayList<>();
         /** The changes that remove the quotas in force. */
         private final TreeMap<String, QuotaChange> removals = new TreeMap<>();
+        @LateInit
         private AdminClient admin;
-        private GreedyClient greedy;
+        private @Nullable GreedyClient greedy;
+        @LateInit
         private QuotaChange quotaOfGreedy;
         private int greedyClients;
         private boolean changing;
@@ -108,7 +114,7 @@ public final class QuotaProgram implements NodeProgram {
             } else if (greedy == null || greedy.isOver()) {
                 startGreedy();
             } else if (random.nextInt(4) == 0) {
-                int lower = (int) (quotaOfGreedy.limit() / 2);
+                int lower = (int) (requireNonNull(quotaOfGreedy.limit()) / 2);
                 greedy.lowered(lower);
                 change(new QuotaChange(quotaOfGreedy.clientId(), quotaOfGreedy.key(), (double) lower), () -> {});
             } else {
@@ -157,7 +163,7 @@ public final class QuotaProgram implements NodeProgram {
             }
             admin.call(change, new AdminListener<Void>() {
                 @Override
-                public void onDone(Void nothing) {
+                public void onDone(@Nullable Void nothing) {
                     changing = false;
                     if (change.limit() == null) {
                         removals.remove(quota);
@@ -166,7 +172,7 @@ public final class QuotaProgram implements NodeProgram {
                 }
 
                 @Override
-                public void onFailed(ErrorCode error, String message, boolean certain) {
+                public void onFailed(ErrorCode error, @Nullable String message, boolean certain) {
                     change(change, then);
                 }
             });

@@ -1,5 +1,7 @@
 package dev.seedlog.sim.workload.security;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.base.HostPort;
 import dev.seedlog.client.AdminCall;
 import dev.seedlog.env.ShardEnv;
@@ -12,6 +14,7 @@ import dev.seedlog.wire.frame.FrameBuffers;
 import dev.seedlog.wire.message.CreateAclsRequest.AclCreation;
 import dev.seedlog.wire.message.DescribeAclsResponse.DescribeAclsResource;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An operation of the guest between two DescribeAcls requests, and then a request for its result. All requests use one
@@ -23,10 +26,10 @@ final class GuestAttempt {
     private final GuestOperation operation;
     private final long number;
     private final BrokerCalls calls;
-    private List<DescribeAclsResource> before;
-    private List<DescribeAclsResource> after;
+    private @Nullable List<DescribeAclsResource> before;
+    private @Nullable List<DescribeAclsResource> after;
     /** Null without a response. */
-    private ErrorCode result;
+    private @Nullable ErrorCode result;
     private boolean sent;
     private long found;
     private boolean over;
@@ -102,7 +105,7 @@ final class GuestAttempt {
     }
 
     private boolean isGranted(AclCreation needed) {
-        return before.stream().filter(resource -> resource.resourceType() == needed.resourceType())
+        return requireNonNull(before).stream().filter(resource -> resource.resourceType() == needed.resourceType())
                 .flatMap(resource -> resource.acls().stream())
                 .anyMatch(acl -> acl.operation() == needed.operation() && acl.principal().equals(needed.principal()));
     }

@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The requests of the guest's operations. Each operation that changes something leaves a number: the count of records,
@@ -64,7 +65,7 @@ final class GuestCalls {
     }
 
     /** Requests the number that an operation has left; null for reads, which leave none. */
-    static AdminCall<Long> resultOf(GuestOperation operation) {
+    static @Nullable AdminCall<Long> resultOf(GuestOperation operation) {
         return switch (operation) {
             case PRODUCE -> RecordCalls.offset(PARTITION, RecordCalls.LATEST);
             case FETCH -> null;

@@ -1,6 +1,7 @@
 package dev.seedlog.sim.workload.security;
 
 import dev.seedlog.base.HostPort;
+import dev.seedlog.base.LateInit;
 import dev.seedlog.base.Nanos;
 import dev.seedlog.base.Uuid;
 import dev.seedlog.base.config.SaslMechanism;
@@ -34,6 +35,7 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A client that changes the permissions of a user on a topic and a group, while that user produces, fetches, commits
@@ -73,8 +75,9 @@ public final class GuestProgram implements NodeProgram {
         private final List<AclCreation> granted = new ArrayList<>();
         /** The highest number that each operation may have left. */
         private final Map<GuestOperation, Long> highest = new EnumMap<>(GuestOperation.class);
+        @LateInit
         private AdminClient admin;
-        private GuestAttempt attempt;
+        private @Nullable GuestAttempt attempt;
         private boolean changing;
         private int grants;
 
@@ -110,7 +113,7 @@ public final class GuestProgram implements NodeProgram {
             short replicas = workload().plan().topics().get(0).replicas();
             admin.call(TopicCalls.create(GuestUser.NAME, 1, replicas, GuestCalls.configs()), new AdminListener<Uuid>() {
                 @Override
-                public void onDone(Uuid id) {
+                public void onDone(@Nullable Uuid id) {
                     change(AclCalls.create(List.of(AclCalls.mayReadAcls(),
                             AclCalls.guest(AclOperation.DESCRIBE, ResourceType.TOPIC),
                             AclCalls.guest(AclOperation.DESCRIBE, ResourceType.GROUP),
@@ -118,7 +121,7 @@ public final class GuestProgram implements NodeProgram {
                 }
 
                 @Override
-                public void onFailed(ErrorCode error, String message, boolean certain) {
+                public void onFailed(ErrorCode error, @Nullable String message, boolean certain) {
                     if (error == ErrorCode.TOPIC_ALREADY_EXISTS) {
                         onDone(null);
                     } else {
@@ -133,14 +136,14 @@ public final class GuestProgram implements NodeProgram {
             changing = true;
             admin.call(call, new AdminListener<Void>() {
                 @Override
-                public void onDone(Void nothing) {
+                public void onDone(@Nullable Void nothing) {
                     changing = false;
                     cluster().want(List.of(GuestUser.NAME));
                     next.startIn(Nanos.ofMillis(random.nextInt(LONGEST_PAUSE_MS)));
                 }
 
                 @Override
-                public void onFailed(ErrorCode error, String message, boolean certain) {
+                public void onFailed(ErrorCode error, @Nullable String message, boolean certain) {
                     change(call);
                 }
             });

@@ -1,6 +1,9 @@
 package dev.seedlog.sim.workload.security;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.base.HostPort;
+import dev.seedlog.base.LateInit;
 import dev.seedlog.base.config.SaslMechanism;
 import dev.seedlog.client.AdminCall;
 import dev.seedlog.env.RandomSource;
@@ -12,6 +15,7 @@ import dev.seedlog.wire.frame.FrameBuffers;
 import dev.seedlog.wire.sasl.SaslClient;
 import dev.seedlog.wire.sasl.SaslCredentials;
 import dev.seedlog.wire.sasl.SaslException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A login with SCRAM between two requests for the broker's credential, which the same process answers. If both
@@ -23,11 +27,12 @@ final class LoginAttempt {
     private final HostPort broker;
     private final SaslClient client;
     private final BrokerCalls credentials;
+    @LateInit
     private BrokerCalls login;
-    private Integer before;
-    private Integer after;
+    private @Nullable Integer before;
+    private @Nullable Integer after;
     /** Null if the broker has not decided. */
-    private Boolean accepted;
+    private @Nullable Boolean accepted;
     private boolean over;
 
     /**
@@ -46,15 +51,16 @@ final class LoginAttempt {
             before = first.value();
             login = new BrokerCalls(env, buffers, new HostPort(broker.host(), GuestUser.PORT),
                     why -> readCredentialAgain());
-            login.call(PasswordCalls.handshake(), offered -> login.call(PasswordCalls.authenticate(client.next()),
-                    this::prove));
+            login.call(PasswordCalls.handshake(),
+                    offered -> login.call(PasswordCalls.authenticate(requireNonNull(client.next())),
+                            this::prove));
         });
     }
 
     /** Sends the proof. The client does not check that the broker knows the password, too: an attacker would not. */
     private void prove(AdminCall.Response<byte[]> salt) {
         try {
-            client.receive(salt.value());
+            client.receive(requireNonNull(salt.value()));
         } catch (SaslException e) {
             throw new IllegalStateException("the broker does not follow the protocol", e);
         }
@@ -62,7 +68,7 @@ final class LoginAttempt {
         do {
             complete = client.compute();
         } while (!complete);
-        login.call(PasswordCalls.authenticate(client.next()), response -> {
+        login.call(PasswordCalls.authenticate(requireNonNull(client.next())), response -> {
             accepted = response.error() == ErrorCode.NONE;
             login.close();
         });
@@ -101,7 +107,7 @@ final class LoginAttempt {
             return;
         }
         recorder.counts().loggedIn(accepted);
-        boolean isRight = password != PasswordCalls.NONE && password == before;
+        boolean isRight = password != PasswordCalls.NONE && password == requireNonNull(before);
         if (accepted != isRight) {
             recorder.broken(accepted ? "wrong-password" : "login-rejected", "a broker with password " + before
                     + (accepted ? " accepted " : " rejected ") + password + "; 0 is one that was never set");

@@ -14,6 +14,7 @@ import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.frame.FrameBuffers;
 import java.util.ArrayDeque;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A client that changes the SCRAM password of a user while that user logs in with the newest one, an earlier one or one
@@ -51,7 +52,7 @@ public final class PasswordProgram implements NodeProgram {
         private final FrameBuffers buffers;
         /** The brokers that have not accepted the newest password at the end. */
         private final ArrayDeque<HostPort> left = new ArrayDeque<>();
-        private LoginAttempt attempt;
+        private @Nullable LoginAttempt attempt;
         private boolean changing;
         /** Whether the metadata version is too old for SCRAM. */
         private boolean unsupported;
@@ -111,7 +112,7 @@ public final class PasswordProgram implements NodeProgram {
             int number = ++lastSent;
             admin().callOnce(PasswordCalls.set(number), new AdminListener<Void>() {
                 @Override
-                public void onDone(Void nothing) {
+                public void onDone(@Nullable Void nothing) {
                     changing = false;
                     unsupported = false;
                     newest = number;
@@ -121,7 +122,7 @@ public final class PasswordProgram implements NodeProgram {
                 }
 
                 @Override
-                public void onFailed(ErrorCode error, String message, boolean certain) {
+                public void onFailed(ErrorCode error, @Nullable String message, boolean certain) {
                     changing = false;
                     unsupported = error == ErrorCode.UNSUPPORTED_VERSION;
                 }

@@ -1,6 +1,9 @@
 package dev.seedlog.sim.workload.txn;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.base.BufferSlice;
+import dev.seedlog.base.LateInit;
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.client.Fetcher;
 import dev.seedlog.client.ProducerBatch;
@@ -31,6 +34,7 @@ import dev.seedlog.sim.workload.plan.TransactionPlan;
 import dev.seedlog.wire.ErrorCode;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Appends to lists and reads them in transactions, as in Elle's list-append workload. Each partition is a list.
@@ -43,7 +47,7 @@ public final class ListProgram implements KillableProgram {
 
     private final Workload workload;
     private final TransactionPlan.ListClient plan;
-    private Shard shard;
+    private @Nullable Shard shard;
 
     public ListProgram(Workload workload, TransactionPlan.ListClient plan) {
         this.workload = workload;
@@ -86,12 +90,15 @@ public final class ListProgram implements KillableProgram {
         private final Timer end;
         private final Lane lane;
         private final Lane lists;
+        @LateInit
         private TransactionRecorder transactions;
-        private TransactionalProducer producer;
+        private @Nullable TransactionalProducer producer;
+        @LateInit
         private Fetcher fetcher;
+        @LateInit
         private ListReader reader;
         private List<ProducerBatch> batches = List.of();
-        private Invocation open;
+        private @Nullable Invocation open;
         private long counter;
         private boolean fenced;
 
@@ -177,9 +184,9 @@ public final class ListProgram implements KillableProgram {
             fetcher.advance();
             transactions.begin(batches);
             open = lists.invoke(F.TXN, steps(false));
-            producer.begin();
-            batches.forEach(producer::add);
-            producer.advance();
+            requireProducer().begin();
+            batches.forEach(requireProducer()::add);
+            requireProducer().advance();
             end.startIn(LOOK_NANOS);
         }
 
@@ -227,7 +234,7 @@ public final class ListProgram implements KillableProgram {
         @Override
         public void onCommitted() {
             transactions.committed();
-            open.ok(steps(true));
+            requireNonNull(open).ok(steps(true));
             open = null;
         }
 
@@ -238,7 +245,7 @@ public final class ListProgram implements KillableProgram {
 
         @Override
         public void onAbortable(ErrorCode why) {
-            producer.abort();
+            requireProducer().abort();
         }
 
         @Override
@@ -258,6 +265,11 @@ public final class ListProgram implements KillableProgram {
                 open.fail(Extras.NONE);
             }
             open = null;
+        }
+
+        /** The producer, once the clients have started. */
+        private TransactionalProducer requireProducer() {
+            return requireNonNull(producer);
         }
     }
 }

@@ -1,5 +1,8 @@
 package dev.seedlog.sim.workload.txn;
 
+import static java.util.Objects.requireNonNull;
+
+import dev.seedlog.base.LateInit;
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.client.ClientChannel;
 import dev.seedlog.client.CommitListener;
@@ -34,6 +37,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /** A member of a group that derives one record from each record of its input, exactly once. */
 public final class PipelineProgram implements KillableProgram {
@@ -41,7 +45,7 @@ public final class PipelineProgram implements KillableProgram {
     private final Workload workload;
     private final TransactionPlan.Pipeline plan;
     private final Derivations derivations;
-    private Shard shard;
+    private @Nullable Shard shard;
 
     /** Creates the member. {@code derivations} has the derived records of all members. */
     public PipelineProgram(Workload workload, TransactionPlan.Pipeline plan, Derivations derivations) {
@@ -51,7 +55,7 @@ public final class PipelineProgram implements KillableProgram {
     }
 
     /** Describes the pending work, or returns null. */
-    public String unfinished() {
+    public @Nullable String unfinished() {
         return shard == null || shard.pipeline == null ? plan.client().clientId() + " does not run"
                 : shard.unfinished();
     }
@@ -85,9 +89,10 @@ public final class PipelineProgram implements KillableProgram {
         /** The number of consecutive fetches that found no more records. */
         private final Map<TopicPartition, Integer> fetchesAtEnd = new TreeMap<>();
         private boolean inputComplete;
+        @LateInit
         private PollRecorder polls;
-        private TransactionRecorder transactions;
-        private ConsumeTransformProduce pipeline;
+        private @Nullable TransactionRecorder transactions;
+        private @Nullable ConsumeTransformProduce pipeline;
         private long counter;
         private boolean fenced;
 
@@ -140,12 +145,12 @@ public final class PipelineProgram implements KillableProgram {
          * Describes the pending work, or returns null. The first call marks the input as complete. Two fetches must
          * find its end after that, because the first one may have been sent before.
          */
-        private String unfinished() {
+        private @Nullable String unfinished() {
             if (!inputComplete) {
                 inputComplete = true;
                 fetchesAtEnd.clear();
             }
-            SortedSet<TopicPartition> behind = pipeline.consumer().owned();
+            SortedSet<TopicPartition> behind = requireNonNull(pipeline).consumer().owned();
             behind.removeIf(partition -> fetchesAtEnd.getOrDefault(partition, 0) >= 2);
             // A new partition is only consumed after the next refresh of the metadata.
             recorder().partitions().stream().filter(partition -> partition.topic().equals(plan.input())
@@ -162,7 +167,7 @@ public final class PipelineProgram implements KillableProgram {
 
         @Override
         public List<Output> transform(TopicPartition partition, RecordReader record) {
-            long value = Values.of(transactions.producer(), counter++);
+            long value = Values.of(requireTransactions().producer(), counter++);
             long source = RecordBytes.decode(record);
             derivations.derived(value, source);
             int partitions = cluster().view().partitionCount(plan.output());
@@ -172,12 +177,12 @@ public final class PipelineProgram implements KillableProgram {
 
         @Override
         public void onBegin(SortedMap<TopicPartition, Consumed> consumed, List<ProducerBatch> batches) {
-            transactions.begin(batches);
+            requireTransactions().begin(batches);
             Map<Long, List<Long>> ranges = new TreeMap<>();
             consumed.forEach(
                     (partition, range) -> ranges.put((long) key(partition), List.of(range.first(), range.next())));
-            transactions.consuming(plan.settings().group().groupId(), ranges);
-            transactions.committing();
+            requireTransactions().consuming(plan.settings().group().groupId(), ranges);
+            requireTransactions().committing();
         }
 
         @Override
@@ -187,13 +192,13 @@ public final class PipelineProgram implements KillableProgram {
 
         @Override
         public void onCommitted() {
-            transactions.committed();
+            requireTransactions().committed();
         }
 
         @Override
         public void onAborted() {
             fetchesAtEnd.clear();
-            transactions.aborted();
+            requireTransactions().aborted();
         }
 
         @Override
@@ -203,8 +208,8 @@ public final class PipelineProgram implements KillableProgram {
 
         @Override
         public void onStopped(ErrorCode why, boolean mayBeCommitted) {
-            transactions.stopped(why);
-            transactions.ended(mayBeCommitted);
+            requireTransactions().stopped(why);
+            requireTransactions().ended(mayBeCommitted);
             again();
         }
 
@@ -288,27 +293,32 @@ public final class PipelineProgram implements KillableProgram {
 
         @Override
         public void onSession(ProducerSession session) {
-            transactions.onSession(session);
+            requireTransactions().onSession(session);
         }
 
         @Override
         public void onSending(ProducerBatch batch, ClientChannel channel) {
-            transactions.onSending(batch, channel);
+            requireTransactions().onSending(batch, channel);
         }
 
         @Override
         public void onAcked(ProducerBatch batch, ClientChannel channel, long baseOffset) {
-            transactions.onAcked(batch, channel, baseOffset);
+            requireTransactions().onAcked(batch, channel, baseOffset);
         }
 
         @Override
         public void onUnknown(ProducerBatch batch) {
-            transactions.onUnknown(batch);
+            requireTransactions().onUnknown(batch);
         }
 
         @Override
         public void onRejected(ProducerBatch batch, ErrorCode why) {
-            transactions.onRejected(batch, why);
+            requireTransactions().onRejected(batch, why);
+        }
+
+        /** The recorder of transactions, once the pipeline has started. */
+        private TransactionRecorder requireTransactions() {
+            return requireNonNull(transactions);
         }
     }
 }

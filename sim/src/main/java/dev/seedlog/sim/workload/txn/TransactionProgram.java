@@ -1,5 +1,7 @@
 package dev.seedlog.sim.workload.txn;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.base.BufferSlice;
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.client.ProducerBatch;
@@ -24,6 +26,7 @@ import dev.seedlog.sim.workload.plan.TransactionPlan;
 import dev.seedlog.wire.ErrorCode;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A producer that writes to several partitions in each transaction, and commits or aborts it. A fenced producer
@@ -33,7 +36,7 @@ public final class TransactionProgram implements KillableProgram {
 
     private final Workload workload;
     private final TransactionPlan.Writer plan;
-    private Shard shard;
+    private @Nullable Shard shard;
 
     public TransactionProgram(Workload workload, TransactionPlan.Writer plan) {
         this.workload = workload;
@@ -79,8 +82,8 @@ public final class TransactionProgram implements KillableProgram {
         private final Timer next;
         private final Timer end;
         private final Lane lane;
-        private TransactionRecorder transactions;
-        private TransactionalProducer producer;
+        private @Nullable TransactionRecorder transactions;
+        private @Nullable TransactionalProducer producer;
         private long counter;
         private boolean fenced;
 
@@ -140,7 +143,7 @@ public final class TransactionProgram implements KillableProgram {
                 List<BufferSlice> keys = new ArrayList<>();
                 List<BufferSlice> values = new ArrayList<>();
                 for (int j = random.nextInt(MAX_RECORDS); j >= 0; j--) {
-                    values.add(RecordBytes.encode(Values.of(transactions.producer(), counter++),
+                    values.add(RecordBytes.encode(Values.of(requireTransactions().producer(), counter++),
                             RecordBytes.MIN_BYTES + random.nextInt(MAX_VALUE_BYTES)));
                     if (compacted) {
                         // Most keys are rare, so their newest record may be followed by an aborted one only.
@@ -150,29 +153,29 @@ public final class TransactionProgram implements KillableProgram {
                 batches.add(new ProducerBatch(new TopicPartition(plan.topic(), random.nextInt(partitions)),
                         Compression.NONE, env().clock().epochMillis(), keys, values));
             }
-            transactions.begin(batches);
-            producer.begin();
-            batches.forEach(producer::add);
-            producer.advance();
+            requireTransactions().begin(batches);
+            requireProducer().begin();
+            batches.forEach(requireProducer()::add);
+            requireProducer().advance();
             long maxNanos = random.nextInt(SLOW_EVERY) == 0 ? 2_000_000L * plan.transaction().timeoutMs()
                     : plan.meanPauseNanos() / 4;
             end.startIn(random.nextInt(4) == 0 ? maxNanos / PERMILLE * random.nextInt(PERMILLE) : 0);
         }
 
         private void finish() {
-            if (producer.state() == TransactionState.COMMITTING) {
-                producer.stop();
+            if (requireProducer().state() == TransactionState.COMMITTING) {
+                requireProducer().stop();
                 beginAgain(true);
                 return;
             }
-            if (producer.state() != TransactionState.IN_TRANSACTION) {
+            if (requireProducer().state() != TransactionState.IN_TRANSACTION) {
                 return;
             }
             if (random.nextInt(100) < plan.abortPercent()) {
-                producer.abort();
+                requireProducer().abort();
             } else {
-                transactions.committing();
-                producer.commit();
+                requireTransactions().committing();
+                requireProducer().commit();
                 if (abandoned.nextInt(ABANDONED_EVERY) == 0) {
                     end.startIn(abandoned.nextInt(MAX_ABANDONED_NANOS));
                 }
@@ -190,32 +193,42 @@ public final class TransactionProgram implements KillableProgram {
 
         @Override
         public void onCommitted() {
-            transactions.committed();
+            requireTransactions().committed();
         }
 
         @Override
         public void onAborted() {
-            transactions.aborted();
+            requireTransactions().aborted();
         }
 
         @Override
         public void onAbortable(ErrorCode why) {
-            producer.abort();
+            requireProducer().abort();
         }
 
         @Override
         public void onStopped(ErrorCode why, boolean mayBeCommitted) {
-            transactions.stopped(why);
+            requireTransactions().stopped(why);
             beginAgain(mayBeCommitted);
         }
 
         /** Continues with a new producer. */
         private void beginAgain(boolean mayBeCommitted) {
-            transactions.ended(mayBeCommitted);
+            requireTransactions().ended(mayBeCommitted);
             end.stop();
             producer = null;
             fenced = true;
             pause(2 * plan.meanPauseNanos());
+        }
+
+        /** The producer, once it has started. */
+        private TransactionalProducer requireProducer() {
+            return requireNonNull(producer);
+        }
+
+        /** The recorder of transactions, once the producer has started. */
+        private TransactionRecorder requireTransactions() {
+            return requireNonNull(transactions);
         }
     }
 }

@@ -1,5 +1,7 @@
 package dev.seedlog.sim.workload.txn;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.client.ClientChannel;
 import dev.seedlog.client.ClusterClient;
 import dev.seedlog.client.ProducerBatch;
@@ -20,6 +22,7 @@ import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** Records the transactions of one producer, and the offsets of their records. */
 final class TransactionRecorder implements ProducerListener {
@@ -32,7 +35,7 @@ final class TransactionRecorder implements ProducerListener {
     private final Map<ProducerBatch, Long> offsets = new IdentityHashMap<>();
     private List<ProducerBatch> batches = List.of();
     private Extras extras = Extras.NONE;
-    private Invocation open;
+    private @Nullable Invocation open;
     private boolean committing;
     /**
      * The timeouts before the open transaction. Before the first one, it is unknown: a repeated InitProducerId request
@@ -75,7 +78,7 @@ final class TransactionRecorder implements ProducerListener {
         List<Long> keys = new ArrayList<>();
         for (ProducerBatch batch : batches) {
             for (int i = 0; i < batch.values().size() && batch.key(i) != null; i++) {
-                keys.add(RecordBytes.value(batch.key(i)));
+                keys.add(RecordBytes.value(requireNonNull(batch.key(i))));
             }
         }
         return keys;
@@ -93,13 +96,13 @@ final class TransactionRecorder implements ProducerListener {
     }
 
     void committed() {
-        open.ok(steps(Mop.Send.UNKNOWN), extras);
+        requireNonNull(open).ok(steps(Mop.Send.UNKNOWN), extras);
         open = null;
         timeoutsBefore = recorder.timeouts();
     }
 
     void aborted() {
-        open.fail(Extras.of(Extras.PRODUCER, producer).with(Extras.ABORTED, true));
+        requireNonNull(open).fail(Extras.of(Extras.PRODUCER, producer).with(Extras.ABORTED, true));
         open = null;
         timeoutsBefore = recorder.timeouts();
     }
@@ -120,7 +123,7 @@ final class TransactionRecorder implements ProducerListener {
     boolean ended(boolean mayBeCommitted) {
         boolean isUnknown = open != null && committing && mayBeCommitted;
         if (isUnknown) {
-            open.info(steps(Mop.Send.NO_RESPONSE), extras);
+            requireNonNull(open).info(steps(Mop.Send.NO_RESPONSE), extras);
             open = null;
         } else if (open != null) {
             aborted();
