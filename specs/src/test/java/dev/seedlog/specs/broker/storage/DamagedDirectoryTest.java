@@ -100,9 +100,9 @@ class DamagedDirectoryTest extends SingleNodeTest {
 
     @Test
     void damagedRecordsAreNotServedAndAllOthersAre() {
-        cluster.allowDataLoss();
+        cluster.allowUnavailable("t");
         produceAndStop();
-        node.disk().corrupt("/data/t-0/" + FIRST + ".log", 200, 0x01);
+        node.disk().rot("/data/t-0/" + FIRST + ".log", 200, 0x01);
         startAgain();
         assertServes(1);
         assertEquals(0, DataPath.produce(client, "t", 0, DataPath.batch(2)).errorCode());
@@ -156,11 +156,11 @@ class DamagedDirectoryTest extends SingleNodeTest {
 
     /** Moves the last offset of the first batch into the second one. */
     private void damageTheFirstBatch() {
-        cluster.allowDataLoss();
+        cluster.allowUnavailable("t");
         createTopic("t", 1);
         for (int i = 0; i < 3; i++) {
             DataPath.produce(client, "t", 0, DataPath.batch(2));
         }
-        node.disk().corrupt("/data/t-0/" + FIRST + ".log", 11, 0x04);
+        node.disk().rot("/data/t-0/" + FIRST + ".log", 11, 0x04);
     }
 }

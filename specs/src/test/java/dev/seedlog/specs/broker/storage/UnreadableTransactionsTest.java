@@ -87,21 +87,14 @@ class UnreadableTransactionsTest extends SingleNodeTest {
 
     @Test
     void theCoordinatorLoadsAgainAfterTheFileIsRestored() {
-        // The oracle reads the file while it is damaged.
-        cluster.allowDataLoss();
         node.stop();
-        flipBit();
+        Runnable restore = node.disk().rot("/data/" + TOPIC + "-" + DAMAGED + "/00000000000000000000.log", 70, 0x01);
         startAgain();
         assertEpoch(1, invoices);
         assertUnavailable(payments);
-        flipBit();
+        restore.run();
         cluster.runFor(Duration.ofSeconds(11));
         assertEpoch(1, payments);
-    }
-
-    private void flipBit() {
-        node.disk()
-                .corrupt("/data/" + TOPIC + "-" + DAMAGED + "/00000000000000000000.log", 70, 0x01);
     }
 
     /** A later version may have written it before a downgrade. */
