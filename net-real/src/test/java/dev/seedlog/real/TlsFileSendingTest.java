@@ -2,8 +2,10 @@ package dev.seedlog.real;
 
 import dev.seedlog.env.contract.FileSendingContract;
 import dev.seedlog.env.contract.TestWorld;
+import org.junit.jupiter.api.Tag;
 
 /** The contract on this machine over TLS 1.3. */
+@Tag("slow")
 class TlsFileSendingTest extends FileSendingContract {
 
     @Override

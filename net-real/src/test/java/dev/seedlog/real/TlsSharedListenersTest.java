@@ -2,8 +2,10 @@ package dev.seedlog.real;
 
 import dev.seedlog.env.contract.SharedListenersContract;
 import dev.seedlog.env.contract.TestWorld;
+import org.junit.jupiter.api.Tag;
 
 /** The contract on this machine over TLS 1.3. */
+@Tag("slow")
 class TlsSharedListenersTest extends SharedListenersContract {
 
     @Override

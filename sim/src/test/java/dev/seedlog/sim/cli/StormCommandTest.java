@@ -11,11 +11,13 @@ import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
 /** The output of {@code seedlog storm}, and the arguments that it rejects. ci/storm.sh runs a storm with faults. */
+@Tag("slow")
 class StormCommandTest {
 
     @TempDir

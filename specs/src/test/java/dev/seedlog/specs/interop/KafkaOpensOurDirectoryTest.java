@@ -9,6 +9,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 @Tag("apache-kafka")
+@Tag("slow")
 class KafkaOpensOurDirectoryTest {
 
     @TempDir

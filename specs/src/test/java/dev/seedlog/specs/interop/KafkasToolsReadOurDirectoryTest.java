@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("apache-kafka")
+@Tag("slow")
 class KafkasToolsReadOurDirectoryTest {
 
     @TempDir

@@ -13,10 +13,12 @@ import java.nio.file.StandardOpenOption;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A node that cannot start prints one clear line, ends with an exit status and leaves its directory unchanged. */
+@Tag("slow")
 class RejectionsTest {
 
     private static final int USAGE = 2;

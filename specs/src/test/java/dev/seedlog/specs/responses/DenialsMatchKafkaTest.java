@@ -23,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
  * which everything is allowed.
  */
 @Tag("apache-kafka")
+@Tag("slow")
 class DenialsMatchKafkaTest {
 
     private static final String NODES = "127.0.0.1";

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
  * difference exists.
  */
 @Tag("apache-kafka")
+@Tag("slow")
 class ResponsesMatchKafkaTest {
 
     @TempDir
