@@ -35,6 +35,14 @@ public interface SeedlogCluster extends AutoCloseable {
         return new SimulatedCluster.Builder(seed);
     }
 
+    /**
+     * Begins to describe a cluster in this JVM, on real sockets and temporary files, for any Kafka client. Time is
+     * real, and no oracle watches the cluster.
+     */
+    static RealCluster.Builder real() {
+        return new RealCluster.Builder();
+    }
+
     /** The value for a client's {@code bootstrap.servers}: the addresses of all brokers, separated by commas. */
     String bootstrapServers();
 

@@ -5,7 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.nio.file.Path;
+import dev.seedlog.testkit.RealCluster;
+import dev.seedlog.testkit.SeedlogCluster;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
@@ -16,36 +17,32 @@ import org.apache.kafka.clients.admin.QuorumInfo;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Three nodes on sockets and files, administrated by Kafka's own client. */
 class RealClusterTest {
 
-    @TempDir
-    private Path folder;
-
     @Test
     void metadataChangesContinueAfterAControllerFailover() throws Exception {
-        try (RealCluster cluster = new RealCluster(3, folder, Map.of());
-                Admin admin = Admin.create(Map.of("bootstrap.servers", cluster.bootstrap()))) {
+        try (RealCluster cluster = SeedlogCluster.real().brokers(3).start();
+                Admin admin = Admin.create(Map.of("bootstrap.servers", cluster.bootstrapServers()))) {
             assertEquals(List.of(1, 2, 3), admin.describeCluster().nodes().get(30, TimeUnit.SECONDS).stream()
                     .map(Node::id).sorted().toList());
-            assertEquals("the-cluster", admin.describeCluster().clusterId().get(30, TimeUnit.SECONDS));
+            assertEquals(cluster.clusterId(), admin.describeCluster().clusterId().get(30, TimeUnit.SECONDS));
             create(admin, "before");
             QuorumInfo quorum = admin.describeMetadataQuorum().quorumInfo().get(30, TimeUnit.SECONDS);
             assertEquals(3, quorum.voters().size());
-            cluster.kill(quorum.leaderId());
+            cluster.node(quorum.leaderId()).kill();
             create(admin, "after");
             assertNotEquals(quorum.leaderId(),
                     admin.describeMetadataQuorum().quorumInfo().get(30, TimeUnit.SECONDS).leaderId());
-            cluster.start(quorum.leaderId());
+            cluster.node(quorum.leaderId()).restart();
             for (int id = 1; id <= 3; id++) {
-                try (Admin one = Admin.create(Map.of("bootstrap.servers", cluster.bootstrap(id)))) {
+                try (Admin one = Admin.create(Map.of("bootstrap.servers", cluster.node(id).address().toString()))) {
                     assertTrue(one.listTopics().names().get(30, TimeUnit.SECONDS)
                             .containsAll(List.of("before", "after")), "node " + id);
                 }
             }
-            cluster.stop(1);
+            cluster.node(1).stop();
         }
     }
 

@@ -2,7 +2,8 @@ package dev.seedlog.specs.cluster;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import java.nio.file.Path;
+import dev.seedlog.testkit.RealCluster;
+import dev.seedlog.testkit.SeedlogCluster;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,7 +31,6 @@ import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Three nodes on sockets and files with a replicated partition, as Kafka's own clients see them. */
 class RealReplicationTest {
@@ -39,15 +39,12 @@ class RealReplicationTest {
     private static final TopicPartition PARTITION = new TopicPartition(TOPIC, 0);
     private static final int RECORDS = 300;
 
-    @TempDir
-    private Path folder;
-
     @Test
     @Timeout(value = 3, unit = TimeUnit.MINUTES)
     void clientsContinueAfterAKillOfTheLeader() throws Exception {
-        try (RealCluster cluster = new RealCluster(3, folder, Map.of("offsets.topic.replication.factor", "3",
-                "broker.session.timeout.ms", "3000", "broker.heartbeat.interval.ms", "500"));
-                Admin admin = Admin.create(Map.of("bootstrap.servers", cluster.bootstrap()))) {
+        try (RealCluster cluster = SeedlogCluster.real().brokers(3).config("group.initial.rebalance.delay.ms", "0")
+                .config("broker.session.timeout.ms", "3000").config("broker.heartbeat.interval.ms", "500").start();
+                Admin admin = Admin.create(Map.of("bootstrap.servers", cluster.bootstrapServers()))) {
             admin.createTopics(List.of(new NewTopic(TOPIC, 1, (short) 3)
                     .configs(Map.of("min.insync.replicas", "2")))).all().get(30, TimeUnit.SECONDS);
             int killed = leader(admin);
@@ -57,7 +54,7 @@ class RealReplicationTest {
                     sent.add(producer.send(new ProducerRecord<>(TOPIC, "key", "value-" + i)));
                     if (i == RECORDS / 3) {
                         sent.get(i).get(30, TimeUnit.SECONDS);
-                        cluster.kill(killed);
+                        cluster.node(killed).kill();
                     }
                 }
                 for (Future<RecordMetadata> each : sent) {
@@ -66,7 +63,7 @@ class RealReplicationTest {
             }
             List<String> expected = IntStream.range(0, RECORDS).mapToObj(i -> "value-" + i).toList();
             assertEquals(expected, readByGroup(cluster));
-            cluster.start(killed);
+            cluster.node(killed).restart();
             awaitInSync(admin, 3);
             movesAndElects(admin, killed);
             assertEquals(expected, readByGroup(cluster));
@@ -112,14 +109,16 @@ class RealReplicationTest {
     }
 
     private static KafkaProducer<String, String> producer(RealCluster cluster) {
-        return new KafkaProducer<>(Map.of("bootstrap.servers", cluster.bootstrap(), "acks", "all", "linger.ms", "1"),
+        return new KafkaProducer<>(
+                Map.of("bootstrap.servers", cluster.bootstrapServers(), "acks", "all", "linger.ms", "1"),
                 new StringSerializer(), new StringSerializer());
     }
 
     private static List<String> readByGroup(RealCluster cluster) {
         List<String> values = new ArrayList<>();
         try (KafkaConsumer<String, String> consumer = new KafkaConsumer<>(Map.of("bootstrap.servers",
-                cluster.bootstrap(), "group.id", "readers-" + System.nanoTime(), "auto.offset.reset", "earliest"),
+                cluster.bootstrapServers(), "group.id", "readers-" + System.nanoTime(), "auto.offset.reset",
+                "earliest"),
                 new StringDeserializer(), new StringDeserializer())) {
             consumer.subscribe(List.of(TOPIC));
             long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(60);

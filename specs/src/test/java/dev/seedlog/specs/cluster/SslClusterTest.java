@@ -3,7 +3,8 @@ package dev.seedlog.specs.cluster;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.seedlog.real.TestCertificates;
-import java.nio.file.Path;
+import dev.seedlog.testkit.RealCluster;
+import dev.seedlog.testkit.SeedlogCluster;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,24 +15,20 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Three nodes that connect to each other over TLS with certificates on both sides. */
 class SslClusterTest {
 
     private static final int PATIENCE_SECONDS = 60;
 
-    @TempDir
-    private Path folder;
-
     @Test
     void recordsAreReplicatedOverTls() throws Exception {
         TestCertificates certificates = TestCertificates.get();
         Map<String, String> settings = certificates.settings(certificates.node(), "listener.security.protocol.map",
                 "PLAINTEXT:SSL,CONTROLLER:SSL", "ssl.client.auth", "required", "min.insync.replicas", "3");
-        try (RealCluster cluster = new RealCluster(3, folder, settings)) {
+        try (RealCluster cluster = SeedlogCluster.real().brokers(3).configs(settings).start()) {
             Map<String, Object> client = new HashMap<>(certificates.settings(certificates.client(),
-                    "bootstrap.servers", cluster.bootstrap(), "security.protocol", "SSL", "acks", "all"));
+                    "bootstrap.servers", cluster.bootstrapServers(), "security.protocol", "SSL", "acks", "all"));
             try (Admin admin = Admin.create(client)) {
                 admin.createTopics(List.of(new NewTopic("t", 3, (short) 3))).all()
                         .get(PATIENCE_SECONDS, TimeUnit.SECONDS);

@@ -1,19 +1,9 @@
 package dev.seedlog.specs.node;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.seedlog.base.HostPort;
-import dev.seedlog.base.config.Config;
-import dev.seedlog.base.config.ConfigEntry;
-import dev.seedlog.base.config.NodeConfig;
-import dev.seedlog.base.config.StandaloneDefaults;
-import dev.seedlog.node.BrokerProgram;
-import dev.seedlog.real.NodeListener;
-import dev.seedlog.real.RealNode;
-import dev.seedlog.real.RealNodeOptions;
-import dev.seedlog.record.CodecInstances;
-import dev.seedlog.specs.interop.NodePorts;
+import dev.seedlog.testkit.RealCluster;
+import dev.seedlog.testkit.SeedlogCluster;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.WireReader;
 import dev.seedlog.wire.message.ApiVersionsResponse;
@@ -21,19 +11,13 @@ import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.net.Socket;
-import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.EnumSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** A node serves every stable version of every API, except those that this test lists. */
 class ServedApisTest {
@@ -50,55 +34,24 @@ class ServedApisTest {
             EnumSet.of(Api.DESCRIBE_DELEGATION_TOKEN, Api.DESCRIBE_USER_SCRAM_CREDENTIALS);
     private static final int UNKNOWN_VERSION = 99;
 
-    private final NodePorts ports = NodePorts.free();
-
-    @TempDir
-    private Path data;
-
     @Test
     void eachListenerServesAllStableVersions() throws Exception {
-        try (RealNode node = start()) {
-            assertEquals(stable(Api::onBroker, MISSING), told(ports.client()));
-            assertEquals(stable(Api::onController, MISSING_ON_CONTROLLERS), told(ports.controller()));
-            node.stop();
-            assertTrue(node.awaitEnd(30_000), "the node stops");
+        try (RealCluster cluster = SeedlogCluster.real().start()) {
+            assertEquals(stable(Api::onBroker, MISSING), told(cluster.node(1).address().port()));
+            assertEquals(stable(Api::onController, MISSING_ON_CONTROLLERS),
+                    told(cluster.node(1).controllerAddress().port()));
+            cluster.node(1).stop();
         }
     }
 
     @Test
     void anUnknownVersionOfApiVersionsGetsTheSupportedVersions() throws Exception {
-        try (RealNode node = start()) {
-            ApiVersionsResponse response = ask(ports.client(), UNKNOWN_VERSION);
+        try (RealCluster cluster = SeedlogCluster.real().start()) {
+            ApiVersionsResponse response = ask(cluster.node(1).address().port(), UNKNOWN_VERSION);
             assertEquals(35, response.errorCode());
             assertEquals(Api.API_VERSIONS.id(), response.apiKeys().get(0).apiKey());
-            node.stop();
-            assertTrue(node.awaitEnd(30_000), "the node stops");
+            cluster.node(1).stop();
         }
-    }
-
-    private RealNode start() throws InterruptedException {
-        List<ConfigEntry> entries = new ArrayList<>(StandaloneDefaults.entries());
-        entries.add(new ConfigEntry("listeners", ports.listeners(), "test"));
-        entries.add(new ConfigEntry("log.dirs", data.toString(), "test"));
-        CountDownLatch ready = new CountDownLatch(1);
-        RealNode node = RealNode.start(RealNodeOptions.named("served"),
-                new BrokerProgram(NodeConfig.of(Config.of(entries)), CodecInstances.fastest()), new NodeListener() {
-                    @Override
-                    public void ready(HostPort bootstrap) {
-                        ready.countDown();
-                    }
-
-                    @Override
-                    public void fatal(int exitStatus, String why) {
-                        throw new AssertionError(why);
-                    }
-
-                    @Override
-                    public void stopped() {
-                    }
-                });
-        assertTrue(ready.await(30, TimeUnit.SECONDS), "the node is ready");
-        return node;
     }
 
     private static Map<Api, String> told(int port) throws IOException {

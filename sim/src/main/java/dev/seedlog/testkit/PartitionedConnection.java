@@ -1,0 +1,173 @@
+package dev.seedlog.testkit;
+
+import dev.seedlog.base.HostPort;
+import dev.seedlog.base.Outbound;
+import dev.seedlog.env.CloseReason;
+import dev.seedlog.env.Connection;
+import dev.seedlog.env.ConnectionHandler;
+import dev.seedlog.env.Timer;
+import dev.seedlog.env.Timers;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import org.agrona.DirectBuffer;
+import org.agrona.MutableDirectBuffer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A connection from one real node to another, which a partition can break. The first event during a partition is
+ * dropped, and so are all later ones: the node sees silence, and its requests time out. When the partition heals, the
+ * connection is reset, as by a firewall that has lost its state. The accepting node sees its peer close at once.
+ */
+final class PartitionedConnection implements Connection, ConnectionHandler {
+
+    private static final long HEAL_CHECK_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
+
+    private final BooleanSupplier isCutOff;
+    private final ConnectionHandler handler;
+    private final Timer healCheck;
+    private final Connection socket;
+    private boolean isConnected;
+    private boolean isBroken;
+    private boolean isClosed;
+
+    /**
+     * Opens the connection.
+     *
+     * @param isCutOff whether a partition separates the two nodes now
+     * @param connect opens the socket for a handler
+     */
+    PartitionedConnection(
+            Timers timers,
+            BooleanSupplier isCutOff,
+            ConnectionHandler handler,
+            Function<ConnectionHandler, Connection> connect) {
+        this.isCutOff = isCutOff;
+        this.handler = handler;
+        this.healCheck = timers.create("partition", this::resetIfHealed);
+        this.socket = connect.apply(this);
+    }
+
+    /** Breaks an open connection if it crosses a partition now. Returns whether it is intact. */
+    private boolean checkIntact() {
+        if (!isBroken && !isClosed && isCutOff.getAsBoolean()) {
+            isBroken = true;
+            socket.close(CloseReason.DONE);
+            healCheck.startIn(HEAL_CHECK_NANOS);
+        }
+        return !isBroken;
+    }
+
+    private void resetIfHealed() {
+        if (isCutOff.getAsBoolean()) {
+            healCheck.startIn(HEAL_CHECK_NANOS);
+        } else {
+            handler.onClosed(isConnected ? CloseReason.RESET : CloseReason.UNREACHABLE);
+        }
+    }
+
+    @Override
+    public void onConnected() {
+        if (checkIntact()) {
+            isConnected = true;
+            handler.onConnected();
+        }
+    }
+
+    @Override
+    public void onBytes(DirectBuffer buffer, int offset, int length) {
+        if (checkIntact()) {
+            handler.onBytes(buffer, offset, length);
+        }
+    }
+
+    @Override
+    public void onWritable() {
+        if (checkIntact()) {
+            handler.onWritable();
+        }
+    }
+
+    @Override
+    public void onClosed(CloseReason why) {
+        if (checkIntact()) {
+            isClosed = true;
+            handler.onClosed(why);
+        }
+    }
+
+    @Override
+    public boolean trySend(Outbound message) {
+        // The closed socket of a broken connection drops the message, and releases its file regions.
+        checkIntact();
+        return socket.trySend(message);
+    }
+
+    @Override
+    public void closeAfterSends(CloseReason why) {
+        checkIntact();
+        endForHandler();
+        socket.closeAfterSends(why);
+    }
+
+    @Override
+    public void close(CloseReason why) {
+        endForHandler();
+        socket.close(why);
+    }
+
+    private void endForHandler() {
+        isClosed = true;
+        healCheck.stop();
+    }
+
+    @Override
+    public long id() {
+        return socket.id();
+    }
+
+    @Override
+    public HostPort remote() {
+        return socket.remote();
+    }
+
+    @Override
+    public HostPort local() {
+        return socket.local();
+    }
+
+    @Override
+    public @Nullable String peerName() {
+        return socket.peerName();
+    }
+
+    @Override
+    public long queuedBytes() {
+        return socket.queuedBytes();
+    }
+
+    @Override
+    public long memoryBytes() {
+        return socket.memoryBytes();
+    }
+
+    @Override
+    public void pauseReads() {
+        socket.pauseReads();
+    }
+
+    @Override
+    public void resumeReads() {
+        socket.resumeReads();
+    }
+
+    @Override
+    public void limitReads(int maxBytes) {
+        socket.limitReads(maxBytes);
+    }
+
+    @Override
+    public void receiveInto(MutableDirectBuffer target, int offset, int length) {
+        socket.receiveInto(target, offset, length);
+    }
+}

@@ -1,0 +1,313 @@
+package dev.seedlog.testkit;
+
+import dev.seedlog.base.HostPort;
+import dev.seedlog.base.config.Config;
+import dev.seedlog.base.config.ConfigEntry;
+import dev.seedlog.base.config.NodeConfig;
+import dev.seedlog.base.config.ProcessRole;
+import dev.seedlog.env.NodeProgram;
+import dev.seedlog.metadata.BrokerImage;
+import dev.seedlog.metric.MetricReport;
+import dev.seedlog.node.BrokerProgram;
+import dev.seedlog.node.FormatOptions;
+import dev.seedlog.node.FormatProgram;
+import dev.seedlog.node.Topology;
+import dev.seedlog.real.NodeStatus;
+import dev.seedlog.real.RealNode;
+import dev.seedlog.real.RealNodeOptions;
+import dev.seedlog.record.CodecInstances;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A node of a {@link RealCluster}. Its process is a set of threads in the test's JVM. A kill or a pause takes effect
+ * between two turns of its event loops.
+ */
+public final class RealClusterNode implements ClusterNode {
+
+    private static final String LISTENERS = "listeners";
+    private static final String DEFAULT_LISTENERS = "PLAINTEXT://localhost:0,CONTROLLER://localhost:0";
+    private static final String AFTER_NAME = "://";
+    private static final int KILLED = 137;
+
+    private final RealCluster cluster;
+    private final Topology.Member member;
+    private final Path directory;
+    private final Map<String, @Nullable String> overrides = new TreeMap<>();
+    private final Map<String, Integer> portsByListener = new TreeMap<>();
+    private @Nullable RealNode process;
+    private NodeStatus status = new NodeStatus();
+    /** Whether an exit of the last process would fail the test. */
+    private boolean isWatched;
+
+    private boolean mayExit;
+
+    RealClusterNode(RealCluster cluster, Topology.Member member, Path directory) {
+        this.cluster = cluster;
+        this.member = member;
+        this.directory = directory;
+    }
+
+    @Override
+    public int id() {
+        return member.id();
+    }
+
+    @Override
+    public boolean isBroker() {
+        return member.isBroker();
+    }
+
+    @Override
+    public boolean isController() {
+        return member.isController();
+    }
+
+    /** Its log directory, unless the test sets {@code log.dirs}. It is deleted when the cluster is closed. */
+    public Path directory() {
+        return directory;
+    }
+
+    @Override
+    public HostPort address() {
+        return addressOf(ProcessRole.BROKER);
+    }
+
+    @Override
+    public HostPort controllerAddress() {
+        return addressOf(ProcessRole.CONTROLLER);
+    }
+
+    private HostPort addressOf(ProcessRole role) {
+        return listeners().stream()
+                .filter(listener -> member.is(role) && listener.role() == role)
+                .findFirst()
+                .orElseThrow(() -> new IllegalStateException(this + " has no listener for the role " + role))
+                .advertised();
+    }
+
+    /** The listeners of its configuration. Each keeps the free port that it got first. */
+    List<Topology.Listener> listeners() {
+        List<Topology.Listener> listeners = new ArrayList<>();
+        for (String text : Objects.requireNonNullElse(overrides.get(LISTENERS), DEFAULT_LISTENERS).split(",")) {
+            String[] parts = text.strip().split(AFTER_NAME, 2);
+            if (parts.length < 2) {
+                throw new IllegalArgumentException("listener '" + text + "' of " + this + ": write NAME://HOST:PORT");
+            }
+            HostPort wanted = HostPort.parse(parts[1]);
+            int port = portsByListener.computeIfAbsent(
+                    parts[0] + ":" + wanted.port(), unseen -> cluster.assignPort(id(), wanted.port()));
+            String host = wanted.host().isEmpty() ? "localhost" : wanted.host();
+            listeners.add(new Topology.Listener(parts[0], new HostPort(host, port)));
+        }
+        return listeners;
+    }
+
+    @Override
+    public RealClusterNode config(String name, @Nullable String value) {
+        overrides.put(name, ClusterBuilder.expand(value, id()));
+        return this;
+    }
+
+    private NodeConfig nodeConfig() {
+        Map<String, String> settings = cluster.settingsOf(member);
+        settings.put("log.dirs", directory.toString());
+        overrides.forEach((name, value) -> {
+            if (value == null) {
+                settings.remove(name);
+            } else if (!name.equals(LISTENERS)) {
+                settings.put(name, value);
+            }
+        });
+        List<ConfigEntry> entries = new ArrayList<>();
+        settings.forEach((name, value) -> entries.add(new ConfigEntry(name, value, "the test")));
+        return NodeConfig.of(Config.of(entries));
+    }
+
+    void format(FormatOptions options) {
+        NodeConfig config = nodeConfig();
+        launch(config, 1, new FormatProgram(config, CodecInstances.fastest(), options));
+        awaitCleanExit("is formatted");
+    }
+
+    @Override
+    public RealClusterNode start() {
+        if (isRunning()) {
+            throw new IllegalStateException(this + " is running: stop or kill it before it is started again");
+        }
+        checkExit();
+        NodeConfig config = nodeConfig();
+        NodeProgram node = new BrokerProgram(config, CodecInstances.fastest(), cluster.observer());
+        launch(config, config.shards().orElse(1), (env, control) -> node.createShard(
+                PartitionedNetwork.wrap(env, address -> cluster.isCutOff(id(), address)), control));
+        isWatched = true;
+        return this;
+    }
+
+    private void launch(NodeConfig config, int shards, NodeProgram program) {
+        RealNodeOptions options = RealNodeOptions.of(config).withShards(shards);
+        try {
+            options.fileAccess().createDirectories(directory);
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot create the directory of " + this, e);
+        }
+        // Waits for the last threads of a process that has exited.
+        kill();
+        status = new NodeStatus();
+        process = RealNode.start(options, program, status);
+    }
+
+    @Override
+    public boolean isRunning() {
+        return process != null && !process.hasEnded();
+    }
+
+    boolean isResponsive() {
+        return isRunning() && !process().isPaused();
+    }
+
+    @Override
+    public boolean isServing() {
+        BrokerImage broker = cluster.metadata().cluster().broker(id());
+        return isResponsive() && status.wasReady() && (!isBroker() || broker != null && broker.isActive());
+    }
+
+    @Override
+    public int exitStatus() {
+        boolean wasKilled = process != null && process.hasEnded() && status.exitStatus() == NodeStatus.NO_EXIT;
+        return wasKilled ? KILLED : status.exitStatus();
+    }
+
+    @Override
+    public @Nullable String exitReason() {
+        return status.failure();
+    }
+
+    @Override
+    public RealClusterNode awaitServing() {
+        cluster.awaitUntil(this + " serves", this::isServing, this::describe);
+        return this;
+    }
+
+    @Override
+    public RealClusterNode restart() {
+        if (isRunning()) {
+            stop();
+        }
+        return start().awaitServing();
+    }
+
+    @Override
+    public RealClusterNode stop() {
+        beginStop().awaitCleanExit("stops with status 0");
+        return this;
+    }
+
+    private void awaitCleanExit(String expected) {
+        if (awaitExit().exitStatus() != 0) {
+            throw cluster.failure(this + " " + expected, "status " + exitStatus() + ": " + exitReason());
+        }
+    }
+
+    @Override
+    public RealClusterNode beginStop() {
+        process().stop();
+        return this;
+    }
+
+    @Override
+    public RealClusterNode kill() {
+        if (process != null) {
+            process.close();
+        }
+        return this;
+    }
+
+    @Override
+    public RealClusterNode pause() {
+        try {
+            process().pause();
+        } catch (InterruptedException e) {
+            throw cluster.interrupted();
+        }
+        return this;
+    }
+
+    @Override
+    public RealClusterNode resume() {
+        process().resume();
+        return this;
+    }
+
+    @Override
+    public RealClusterNode isolate() {
+        cluster.partition(List.of(this), cluster.nodes());
+        return this;
+    }
+
+    @Override
+    public RealClusterNode heal() {
+        cluster.heal(id());
+        return this;
+    }
+
+    @Override
+    public RealClusterNode allowExit() {
+        mayExit = true;
+        return this;
+    }
+
+    @Override
+    public RealClusterNode awaitExit() {
+        isWatched = false;
+        cluster.awaitUntil(this + " exits", () -> !isRunning(), this::describe);
+        return this;
+    }
+
+    /** Fails the test, once, if the process has exited with an error that the test has not allowed. */
+    void checkExit() {
+        if (isWatched && !mayExit && !isRunning() && exitReason() != null) {
+            isWatched = false;
+            throw cluster.failure(this + " runs", "it exited: " + exitReason());
+        }
+    }
+
+    @Override
+    public MetricReport metricReport() {
+        MetricReport report = isResponsive() ? process().report(AbstractCluster.TIMEOUT.toMillis()) : null;
+        if (report == null) {
+            throw cluster.failure(this + " reports its metrics", describe());
+        }
+        return report;
+    }
+
+    private RealNode process() {
+        return Objects.requireNonNull(process, "the node was never started");
+    }
+
+    /** The state of its process, for a failure message. */
+    String describe() {
+        if (!isRunning()) {
+            return exitReason() == null ? "it does not run" : "it exited: " + exitReason();
+        }
+        if (!isResponsive()) {
+            return "it is paused";
+        }
+        if (!status.wasReady()) {
+            return "it is starting";
+        }
+        return isServing() ? "it serves" : "it runs, but is fenced or shutting down";
+    }
+
+    @Override
+    public String toString() {
+        return "node " + id();
+    }
+}
