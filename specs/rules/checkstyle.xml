@@ -58,6 +58,21 @@
     <property name="checks" value="FileLength"/>
     <property name="files" value="RealConnection\.java$"/>
   </module>
+  <!-- It carries out each kind of effect of the kernel, and each kind has a collaborator of its own. -->
+  <module name="SuppressionSingleFilter">
+    <property name="checks" value="ParameterNumber"/>
+    <property name="files" value="RaftEffects\.java$"/>
+  </module>
+  <!-- Opening the log may need a repair, which reads and writes control records. -->
+  <module name="SuppressionSingleFilter">
+    <property name="checks" value="ParameterNumber"/>
+    <property name="files" value="QuorumOpening\.java$"/>
+  </module>
+  <!-- A leader appends, tracks followers and changes its ISR, each with collaborators of the shard. -->
+  <module name="SuppressionSingleFilter">
+    <property name="checks" value="RecordComponentNumber"/>
+    <property name="files" value="LeaderContext\.java$"/>
+  </module>
   <!-- End of the exceptions. -->
 
   <module name="TreeWalker">

@@ -8,8 +8,8 @@ import dev.seedlog.machine.RecordCodec;
 import dev.seedlog.machine.Rejection;
 import dev.seedlog.metric.CommitTimes;
 import dev.seedlog.record.BatchBuilder;
+import dev.seedlog.record.Codecs;
 import dev.seedlog.record.Compression;
-import dev.seedlog.record.CompressionLevels;
 import dev.seedlog.record.RecordBatch;
 import dev.seedlog.replica.leader.AppendOutcome;
 import dev.seedlog.replica.leader.PartitionLeader;
@@ -41,15 +41,16 @@ final class CoordinatorLog<T> implements MachineLog<T> {
     /**
      * Creates it for the current epoch.
      *
+     * @param compression {@code offsets.topic.compression.codec} for groups
      * @param commitTimes receives the time from the append to the commit
      */
-    CoordinatorLog(PartitionLeader leader, RecordCodec<T> codec, CoordinatorTools tools,
+    CoordinatorLog(PartitionLeader leader, RecordCodec<T> codec, Clock clock, Codecs codecs, Compression compression,
             CommitTimes.Listener commitTimes) {
         this.leader = leader;
         this.codec = codec;
-        this.clock = tools.clock();
-        this.compression = tools.logs().compression();
-        this.builder = new BatchBuilder(tools.codecs(), CompressionLevels.DEFAULT);
+        this.clock = clock;
+        this.compression = compression;
+        this.builder = new BatchBuilder(codecs);
         this.commits = new CommitTimes(clock::nanoTime, commitTimes);
     }
 

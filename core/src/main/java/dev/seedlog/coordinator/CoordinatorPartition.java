@@ -1,6 +1,8 @@
 package dev.seedlog.coordinator;
 
 import dev.seedlog.base.InvariantViolation;
+import dev.seedlog.env.RequestFailures;
+import dev.seedlog.env.ShardEnv;
 import dev.seedlog.env.Timer;
 import dev.seedlog.log.PartitionLog;
 import dev.seedlog.machine.Command;
@@ -10,12 +12,9 @@ import dev.seedlog.machine.MachineHost;
 import dev.seedlog.machine.MachineRejections;
 import dev.seedlog.machine.MachineState;
 import dev.seedlog.machine.Producer;
-import dev.seedlog.machine.RecordCodec;
 import dev.seedlog.machine.Rejection;
 import dev.seedlog.machine.Reply;
 import dev.seedlog.metadata.MetadataImage;
-import dev.seedlog.metric.CommitTimes;
-import dev.seedlog.record.RecordReader;
 import dev.seedlog.replica.leader.AppendOutcome;
 import dev.seedlog.replica.leader.PartitionLeader;
 import dev.seedlog.replica.leader.PendingLeadershipCheck;
@@ -44,12 +43,12 @@ final class CoordinatorPartition<T, M extends CoordinatorMachine<T>> {
     private static final long LEADERSHIP_CHECK_NANOS = 500_000_000;
 
     private final PartitionLeader leader;
-    private final CoordinatorTools tools;
+    private final ShardEnv env;
+    private final long commitTimeoutNanos;
     private final M machine;
     private final MachineHost<T> host;
     private final CoordinatorLog<T> log;
-    private final RecordCodec<T> codec;
-    private final LoadBuffer buffer;
+    private final CoordinatorLoader<T> loader;
     private final Timer loading;
     private final Timer deletionRetry;
     private final Supplier<MetadataImage> metadata;
@@ -61,19 +60,19 @@ final class CoordinatorPartition<T, M extends CoordinatorMachine<T>> {
     private boolean ended;
     private boolean isDeleting;
 
-    CoordinatorPartition(PartitionLeader leader, Supplier<MetadataImage> metadata, M machine, RecordCodec<T> codec,
-            CoordinatorTools tools, LoadBuffer buffer, CommitTimes.Listener commitTimes) {
+    CoordinatorPartition(ShardEnv env, PartitionLeader leader, Supplier<MetadataImage> metadata, M machine,
+            CoordinatorLog<T> log, CoordinatorLoader<T> loader, RequestFailures failures, long commitTimeoutNanos) {
         this.leader = leader;
         this.metadata = metadata;
         this.machine = machine;
-        this.codec = codec;
-        this.tools = tools;
-        this.buffer = buffer;
-        log = new CoordinatorLog<>(leader, codec, tools, commitTimes);
-        host = new MachineHost<>(machine, log, MachineRejections.COORDINATOR, tools.clock(), tools.timers(),
-                tools.faults(), tools.failures(), MAX_PENDING_RESPONSES);
-        loading = tools.timers().create("coordinator-load", this::advance);
-        deletionRetry = tools.timers().create("coordinator-deletion", this::deleteTopics);
+        this.env = env;
+        this.log = log;
+        this.loader = loader;
+        this.commitTimeoutNanos = commitTimeoutNanos;
+        host = new MachineHost<>(machine, log, MachineRejections.COORDINATOR, env.clock(), env.timers(),
+                env.faults(), failures, MAX_PENDING_RESPONSES);
+        loading = env.timers().create("coordinator-load", this::advance);
+        deletionRetry = env.timers().create("coordinator-deletion", this::deleteTopics);
         // Topics may have been deleted while there was no coordinator. Their names are unknown, but the image is
         // enough.
         deletions.add(Collections.emptySortedSet());
@@ -97,15 +96,13 @@ final class CoordinatorPartition<T, M extends CoordinatorMachine<T>> {
     }
 
     private void begin() {
-        loadStartNanos = tools.clock().nanoTime();
-        load = new LogLoad<>(leader.log(), codec,
-                new RecordReader(tools.codecs(), RecordReader.DEFAULT_MAX_DECOMPRESSED_BYTES),
-                buffer, tools.logs().loadBytes(), new Replay());
+        loadStartNanos = env.clock().nanoTime();
+        load = loader.begin(leader.log(), new Replay());
         host.begin(leader.leaderEpoch());
     }
 
     <A> void submit(Function<M, Command<T, A>> command, Reply<A> reply) {
-        host.submit(command.apply(machine), tools.clock().nanoTime() + tools.logs().commitTimeoutNanos(),
+        host.submit(command.apply(machine), env.clock().nanoTime() + commitTimeoutNanos,
                 new CheckedReply<>(reply));
     }
 
@@ -148,7 +145,7 @@ final class CoordinatorPartition<T, M extends CoordinatorMachine<T>> {
 
     /** Responds when the controller has confirmed the leadership. Otherwise the error is NOT_COORDINATOR. */
     private void afterLeadershipCheck(Reply<?> reply, Runnable respond) {
-        PendingLeadershipCheck.begin(leader, tools.timers(), LEADERSHIP_CHECK_NANOS, problem -> {
+        PendingLeadershipCheck.begin(leader, env.timers(), LEADERSHIP_CHECK_NANOS, problem -> {
             if (problem == ErrorCode.NONE) {
                 respond.run();
             } else {
@@ -222,7 +219,7 @@ final class CoordinatorPartition<T, M extends CoordinatorMachine<T>> {
         switch (load.advance()) {
             case READING -> loading.startIn(0);
             case LOADED -> {
-                loadNanos = tools.clock().nanoTime() - loadStartNanos;
+                loadNanos = env.clock().nanoTime() - loadStartNanos;
                 noteLoaded(leader.log());
                 host.loaded();
                 deleteTopics();

@@ -1,6 +1,8 @@
 package dev.seedlog.coordinator;
 
 import dev.seedlog.base.Uuid;
+import dev.seedlog.env.RequestFailures;
+import dev.seedlog.env.ShardEnv;
 import dev.seedlog.machine.Command;
 import dev.seedlog.machine.CoordinatorMachine;
 import dev.seedlog.machine.MachineRejections;
@@ -11,6 +13,7 @@ import dev.seedlog.metadata.MetadataDelta;
 import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.TopicImage;
 import dev.seedlog.metric.MetricReport;
+import dev.seedlog.record.Codecs;
 import dev.seedlog.replica.LeadershipListener;
 import dev.seedlog.replica.Replica;
 import dev.seedlog.replica.leader.TransactionMarker;
@@ -40,8 +43,11 @@ public final class CoordinatorRuntime<T, M extends CoordinatorMachine<T>> implem
     private final Supplier<MetadataImage> metadata;
     private final Supplier<M> machines;
     private final RecordCodec<T> codec;
-    private final CoordinatorTools tools;
-    private final LoadBuffer buffer = new LoadBuffer();
+    private final ShardEnv env;
+    private final Codecs codecs;
+    private final CoordinatorLogSettings logs;
+    private final RequestFailures failures;
+    private final CoordinatorLoader<T> loader;
     private final CommitWaits commitWaits;
     private final TreeMap<Integer, CoordinatorPartition<T, M>> led = new TreeMap<>();
 
@@ -54,13 +60,18 @@ public final class CoordinatorRuntime<T, M extends CoordinatorMachine<T>> implem
      * @param codec encodes the machine's records
      */
     public CoordinatorRuntime(String topic, Supplier<MetadataImage> metadata, Supplier<M> machines,
-            RecordCodec<T> codec, CoordinatorTools tools) {
+            RecordCodec<T> codec, ShardEnv env, Codecs codecs, CoordinatorLogSettings logs,
+            RequestFailures failures) {
         this.topic = topic;
         this.metadata = metadata;
         this.machines = machines;
         this.codec = codec;
-        this.tools = tools;
-        this.commitWaits = new CommitWaits(tools.clock()::nanoTime);
+        this.env = env;
+        this.codecs = codecs;
+        this.logs = logs;
+        this.failures = failures;
+        this.loader = new CoordinatorLoader<>(codec, codecs, logs.loadBytes());
+        this.commitWaits = new CommitWaits(env.clock()::nanoTime);
     }
 
     /** The partition of a key; {@link #NO_PARTITION} while the topic does not exist. */
@@ -159,7 +170,7 @@ public final class CoordinatorRuntime<T, M extends CoordinatorMachine<T>> implem
         led.values().forEach(partition -> partition.addTo(counts));
         counts.report(report, type);
         commitWaits.report(report, type);
-        tools.failures().report(report);
+        failures.report(report);
     }
 
     /** Applies metadata changes: the coordinators delete the state of deleted topics. */
@@ -179,9 +190,12 @@ public final class CoordinatorRuntime<T, M extends CoordinatorMachine<T>> implem
     @Override
     public void onLeading(Replica replica) {
         if (replica.topic().equals(topic)) {
+            CoordinatorLog<T> log =
+                    new CoordinatorLog<>(replica.requireLeader(), codec, env.clock(), codecs, logs.compression(),
+                            commitWaits);
             led.put(replica.partition(),
-                    new CoordinatorPartition<>(replica.requireLeader(), metadata, machines.get(), codec,
-                            tools, buffer, commitWaits));
+                    new CoordinatorPartition<>(env, replica.requireLeader(), metadata, machines.get(),
+                            log, loader, failures, logs.commitTimeoutNanos()));
         }
     }
 

@@ -18,8 +18,8 @@ import dev.seedlog.metadata.QuotaEntity;
 import dev.seedlog.metric.MetricReport;
 import dev.seedlog.quorum.MetadataQuorum;
 import dev.seedlog.quorum.QuorumObserver;
+import dev.seedlog.server.admin.AdminApis;
 import dev.seedlog.server.admin.AdminService;
-import dev.seedlog.server.admin.AdminTools;
 import dev.seedlog.server.admin.ClusterIdentity;
 import dev.seedlog.server.admission.ConnectionRateLimits;
 import dev.seedlog.server.config.BrokerLoggers;
@@ -87,7 +87,7 @@ final class BrokerRole {
     void register(BrokerLifecycle.Listener listener, QuorumObserver observer) {
         serving = new ShardServing(env, config, data, quorum::image,
                 new FeatureFacts(quorum::appliedOffset, quorum::kraftVersion), node.mailbox());
-        serving.add(new AdminService(adminTools(), env.timers(), serving.internalTopics()));
+        serving.add(adminService());
         serving.begin(node.admission(), node.workers().gate());
         node.listeners().open(serving.clients(), false);
         BrokerRegistration first = registration();
@@ -263,11 +263,12 @@ final class BrokerRole {
                 : lifecycle.waitingFor() + "; " + quorum.controllerReport();
     }
 
-    private AdminTools adminTools() {
-        return new AdminTools(ProcessRole.BROKER, config,
-                new ClusterIdentity(node.directories().requireClusterId(), config.nodeId()), quorum,
-                new ListenerChangeGate(channels.requests(), config, env.network(), quorum::image),
-                new BrokerLoggers(node.logLevels(), config.nodeId()), data.replicas().tools().budget());
+    private AdminService adminService() {
+        ClusterIdentity cluster = new ClusterIdentity(node.directories().requireClusterId(), config.nodeId());
+        ListenerChangeGate gate = new ListenerChangeGate(channels.requests(), config, env.network(), quorum::image);
+        AdminApis apis = new AdminApis(ProcessRole.BROKER, config, cluster, quorum, gate,
+                new BrokerLoggers(node.logLevels(), config.nodeId()), data.turnBudget());
+        return new AdminService(apis, config.config(), cluster, quorum, gate, env.timers(), serving.internalTopics());
     }
 
     private BrokerRegistration registration() {

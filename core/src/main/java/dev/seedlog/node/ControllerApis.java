@@ -1,13 +1,14 @@
 package dev.seedlog.node;
 
+import dev.seedlog.base.config.NodeConfig;
 import dev.seedlog.env.Probes;
 import dev.seedlog.env.RequestFailures;
+import dev.seedlog.forwarding.ControllerGateway;
 import dev.seedlog.quorum.MetadataQuorum;
 import dev.seedlog.quorum.QuorumHandlers;
 import dev.seedlog.request.grant.Authorizer;
 import dev.seedlog.request.memory.MemoryBudget;
 import dev.seedlog.server.admin.AdminApis;
-import dev.seedlog.server.admin.AdminTools;
 import dev.seedlog.server.admin.EnvelopeHandler;
 import dev.seedlog.server.admin.QuorumApis;
 import dev.seedlog.server.pipeline.ApiTable;
@@ -26,19 +27,19 @@ final class ControllerApis {
     }
 
     /** Registers the APIs. The listeners are open already, because other voters must know their ports. */
-    static void register(ApiTable apis, AdminTools tools, BrokerWatches watches, Probes probes,
+    static void register(ApiTable apis, AdminApis admin, NodeConfig node, MetadataQuorum quorum,
+            ControllerGateway controller, BrokerWatches watches, Probes probes,
             RequestFailures failures, MemoryBudget memory) {
-        MetadataQuorum quorum = tools.quorum();
-        Authorizer authorizer = StandardAuthorizer.of(tools.node(), quorum::image, quorum.driver().clock(), memory);
+        Authorizer authorizer = StandardAuthorizer.of(node, quorum::image, quorum.driver().clock(), memory);
         RequestStage[] stages = RequestStages.inOrder(ClientQuotas.NONE, quorum.driver().clock(), authorizer,
                 quorum::image, RequestStage.NONE, RequestStage.NONE);
         ApiTable here = new ApiTable();
-        AdminApis.register(here, tools);
+        admin.register(here);
         ApiTable forwarded = new ApiTable();
         forwarded.addAll(here.definitions(), here, stages);
         QuorumApis internal = new QuorumApis(here);
         internal.registerReplication(new QuorumHandlers(quorum.driver(), probes));
-        internal.registerNodes(tools.controller(), watches::heard);
+        internal.registerNodes(controller, watches::heard);
         internal.registerForwarding(new EnvelopeHandler(forwarded, quorum::isActive, failures));
         new ApiVersionsHandler(apis, quorum::image, new FeatureFacts(quorum::appliedOffset, quorum::kraftVersion))
                 .register(here);

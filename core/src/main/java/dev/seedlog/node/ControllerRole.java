@@ -26,7 +26,7 @@ import dev.seedlog.quorum.MetadataQuorum;
 import dev.seedlog.raft.Endpoints;
 import dev.seedlog.replica.leader.TurnBudget;
 import dev.seedlog.request.memory.MemoryBudget;
-import dev.seedlog.server.admin.AdminTools;
+import dev.seedlog.server.admin.AdminApis;
 import dev.seedlog.server.admin.ClusterIdentity;
 import dev.seedlog.server.admission.ConnectionCounts;
 import dev.seedlog.server.admission.ConnectionLimits;
@@ -118,9 +118,9 @@ final class ControllerRole {
         quorum = started;
         controller = host;
         quorum.whenLeaderChanges(watches::leadershipChanged);
-        ControllerApis.register(apis, new AdminTools(ProcessRole.CONTROLLER, config,
-                new ClusterIdentity(clusterId, config.nodeId()), quorum, controller,
-                new BrokerLoggers(logLevels, config.nodeId()), turns), watches, env.probes(), failures, memory);
+        AdminApis admin = new AdminApis(ProcessRole.CONTROLLER, config, new ClusterIdentity(clusterId, config.nodeId()),
+                quorum, controller, new BrokerLoggers(logLevels, config.nodeId()), turns);
+        ControllerApis.register(apis, admin, config, quorum, controller, watches, env.probes(), failures, memory);
         connections.serve();
         registration = new ControllerRegistration(env, channels.lifecycle(), config.nodeId(), endpoints);
     }

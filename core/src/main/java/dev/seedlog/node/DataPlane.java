@@ -31,7 +31,7 @@ import dev.seedlog.replica.ReplicaRepairs;
 import dev.seedlog.replica.Replicas;
 import dev.seedlog.replica.Replication;
 import dev.seedlog.replica.ReplicationThrottles;
-import dev.seedlog.replica.leader.AppendTools;
+import dev.seedlog.replica.leader.LeaderAppender;
 import dev.seedlog.replica.leader.ProducerBudget;
 import dev.seedlog.replica.leader.TurnBudget;
 import dev.seedlog.server.config.EffectiveBrokerConfigs;
@@ -42,6 +42,8 @@ import java.util.List;
 /** The partitions of a shard with their log directories, recovery, maintenance and replication. */
 final class DataPlane {
 
+    private final Codecs codecs;
+    private final TurnBudget turns;
     private final PartitionOwners owners;
     private final ShardControllerRequests controller;
     private final Replicas replicas;
@@ -60,6 +62,7 @@ final class DataPlane {
     DataPlane(ShardEnv env, NodeConfig config, List<? extends LogStore> directories, MetadataView metadata,
             Codecs codecs, ShardControllerRequests controller, Runnable onRecovered) {
         this.controller = controller;
+        this.codecs = codecs;
         brokerConfigs = new EffectiveBrokerConfigs(config);
         LogDirectories all = new LogDirectories(directories, env.shards().self());
         ImageTopicConfigs configs = new ImageTopicConfigs(config, metadata);
@@ -68,13 +71,13 @@ final class DataPlane {
         throttles = ReplicationThrottles.of(env, config, owners);
         ProducerBudget producers =
                 new ProducerBudget(NodeLimits.of(env, config).producerBytes() / owners.count(), env.clock());
-        TurnBudget turns = new TurnBudget(config.config().getLong(BrokerConfigKeys.SEEDLOG_TURN_MAX_WORK),
+        turns = new TurnBudget(config.config().getLong(BrokerConfigKeys.SEEDLOG_TURN_MAX_WORK),
                 env.timers(), env.faults(), env.probes());
-        AppendTools tools = new AppendTools(env.clock(), codecs, turns, producers);
+        LeaderAppender appender = new LeaderAppender(env.clock(), codecs, turns, producers);
         Replication replication =
-                Replication.of(toBrokers, config, metadata, controller, throttles, tools.topics());
+                Replication.of(toBrokers, config, metadata, controller, throttles, appender.topicMetrics());
         moves = new DirectoryMoves(all, replication.directories(), config.config(), env.clock(), env.timers());
-        replicas = new Replicas(config.nodeId(), all, configs, tools, owners, replication, moves);
+        replicas = new Replicas(config.nodeId(), all, configs, env.clock(), appender, owners, replication, moves);
         producers.countIn(this::producerStates);
         metrics = new ReplicaMetrics(replicas, config.config().getBoolean(BrokerConfigKeys.SEEDLOG_METRICS_PARTITIONS),
                 config.config().getInt(BrokerConfigKeys.TRANSACTION_MAX_TIMEOUT_MS));
@@ -98,6 +101,14 @@ final class DataPlane {
         brokers = new BrokerConnections(toBrokers, config.nodeId(), config.interBrokerListenerName().orElseThrow(),
                 metadata);
         verifier = new TransactionVerifier(env, brokers, metadata, config.config());
+    }
+
+    Codecs codecs() {
+        return codecs;
+    }
+
+    TurnBudget turnBudget() {
+        return turns;
     }
 
     private List<ProducerStates> producerStates() {
@@ -178,7 +189,7 @@ final class DataPlane {
         isrChecks.stop();
         cleaner.stop();
         repairs.stop();
-        replicas.tools().budget().stop();
+        turns.stop();
         replicas.stop();
         brokers.close();
     }
@@ -186,7 +197,7 @@ final class DataPlane {
     /** Writes the appends of this turn, then completes the requests that waited for them. */
     void endTurn() {
         replicas.endTurn();
-        replicas.tools().budget().endTurn();
+        turns.endTurn();
         brokers.endTurn();
     }
 }

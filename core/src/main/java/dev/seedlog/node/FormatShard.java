@@ -16,7 +16,6 @@ import dev.seedlog.log.file.LogDirectoryOffline;
 import dev.seedlog.quorum.Formatting;
 import dev.seedlog.quorum.MetadataBootstrap;
 import dev.seedlog.quorum.QuorumSettings;
-import dev.seedlog.quorum.QuorumTools;
 import dev.seedlog.raft.Endpoints;
 import dev.seedlog.record.CodecInstances;
 import dev.seedlog.record.Codecs;
@@ -86,7 +85,7 @@ final class FormatShard implements ShardProgram, NodeDirectories.Listener {
         guarded(() -> MetadataBootstrap.prepare(env, directories.metadata(),
                 QuorumSettings.of(config, options.clusterId(),
                         endpoints(config, formatting == Formatting.VOTER && config.voters().isEmpty())),
-                QuorumTools.of(codecs, env.timers()), formatting, options.firstRecords(), records -> close(),
+                codecs, formatting, options.firstRecords(), records -> close(),
                 this::fail));
     }
 

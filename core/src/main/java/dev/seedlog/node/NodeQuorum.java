@@ -21,8 +21,8 @@ import dev.seedlog.quorum.MetadataPreflight;
 import dev.seedlog.quorum.MetadataQuorum;
 import dev.seedlog.quorum.QuorumObserver;
 import dev.seedlog.quorum.QuorumSettings;
-import dev.seedlog.quorum.QuorumTools;
 import dev.seedlog.raft.Endpoints;
+import dev.seedlog.record.RecordReader;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -57,12 +57,12 @@ final class NodeQuorum {
 
     /** Checks that the metadata on disk can be read, before anything is changed. */
     void check() {
-        MetadataPreflight.check(env.disk(), QuorumTools.of(node.codecs(), env.timers()).records(), config);
+        MetadataPreflight.check(env.disk(), new RecordReader(node.codecs()), config);
     }
 
     /** Starts to follow the metadata, as a node without the controller role. */
     void start() {
-        create(QuorumSettings.of(config, node.directories().requireClusterId(), Endpoints.NONE), tools());
+        create(QuorumSettings.of(config, node.directories().requireClusterId(), Endpoints.NONE));
         requireQuorum().start();
     }
 
@@ -78,24 +78,19 @@ final class NodeQuorum {
                     + " has no metadata log, but there are partitions in " + String.join(", ", config.logDirs())
                     + ": restore the metadata log, or remove the partitions to start an empty cluster");
         }
-        QuorumTools tools = tools();
         QuorumSettings settings = QuorumSettings.of(config, node.directories().requireClusterId(), role.endpoints());
-        MetadataBootstrap.prepare(env, node.directories().metadata(), settings, tools,
+        MetadataBootstrap.prepare(env, node.directories().metadata(), settings, node.codecs(),
                 soleVoter ? Formatting.VOTER : Formatting.NONE,
                 BootstrapRecords.checkpoint(ClusterFeatures.LATEST), first -> {
-                    create(settings, tools);
+                    create(settings);
                     ControllerHost controller = requireQuorum().addController(role.controller(first), lingerNanos());
                     requireQuorum().start();
                     role.start(requireQuorum(), controller, requireChannels(), settings.endpoints());
                 }, onFatal);
     }
 
-    private QuorumTools tools() {
-        return QuorumTools.of(node.codecs(), env.timers(), observer);
-    }
-
-    private void create(QuorumSettings settings, QuorumTools tools) {
-        quorum = new MetadataQuorum(toControllers(), node.directories().metadata(), settings, tools,
+    private void create(QuorumSettings settings) {
+        quorum = new MetadataQuorum(toControllers(), node.directories().metadata(), settings, node.codecs(), observer,
                 new MetadataQuorum.Listeners(onMetadata, () -> {}, onFatal));
         channels = new ControllerChannels(toControllers(), config.nodeId(), quorum,
                 config.config().getInt(BrokerConfigKeys.BROKER_SESSION_TIMEOUT_MS));

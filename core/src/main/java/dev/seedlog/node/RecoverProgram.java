@@ -14,10 +14,11 @@ import dev.seedlog.log.file.LogFileNames;
 import dev.seedlog.metadata.MetadataReplayException;
 import dev.seedlog.metadata.UnsupportedFeatureException;
 import dev.seedlog.quorum.QuorumRecovery;
-import dev.seedlog.quorum.QuorumTools;
 import dev.seedlog.raft.Endpoints;
+import dev.seedlog.record.BatchBuilder;
 import dev.seedlog.record.CodecInstances;
 import dev.seedlog.record.Codecs;
+import dev.seedlog.record.RecordReader;
 import dev.seedlog.server.shard.ApiRouting;
 import java.util.List;
 import java.util.function.Consumer;
@@ -57,7 +58,7 @@ public final class RecoverProgram implements NodeProgram {
     private void run(ShardEnv env, NodeControl control) {
         Codecs codecs = new Codecs(instances);
         try {
-            recover(env, control, QuorumTools.of(codecs, env.timers()));
+            recover(env, control, codecs);
         } catch (ConfigException e) {
             control.fatal(CONFIGURATION, String.valueOf(e.getMessage()));
         } catch (CorruptFileException | DiskException | MetadataReplayException | UnsupportedFeatureException e) {
@@ -67,9 +68,9 @@ public final class RecoverProgram implements NodeProgram {
         }
     }
 
-    private void recover(ShardEnv env, NodeControl control, QuorumTools tools) {
+    private void recover(ShardEnv env, NodeControl control, Codecs codecs) {
         DiskLock lock = options.execute() ? lock(env.disk()) : null;
-        QuorumRecovery recovery = new QuorumRecovery(env.disk(), tools.records(), config, options.sources(),
+        QuorumRecovery recovery = new QuorumRecovery(env.disk(), new RecordReader(codecs), config, options.sources(),
                 options.chosen());
         print(recovery.findings(env.clock().epochMillis()));
         String obstacle = recovery.obstacle();
@@ -83,7 +84,7 @@ public final class RecoverProgram implements NodeProgram {
             control.stopped();
             return;
         }
-        recovery.execute(env, tools.builder(), endpoints, NodeDirectories.newId(env.random()), failure -> {
+        recovery.execute(env, new BatchBuilder(codecs), endpoints, NodeDirectories.newId(env.random()), failure -> {
             lock.release();
             if (failure != null) {
                 control.fatal(FAILURE, failure.getMessage() + "; repeat the command before you start this node");

@@ -4,7 +4,6 @@ import dev.seedlog.base.config.ConfigKey;
 import dev.seedlog.base.config.NodeConfig;
 import dev.seedlog.coordinator.CoordinatorLogSettings;
 import dev.seedlog.coordinator.CoordinatorRuntime;
-import dev.seedlog.coordinator.CoordinatorTools;
 import dev.seedlog.env.RequestFailures;
 import dev.seedlog.env.ShardEnv;
 import dev.seedlog.forwarding.BrokerRequests;
@@ -13,9 +12,11 @@ import dev.seedlog.machine.RecordCodec;
 import dev.seedlog.machine.StateBudget;
 import dev.seedlog.metadata.MetadataView;
 import dev.seedlog.metadata.TopicImage;
+import dev.seedlog.record.Codecs;
 import dev.seedlog.replica.PartitionLookup;
 import dev.seedlog.replica.PartitionOwners;
 import dev.seedlog.replica.Replicas;
+import dev.seedlog.replica.leader.TurnBudget;
 import dev.seedlog.request.grant.Authorizer;
 import dev.seedlog.request.grant.Grants;
 import dev.seedlog.request.memory.MemoryBudget;
@@ -59,8 +60,7 @@ final class ServiceHost implements BrokerShard {
     public <T, M extends CoordinatorMachine<T>> CoordinatorRuntime<T, M> startCoordinators(
             String topic, Supplier<M> machines, RecordCodec<T> codec, CoordinatorLogSettings logs) {
         CoordinatorRuntime<T, M> coordinators = new CoordinatorRuntime<>(topic, metadata::image, machines, codec,
-                new CoordinatorTools(env.clock(), env.timers(), env.faults(),
-                        new RequestFailures(env.clock(), env.probes()), data.replicas().tools().codecs(), logs));
+                env, data.codecs(), logs, new RequestFailures(env.clock(), env.probes()));
         data.replicas().listen(coordinators);
         return coordinators;
     }
@@ -97,6 +97,16 @@ final class ServiceHost implements BrokerShard {
     @Override
     public PartitionLookup partitions() {
         return partitions;
+    }
+
+    @Override
+    public Codecs codecs() {
+        return data.codecs();
+    }
+
+    @Override
+    public TurnBudget turnBudget() {
+        return data.turnBudget();
     }
 
     @Override

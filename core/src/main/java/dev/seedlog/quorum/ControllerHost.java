@@ -15,7 +15,9 @@ import dev.seedlog.metadata.MetadataRecord;
 import dev.seedlog.metric.MetricReport;
 import dev.seedlog.raft.RaftRole;
 import dev.seedlog.raft.SnapshotId;
+import dev.seedlog.record.BatchBuilder;
 import dev.seedlog.record.RecordBatch;
+import dev.seedlog.record.RecordReader;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.WireMessage;
 import java.util.ArrayDeque;
@@ -35,7 +37,7 @@ public final class ControllerHost implements ControllerGateway {
 
     private final ShardEnv env;
     private final RaftDriver driver;
-    private final QuorumTools tools;
+    private final RecordReader recordReader;
     private final Controller controller;
     private final ControllerMetrics metrics;
     private final RequestFailures failures;
@@ -55,14 +57,15 @@ public final class ControllerHost implements ControllerGateway {
      * @param lingerNanos the time for which commands are collected, so that one write and one flush serve all of them
      *     ({@code controller.quorum.append.linger.ms}); 0 disables this
      */
-    ControllerHost(ShardEnv env, RaftDriver driver, QuorumTools tools, Controller controller, long lingerNanos) {
+    ControllerHost(ShardEnv env, RaftDriver driver, BatchBuilder builder, RecordReader recordReader,
+            Controller controller, long lingerNanos) {
         this.env = env;
         this.driver = driver;
-        this.tools = tools;
+        this.recordReader = recordReader;
         this.controller = controller;
         this.metrics = new ControllerMetrics(env.clock());
         this.failures = new RequestFailures(env.clock(), env.probes());
-        this.log = new MetadataMachineLog(env, driver, tools.builder());
+        this.log = new MetadataMachineLog(env, driver, builder);
         this.host = new MachineHost<>(controller, log, MachineRejections.CONTROLLER, env.clock(), env.timers(),
                 env.faults(), failures, MAX_RESPONSES_WAITING);
         this.lingerNanos = lingerNanos;
@@ -89,7 +92,7 @@ public final class ControllerHost implements ControllerGateway {
         SnapshotId snapshot = driver.snapshots().upTo(driver.log().logEndOffset());
         if (snapshot.isPresent()) {
             long offset = Math.max(0, snapshot.endOffset() - 1);
-            new SnapshotReader(env.disk(), tools.records()).read(driver.snapshots().path(snapshot), offset).records()
+            new SnapshotReader(env.disk(), recordReader).read(driver.snapshots().path(snapshot), offset).records()
                     .forEach(record -> host.replay(record, offset));
             loadedOffset = Math.max(loadedOffset, snapshot.endOffset());
         }
@@ -122,7 +125,7 @@ public final class ControllerHost implements ControllerGateway {
             return;
         }
         List<MetadataRecord> records = new ArrayList<>(batch.recordCount());
-        SnapshotReader.decode(tools.records(), batch, batch.baseOffset(), records);
+        SnapshotReader.decode(recordReader, batch, batch.baseOffset(), records);
         long offset = batch.baseOffset();
         for (MetadataRecord record : records) {
             host.replay(record, offset);

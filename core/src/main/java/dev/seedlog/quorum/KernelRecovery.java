@@ -11,6 +11,7 @@ import dev.seedlog.raft.RaftKernel;
 import dev.seedlog.raft.ReplicaKey;
 import dev.seedlog.raft.SnapshotId;
 import dev.seedlog.raft.message.ControlRecords;
+import dev.seedlog.record.RecordReader;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -21,18 +22,18 @@ final class KernelRecovery {
     private final ShardEnv env;
     private final LogDirectory directory;
     private final QuorumSettings settings;
-    private final QuorumTools tools;
+    private final RecordReader recordReader;
     private final SnapshotStore snapshots;
     private final PartitionLog log;
     private final QuorumState persisted;
 
     /** Creates a recovery from a metadata log that is open. */
-    KernelRecovery(ShardEnv env, LogDirectory directory, QuorumSettings settings, QuorumTools tools,
+    KernelRecovery(ShardEnv env, LogDirectory directory, QuorumSettings settings, RecordReader recordReader,
             SnapshotStore snapshots, PartitionLog log) {
         this.env = env;
         this.directory = directory;
         this.settings = settings;
-        this.tools = tools;
+        this.recordReader = recordReader;
         this.snapshots = snapshots;
         this.log = log;
         this.persisted = QuorumStateStore.read(env.disk(), log.directory());
@@ -41,19 +42,19 @@ final class KernelRecovery {
     /** The voter sets and kraft.versions in the latest snapshot and the log after it. */
     ControlHistory controls(MetadataLogReader reader) {
         ControlHistory controls = new ControlHistory(FormerVoters.restored(env.disk(), directory, settings));
-        MetadataRepair.formerControls(env.disk(), tools.records(), log.directory())
+        MetadataRepair.formerControls(env.disk(), recordReader, log.directory())
                 .forEach(control -> controls.add(control.at(-1)));
         SnapshotId latest = snapshots.latest();
         long from = log.logStartOffset();
         if (latest.isPresent()) {
-            new SnapshotReader(env.disk(), tools.records()).readControls(snapshots.path(latest)).controls()
+            new SnapshotReader(env.disk(), recordReader).readControls(snapshots.path(latest)).controls()
                     .forEach(control -> controls.add(control.at(latest.endOffset() - 1)));
             from = Math.max(from, latest.endOffset());
         }
         List<ControlRecord> found = new ArrayList<>();
         reader.readTo(from, log.logEndOffset(), batch -> {
             if (batch.isControl()) {
-                ControlRecords.collect(tools.records(), batch, found);
+                ControlRecords.collect(recordReader, batch, found);
             }
         });
         found.forEach(controls::add);

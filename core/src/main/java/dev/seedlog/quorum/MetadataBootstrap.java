@@ -22,6 +22,9 @@ import dev.seedlog.raft.ReplicaKey;
 import dev.seedlog.raft.SnapshotId;
 import dev.seedlog.raft.Voter;
 import dev.seedlog.raft.VoterSet;
+import dev.seedlog.record.BatchBuilder;
+import dev.seedlog.record.Codecs;
+import dev.seedlog.record.RecordReader;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -43,7 +46,8 @@ public final class MetadataBootstrap {
     private final ShardEnv env;
     private final LogDirectory directory;
     private final QuorumSettings settings;
-    private final QuorumTools tools;
+    private final BatchBuilder builder;
+    private final RecordReader recordReader;
     private final Formatting formatting;
     private final List<MetadataRecord> first;
     private final Consumer<List<MetadataRecord>> onReady;
@@ -52,13 +56,14 @@ public final class MetadataBootstrap {
     private List<MetadataRecord> records;
     private int writing;
 
-    private MetadataBootstrap(ShardEnv env, LogDirectory directory, QuorumSettings settings, QuorumTools tools,
+    private MetadataBootstrap(ShardEnv env, LogDirectory directory, QuorumSettings settings, Codecs codecs,
             Formatting formatting, List<MetadataRecord> first,
             Consumer<List<MetadataRecord>> onReady, Consumer<String> onFailure) {
         this.env = env;
         this.directory = directory;
         this.settings = settings;
-        this.tools = tools;
+        this.builder = new BatchBuilder(codecs);
+        this.recordReader = new RecordReader(codecs);
         this.formatting = formatting;
         this.first = first;
         this.onReady = onReady;
@@ -134,17 +139,17 @@ public final class MetadataBootstrap {
      * @param onReady receives the records, in this turn or a later one, when everything is durable
      * @param onFailure receives the reason why the node cannot start
      */
-    public static void prepare(ShardEnv env, LogDirectory directory, QuorumSettings settings, QuorumTools tools,
+    public static void prepare(ShardEnv env, LogDirectory directory, QuorumSettings settings, Codecs codecs,
             Formatting formatting, List<MetadataRecord> first,
             Consumer<List<MetadataRecord>> onReady, Consumer<String> onFailure) {
-        new MetadataBootstrap(env, directory, settings, tools, formatting, first, onReady, onFailure).run();
+        new MetadataBootstrap(env, directory, settings, codecs, formatting, first, onReady, onFailure).run();
     }
 
     private void run() {
         try {
             String path = directory.path() + "/" + FILE;
             if (env.disk().exists(path)) {
-                records = new SnapshotReader(env.disk(), tools.records()).read(path, 0).records();
+                records = new SnapshotReader(env.disk(), recordReader).read(path, 0).records();
                 // Validates the records, so that unsupported features are never written to the log.
                 ImageSnapshot.image(records, SupportedFeatures.CURRENT);
                 if (lacksVoters()) {
@@ -202,7 +207,7 @@ public final class MetadataBootstrap {
             return;
         }
         Voter self = Voter.of(new ReplicaKey(settings.nodeId(), directory.requireDirectoryId()), settings.endpoints());
-        byte[] voters = SnapshotEncoder.encode(tools.builder(), SnapshotId.BOOTSTRAP.epoch(),
+        byte[] voters = SnapshotEncoder.encode(builder, SnapshotId.BOOTSTRAP.epoch(),
                 env.clock().epochMillis(), env.clock().epochMillis(), ControlHistory.DYNAMIC_VOTERS_VERSION,
                 new VoterSet(List.of(self)), List.of());
         String partition = QuorumOpening.path(directory);
@@ -225,7 +230,7 @@ public final class MetadataBootstrap {
     }
 
     private void writeRecords() {
-        byte[] checkpoint = SnapshotEncoder.encode(tools.builder(), 0, env.clock().epochMillis(), 0, 0,
+        byte[] checkpoint = SnapshotEncoder.encode(builder, 0, env.clock().epochMillis(), 0, 0,
                 VoterSet.EMPTY, records);
         FileReplacement.start(env.disk(), directory.path(), FILE, checkpoint, failure -> {
             if (failure != null) {

@@ -9,7 +9,9 @@ import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.MetadataRecord;
 import dev.seedlog.metadata.SupportedFeatures;
 import dev.seedlog.raft.SnapshotId;
+import dev.seedlog.record.BatchBuilder;
 import dev.seedlog.record.RecordBatch;
+import dev.seedlog.record.RecordReader;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -23,7 +25,9 @@ public final class MetadataLoader {
 
     private final ShardEnv env;
     private final RaftDriver driver;
-    private final QuorumTools tools;
+    private final BatchBuilder builder;
+    private final RecordReader recordReader;
+    private final QuorumObserver observer;
     private final MetadataListener listener;
     private final SnapshotPolicy policy;
     private final ImageLoader loader;
@@ -34,11 +38,14 @@ public final class MetadataLoader {
     private boolean writing;
     private SnapshotId lastSnapshot = SnapshotId.NONE;
 
-    MetadataLoader(ShardEnv env, RaftDriver driver, QuorumTools tools, SupportedFeatures supported,
+    MetadataLoader(ShardEnv env, RaftDriver driver, BatchBuilder builder, RecordReader recordReader,
+            QuorumObserver observer, SupportedFeatures supported,
             MetadataListener listener) {
         this.env = env;
         this.driver = driver;
-        this.tools = tools;
+        this.builder = builder;
+        this.recordReader = recordReader;
+        this.observer = observer;
         this.listener = listener;
         this.policy = driver.settings().snapshots();
         this.loader = new ImageLoader(supported);
@@ -52,7 +59,7 @@ public final class MetadataLoader {
             return;
         }
         env.probes().hit("quorum.snapshot.loaded");
-        SnapshotReader.Content content = new SnapshotReader(env.disk(), tools.records())
+        SnapshotReader.Content content = new SnapshotReader(env.disk(), recordReader)
                 .read(driver.snapshots().path(id), Math.max(0, id.endOffset() - 1));
         loader.snapshot(id.endOffset(), id.epoch(), content.lastContainedTimestampMs(), content.records());
         metrics.loaded();
@@ -92,18 +99,18 @@ public final class MetadataLoader {
     }
 
     private void take(RecordBatch batch) {
-        tools.observer().committed(driver.settings().nodeId(), QuorumObserver.CommittedBatch.of(batch));
+        observer.committed(driver.settings().nodeId(), QuorumObserver.CommittedBatch.of(batch));
         if (batch.isControl()) {
             loader.skipTo(batch.nextOffset(), batch.partitionLeaderEpoch());
         } else {
             long start = env.clock().workNanos();
             List<MetadataRecord> records = new ArrayList<>(batch.recordCount());
-            SnapshotReader.decode(tools.records(), batch, batch.baseOffset(), records);
+            SnapshotReader.decode(recordReader, batch, batch.baseOffset(), records);
             loader.records(batch.baseOffset(), batch.partitionLeaderEpoch(), batch.maxTimestamp(), records);
             metrics.applied(records.size(), env.clock().workNanos() - start);
             changed = true;
             if (driver.caughtUp() && !loader.inTransaction()) {
-                tools.observer().follows(driver.settings().nodeId(), appliedOffset(), loader.latest());
+                observer.follows(driver.settings().nodeId(), appliedOffset(), loader.latest());
             }
         }
         bytesSinceSnapshot += batch.sizeBytes();
@@ -117,7 +124,7 @@ public final class MetadataLoader {
         MetadataDelta delta = loader.publish();
         if (delta != null) {
             changed = false;
-            tools.observer().follows(driver.settings().nodeId(), appliedOffset(), delta.after());
+            observer.follows(driver.settings().nodeId(), appliedOffset(), delta.after());
             listener.onMetadata(delta.after(), delta);
         }
     }
@@ -134,7 +141,7 @@ public final class MetadataLoader {
                 || id.endOffset() == 0 || id.equals(lastSnapshot)) {
             return;
         }
-        byte[] bytes = SnapshotEncoder.encode(tools.builder(), id.epoch(), env.clock().epochMillis(),
+        byte[] bytes = SnapshotEncoder.encode(builder, id.epoch(), env.clock().epochMillis(),
                 loader.lastTimestampMs(), driver.controls().lastVersion(),
                 driver.controls().votersBefore(id.endOffset()), ImageSnapshot.records(loader.published()));
         writing = true;

@@ -15,6 +15,9 @@ import dev.seedlog.metadata.TopicImage;
 import dev.seedlog.raft.QuorumDescription;
 import dev.seedlog.raft.RaftRole;
 import dev.seedlog.raft.SnapshotId;
+import dev.seedlog.record.BatchBuilder;
+import dev.seedlog.record.Codecs;
+import dev.seedlog.record.RecordReader;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -33,7 +36,8 @@ public final class MetadataQuorum implements ControllerLocation {
     private static final Logger CHANGES = LoggerFactory.getLogger(ClusterChanges.class);
 
     private final ShardEnv env;
-    private final QuorumTools tools;
+    private final BatchBuilder builder;
+    private final RecordReader recordReader;
     private final RaftDriver driver;
     private final MetadataLoader loader;
     private final ElectionMetrics elections;
@@ -58,21 +62,24 @@ public final class MetadataQuorum implements ControllerLocation {
      *
      * @param directory the metadata log directory, which is open
      */
-    public MetadataQuorum(ShardEnv env, LogDirectory directory, QuorumSettings settings, QuorumTools tools,
+    public MetadataQuorum(ShardEnv env, LogDirectory directory, QuorumSettings settings, Codecs codecs,
+            QuorumObserver observer,
             Listeners listeners) {
         this.env = env;
-        this.tools = tools;
-        this.driver = new RaftDriver(env, directory, settings, tools, new Events());
+        this.builder = new BatchBuilder(codecs);
+        this.recordReader = new RecordReader(codecs);
+        this.driver = new RaftDriver(env, directory, settings, builder, recordReader, observer, new Events());
         this.elections = new ElectionMetrics(env.clock());
-        this.loader = new MetadataLoader(env, driver, tools, SupportedFeatures.CURRENT, (image, delta) -> {
-            // The first image after the start has what earlier controllers have logged.
-            if (leads() && !delta.before().isEmpty() && CHANGES.isInfoEnabled()) {
-                ClusterChanges.forEachChange(delta, new ChangeLog());
-            }
-            elections.count(delta);
-            listeners.metadata().onMetadata(image, delta);
-            onMetadataChange.forEach(Runnable::run);
-        });
+        this.loader = new MetadataLoader(env, driver, builder, recordReader, observer, SupportedFeatures.CURRENT,
+                (image, delta) -> {
+                    // The first image after the start has what earlier controllers have logged.
+                    if (leads() && !delta.before().isEmpty() && CHANGES.isInfoEnabled()) {
+                        ClusterChanges.forEachChange(delta, new ChangeLog());
+                    }
+                    elections.count(delta);
+                    listeners.metadata().onMetadata(image, delta);
+                    onMetadataChange.forEach(Runnable::run);
+                });
         this.onStarted = listeners.onStarted();
         this.onFatal = listeners.onFatal();
     }
@@ -83,7 +90,7 @@ public final class MetadataQuorum implements ControllerLocation {
      * @param lingerNanos {@code controller.quorum.append.linger.ms}
      */
     public ControllerHost addController(Controller machine, long lingerNanos) {
-        ControllerHost host = new ControllerHost(env, driver, tools, machine, lingerNanos);
+        ControllerHost host = new ControllerHost(env, driver, builder, recordReader, machine, lingerNanos);
         controller = Optional.of(host);
         return host;
     }

@@ -15,6 +15,7 @@ import dev.seedlog.log.file.LogFileNames;
 import dev.seedlog.raft.ControlHistory;
 import dev.seedlog.raft.ControlRecord;
 import dev.seedlog.raft.VoterSet;
+import dev.seedlog.record.BatchBuilder;
 import dev.seedlog.record.RecordReader;
 import java.util.List;
 import java.util.function.Function;
@@ -44,7 +45,7 @@ final class MetadataRepair {
     private final ShardEnv env;
     private final LogDirectory directory;
     private final TopicPartition partition;
-    private final QuorumTools tools;
+    private final BatchBuilder builder;
     private final String path;
     private final Function<Runnable, DiskDone> afterDisk;
 
@@ -53,11 +54,11 @@ final class MetadataRepair {
      *
      * @param afterDisk returns a callback that runs the next step if the disk operation has succeeded
      */
-    MetadataRepair(ShardEnv env, LogDirectory directory, TopicPartition partition, QuorumTools tools,
+    MetadataRepair(ShardEnv env, LogDirectory directory, TopicPartition partition, BatchBuilder builder,
             Function<Runnable, DiskDone> afterDisk) {
         this.env = env;
         this.directory = directory;
-        this.tools = tools;
+        this.builder = builder;
         this.partition = partition;
         this.path = directory.path() + "/" + partition;
         this.afterDisk = afterDisk;
@@ -100,7 +101,7 @@ final class MetadataRepair {
             return;
         }
         long nowMs = env.clock().epochMillis();
-        FileReplacement.start(env.disk(), path, MARKER, SnapshotEncoder.encode(tools.builder(), 0, nowMs, nowMs,
+        FileReplacement.start(env.disk(), path, MARKER, SnapshotEncoder.encode(builder, 0, nowMs, nowMs,
                 controls.lastVersion(), controls.lastVoters(), List.of()), afterDisk.apply(done));
     }
 

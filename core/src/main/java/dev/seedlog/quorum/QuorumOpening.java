@@ -21,6 +21,7 @@ import dev.seedlog.raft.ControlHistory;
 import dev.seedlog.raft.SnapshotId;
 import dev.seedlog.raft.VoterSet;
 import dev.seedlog.raft.message.MetadataPartition;
+import dev.seedlog.record.BatchBuilder;
 import dev.seedlog.record.RecordReader;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -74,11 +75,12 @@ final class QuorumOpening {
      *
      * @param guard runs the work of later turns, and handles disk errors and corrupt files
      */
-    QuorumOpening(ShardEnv env, LogDirectory directory, LogConfig config, QuorumTools tools,
+    QuorumOpening(ShardEnv env, LogDirectory directory, LogConfig config, BatchBuilder builder,
+            RecordReader recordReader,
             PartitionLog.Listener listener, SnapshotStore snapshots, Consumer<PartitionLog> onOpen,
             Consumer<Runnable> guard) {
-        this.records = tools.records();
-        this.repair = new MetadataRepair(env, directory, PARTITION, tools, this::afterDisk);
+        this.records = recordReader;
+        this.repair = new MetadataRepair(env, directory, PARTITION, builder, this::afterDisk);
         this.disk = env.disk();
         this.directory = directory;
         this.config = config;

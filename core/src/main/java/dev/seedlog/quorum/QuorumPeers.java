@@ -15,10 +15,12 @@ import dev.seedlog.raft.RaftEffect;
 import dev.seedlog.raft.RaftInput;
 import dev.seedlog.raft.RaftRequest;
 import dev.seedlog.raft.RaftResponse;
+import dev.seedlog.record.RecordReader;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.WireReader;
 import dev.seedlog.wire.frame.ChannelListener;
+import dev.seedlog.wire.frame.FrameBuffers;
 import dev.seedlog.wire.frame.RequestChannel;
 import dev.seedlog.wire.frame.ResponseHandler;
 import java.util.ArrayList;
@@ -44,9 +46,11 @@ final class QuorumPeers {
     private static final long FIRST_RECONNECT_NANOS = 50_000_000L;
     private static final long LAST_RECONNECT_NANOS = 1_000_000_000L;
 
+    private static final long FRAME_BYTES = 32L * 1024 * 1024;
+
     private final ShardEnv env;
     private final QuorumSettings settings;
-    private final QuorumTools tools;
+    private final FrameBuffers frames;
     private final Consumer<RaftInput> kernel;
     private final PeerMessages messages;
     private final Map<Integer, Peer> peers = new TreeMap<>();
@@ -63,7 +67,7 @@ final class QuorumPeers {
      * @param onForeign called if another node belongs to another cluster
      * @param guard runs the work for a response, which may read the log
      */
-    QuorumPeers(ShardEnv env, QuorumSettings settings, QuorumTools tools, Consumer<RaftInput> kernel,
+    QuorumPeers(ShardEnv env, QuorumSettings settings, RecordReader recordReader, Consumer<RaftInput> kernel,
             Consumer<String> onForeign, OtherLeaders otherLeaders, Consumer<Runnable> guard) {
         this.otherLeaders = otherLeaders;
         this.guard = guard;
@@ -71,9 +75,14 @@ final class QuorumPeers {
         this.connections = new ConnectionMeter(env.clock()::nanoTime);
         this.env = env;
         this.settings = settings;
-        this.tools = tools;
+        this.frames = new FrameBuffers(FRAME_BYTES, env.timers());
         this.kernel = kernel;
-        this.messages = new PeerMessages(settings.listener(), tools.records());
+        this.messages = new PeerMessages(settings.listener(), recordReader);
+    }
+
+    /** Releases the responses of this turn. */
+    void releaseFrames() {
+        frames.endTurn();
     }
 
     /** Begins to send the requests of a new kernel. */
@@ -319,7 +328,7 @@ final class QuorumPeers {
             address = to;
             connected = false;
             verdict = HistoryCheck.Verdict.UNKNOWN;
-            channel = new RequestChannel(env, tools.frames(), to, "raft-client-" + settings.nodeId(),
+            channel = new RequestChannel(env, frames, to, "raft-client-" + settings.nodeId(),
                     LARGEST_RESPONSE_BYTES, this);
             return true;
         }

@@ -33,6 +33,8 @@ import dev.seedlog.raft.SnapshotId;
 import dev.seedlog.raft.VoterSet;
 import dev.seedlog.raft.message.SlicePayload;
 import dev.seedlog.record.BadBatchException;
+import dev.seedlog.record.BatchBuilder;
+import dev.seedlog.record.RecordReader;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.Payload;
 import java.util.ArrayDeque;
@@ -73,7 +75,9 @@ public final class RaftDriver implements PartitionLog.Listener, RaftEffects.Driv
     private final ShardEnv env;
     private final LogDirectory directory;
     private final QuorumSettings settings;
-    private final QuorumTools tools;
+    private final BatchBuilder builder;
+    private final RecordReader recordReader;
+    private final QuorumObserver observer;
     private final RaftListener listener;
     private final Timer timer;
     private final Clock clock;
@@ -101,12 +105,15 @@ public final class RaftDriver implements PartitionLog.Listener, RaftEffects.Driv
     private @Nullable Runnable onShutdown;
 
     /** Creates a replica whose log directory is open. */
-    public RaftDriver(ShardEnv env, LogDirectory directory, QuorumSettings settings, QuorumTools tools,
+    public RaftDriver(ShardEnv env, LogDirectory directory, QuorumSettings settings, BatchBuilder builder,
+            RecordReader recordReader, QuorumObserver observer,
             RaftListener listener) {
         this.env = env;
         this.directory = directory;
         this.settings = settings;
-        this.tools = tools;
+        this.builder = builder;
+        this.recordReader = recordReader;
+        this.observer = observer;
         this.listener = listener;
         this.clock = new ElapsedClock(env.clock());
         this.timer = env.timers().create("raft", () -> give(new RaftInput.TimerFired()));
@@ -114,7 +121,8 @@ public final class RaftDriver implements PartitionLog.Listener, RaftEffects.Driv
         this.repairTimer = env.timers().create("metadata log repair", () -> guarded(this::beginRepair));
         OtherLeaders otherLeaders = new OtherLeaders(env.timers(), settings.timeouts(),
                 () -> controls.lastVersion() >= ControlHistory.DYNAMIC_VOTERS_VERSION, this::failUnlessLeader);
-        this.peers = new QuorumPeers(env, settings, tools, this::give, this::fail, otherLeaders, this::whileRunning);
+        this.peers =
+                new QuorumPeers(env, settings, recordReader, this::give, this::fail, otherLeaders, this::whileRunning);
         this.controls = new ControlHistory(settings.staticVoters());
     }
 
@@ -134,8 +142,9 @@ public final class RaftDriver implements PartitionLog.Listener, RaftEffects.Driv
 
     private void beginOpening() {
         become(State.OPENING);
-        opening = new QuorumOpening(env, directory, settings.log(), tools, this, snapshots, this::onOpen,
-                this::whileOpening);
+        opening =
+                new QuorumOpening(env, directory, settings.log(), builder, recordReader, this, snapshots, this::onOpen,
+                        this::whileOpening);
     }
 
     /** After a shutdown, the log must not be loaded any more: its directory is being closed. */
@@ -148,7 +157,7 @@ public final class RaftDriver implements PartitionLog.Listener, RaftEffects.Driv
     private void onOpen(PartitionLog found) {
         log = found;
         reader = new MetadataLogReader(log);
-        KernelRecovery recovery = new KernelRecovery(env, directory, settings, tools, snapshots, log);
+        KernelRecovery recovery = new KernelRecovery(env, directory, settings, recordReader, snapshots, log);
         controls = recovery.controls(reader);
         String problem = recovery.problemWith(controls);
         if (problem != null) {
@@ -164,7 +173,8 @@ public final class RaftDriver implements PartitionLog.Listener, RaftEffects.Driv
         if (log.logEndOffset() > 0) {
             peers.belongsToCluster();
         }
-        effects = new RaftEffects(this, settings, listener, env, tools, log, snapshots, peers);
+        effects =
+                new RaftEffects(this, settings, listener, env, builder, recordReader, observer, log, snapshots, peers);
         become(State.RUNNING);
         give(new RaftInput.Start(opening.committedOffset(), MetadataRepair.isPending(env.disk(), log.directory())));
     }
@@ -297,7 +307,7 @@ public final class RaftDriver implements PartitionLog.Listener, RaftEffects.Driv
             }
             // Listeners of a commit may have appended.
         } while (state == State.RUNNING && directory.health().isOnline() && requireEffects().wantsFlush());
-        tools.frames().endTurn();
+        peers.releaseFrames();
     }
 
     /**

@@ -22,6 +22,8 @@ import dev.seedlog.raft.SnapshotId;
 import dev.seedlog.raft.VoterSet;
 import dev.seedlog.raft.message.ControlRecords;
 import dev.seedlog.raft.message.SlicePayload;
+import dev.seedlog.record.BatchBuilder;
+import dev.seedlog.record.RecordReader;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.Payload;
 import java.util.TreeMap;
@@ -65,7 +67,8 @@ final class RaftEffects {
     private final QuorumSettings settings;
     private final RaftListener listener;
     private final ShardEnv env;
-    private final QuorumTools tools;
+    private final BatchBuilder builder;
+    private final QuorumObserver observer;
     private final PartitionLog log;
     private final SnapshotStore snapshots;
     private final QuorumPeers peers;
@@ -83,20 +86,22 @@ final class RaftEffects {
     private @Nullable RaftInput whenAppendable;
     private SnapshotId lastRejected = SnapshotId.NONE;
 
-    RaftEffects(Driver driver, QuorumSettings settings, RaftListener listener, ShardEnv env, QuorumTools tools,
+    RaftEffects(Driver driver, QuorumSettings settings, RaftListener listener, ShardEnv env, BatchBuilder builder,
+            RecordReader recordReader, QuorumObserver observer,
             PartitionLog log, SnapshotStore snapshots, QuorumPeers peers) {
         this.driver = driver;
         this.settings = settings;
         this.listener = listener;
         this.env = env;
-        this.tools = tools;
+        this.builder = builder;
+        this.observer = observer;
         this.log = log;
         this.snapshots = snapshots;
         this.peers = peers;
         this.metrics = new RaftMetrics(env.clock()::nanoTime);
         this.quorumState = new QuorumStateStore(env.disk(), log.directory(),
                 generation -> driver.give(new RaftInput.QuorumStatePersisted(generation)), driver::diskFailed);
-        this.reader = new SnapshotReader(env.disk(), tools.records());
+        this.reader = new SnapshotReader(env.disk(), recordReader);
         this.retention = new SnapshotRetention(env, log, snapshots, settings.snapshots(), reader);
         this.logReader = new MetadataLogReader(log);
         this.commitMark = new CommitMark(env.disk(), log.directory());
@@ -162,7 +167,7 @@ final class RaftEffects {
             driver.later(() -> {
                 log.write();
                 if (changed.role() == RaftRole.LEADER) {
-                    tools.observer().leads(settings.nodeId(), changed.epoch());
+                    observer.leads(settings.nodeId(), changed.epoch());
                 }
                 listener.onRole(changed.role(), changed.epoch(), changed.leaderId());
             });
@@ -184,11 +189,11 @@ final class RaftEffects {
             append(append.baseOffset(), append.epoch(), ((SlicePayload) append.payload()).slice());
             driver.appended(append.baseOffset());
         } else if (effect instanceof RaftEffect.AppendLeaderChange append) {
-            BufferSlice built = ControlRecords.leaderChangeBatch(tools.builder(), append.offset(), append.change(),
+            BufferSlice built = ControlRecords.leaderChangeBatch(builder, append.offset(), append.change(),
                     env.clock().epochMillis());
             append(append.offset(), append.change().epoch(), BufferSlice.of(built.toByteArray()));
         } else if (effect instanceof RaftEffect.AppendVoters append) {
-            BufferSlice built = ControlRecords.votersBatch(tools.builder(), append, env.clock().epochMillis());
+            BufferSlice built = ControlRecords.votersBatch(builder, append, env.clock().epochMillis());
             append(append.offset(), append.epoch(), BufferSlice.of(built.toByteArray()));
         } else if (effect instanceof RaftEffect.AppendFetched append) {
             BufferSlice batches = ((SlicePayload) append.batches().payload()).slice();

@@ -50,6 +50,11 @@ public final class BatchBuilder {
     private long baseTimestamp;
     private long maxTimestamp;
 
+    /** A builder with the default compression levels. */
+    public BatchBuilder(Codecs codecs) {
+        this(codecs, CompressionLevels.DEFAULT);
+    }
+
     /** A builder with these compression levels. */
     public BatchBuilder(Codecs codecs, CompressionLevels levels) {
         this.codecs = codecs;

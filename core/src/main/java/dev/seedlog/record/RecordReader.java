@@ -65,6 +65,11 @@ public final class RecordReader {
         this.input = new RecordInput(codecs, maxDecompressedBytes);
     }
 
+    /** A reader with the default limit for decompressed bytes. */
+    public RecordReader(Codecs codecs) {
+        this(codecs, DEFAULT_MAX_DECOMPRESSED_BYTES);
+    }
+
     /**
      * Starts a batch whose size was validated.
      *

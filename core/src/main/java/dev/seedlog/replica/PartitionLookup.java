@@ -63,12 +63,12 @@ public final class PartitionLookup {
 
     /** The metrics of the shard's topics. */
     public BrokerTopicMetrics topicMetrics() {
-        return replicas.tools().topics();
+        return replicas.appender().topicMetrics();
     }
 
     /** The shard's clock. */
     public Clock clock() {
-        return replicas.tools().clock();
+        return replicas.clock();
     }
 
     /** The name of a topic that a request names by id or by name; null if the id is unknown. */

@@ -50,7 +50,7 @@ public final class ReplicaMetrics {
         replicas.report(report, eachPartition);
         MetricTable partitions = eachPartition ? report.table(PARTITIONS) : null;
         MetricTable logs = eachPartition ? report.table(LOGS) : null;
-        Totals totals = new Totals(replicas.tools().clock().epochMillis() - lateAfterMs);
+        Totals totals = new Totals(replicas.clock().epochMillis() - lateAfterMs);
         for (Replica replica : replicas.all()) {
             IsrStatus isr = replica.leader() == null ? null : replica.leader().isrStatus();
             totals.add(replica, isr);

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import dev.seedlog.base.HostPort;
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.base.Uuid;
+import dev.seedlog.env.Clock;
 import dev.seedlog.log.PartitionLog;
 import dev.seedlog.log.directory.LogStore;
 import dev.seedlog.log.file.LogDirectoryOffline;
@@ -18,9 +19,10 @@ import dev.seedlog.metadata.TopicImage;
 import dev.seedlog.metadata.TopicPartitionId;
 import dev.seedlog.metric.MetricName;
 import dev.seedlog.metric.MetricReport;
-import dev.seedlog.replica.leader.AppendTools;
 import dev.seedlog.replica.leader.BrokerRegistrations;
+import dev.seedlog.replica.leader.LeaderAppender;
 import dev.seedlog.replica.leader.LeaderContext;
+import dev.seedlog.replica.metrics.IsrMeters;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.metadata.RegisterBrokerRecord.BrokerEndpoint;
 import java.util.ArrayList;
@@ -44,7 +46,9 @@ public final class Replicas implements PartitionLog.Listener, BrokerRegistration
     private final int brokerId;
     private final LogDirectories directories;
     private final TopicConfigs configs;
-    private final AppendTools tools;
+    private final Clock clock;
+    private final LeaderAppender appender;
+    private final IsrMeters isrChanges;
     private final PartitionOwners owners;
     private final Map<Uuid, ReplicaTopic> byId = new LinkedHashMap<>();
     private final Map<String, ReplicaTopic> byName = new LinkedHashMap<>();
@@ -61,17 +65,20 @@ public final class Replicas implements PartitionLog.Listener, BrokerRegistration
     private boolean stopped;
 
     /** Creates an empty set. */
-    public Replicas(int brokerId, LogDirectories directories, TopicConfigs configs, AppendTools tools,
+    public Replicas(int brokerId, LogDirectories directories, TopicConfigs configs, Clock clock,
+            LeaderAppender appender,
             PartitionOwners owners, Replication replication, DirectoryMoves moves) {
         this.moves = moves;
         this.owners = owners;
         this.brokerId = brokerId;
         this.directories = directories;
         this.configs = configs;
-        this.tools = tools;
+        this.clock = clock;
+        this.appender = appender;
+        this.isrChanges = new IsrMeters(clock);
         this.replication = replication;
         IncompleteReplicas incomplete = new IncompleteReplicas(brokerId, replication.directories(), moves);
-        LeaderContext context = new LeaderContext(brokerId, tools, this, replication.lagNanos(),
+        LeaderContext context = new LeaderContext(brokerId, clock, appender, isrChanges, this, replication.lagNanos(),
                 replication.proposals(), replication.sending(), this::markChanged);
         this.roles = new ReplicaRoles(brokerId, directories, configs, replication, incomplete, context);
         this.opener = new ReplicaLogOpener(brokerId, this, roles, directories, configs, moves, incomplete,
@@ -125,7 +132,8 @@ public final class Replicas implements PartitionLog.Listener, BrokerRegistration
      * @param eachPartition whether to report the lag of each follower
      */
     void report(MetricReport report, boolean eachPartition) {
-        tools.report(report);
+        appender.report(report);
+        isrChanges.report(report);
         replication.following().report(report, eachPartition);
         moves.report(report);
         report.gauge(MetricName.of("kafka.server", "AssignmentsManager", "QueuedReplicaToDirAssignments"),
@@ -137,9 +145,13 @@ public final class Replicas implements PartitionLog.Listener, BrokerRegistration
         return moves;
     }
 
-    /** The shard's append tools. */
-    public AppendTools tools() {
-        return tools;
+    /** Appends for the leaders among the replicas. */
+    public LeaderAppender appender() {
+        return appender;
+    }
+
+    Clock clock() {
+        return clock;
     }
 
     /** The log directories. */
@@ -175,7 +187,7 @@ public final class Replicas implements PartitionLog.Listener, BrokerRegistration
             TopicImage known = delta.before().topics().topic(removed);
             if (known != null) {
                 // This shard may have counted fetches from partitions of other shards.
-                tools.topics().remove(known.name());
+                appender.topicMetrics().remove(known.name());
             }
             ReplicaTopic topic = byId.remove(removed);
             if (topic != null) {
@@ -331,7 +343,7 @@ public final class Replicas implements PartitionLog.Listener, BrokerRegistration
         ReplicaTopic found = byId.get(topic.id());
         Replica replica = found == null ? null : found.partition(partitionId);
         if (!partition.replicas().contains(brokerId)) {
-            tools.topics().reassigned(new TopicPartition(topic.name(), partitionId), false);
+            appender.topicMetrics().reassigned(new TopicPartition(topic.name(), partitionId), false);
             if (replica != null) {
                 requireNonNull(found).remove(partitionId);
                 delete(replica, ErrorCode.NOT_LEADER_OR_FOLLOWER);
@@ -349,7 +361,7 @@ public final class Replicas implements PartitionLog.Listener, BrokerRegistration
         }
         replica.metadata(partition);
         replica.assignedTo(partition.directoryOf(brokerId));
-        tools.topics().reassigned(new TopicPartition(topic.name(), partitionId),
+        appender.topicMetrics().reassigned(new TopicPartition(topic.name(), partitionId),
                 partition.assignment().adding().containsInt(brokerId));
         if (replica.log() == null) {
             opener.open(replica, partition);

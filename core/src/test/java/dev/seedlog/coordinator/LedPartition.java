@@ -2,7 +2,9 @@ package dev.seedlog.coordinator;
 
 import dev.seedlog.base.BufferSlice;
 import dev.seedlog.base.Uuid;
+import dev.seedlog.env.Probes;
 import dev.seedlog.env.SeededRandom;
+import dev.seedlog.env.ShardEnv;
 import dev.seedlog.env.TimerQueue;
 import dev.seedlog.env.UnexpectedFailures;
 import dev.seedlog.group.GroupConfig;
@@ -81,8 +83,9 @@ final class LedPartition {
         GroupConfig config = new GroupConfig(6_000, 60_000, 0, 100, 4_096, 600_000, 60_000);
         coordinators = new CoordinatorRuntime<>(TOPIC, () -> image, () -> new GroupMachine(config, new SeededRandom(3),
                 new GroupCoordinatorMetrics(clock::nanoTime), GroupLimits.of(TestBudgets.unlimited(clock))),
-                new GroupRecordCodec(), new CoordinatorTools(clock, timers, id -> rejecting,
-                        UnexpectedFailures.forbidden(), codecs, logs));
+                new GroupRecordCodec(),
+                new ShardEnv(clock, timers, null, null, null, null, id -> rejecting, Probes.NONE),
+                codecs, logs, UnexpectedFailures.forbidden());
         replicas.listen(coordinators);
     }
 

@@ -11,9 +11,9 @@ import dev.seedlog.record.Codecs;
 import dev.seedlog.record.CompressionLevels;
 import dev.seedlog.record.ValidationRules;
 import dev.seedlog.replica.follower.ReplicaFetcherManager;
-import dev.seedlog.replica.leader.AppendTools;
 import dev.seedlog.replica.leader.IsrProposal;
 import dev.seedlog.replica.leader.IsrProposals;
+import dev.seedlog.replica.leader.LeaderAppender;
 import dev.seedlog.replica.leader.ProducerBudget;
 import dev.seedlog.replica.leader.TopicSettings;
 import dev.seedlog.replica.leader.TurnBudget;
@@ -50,7 +50,8 @@ public final class LoneBroker {
         Replication replication = new Replication(0, "", NO_PROPOSALS, DirectoryReports.NONE,
                 ReplicaFetcherManager.NONE, new ReplicationThrottle(clock, 1, 1, () -> {}));
         return new Replicas(brokerId, directories, configs(minInsyncReplicas, () -> false),
-                new AppendTools(clock, codecs, new TurnBudget(Integer.MAX_VALUE, timers, Faults.NONE, Probes.NONE),
+                clock,
+                new LeaderAppender(clock, codecs, new TurnBudget(Integer.MAX_VALUE, timers, Faults.NONE, Probes.NONE),
                         new ProducerBudget(producerBytes, clock)),
                 PartitionOwners.ONLY, replication,
                 new DirectoryMoves(directories, DirectoryReports.NONE, Config.of(List.of()), clock, timers));

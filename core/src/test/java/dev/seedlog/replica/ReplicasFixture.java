@@ -25,9 +25,9 @@ import dev.seedlog.record.Codecs;
 import dev.seedlog.replica.follower.ReplicaFetcherManager;
 import dev.seedlog.replica.leader.Acks;
 import dev.seedlog.replica.leader.AppendOutcome;
-import dev.seedlog.replica.leader.AppendTools;
 import dev.seedlog.replica.leader.IsrProposal;
 import dev.seedlog.replica.leader.IsrProposals;
+import dev.seedlog.replica.leader.LeaderAppender;
 import dev.seedlog.replica.leader.PartitionLeader;
 import dev.seedlog.replica.leader.ProducerBudget;
 import dev.seedlog.replica.leader.TurnBudget;
@@ -63,7 +63,7 @@ final class ReplicasFixture {
     int minInsyncReplicas = 1;
     boolean flushedAcks;
     private final TopicConfigs configs = LoneBroker.configs(() -> minInsyncReplicas, () -> flushedAcks);
-    final AppendTools tools = new AppendTools(clock, new Codecs(CodecInstances.pureJava()),
+    final LeaderAppender appender = new LeaderAppender(clock, new Codecs(CodecInstances.pureJava()),
             new TurnBudget(Integer.MAX_VALUE, timers, Faults.NONE, Probes.NONE),
             new ProducerBudget(Integer.MAX_VALUE, clock));
     final ReplicationThrottle sending = new ReplicationThrottle(clock, 10, 1, () -> {});
@@ -90,7 +90,7 @@ final class ReplicasFixture {
         List<LogStore> all = new ArrayList<>(List.of(offline));
         all.add(0, world.directory);
         this.directories = new LogDirectories(all);
-        this.replicas = new Replicas(BROKER, directories, configs, tools, PartitionOwners.ONLY,
+        this.replicas = new Replicas(BROKER, directories, configs, clock, appender, PartitionOwners.ONLY,
                 new Replication(LAG_MS * 1_000_000, "PLAINTEXT", recordedProposals(), recordedDirectories(),
                         recordedFollowing(), sending),
                 new DirectoryMoves(directories, recordedDirectories(), Config.of(List.of()), clock, timers));

@@ -133,7 +133,7 @@ class ReplicasTest {
 
     private boolean hasMetrics() {
         MetricReport report = new MetricReport();
-        fixture.replicas.tools().topics().report(report);
+        fixture.replicas.appender().topicMetrics().report(report);
         return report.values().keySet().stream().anyMatch(name -> name.tags().contains(ReplicasFixture.TOPIC));
     }
 

@@ -203,7 +203,7 @@ class ReplicatedLeaderTest {
         fetched(2, 0);
         fixture.proposals.remove(0).response().rejected(ErrorCode.INELIGIBLE_REPLICA);
         MetricReport report = new MetricReport();
-        fixture.tools.isrChanges().report(report);
+        fixture.replicas.report(report, false);
         assertEquals(1, MetricNumbers.of(report).get(
                 "kafka.server:type=ReplicaManager,name=FailedIsrUpdatesPerSec"));
     }

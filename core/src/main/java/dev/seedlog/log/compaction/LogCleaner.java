@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import dev.seedlog.base.Nanos;
 import dev.seedlog.env.Clock;
 import dev.seedlog.env.DiskException;
+import dev.seedlog.env.RandomSource;
 import dev.seedlog.env.ShardEnv;
 import dev.seedlog.env.Timer;
 import dev.seedlog.log.CompactableLog;
@@ -13,6 +14,7 @@ import dev.seedlog.log.config.CleanerConfig;
 import dev.seedlog.log.file.LogDirectoryOffline;
 import dev.seedlog.metric.MetricReport;
 import dev.seedlog.record.Codecs;
+import java.nio.ByteBuffer;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -33,11 +35,14 @@ public final class LogCleaner {
 
     private final Clock clock;
     private final Supplier<List<PartitionLog>> logs;
-    private final CleanerTools tools;
+    private final KeyMapper mapper;
+    private final BatchFilter filter;
+    private final long sliceWork;
     private final Timer timer;
     private final CleanerMetrics metrics;
     /** The logs that cannot be compacted, with the size of their dirty part. */
     private final Map<PartitionLog, Long> uncleanable = new LinkedHashMap<>();
+    private CleanerConfig settings;
     private @Nullable LogCompaction current;
     private @Nullable PartitionLog currentLog;
     private boolean stopped = true;
@@ -54,8 +59,14 @@ public final class LogCleaner {
         this.logs = logs;
         this.timer = env.timers().create("log cleaner", this::advance);
         this.metrics = new CleanerMetrics(clock);
-        this.tools = new CleanerTools(codecs.another(), sliceWork, env.random().fork("log cleaner"), settings, metrics,
-                this::wake);
+        this.sliceWork = sliceWork;
+        this.settings = settings;
+        Codecs ownCodecs = codecs.another();
+        RandomSource secrets = env.random().fork("log cleaner");
+        KeyHash hash = new KeyHash(secrets.nextLong(), secrets.nextLong());
+        OffsetMap keys = new OffsetMap(ByteBuffer::allocateDirect);
+        this.mapper = new KeyMapper(ownCodecs, hash, keys, sliceWork);
+        this.filter = new BatchFilter(ownCodecs, hash, keys, sliceWork);
     }
 
     public void start() {
@@ -71,8 +82,8 @@ public final class LogCleaner {
 
     /** Changes the settings, for the next steps. */
     public void settings(CleanerConfig settings) {
-        boolean other = !settings.equals(tools.settings());
-        tools.settings(settings);
+        boolean other = !settings.equals(this.settings);
+        this.settings = settings;
         if (other && !stopped && current == null) {
             rest();
         }
@@ -84,7 +95,7 @@ public final class LogCleaner {
     }
 
     private void rest() {
-        timer.startIn(Nanos.ofMillis(tools.settings().backoffMs()));
+        timer.startIn(Nanos.ofMillis(settings.backoffMs()));
     }
 
     private void wake() {
@@ -117,7 +128,7 @@ public final class LogCleaner {
     }
 
     private long pauseNanos(long bytes) {
-        return (long) (bytes / tools.settings().maxBytesPerSecond() * NANOS_PER_SECOND);
+        return (long) (bytes / settings.maxBytesPerSecond() * NANOS_PER_SECOND);
     }
 
     private void noteEnd() {
@@ -141,7 +152,7 @@ public final class LogCleaner {
 
     /** Starts with the log that has the highest dirty ratio; false if none has to be compacted. */
     private boolean choose() {
-        if (!tools.settings().enabled()) {
+        if (!settings.enabled()) {
             return false;
         }
         List<PartitionLog> all = logs.get();
@@ -162,7 +173,9 @@ public final class LogCleaner {
         if (dirtiest != null) {
             metrics.begin();
             currentLog = dirtiest;
-            current = new LogCompaction(dirtiest.forCompaction(), requireNonNull(chosen), tools);
+            current = new LogCompaction(dirtiest.forCompaction(), requireNonNull(chosen), settings, mapper, filter,
+                    metrics,
+                    sliceWork, this::wake);
         }
         return dirtiest != null;
     }

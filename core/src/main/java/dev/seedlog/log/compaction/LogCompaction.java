@@ -8,13 +8,14 @@ import dev.seedlog.base.LateInit;
 import dev.seedlog.env.DiskException;
 import dev.seedlog.log.CompactableLog;
 import dev.seedlog.log.OngoingCompaction;
+import dev.seedlog.log.config.CleanerConfig;
 import dev.seedlog.log.file.CorruptFileException;
 import dev.seedlog.log.file.LogDirectoryOffline;
+import dev.seedlog.log.segment.BatchChunks;
 import dev.seedlog.log.segment.Segment;
 import dev.seedlog.record.BadBatchException;
 import dev.seedlog.record.BatchCursor;
 import dev.seedlog.record.RecordBatch;
-import dev.seedlog.record.RecordReader;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -51,7 +52,12 @@ final class LogCompaction implements OngoingCompaction {
     private static final int PREFETCHED_BYTES = 1024 * 1024;
 
     private final CompactableLog log;
-    private final CleanerTools tools;
+    private final KeyMapper mapper;
+    private final BatchFilter filter;
+    private final CleanerMetrics metrics;
+    private final long sliceWork;
+    private final Runnable wake;
+    private final BatchChunks chunks = new BatchChunks();
     private final CleanableRange range;
     private final List<Segment> segments = new ArrayList<>();
     private final List<List<Segment>> groups = new ArrayList<>();
@@ -78,10 +84,15 @@ final class LogCompaction implements OngoingCompaction {
     private long workedBytes;
     private long sizeBefore;
 
-    LogCompaction(CompactableLog log, CleanableRange range, CleanerTools tools) {
+    LogCompaction(CompactableLog log, CleanableRange range, CleanerConfig settings, KeyMapper mapper,
+            BatchFilter filter, CleanerMetrics metrics, long sliceWork, Runnable wake) {
         this.log = log;
         this.range = range;
-        this.tools = tools;
+        this.mapper = mapper;
+        this.filter = filter;
+        this.metrics = metrics;
+        this.sliceWork = sliceWork;
+        this.wake = wake;
         for (Segment segment : log.segments()) {
             if (segment.baseOffset() < range.endOffset()) {
                 segments.add(segment);
@@ -90,15 +101,14 @@ final class LogCompaction implements OngoingCompaction {
         this.mappedEndOffset = range.firstDirtyOffset();
         this.segmentNumber = log.segmentNumberOf(range.firstDirtyOffset());
         this.sizeBefore = logSizeBytes();
-        tools.keys().begin(range.endOffset() - range.firstDirtyOffset(), tools.settings().keyMapBytes(),
-                tools.settings().keyMapLoadFactor());
+        mapper.begin(range, settings);
         log.beginCompaction(this);
     }
 
     /**
      * Does a limited part of the work, or nothing while it waits for the disk.
      *
-     * @return whether it can continue at once; if not, it has ended, or {@link CleanerTools#wake} will be called
+     * @return whether it can continue at once; if not, it has ended, or {@link #wake} will be called
      */
     boolean advance() {
         try {
@@ -153,7 +163,7 @@ final class LogCompaction implements OngoingCompaction {
         if (!loadChunk(segment)) {
             return false;
         }
-        for (long work = 0; work < tools.sliceWork();) {
+        for (long work = 0; work < sliceWork;) {
             if (!isInBatch && !nextBatch(segment)) {
                 break;
             }
@@ -165,7 +175,7 @@ final class LogCompaction implements OngoingCompaction {
     /** Returns false if the next batches have to be prefetched first. */
     private boolean loadChunk(Segment segment) {
         if (chunk == null && isWarm(segment)) {
-            chunk = tools.chunks().load(segment, position);
+            chunk = chunks.load(segment, position);
         }
         return chunk != null;
     }
@@ -186,7 +196,7 @@ final class LogCompaction implements OngoingCompaction {
             throw new CorruptFileException(segment.file().path(), "at position " + position + ": " + chunk.problem());
         }
         if (state == State.COPYING) {
-            tools.metrics().read(chunk.position());
+            metrics.read(chunk.position());
         }
         position += chunk.position();
         workedBytes += chunk.position();
@@ -206,7 +216,7 @@ final class LogCompaction implements OngoingCompaction {
         segment.file().prefetch(region, problem -> {
             // If the prefetch has failed, the read will fail, too, and report the error.
             prefetching = false;
-            tools.wake();
+            wake.run();
         });
         region.release();
         return false;
@@ -219,41 +229,37 @@ final class LogCompaction implements OngoingCompaction {
 
     /** Adds the next keys of a batch to the map, and returns the work for that. A full map ends the mapping. */
     private long mapSlice(RecordBatch batch) {
-        RecordReader reader = tools.reader();
         if (!isInBatch && (transactions.isDiscarded(batch) || batch.isControl())) {
             mappedEndOffset = Math.max(mappedEndOffset, batch.nextOffset());
             return 0;
         }
-        long before = KeyHash.work(isInBatch ? reader : reader.wrap(batch));
-        while (reader.hasNext() && KeyHash.work(reader) - before < tools.sliceWork()) {
-            if (tools.hash().hashPiece(reader) && reader.hasKey() && reader.offset() >= range.firstDirtyOffset()
-                    && !tools.keys().put(tools.hash(), reader.offset())) {
-                log.context().probes().hit("log.cleaner.map-full");
-                segmentNumber = segments.size();
-                chunk = null;
-                isInBatch = false;
-                return 0;
-            }
+        long work = mapper.mapSlice(batch, isInBatch);
+        if (work == KeyMapper.FULL) {
+            log.context().probes().hit("log.cleaner.map-full");
+            segmentNumber = segments.size();
+            chunk = null;
+            isInBatch = false;
+            return 0;
         }
-        isInBatch = reader.hasNext();
+        isInBatch = mapper.isInBatch();
         if (!isInBatch) {
             mappedEndOffset = Math.max(mappedEndOffset, batch.nextOffset());
         }
-        return KeyHash.work(reader) - before;
+        return work;
     }
 
     private void mapped() {
         if (mappedEndOffset <= range.firstDirtyOffset()) {
             failure = new IllegalStateException("the keys of one batch are more than log.cleaner.dedupe.buffer.size,"
-                    + " " + tools.settings().keyMapBytes() + " bytes, has room for");
+                    + " " + mapper.maxBytes() + " bytes, has room for");
             abandon();
             return;
         }
-        tools.metrics().mapped(tools.keys().size() * OffsetMap.SLOT_BYTES, tools.settings().keyMapBytes());
+        metrics.mapped(mapper.usedBytes(), mapper.maxBytes());
         segments.removeIf(segment -> segment.baseOffset() >= mappedEndOffset);
         groups.addAll(grouped());
         transactions = new CleanedTransactions(aborted -> requireOutput().segment().noteAborted(aborted));
-        tools.filter().begin(log, mappedEndOffset, range.endOffset());
+        filter.begin(log, mappedEndOffset, range.endOffset());
         state = State.COPYING;
         beginGroup();
     }
@@ -293,7 +299,7 @@ final class LogCompaction implements OngoingCompaction {
             requireOutput().flush();
             requireOutput().segment().seal();
             requireOutput().segment().inheritAge(group.get(group.size() - 1));
-            swap = new SegmentSwap(log, group, requireOutput().segment(), range.endOffset(), tools::wake);
+            swap = new SegmentSwap(log, group, requireOutput().segment(), range.endOffset(), wake);
             state = State.SWAPPING;
             swap.begin(group.get(0) == segments.get(0));
             return false;
@@ -314,8 +320,8 @@ final class LogCompaction implements OngoingCompaction {
         if (!loadChunk(segment)) {
             return false;
         }
-        long untilWork = tools.filter().work() + tools.sliceWork();
-        while (tools.filter().work() < untilWork && (isInBatch || nextBatch(segment))) {
+        long untilWork = filter.work() + sliceWork;
+        while (filter.work() < untilWork && (isInBatch || nextBatch(segment))) {
             copySlice(requireChunk().batch());
         }
         return true;
@@ -325,12 +331,12 @@ final class LogCompaction implements OngoingCompaction {
         if (!isInBatch) {
             isDiscarded = transactions.isDiscarded(batch);
         }
-        BufferSlice left = tools.filter().filter(batch, isDiscarded);
+        BufferSlice left = filter.filter(batch, isDiscarded);
         isInBatch = left == BatchFilter.UNFINISHED;
         if (left != null && !isInBatch) {
             requireOutput().add(left);
             workedBytes += left.lengthBytes();
-            tools.metrics().written(left.lengthBytes());
+            metrics.written(left.lengthBytes());
         }
     }
 
@@ -367,13 +373,15 @@ final class LogCompaction implements OngoingCompaction {
         if (problem != null) {
             log.context().health().fail("writing a checkpoint", problem);
         }
-        tools.wake();
+        wake.run();
     }
 
     private void end(State last) {
         state = last;
         log.endCompaction();
-        tools.release();
+        mapper.release();
+        filter.release();
+        chunks.release();
         try {
             if (last != State.STOPPED && log.context().health().isOnline() && !log.isTruncating()) {
                 log.resumeRetention();
@@ -404,7 +412,7 @@ final class LogCompaction implements OngoingCompaction {
         } catch (DiskException e) {
             log.context().health().fail("compacting " + log.directory(), e);
         }
-        tools.wake();
+        wake.run();
     }
 
     /**
@@ -417,7 +425,7 @@ final class LogCompaction implements OngoingCompaction {
             output.segment().close();
         }
         end(State.STOPPED);
-        tools.wake();
+        wake.run();
     }
 
     /** The end of the compacted range. */

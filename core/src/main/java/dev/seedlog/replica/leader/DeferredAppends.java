@@ -28,7 +28,7 @@ public final class DeferredAppends {
     private static final AppendOutcome DENIED = AppendOutcome.rejected(ErrorCode.TOPIC_AUTHORIZATION_FAILED, null);
     private static final AppendOutcome FAILED = AppendOutcome.rejected(ErrorCode.UNKNOWN_SERVER_ERROR, null);
 
-    private final AppendTools tools;
+    private final LeaderAppender appender;
     private final Grants grants;
     private final TurnBudget budget;
     private final Map<PartitionLeader, Queue> queues = new LinkedHashMap<>();
@@ -45,10 +45,10 @@ public final class DeferredAppends {
     }
 
     /** Starts without batches. */
-    public DeferredAppends(AppendTools tools, Grants grants) {
+    public DeferredAppends(LeaderAppender appender, TurnBudget budget, Grants grants) {
         this.grants = grants;
-        this.tools = tools;
-        this.budget = tools.budget();
+        this.appender = appender;
+        this.budget = budget;
     }
 
     /** Whether a new batch of a partition may be attempted in this turn. */
@@ -131,14 +131,14 @@ public final class DeferredAppends {
         @Override
         public Progress slice() {
             return run(first -> {
-                BatchPreparation preparation = tools.slicedPreparation();
+                BatchPreparation preparation = appender.slicedPreparation();
                 if (inSlices != first) {
                     inSlices = first;
                     preparation.begin(leader.log().partition().topic(), leader.settings(),
                             requireNonNull(first.records),
                             first.request.version());
                 }
-                return leader.appender().continueAppend(preparation, first.acks, first.verification);
+                return appender.continueAppend(leader, preparation, first.acks, first.verification);
             });
         }
 

@@ -97,7 +97,7 @@ final class IsrProposer {
 
         @Override
         public void rejected(ErrorCode error) {
-            context.tools().isrChanges().failed();
+            context.isrChanges().failed();
             if (!isPending()) {
                 return;
             }

@@ -5,43 +5,83 @@ import static java.util.Objects.requireNonNull;
 import dev.seedlog.base.BufferSlice;
 import dev.seedlog.base.Invariant;
 import dev.seedlog.base.InvariantViolation;
-import dev.seedlog.log.PartitionLog;
+import dev.seedlog.env.Clock;
 import dev.seedlog.log.append.AppendOrigin;
 import dev.seedlog.log.append.AppendResult;
 import dev.seedlog.log.append.AppendStatus;
 import dev.seedlog.log.file.LogDirectoryOffline;
+import dev.seedlog.metric.MetricReport;
+import dev.seedlog.record.BatchBuilder;
+import dev.seedlog.record.Codecs;
+import dev.seedlog.record.MutableRecordBatch;
 import dev.seedlog.record.RecordBatch;
 import dev.seedlog.record.TimestampType;
+import dev.seedlog.replica.metrics.BrokerTopicMetrics;
 import dev.seedlog.wire.ErrorCode;
 import org.agrona.MutableDirectBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The appends of a {@link PartitionLeader}, which documents them. It checks a batch or a marker against
- * min.insync.replicas, the producer's transaction and the limit of producers, and queues it in the log.
+ * Appends for all leaders of a shard, one batch at a time; {@link PartitionLeader} documents the appends. It checks a
+ * batch or a marker against min.insync.replicas, the producer's transaction and the limit of producers, and queues it
+ * in the log.
  */
-final class LeaderAppender {
+public final class LeaderAppender {
 
-    private final PartitionLeader leader;
-    private final PartitionLog log;
-    private final AppendTools tools;
-    private final TransactionVerifications verifications;
+    private final Clock clock;
+    private final TurnBudget budget;
+    private final ProducerBudget producers;
+    private final BrokerTopicMetrics topicMetrics;
+    private final ProduceMetrics produced;
+    private final BatchPreparation withinTurn;
+    private final BatchPreparation sliced;
+    private final RecordBatch batchView = new RecordBatch();
+    private final MutableRecordBatch mutableView = new MutableRecordBatch();
+    private final BatchBuilder builder;
 
-    LeaderAppender(PartitionLeader leader, PartitionLog log, AppendTools tools) {
-        this.leader = leader;
-        this.log = log;
-        this.tools = tools;
-        this.verifications = new TransactionVerifications(log.producers());
+    /** Creates the appender with a shard's codecs and budgets. */
+    public LeaderAppender(Clock clock, Codecs codecs, TurnBudget budget, ProducerBudget producers) {
+        this.clock = clock;
+        this.budget = budget;
+        this.producers = producers;
+        this.topicMetrics = new BrokerTopicMetrics(clock);
+        this.produced = new ProduceMetrics(clock, topicMetrics);
+        this.withinTurn = new BatchPreparation(codecs, clock, produced, budget);
+        this.sliced = new BatchPreparation(codecs.second(), clock, produced, budget);
+        this.builder = new BatchBuilder(codecs);
     }
 
-    AppendOutcome append(BufferSlice batch, Acks acks, short produceVersion,
+    /** The metrics of the shard's topics, in which appends are counted. */
+    public BrokerTopicMetrics topicMetrics() {
+        return topicMetrics;
+    }
+
+    /** Reports the topics, the appends and their budgets. */
+    public void report(MetricReport report) {
+        topicMetrics.report(report);
+        produced.report(report);
+        budget.report(report);
+        producers.report(report);
+    }
+
+    /** Counts a request that has timed out before its batch was replicated. */
+    void produceExpired() {
+        produced.expired();
+    }
+
+    /** Prepares the one batch that takes several turns. */
+    BatchPreparation slicedPreparation() {
+        return sliced;
+    }
+
+    AppendOutcome append(PartitionLeader leader, BufferSlice batch, Acks acks, short produceVersion,
             @Nullable TransactionVerification verification) {
-        tools.preparation().begin(log.partition().topic(), leader.settings(), batch, produceVersion);
-        return continueAppend(tools.preparation(), acks, verification);
+        withinTurn.begin(leader.log().partition().topic(), leader.settings(), batch, produceVersion);
+        return continueAppend(leader, withinTurn, acks, verification);
     }
 
     /** Does a slice of the work for a batch, and appends it if that was the last one. */
-    AppendOutcome continueAppend(BatchPreparation preparation, Acks acks,
+    AppendOutcome continueAppend(PartitionLeader leader, BatchPreparation preparation, Acks acks,
             @Nullable TransactionVerification verification) {
         if (leader.isEpochEnded()) {
             // Not counted: the topic may be deleted, and its metrics with it.
@@ -49,27 +89,29 @@ final class LeaderAppender {
         }
         AppendOutcome outcome;
         if (acks == Acks.ALL && !leader.hasMinInsyncReplicas()) {
-            outcome = notEnoughInSync();
+            outcome = notEnoughInSync(leader);
         } else if (preparation.advance()) {
-            outcome = preparation.rejection() != null ? preparation.rejection() : append(preparation, verification);
+            outcome = preparation.rejection() != null ? preparation.rejection()
+                    : append(leader, preparation, verification);
         } else {
             return AppendOutcome.UNFINISHED;
         }
-        return tools.produced().count(log.partition().topic(), preparation.received(), outcome);
+        return produced.count(leader.log().partition().topic(), preparation.received(), outcome);
     }
 
-    private AppendOutcome append(BatchPreparation prepared, @Nullable TransactionVerification verification) {
-        BufferSlice stored = prepared.stored(tools.mutableBatch());
-        RecordBatch batch = tools.batch().wrap(stored.buffer(), stored.offset());
-        ErrorCode rejection = batch.isTransactional() ? rejectionOf(batch, verification) : null;
+    private AppendOutcome append(PartitionLeader leader, BatchPreparation prepared,
+            @Nullable TransactionVerification verification) {
+        BufferSlice stored = prepared.stored(mutableView);
+        RecordBatch batch = batchView.wrap(stored.buffer(), stored.offset());
+        ErrorCode rejection = batch.isTransactional() ? rejectionOf(leader, batch, verification) : null;
         if (rejection != null) {
             return AppendOutcome.rejected(rejection, null);
         }
-        AppendOutcome overLimit = batch.hasProducerId() ? admitProducer(batch.producerId()) : null;
+        AppendOutcome overLimit = batch.hasProducerId() ? admitProducer(leader, batch.producerId()) : null;
         if (overLimit != null) {
             return overLimit;
         }
-        AppendOutcome outcome = queue(stored, AppendOrigin.CLIENT, prepared.isLogAppendTime());
+        AppendOutcome outcome = queue(leader, stored, AppendOrigin.CLIENT, prepared.isLogAppendTime());
         if (verification != null && outcome.accepted()) {
             verification.finish();
         }
@@ -77,56 +119,61 @@ final class LeaderAppender {
     }
 
     @Nullable
-    AppendOutcome admitProducer(long producerId) {
-        return log.producers().isKnown(producerId) ? null : tools.producers().rejectionOfNewProducer(log);
+    AppendOutcome admitProducer(PartitionLeader leader, long producerId) {
+        return leader.log().producers().isKnown(producerId) ? null : producers.rejectionOfNewProducer(leader.log());
     }
 
-    private AppendOutcome notEnoughInSync() {
+    private AppendOutcome notEnoughInSync(PartitionLeader leader) {
         InSyncReplicas replicas = leader.replicas();
         return AppendOutcome.rejected(ErrorCode.NOT_ENOUGH_REPLICAS, replicas.committedCount() + " of "
                 + replicas.replicaCount() + " replicas are in sync, fewer than min.insync.replicas="
                 + leader.settings().minInsyncReplicas() + " wants");
     }
 
-    private @Nullable ErrorCode rejectionOf(RecordBatch batch, @Nullable TransactionVerification verification) {
-        if (log.producers().hasTransaction(batch.producerId(), batch.producerEpoch())) {
+    private @Nullable ErrorCode rejectionOf(PartitionLeader leader, RecordBatch batch,
+            @Nullable TransactionVerification verification) {
+        if (leader.log().producers().hasTransaction(batch.producerId(), batch.producerEpoch())) {
             return null;
         }
         return verification == null ? ErrorCode.INVALID_TXN_STATE
-                : verification.rejectionOf(batch, log.producers().isKnown(batch.producerId()));
+                : verification.rejectionOf(batch, leader.log().producers().isKnown(batch.producerId()));
     }
 
     boolean isTransactional(BufferSlice records) {
         if (records.lengthBytes() < RecordBatch.HEADER_SIZE_BYTES) {
             return false;
         }
-        RecordBatch batch = tools.batch().wrap(records.buffer(), records.offset());
+        RecordBatch batch = batchView.wrap(records.buffer(), records.offset());
         return batch.magic() == RecordBatch.MAGIC && batch.isTransactional();
     }
 
     @Nullable
-    TransactionVerification verificationOf(BufferSlice records, boolean hasOwnEpoch) {
+    TransactionVerification verificationOf(PartitionLeader leader, BufferSlice records, boolean hasOwnEpoch) {
         if (!isTransactional(records)) {
             return null;
         }
-        RecordBatch batch = tools.batch().wrap(records.buffer(), records.offset());
+        RecordBatch batch = batchView.wrap(records.buffer(), records.offset());
         return batch.hasProducerId()
-                ? verifications.of(batch.producerId(), batch.producerEpoch(), batch.baseSequence(), hasOwnEpoch) : null;
+                ? leader.verifications().of(batch.producerId(), batch.producerEpoch(), batch.baseSequence(),
+                        hasOwnEpoch)
+                : null;
     }
 
     @Nullable
-    TransactionVerification verificationOf(long producerId, short producerEpoch, boolean hasOwnEpoch) {
-        return verifications.of(producerId, producerEpoch, RecordBatch.NO_SEQUENCE, hasOwnEpoch);
+    TransactionVerification verificationOf(PartitionLeader leader, long producerId, short producerEpoch,
+            boolean hasOwnEpoch) {
+        return leader.verifications().of(producerId, producerEpoch, RecordBatch.NO_SEQUENCE, hasOwnEpoch);
     }
 
-    AppendOutcome endTransaction(TransactionMarker marker) {
+    AppendOutcome endTransaction(PartitionLeader leader, TransactionMarker marker) {
         if (!leader.hasMinInsyncReplicas()) {
-            return notEnoughInSync();
+            return notEnoughInSync(leader);
         }
         if (marker.raisesEpoch()) {
-            AppendStatus status = log.producers().checkRaisedEpoch(marker.producerId(), marker.producerEpoch());
+            AppendStatus status =
+                    leader.log().producers().checkRaisedEpoch(marker.producerId(), marker.producerEpoch());
             if (status == AppendStatus.DUPLICATE) {
-                return AppendOutcome.inLog(AppendOutcome.NONE, log.queuedEndOffset(), AppendOutcome.NONE);
+                return AppendOutcome.inLog(AppendOutcome.NONE, leader.log().queuedEndOffset(), AppendOutcome.NONE);
             }
             if (status != AppendStatus.APPENDED) {
                 return AppendOutcome.rejected(ErrorCode.forCode(status.errorCode()), null);
@@ -134,24 +181,25 @@ final class LeaderAppender {
         }
         // An unknown producer has no transaction here, so the log need not remember it. A batch is appended all the
         // same: only its commit proves that no other replica can still bring records of that transaction.
-        TransactionMarker written = admitProducer(marker.producerId()) == null ? marker : marker.withoutProducer();
-        AppendOutcome outcome = queue(written.toBatch(tools.builder(), tools.clock().epochMillis()),
+        TransactionMarker written =
+                admitProducer(leader, marker.producerId()) == null ? marker : marker.withoutProducer();
+        AppendOutcome outcome = queue(leader, written.toBatch(builder, clock.epochMillis()),
                 AppendOrigin.COORDINATOR, false);
         if (outcome.accepted()) {
-            verifications.onMarker(marker.producerId());
+            leader.verifications().onMarker(marker.producerId());
         }
         return outcome;
     }
 
-    AppendOutcome appendInternal(BufferSlice batch) {
-        return queue(BatchPreparation.writable(batch), AppendOrigin.COORDINATOR, false);
+    AppendOutcome appendInternal(PartitionLeader leader, BufferSlice batch) {
+        return queue(leader, BatchPreparation.writable(batch), AppendOrigin.COORDINATOR, false);
     }
 
-    private AppendOutcome queue(BufferSlice batch, AppendOrigin origin, boolean logAppendTime) {
-        Invariant.check(!leader.isEpochEnded(), "replica-epoch-over", log.partition(),
+    private AppendOutcome queue(PartitionLeader leader, BufferSlice batch, AppendOrigin origin, boolean logAppendTime) {
+        Invariant.check(!leader.isEpochEnded(), "replica-epoch-over", leader.log().partition(),
                 "append after the end of the leader epoch");
         try {
-            AppendResult result = log.appendAsLeader((MutableDirectBuffer) batch.buffer(), batch.offset(),
+            AppendResult result = leader.log().appendAsLeader((MutableDirectBuffer) batch.buffer(), batch.offset(),
                     batch.lengthBytes(), leader.leaderEpoch(), origin);
             if (!result.isInLog()) {
                 return AppendOutcome.rejected(ErrorCode.forCode(result.status().errorCode()), null);
@@ -163,7 +211,7 @@ final class LeaderAppender {
         } catch (LogDirectoryOffline e) {
             return AppendOutcome.rejected(ErrorCode.KAFKA_STORAGE_ERROR, e.getMessage());
         } catch (RuntimeException | StackOverflowError e) {
-            throw InvariantViolation.interrupted("an append to " + log.partition(), e);
+            throw InvariantViolation.interrupted("an append to " + leader.log().partition(), e);
         }
     }
 }

@@ -1,6 +1,8 @@
 package dev.seedlog.replica.leader;
 
+import dev.seedlog.env.Clock;
 import dev.seedlog.log.PartitionLog;
+import dev.seedlog.replica.metrics.IsrMeters;
 import dev.seedlog.replica.throttle.ReplicationThrottle;
 import java.util.function.Consumer;
 
@@ -8,7 +10,9 @@ import java.util.function.Consumer;
  * The objects that all partition leaders of a shard share.
  *
  * @param brokerId this broker
- * @param tools buffers and codecs for appends
+ * @param clock the shard's clock
+ * @param appender appends their batches
+ * @param isrChanges counts their ISR changes
  * @param brokers the registrations of other brokers
  * @param lagNanos {@code replica.lag.time.max.ms}
  * @param proposals sends ISR changes to the controller
@@ -16,10 +20,11 @@ import java.util.function.Consumer;
  * @param moved called when the high watermark of a log has advanced; waiting requests are checked at the end of the
  *     turn
  */
-public record LeaderContext(int brokerId, AppendTools tools, BrokerRegistrations brokers, long lagNanos,
+public record LeaderContext(int brokerId, Clock clock, LeaderAppender appender, IsrMeters isrChanges,
+        BrokerRegistrations brokers, long lagNanos,
         IsrProposals proposals, ReplicationThrottle sending, Consumer<PartitionLog> moved) {
 
     long nowNanos() {
-        return tools.clock().nanoTime();
+        return clock.nanoTime();
     }
 }

@@ -32,7 +32,7 @@ public final class PartitionLeader extends ServedPartition {
 
     private final PartitionLog log;
     private final LeaderContext context;
-    private final AppendTools tools;
+    private final TransactionVerifications verifications;
     private InSyncReplicas replicas;
     private long epochStartOffset;
     private final WaitList waiters = new WaitList();
@@ -47,8 +47,8 @@ public final class PartitionLeader extends ServedPartition {
         this.log = log;
         this.settings = settings;
         this.context = context;
-        this.tools = context.tools();
-        this.appender = new LeaderAppender(this, log, tools);
+        this.verifications = new TransactionVerifications(log.producers());
+        this.appender = context.appender();
         this.proposer = new IsrProposer(this, log, context);
         begin(image);
         if (settings.flushedAcks() && log.flushedEndOffset() < log.logEndOffset()) {
@@ -57,7 +57,7 @@ public final class PartitionLeader extends ServedPartition {
     }
 
     private void begin(PartitionImage image) {
-        replicas = new InSyncReplicas(context, image, tools.isrChanges());
+        replicas = new InSyncReplicas(context, image, context.isrChanges());
         epochStartOffset = log.logEndOffset();
         log.beginEpoch(image.leaderEpoch());
         advanceHighWatermark();
@@ -76,8 +76,8 @@ public final class PartitionLeader extends ServedPartition {
         return settings;
     }
 
-    LeaderAppender appender() {
-        return appender;
+    TransactionVerifications verifications() {
+        return verifications;
     }
 
     IsrProposer proposer() {
@@ -117,7 +117,7 @@ public final class PartitionLeader extends ServedPartition {
      */
     public AppendOutcome append(BufferSlice batch, Acks acks, short produceVersion,
             @Nullable TransactionVerification verification) {
-        return appender.append(batch, acks, produceVersion, verification);
+        return appender.append(this, batch, acks, produceVersion, verification);
     }
 
     /** Whether records belong to a transaction, by the header of their batch, which is not validated yet. */
@@ -131,7 +131,7 @@ public final class PartitionLeader extends ServedPartition {
      * @param hasOwnEpoch whether each transaction of the producer has an epoch of its own (KIP-890, part 2)
      */
     public @Nullable TransactionVerification verificationOf(BufferSlice records, boolean hasOwnEpoch) {
-        return appender.verificationOf(records, hasOwnEpoch);
+        return appender.verificationOf(this, records, hasOwnEpoch);
     }
 
     /**
@@ -139,7 +139,7 @@ public final class PartitionLeader extends ServedPartition {
      * transaction has begun in this partition.
      */
     public @Nullable TransactionVerification verificationOf(long producerId, short producerEpoch, boolean hasOwnEpoch) {
-        return appender.verificationOf(producerId, producerEpoch, hasOwnEpoch);
+        return appender.verificationOf(this, producerId, producerEpoch, hasOwnEpoch);
     }
 
     /**
@@ -148,7 +148,7 @@ public final class PartitionLeader extends ServedPartition {
      * {@link ProducerBudget} rejects an unknown producer, the marker is appended without its id.
      */
     public AppendOutcome endTransaction(TransactionMarker marker) {
-        return appender.endTransaction(marker);
+        return appender.endTransaction(this, marker);
     }
 
     /**
@@ -170,12 +170,12 @@ public final class PartitionLeader extends ServedPartition {
 
     /** Asks the {@link ProducerBudget} before a coordinator appends for a producer. Returns the rejection. */
     public @Nullable AppendOutcome admitProducer(long producerId) {
-        return appender.admitProducer(producerId);
+        return appender.admitProducer(this, producerId);
     }
 
     /** Appends a batch of a coordinator on this node. */
     public AppendOutcome appendInternal(BufferSlice batch) {
-        return appender.appendInternal(batch);
+        return appender.appendInternal(this, batch);
     }
 
     /**
@@ -207,14 +207,14 @@ public final class PartitionLeader extends ServedPartition {
 
     /** A producer's request has timed out before its batch was replicated. */
     void produceExpired() {
-        tools.produced().expired();
+        appender.produceExpired();
     }
 
     /** Counts bytes that were read for a follower, for reassignments and for the throttle. */
     public void sent(int brokerId, int sizeBytes) {
         replicas.sent(brokerId, sizeBytes);
         if (replicas.isAdded(brokerId)) {
-            tools.topics().mark(log.partition().topic(), TopicMeter.REASSIGNMENT_BYTES_OUT, sizeBytes);
+            appender.topicMetrics().mark(log.partition().topic(), TopicMeter.REASSIGNMENT_BYTES_OUT, sizeBytes);
         }
         if (context.sending().covers(log.partition().topic(), log.partition().partition())) {
             context.sending().took(log.partition(), sizeBytes, isWaitedFor(brokerId));

@@ -1,6 +1,8 @@
 package dev.seedlog.server.admin;
 
 import dev.seedlog.base.config.BrokerConfigKeys;
+import dev.seedlog.base.config.NodeConfig;
+import dev.seedlog.base.config.ProcessRole;
 import dev.seedlog.controller.AlterClientQuotasHandler;
 import dev.seedlog.controller.AlterConfigsHandler;
 import dev.seedlog.controller.AlterPartitionReassignmentsHandler;
@@ -14,12 +16,16 @@ import dev.seedlog.controller.DeleteTopicsHandler;
 import dev.seedlog.controller.ElectLeadersHandler;
 import dev.seedlog.controller.NodeRegistrationHandler;
 import dev.seedlog.controller.UpdateFeaturesHandler;
+import dev.seedlog.forwarding.ControllerGateway;
 import dev.seedlog.forwarding.QuorumCalls;
 import dev.seedlog.forwarding.VoterCalls;
 import dev.seedlog.metadata.AclOperation;
 import dev.seedlog.metadata.ResourceType;
+import dev.seedlog.quorum.MetadataQuorum;
 import dev.seedlog.quorum.VoterHandlers;
+import dev.seedlog.replica.leader.TurnBudget;
 import dev.seedlog.request.RequestHandler;
+import dev.seedlog.server.config.BrokerLoggers;
 import dev.seedlog.server.pipeline.ApiRow;
 import dev.seedlog.server.pipeline.ApiTable;
 import dev.seedlog.server.quota.QuotaClass;
@@ -35,48 +41,67 @@ import java.util.function.UnaryOperator;
 /** The rows of the administrative APIs of brokers and controllers. */
 public final class AdminApis {
 
-    private final ApiTable apis;
-    private final AdminTools tools;
+    private final ProcessRole role;
+    private final NodeConfig node;
+    private final ClusterIdentity cluster;
+    private final MetadataQuorum quorum;
+    private final ControllerGateway controller;
+    private final BrokerLoggers loggers;
+    private final TurnBudget budget;
 
-    private AdminApis(ApiTable apis, AdminTools tools) {
-        this.apis = apis;
-        this.tools = tools;
+    /**
+     * Creates the rows for the listeners of a role.
+     *
+     * @param controller decides on changes of the metadata
+     */
+    public AdminApis(ProcessRole role, NodeConfig node, ClusterIdentity cluster, MetadataQuorum quorum,
+            ControllerGateway controller, BrokerLoggers loggers, TurnBudget budget) {
+        this.role = role;
+        this.node = node;
+        this.cluster = cluster;
+        this.quorum = quorum;
+        this.controller = controller;
+        this.loggers = loggers;
+        this.budget = budget;
     }
 
     /** Adds the rows. */
-    public static void register(ApiTable apis, AdminTools tools) {
-        AdminApis rows = new AdminApis(apis, tools);
-        rows.registerChanges();
-        rows.registerAcls();
-        rows.registerDescriptions();
-        rows.registerVoters();
-        apis.addAll(apis.definitions(), apis, new LogLevelStage(tools.loggers()));
+    public void register(ApiTable apis) {
+        registerChanges(apis);
+        registerAcls(apis);
+        registerDescriptions(apis);
+        registerVoters(apis);
+        apis.addAll(apis.definitions(), apis, new LogLevelStage(loggers));
     }
 
-    private void registerChanges() {
-        InternalTopicFilters internal = new InternalTopicFilters(tools.node().config(), tools.isOfController());
-        decided(CreateTopicsHandler.CALL, row -> row.countsAs(QuotaClass.CONTROLLER_MUTATION)
+    private void registerChanges(ApiTable apis) {
+        InternalTopicFilters internal = new InternalTopicFilters(node.config(), role == ProcessRole.CONTROLLER);
+        decided(apis, CreateTopicsHandler.CALL, row -> row.countsAs(QuotaClass.CONTROLLER_MUTATION)
                 .filteredBy(internal.createTopics()).filteredBy(TopicFilters.CREATED).filteredBy(TopicFilters.CREATE));
-        decided(DeleteTopicsHandler.CALL, row -> row.countsAs(QuotaClass.CONTROLLER_MUTATION)
+        decided(apis, DeleteTopicsHandler.CALL, row -> row.countsAs(QuotaClass.CONTROLLER_MUTATION)
                 .filteredBy(TopicFilters.DELETE).filteredBy(TopicFilters.DELETE_BY_NAME));
-        decided(CreatePartitionsHandler.CALL, row -> row.countsAs(QuotaClass.CONTROLLER_MUTATION)
+        decided(apis, CreatePartitionsHandler.CALL, row -> row.countsAs(QuotaClass.CONTROLLER_MUTATION)
                 .filteredBy(internal.createPartitions()).filteredBy(TopicFilters.CREATE_PARTITIONS));
-        decided(AlterConfigsHandler.CALL, row -> row.filteredBy(ConfigFilters.ALTER));
-        decided(AlterConfigsHandler.INCREMENTAL_CALL, row -> row.filteredBy(ConfigFilters.ALTER_INCREMENTALLY));
-        decided(AlterClientQuotasHandler.CALL, row -> row.needs(AclOperation.ALTER_CONFIGS, ResourceType.CLUSTER));
-        decided(NodeRegistrationHandler.UNREGISTER_CALL, row -> row.needs(AclOperation.ALTER, ResourceType.CLUSTER));
-        decided(UpdateFeaturesHandler.CALL, row -> row.needs(AclOperation.ALTER, ResourceType.CLUSTER));
-        decided(ElectLeadersHandler.CALL, row -> row.needs(AclOperation.ALTER, ResourceType.CLUSTER));
-        decided(AlterPartitionReassignmentsHandler.CALL, row -> row.needs(AclOperation.ALTER, ResourceType.CLUSTER));
-        decided(AlterPartitionReassignmentsHandler.LIST_CALL,
+        decided(apis, AlterConfigsHandler.CALL, row -> row.filteredBy(ConfigFilters.ALTER));
+        decided(apis, AlterConfigsHandler.INCREMENTAL_CALL, row -> row.filteredBy(ConfigFilters.ALTER_INCREMENTALLY));
+        decided(apis, AlterClientQuotasHandler.CALL,
+                row -> row.needs(AclOperation.ALTER_CONFIGS, ResourceType.CLUSTER));
+        decided(apis, NodeRegistrationHandler.UNREGISTER_CALL,
+                row -> row.needs(AclOperation.ALTER, ResourceType.CLUSTER));
+        decided(apis, UpdateFeaturesHandler.CALL, row -> row.needs(AclOperation.ALTER, ResourceType.CLUSTER));
+        decided(apis, ElectLeadersHandler.CALL, row -> row.needs(AclOperation.ALTER, ResourceType.CLUSTER));
+        decided(apis, AlterPartitionReassignmentsHandler.CALL,
+                row -> row.needs(AclOperation.ALTER, ResourceType.CLUSTER));
+        decided(apis, AlterPartitionReassignmentsHandler.LIST_CALL,
                 row -> row.needs(AclOperation.DESCRIBE, ResourceType.CLUSTER));
-        decided(AlterUserScramCredentialsHandler.CALL, row -> row.needs(AclOperation.ALTER, ResourceType.CLUSTER));
-        new DelegationTokenApis(apis, tools.controller()).register();
+        decided(apis, AlterUserScramCredentialsHandler.CALL,
+                row -> row.needs(AclOperation.ALTER, ResourceType.CLUSTER));
+        new DelegationTokenApis(apis, controller).register();
     }
 
     /** Without an authorizer, the APIs of ACLs return an error. */
-    private void registerAcls() {
-        if (tools.node().config().getRequiredString(BrokerConfigKeys.AUTHORIZER_CLASS_NAME).isEmpty()) {
+    private void registerAcls(ApiTable apis) {
+        if (node.config().getRequiredString(BrokerConfigKeys.AUTHORIZER_CLASS_NAME).isEmpty()) {
             apis.serve(Api.DESCRIBE_ACLS, DescribeAclsRequest::read).needsNoPermission()
                     .handledBy(AclHandlers::describe);
             apis.serve(Api.CREATE_ACLS, CreateAclsRequest::read).needsNoPermission()
@@ -85,31 +110,32 @@ public final class AdminApis {
                     .handledBy(AclHandlers::delete);
             return;
         }
-        decided(CreateAclsHandler.CALL, row -> row.needs(AclOperation.ALTER, ResourceType.CLUSTER));
-        decided(DeleteAclsHandler.CALL, row -> row.needs(AclOperation.ALTER, ResourceType.CLUSTER));
+        decided(apis, CreateAclsHandler.CALL, row -> row.needs(AclOperation.ALTER, ResourceType.CLUSTER));
+        decided(apis, DeleteAclsHandler.CALL, row -> row.needs(AclOperation.ALTER, ResourceType.CLUSTER));
         apis.serve(Api.DESCRIBE_ACLS, DescribeAclsRequest::read)
                 .needs(AclOperation.DESCRIBE, ResourceType.CLUSTER)
                 .failsWith(DescribeAclsHandler::failed)
-                .handledBy(new DescribeAclsHandler(tools.quorum()::image)::handle);
+                .handledBy(new DescribeAclsHandler(quorum::image)::handle);
     }
 
-    private void registerDescriptions() {
+    private void registerDescriptions(ApiTable apis) {
         ApiRow<DescribeClusterRequest> describeCluster = apis.serve(Api.DESCRIBE_CLUSTER, DescribeClusterRequest::read)
                 .filteredBy(ClusterFilters.OPERATIONS).failsWith(DescribeClusterHandler::failed);
-        if (tools.isOfController()) {
+        if (role == ProcessRole.CONTROLLER) {
             describeCluster.needs(AclOperation.ALTER, ResourceType.CLUSTER).exceptNodes();
         }
-        describeCluster.handledBy(new DescribeClusterHandler(tools)::handle);
+        describeCluster.handledBy(new DescribeClusterHandler(role, cluster, quorum)::handle);
         apis.serve(Api.DESCRIBE_CONFIGS, DescribeConfigsRequest::read)
                 .filteredBy(ConfigFilters.DESCRIBE)
-                .failsWith(DescribeConfigsHandler::failed).handledBy(new DescribeConfigsHandler(tools)::handle);
+                .failsWith(DescribeConfigsHandler::failed)
+                .handledBy(new DescribeConfigsHandler(node, quorum::image, loggers, budget)::handle);
         ControllerCallHandler.row(apis, QuorumCalls.DESCRIBE_QUORUM).failsWith(DescribeQuorumHandler::failed)
                 .needs(AclOperation.DESCRIBE, ResourceType.CLUSTER)
-                .handledBy(onLeader(QuorumCalls.DESCRIBE_QUORUM, new DescribeQuorumHandler(tools.quorum())::handle));
+                .handledBy(onLeader(QuorumCalls.DESCRIBE_QUORUM, new DescribeQuorumHandler(quorum)::handle));
     }
 
-    private void registerVoters() {
-        VoterHandlers voters = new VoterHandlers(tools.quorum().driver());
+    private void registerVoters(ApiTable apis) {
+        VoterHandlers voters = new VoterHandlers(quorum.driver());
         ControllerCallHandler.row(apis, VoterCalls.ADD).needs(AclOperation.ALTER, ResourceType.CLUSTER)
                 .handledBy(onLeader(VoterCalls.ADD, voters::add));
         ControllerCallHandler.row(apis, VoterCalls.REMOVE).needs(AclOperation.ALTER, ResourceType.CLUSTER)
@@ -118,15 +144,16 @@ public final class AdminApis {
 
     /** Brokers forward a request to the leader of the quorum. Controllers that are not the leader return an error. */
     private <Q extends WireMessage> RequestHandler<Q> onLeader(ControllerCall<Q, ?> call, RequestHandler<Q> leader) {
-        if (tools.isOfController()) {
+        if (role == ProcessRole.CONTROLLER) {
             return leader;
         }
-        RequestHandler<Q> forwarded = new ControllerCallHandler<>(call, tools.controller());
-        return (context, request) -> (tools.quorum().leads() ? leader : forwarded).handle(context, request);
+        RequestHandler<Q> forwarded = new ControllerCallHandler<>(call, controller);
+        return (context, request) -> (quorum.leads() ? leader : forwarded).handle(context, request);
     }
 
-    private <Q extends WireMessage> void decided(ControllerCall<Q, ?> call, UnaryOperator<ApiRow<Q>> permissions) {
+    private <Q extends WireMessage> void decided(ApiTable apis, ControllerCall<Q, ?> call,
+            UnaryOperator<ApiRow<Q>> permissions) {
         permissions.apply(ControllerCallHandler.row(apis, call))
-                .handledBy(new ControllerCallHandler<>(call, tools.controller()));
+                .handledBy(new ControllerCallHandler<>(call, controller));
     }
 }

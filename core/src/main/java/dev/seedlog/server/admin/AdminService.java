@@ -1,7 +1,10 @@
 package dev.seedlog.server.admin;
 
 import dev.seedlog.base.config.BrokerConfigKeys;
+import dev.seedlog.base.config.Config;
 import dev.seedlog.env.Timers;
+import dev.seedlog.forwarding.ControllerGateway;
+import dev.seedlog.quorum.MetadataQuorum;
 import dev.seedlog.server.pipeline.ApiTable;
 import dev.seedlog.server.service.BrokerService;
 import dev.seedlog.server.service.CoordinatorTopic;
@@ -14,7 +17,10 @@ import java.util.Map;
 /** Serves the APIs that read metadata or forward changes to the controller, on the first shard of a broker. */
 public final class AdminService implements BrokerService {
 
-    private final AdminTools tools;
+    private final AdminApis adminApis;
+    private final Config config;
+    private final ClusterIdentity cluster;
+    private final MetadataQuorum quorum;
     private final List<CoordinatorTopic> coordinatorTopics;
     private final TopicAutoCreation autoCreation;
 
@@ -23,21 +29,25 @@ public final class AdminService implements BrokerService {
      *
      * @param coordinatorTopics the internal topics of the other services
      */
-    public AdminService(AdminTools tools, Timers timers, List<CoordinatorTopic> coordinatorTopics) {
-        this.tools = tools;
+    public AdminService(AdminApis adminApis, Config config, ClusterIdentity cluster, MetadataQuorum quorum,
+            ControllerGateway controller, Timers timers, List<CoordinatorTopic> coordinatorTopics) {
+        this.adminApis = adminApis;
+        this.config = config;
+        this.cluster = cluster;
+        this.quorum = quorum;
         this.coordinatorTopics = coordinatorTopics;
-        NewTopicSettings defaults = NewTopicSettings.of(tools.node().config(), BrokerConfigKeys.NUM_PARTITIONS,
+        NewTopicSettings defaults = NewTopicSettings.of(config, BrokerConfigKeys.NUM_PARTITIONS,
                 BrokerConfigKeys.DEFAULT_REPLICATION_FACTOR, Collections.emptyMap());
         Map<String, NewTopicSettings> internal = new LinkedHashMap<>();
         coordinatorTopics.forEach(topic -> internal.put(topic.name(), topic.settings()));
-        autoCreation = new TopicAutoCreation(tools.controller(), tools.quorum()::image, timers, defaults, internal);
-        tools.quorum().whenMetadataChanges(autoCreation::metadataChanged);
+        autoCreation = new TopicAutoCreation(controller, quorum::image, timers, defaults, internal);
+        quorum.whenMetadataChanges(autoCreation::metadataChanged);
     }
 
     @Override
     public void register(ApiTable apis) {
-        MetadataApis.register(apis, tools.quorum()::image, tools.node().config(), tools.cluster(), autoCreation,
+        MetadataApis.register(apis, quorum::image, config, cluster, autoCreation,
                 coordinatorTopics);
-        AdminApis.register(apis, tools);
+        adminApis.register(apis);
     }
 }

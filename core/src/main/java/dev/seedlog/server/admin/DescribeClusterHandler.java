@@ -1,7 +1,9 @@
 package dev.seedlog.server.admin;
 
+import dev.seedlog.base.config.ProcessRole;
 import dev.seedlog.metadata.ControllerImage;
 import dev.seedlog.metadata.MetadataImage;
+import dev.seedlog.quorum.MetadataQuorum;
 import dev.seedlog.request.RequestContext;
 import dev.seedlog.server.service.AuthorizedOperations;
 import dev.seedlog.server.service.ClusterNodes;
@@ -23,14 +25,18 @@ final class DescribeClusterHandler {
     private static final byte BROKERS = 1;
     private static final byte CONTROLLERS = 2;
 
-    private final AdminTools tools;
+    private final ProcessRole role;
+    private final ClusterIdentity cluster;
+    private final MetadataQuorum quorum;
 
-    DescribeClusterHandler(AdminTools tools) {
-        this.tools = tools;
+    DescribeClusterHandler(ProcessRole role, ClusterIdentity cluster, MetadataQuorum quorum) {
+        this.role = role;
+        this.cluster = cluster;
+        this.quorum = quorum;
     }
 
     void handle(RequestContext context, DescribeClusterRequest request) {
-        boolean ofController = tools.isOfController();
+        boolean ofController = role == ProcessRole.CONTROLLER;
         byte own = ofController ? CONTROLLERS : BROKERS;
         if (request.endpointType() != own) {
             context.respond(DescribeClusterResponse.builder()
@@ -40,10 +46,10 @@ final class DescribeClusterHandler {
                     .build());
             return;
         }
-        MetadataImage image = tools.quorum().image();
+        MetadataImage image = quorum.image();
         String listener = context.connection().listenerName();
-        context.respond(DescribeClusterResponse.builder().clusterId(tools.cluster().clusterId())
-                .controllerId(ofController ? tools.quorum().leaderId() : tools.cluster().controllerFor(image))
+        context.respond(DescribeClusterResponse.builder().clusterId(cluster.clusterId())
+                .controllerId(ofController ? quorum.leaderId() : cluster.controllerFor(image))
                 .brokers(ofController ? controllers(image, listener)
                         : brokers(image, listener, request.includeFencedBrokers()))
                 .endpointType(own)

@@ -1,5 +1,6 @@
 package dev.seedlog.server.admin;
 
+import dev.seedlog.base.config.NodeConfig;
 import dev.seedlog.controller.TopicNames;
 import dev.seedlog.machine.RejectedException;
 import dev.seedlog.metadata.ConfigResource;
@@ -39,12 +40,12 @@ final class DescribeConfigsHandler {
     private final int brokerId;
     private final BrokerLoggers loggers;
 
-    DescribeConfigsHandler(AdminTools tools) {
-        this.describer = new ConfigDescriber(tools.node());
-        this.metadata = tools.quorum()::image;
-        this.brokerId = tools.node().nodeId();
-        this.loggers = tools.loggers();
-        this.budget = tools.budget();
+    DescribeConfigsHandler(NodeConfig node, MetadataView metadata, BrokerLoggers loggers, TurnBudget budget) {
+        this.describer = new ConfigDescriber(node);
+        this.metadata = metadata;
+        this.brokerId = node.nodeId();
+        this.loggers = loggers;
+        this.budget = budget;
     }
 
     void handle(RequestContext context, DescribeConfigsRequest request) {

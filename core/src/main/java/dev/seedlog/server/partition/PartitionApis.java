@@ -5,7 +5,6 @@ import dev.seedlog.metadata.AclOperation;
 import dev.seedlog.metadata.ResourceType;
 import dev.seedlog.replica.PartitionLookup;
 import dev.seedlog.replica.fetch.FetchReader;
-import dev.seedlog.replica.leader.AppendTools;
 import dev.seedlog.replica.leader.DeferredAppends;
 import dev.seedlog.server.pipeline.ApiTable;
 import dev.seedlog.server.pipeline.ShardOwnership;
@@ -37,7 +36,6 @@ final class PartitionApis {
 
     static void register(ApiTable apis, BrokerShard shard, FetchHandler fetch) {
         PartitionLookup partitions = shard.partitions();
-        AppendTools appends = shard.replicas().tools();
         boolean areInternalTopicsWritable =
                 shard.node().config().getBoolean(BrokerConfigKeys.SEEDLOG_INTERNAL_TOPICS_WRITABLE);
         apis.serve(Api.PRODUCE, ProduceRequest::read)
@@ -46,7 +44,8 @@ final class PartitionApis {
                 .needs(AclOperation.WRITE, ResourceType.TOPIC)
                 .countsAs(QuotaClass.PRODUCE).failsWith(ProduceHandler::failed)
                 .handledBy(new ProduceHandler(partitions, shard.metadata(), shard.env().timers(), shard.verifier(),
-                        new DeferredAppends(appends, partitions.grants()), areInternalTopicsWritable)::handle);
+                        new DeferredAppends(shard.replicas().appender(), shard.turnBudget(), partitions.grants()),
+                        areInternalTopicsWritable)::handle);
         apis.serve(Api.FETCH, FetchRequest::read)
                 .ownedByShard(PartitionApis::shardOfSession)
                 .needs(AclOperation.CLUSTER_ACTION, ResourceType.CLUSTER, PartitionApis::clusterIfFollower)
@@ -59,7 +58,7 @@ final class PartitionApis {
                 .needs(AclOperation.DESCRIBE, ResourceType.TOPIC).exceptNodes()
                 .exemptsFromQuotas(request -> request.replicaId() >= 0)
                 .failsWith(ListOffsetsHandler::failed)
-                .handledBy(new ListOffsetsHandler(partitions, appends.codecs(), appends.budget())::handle);
+                .handledBy(new ListOffsetsHandler(partitions, shard.codecs(), shard.turnBudget())::handle);
         apis.serve(Api.DELETE_RECORDS, DeleteRecordsRequest::read)
                 .ownedByShards(new TopicSplitter<>(DeleteRecordsRequest.topicAccessors(),
                         DeleteRecordsResponse.topicAccessors()))

@@ -11,9 +11,11 @@ import dev.seedlog.machine.CoordinatorMachine;
 import dev.seedlog.machine.RecordCodec;
 import dev.seedlog.machine.StateBudget;
 import dev.seedlog.metadata.MetadataView;
+import dev.seedlog.record.Codecs;
 import dev.seedlog.replica.PartitionLookup;
 import dev.seedlog.replica.PartitionOwners;
 import dev.seedlog.replica.Replicas;
+import dev.seedlog.replica.leader.TurnBudget;
 import dev.seedlog.request.grant.Authorizer;
 import dev.seedlog.request.memory.MemoryBudget;
 import dev.seedlog.server.quota.ClientQuotas;
@@ -37,6 +39,12 @@ public interface BrokerShard {
 
     /** Finds the partitions of this shard for a client with a grant. */
     PartitionLookup partitions();
+
+    /** The compression codecs of this shard. */
+    Codecs codecs();
+
+    /** Limits the work of a turn. */
+    TurnBudget turnBudget();
 
     /** Maps partitions to shards. */
     PartitionOwners owners();

@@ -65,7 +65,7 @@ final class TransactionApis {
                 .failsWith(WriteTxnMarkersHandler::failed)
                 .handledBy(new WriteTxnMarkersHandler(shard.partitions(), groups, shard.env().timers(),
                         shard.env().probes())::handle);
-        registerListing(apis, new TransactionAdminHandlers(transactions, shard.replicas().tools().budget()));
+        registerListing(apis, new TransactionAdminHandlers(transactions, shard.turnBudget()));
     }
 
     private static void registerListing(ApiTable apis, TransactionAdminHandlers admin) {

@@ -1,0 +1,35 @@
+package dev.seedlog.coordinator;
+
+import dev.seedlog.log.PartitionLog;
+import dev.seedlog.machine.RecordCodec;
+import dev.seedlog.record.Codecs;
+import dev.seedlog.record.RecordReader;
+
+/**
+ * Starts the loads of the coordinators of an internal topic on one shard. They share one buffer.
+ *
+ * @param <T> the machine's records
+ */
+final class CoordinatorLoader<T> {
+
+    private final RecordCodec<T> codec;
+    private final Codecs codecs;
+    private final int loadBytes;
+    private final LoadBuffer buffer = new LoadBuffer();
+
+    /**
+     * Creates the loader.
+     *
+     * @param loadBytes {@code offsets.load.buffer.size} or {@code transaction.state.log.load.buffer.size}
+     */
+    CoordinatorLoader(RecordCodec<T> codec, Codecs codecs, int loadBytes) {
+        this.codec = codec;
+        this.codecs = codecs;
+        this.loadBytes = loadBytes;
+    }
+
+    /** Begins to replay a log into a target. */
+    LogLoad<T> begin(PartitionLog log, LogLoad.Target<T> target) {
+        return new LogLoad<>(log, codec, new RecordReader(codecs), buffer, loadBytes, target);
+    }
+}
