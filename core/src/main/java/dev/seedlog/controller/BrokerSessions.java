@@ -117,6 +117,7 @@ final class BrokerSessions {
         for (Map.Entry<Integer, BrokerSession> session : sessions.entrySet()) {
             BrokerImage broker = cluster.broker(session.getKey());
             long last = session.getValue().lastContactNanos();
+            // A session expires after broker.session.timeout.ms without a heartbeat.
             if (isAwaited(broker, session.getValue()) && nowNanos - last > timeoutNanos
                     && (stale < 0 || last < first)) {
                 stale = session.getKey();

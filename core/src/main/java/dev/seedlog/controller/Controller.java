@@ -221,15 +221,18 @@ public final class Controller implements ReplicatedMachine<MetadataRecord>, Cont
     }
 
     private void scheduleUncleanElections(DecisionPoint at) {
+        // Partitions without a leader are tried again after unclean.leader.election.interval.ms.
         nextUncleanElectionNanos = after(settings.intervals().uncleanElectionNanos(), at);
     }
 
     private void scheduleRebalance(DecisionPoint at) {
+        // With auto.leader.rebalance.enable, this repeats after leader.imbalance.check.interval.seconds.
         nextRebalanceNanos = after(settings.intervals().preferredElectionNanos(), at);
     }
 
     /** Appends a record to an idle log now and then, to show that the quorum commits (KIP-835). */
     private void scheduleNoOp(DecisionPoint at) {
+        // An idle log gets a record after metadata.max.idle.interval.ms.
         nextNoOpNanos = after(settings.intervals().noOpNanos(), at);
     }
 

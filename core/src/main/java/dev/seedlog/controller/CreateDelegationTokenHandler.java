@@ -60,9 +60,11 @@ public final class CreateDelegationTokenHandler {
         if (ownerType == null) {
             throw new RejectedException(Rejection.of(ErrorCode.INVALID_PRINCIPAL_TYPE));
         }
+        // No token lives longer than delegation.token.max.lifetime.ms.
         long longestMs = tokens.settings().maxLifetimeMs();
         long maxTimestamp = DelegationTokens.after(nowMillis,
                 request.maxLifetimeMs() > 0 ? Math.min(request.maxLifetimeMs(), longestMs) : longestMs);
+        // Without a renewal, the token expires after delegation.token.expiry.time.ms.
         DelegationTokenRecord token = DelegationTokenRecord.builder().tokenId(RandomUuids.draw(random).toString())
                 .owner(ownerType + ":" + owner).requester(USER + ":" + client).renewers(renewers(request))
                 .issueTimestamp(nowMillis).maxTimestamp(maxTimestamp).expirationTimestamp(Math.min(maxTimestamp,

@@ -90,6 +90,7 @@ final class DelegationTokens {
     }
 
     void scheduleCheck(DecisionPoint at) {
+        // Expired tokens are removed every delegation.token.expiry.check.interval.ms.
         nextCheckNanos = settings.key() == null ? ReplicatedMachine.NEVER
                 : at.nowNanos() + Math.min(settings.checkIntervalNanos(), LONGEST_INTERVAL_NANOS);
     }

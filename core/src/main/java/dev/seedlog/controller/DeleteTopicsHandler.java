@@ -54,6 +54,7 @@ public final class DeleteTopicsHandler {
 
     /** Decides on a request of this version. */
     Decision<MetadataRecord, DeleteTopicsResponse> decide(DeleteTopicsRequest request, short version) {
+        // delete.topic.enable=false rejects every deletion.
         if (!settings.deleteTopicEnable()) {
             throw new RejectedException(version < 3 ? ErrorCode.INVALID_REQUEST : ErrorCode.TOPIC_DELETION_DISABLED,
                     "Topic deletion is disabled.");

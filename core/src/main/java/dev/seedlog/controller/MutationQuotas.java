@@ -44,6 +44,7 @@ final class MutationQuotas {
         }
         removeIdle(nowNanos);
         ClientQuota quota = usages.size() < MAX_USAGES || usages.containsKey(idOf(own)) ? own : own.ofOtherClientIds();
+        // A burst may use the quota of controller.quota.window.num times controller.quota.window.size.seconds.
         Usage usage = usages.computeIfAbsent(idOf(quota),
                 first -> new Usage(quota.user(), quota.clientId(), new TokenBucket(savingNanos, nowNanos),
                         new RecentRate(savingNanos, nowNanos)));

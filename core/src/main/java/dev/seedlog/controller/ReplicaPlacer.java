@@ -42,6 +42,7 @@ final class ReplicaPlacer {
         Map<String, Rack> byName = new TreeMap<>();
         int live = 0;
         for (UsableBroker broker : brokers) {
+            // Brokers with the same broker.rack form a rack.
             Rack rack = byName.computeIfAbsent(broker.rack(), name -> new Rack());
             (broker.fenced() ? rack.fenced : rack.live).add(broker.id());
             live += broker.fenced() ? 0 : 1;

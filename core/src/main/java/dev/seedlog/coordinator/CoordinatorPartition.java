@@ -102,6 +102,7 @@ final class CoordinatorPartition<T, M extends CoordinatorMachine<T>> {
     }
 
     <A> void submit(Function<M, Command<T, A>> command, Reply<A> reply) {
+        // The groups' commands time out after offsets.commit.timeout.ms.
         host.submit(command.apply(machine), env.clock().nanoTime() + commitTimeoutNanos,
                 new CheckedReply<>(reply));
     }

@@ -219,6 +219,8 @@ final class FlushTracker {
     void onWritten(long records) {
         unflushedRecords += records;
         LogConfig config = log.config;
+        // The limits are flush.messages (log.flush.interval.messages) and flush.ms (log.flush.interval.ms,
+        // log.flush.scheduler.interval.ms).
         if (config.flushesAcknowledged() || unflushedRecords >= config.flushMessages()
                 || log.context.faults().at("log.flush")) {
             request();

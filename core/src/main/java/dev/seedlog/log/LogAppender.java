@@ -209,6 +209,7 @@ final class LogAppender {
         for (cursor.wrap(batches.buffer(), batches.offset(),
                 batches.lengthBytes()); cursor.next() == BatchCursor.Step.BATCH;) {
             RecordBatch batch = cursor.batch();
+            // The indexes get an entry every index.interval.bytes (log.index.interval.bytes).
             active.noteBatch(batch, position, log.config.indexIntervalBytes());
             log.epochs.assign(batch.partitionLeaderEpoch(), batch.baseOffset());
             position += batch.sizeBytes();

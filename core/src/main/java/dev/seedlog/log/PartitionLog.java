@@ -269,6 +269,7 @@ public final class PartitionLog {
 
     /** Removes idempotent producers that have been idle for {@code producer.id.expiration.ms}. */
     public void expireProducers() {
+        // An idle producer is forgotten after producer.id.expiration.ms.
         log.producers.expire(log.context.clock().nanoTime(), Nanos.ofMillis(log.config.producerIdExpirationMs()));
     }
 

@@ -75,9 +75,11 @@ final class Retention {
     private int countExpired(long nowMs) {
         LogConfig config = log.config;
         int expired = 0;
+        // Retention applies only if cleanup.policy (log.cleanup.policy) contains "delete".
         if (!config.deletes()) {
             return countBelow(log.logStartOffset);
         }
+        // The log keeps at least retention.bytes (log.retention.bytes).
         long surplusBytes = config.retentionBytes() < 0 ? -1 : log.segments.sizeBytes() - config.retentionBytes();
         for (int number = 0; number < log.segments.size(); number++) {
             Segment segment = log.segments.get(number);
@@ -86,6 +88,7 @@ final class Retention {
                     || last && segment.sizeBytes() == 0) {
                 break;
             }
+            // A segment expires after retention.ms (log.retention.ms, log.retention.minutes, log.retention.hours).
             boolean old = config.retentionMs() >= 0 && nowMs - segment.retentionTimestampMs() > config.retentionMs();
             boolean surplus = surplusBytes >= segment.sizeBytes();
             if (old || surplus) {
@@ -187,6 +190,7 @@ final class Retention {
         if (!log.segments.hasBase(segment.baseOffset())) {
             log.snapshots.delete(segment.baseOffset());
         }
+        // Running fetches may read the file for file.delete.delay.ms (log.segment.delete.delay.ms).
         deletes.add(segment, renamed, log.config.fileDeleteDelayMs());
     }
 }

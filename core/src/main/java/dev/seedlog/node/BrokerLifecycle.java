@@ -329,6 +329,7 @@ public final class BrokerLifecycle {
         }
         // Before the broker is unfenced, heartbeats are frequent, so that each step follows soon.
         boolean soon = urgent || state == State.FENCED && ready;
+        // The next heartbeat follows after broker.heartbeat.interval.ms at the latest.
         timer.startIn(urgent ? 0 : (soon ? Math.min(UNFENCE_INTERVAL_MS, timing.heartbeatIntervalMs())
                 : timing.heartbeatIntervalMs()) * NANOS_PER_MS);
         if (state == State.RUNNING && !urgent && env.faults().at("broker.heartbeat.late")) {

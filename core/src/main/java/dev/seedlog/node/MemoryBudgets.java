@@ -27,6 +27,7 @@ final class MemoryBudgets {
     static MemoryBudget ofBrokerShard(ShardEnv env, NodeConfig node) {
         int shards = env.shards().count();
         long limitBytes = nodeBytes(env) / shards;
+        // The shards divide queued.max.request.bytes.
         long configuredBytes = node.config().getLong(BrokerConfigKeys.QUEUED_MAX_REQUEST_BYTES);
         int frameBytes = node.config().getInt(BrokerConfigKeys.SOCKET_REQUEST_MAX_BYTES);
         if (configuredBytes > 0) {

@@ -36,6 +36,7 @@ record NodeLimits(NodeConfig node, long memoryBytes, long descriptors) {
     private static final int CONTROLLER_CONNECTIONS_PART = 8;
 
     static NodeLimits of(ShardEnv env, NodeConfig node) {
+        // seedlog.max.open.files can only lower the limit of the process.
         return new NodeLimits(node, env.shards().memoryBytes(),
                 Math.min(env.disk().maxOpenFiles(), node.config().getInt(BrokerConfigKeys.SEEDLOG_MAX_OPEN_FILES)));
     }
@@ -76,6 +77,7 @@ record NodeLimits(NodeConfig node, long memoryBytes, long descriptors) {
     }
 
     private long openLogFiles() {
+        // seedlog.log.open.files must leave descriptors for connections.
         return Math.min(node.config().getInt(BrokerConfigKeys.SEEDLOG_LOG_OPEN_FILES),
                 descriptors / REPLICA_DESCRIPTORS_PART);
     }

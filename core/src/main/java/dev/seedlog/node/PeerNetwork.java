@@ -18,12 +18,14 @@ final class PeerNetwork {
 
     /** The environment for connections to other brokers. */
     static ShardEnv toBrokers(ShardEnv env, NodeConfig config) {
+        // The login uses sasl.mechanism.inter.broker.protocol.
         return withLogin(config.interBrokerProtocol().hasTls()
                 ? TlsNetwork.of(env, config.interBrokerListenerName().orElseThrow()) : env, config.brokerLogin());
     }
 
     /** The environment for connections to controllers. */
     static ShardEnv toControllers(ShardEnv env, NodeConfig config) {
+        // The login uses sasl.mechanism.controller.protocol.
         return withLogin(config.controllerProtocol().hasTls()
                 ? TlsNetwork.of(env, config.controllerListenerNames().get(0)) : env, config.controllerLogin());
     }

@@ -90,9 +90,11 @@ public final class MetadataLoader {
     void committed(long highWatermark) {
         driver.reader().readTo(loader.nextOffset(), highWatermark, this::take);
         publish();
+        // A snapshot is due after metadata.log.max.record.bytes.between.snapshots.
         if (bytesSinceSnapshot >= policy.maxBytesBetween() || env.faults().at("quorum.snapshot")) {
             writeSnapshot();
         }
+        // A changed image gets a snapshot within metadata.log.max.snapshot.interval.ms.
         if (policy.maxIntervalMs() > 0 && !interval.armed()) {
             interval.startIn(policy.maxIntervalMs() * NANOS_PER_MS);
         }

@@ -335,6 +335,7 @@ final class QuorumPeers {
 
         void call(RaftRequest request, Consumer<RaftResponse> onResponse, Runnable onLost) {
             Api api = PeerMessages.api(request);
+            // The request is lost after controller.quorum.request.timeout.ms.
             if (requireNonNull(channel).closed()
                     || !channel.send(api, api.highestVersion(), PeerMessages.message(request),
                             settings.timeouts().requestNanos(),

@@ -77,6 +77,7 @@ public record QuorumSettings(String clusterId, int nodeId, Endpoints endpoints, 
                 Math.min(FETCH_MAX_WAIT_MS, Math.min(fetchTimeoutMs, requestTimeoutMs) / 2),
                 config.getInt(BrokerConfigKeys.CONTROLLER_QUORUM_FETCH_MAX_BYTES),
                 config.getInt(BrokerConfigKeys.CONTROLLER_QUORUM_FETCH_SNAPSHOT_MAX_BYTES));
+        // The log rolls by metadata.log.segment.bytes and metadata.log.segment.ms. Only snapshots delete segments.
         LogConfig log = LogConfig.DEFAULT
                 .withSegmentBytes(config.getInt(BrokerConfigKeys.METADATA_LOG_SEGMENT_BYTES))
                 .withSegmentMs(config.getLong(BrokerConfigKeys.METADATA_LOG_SEGMENT_MS))

@@ -71,6 +71,7 @@ final class EpochAnnouncements {
         while (position < successors.size() && !isLocal(successors.get(position))) {
             position++;
         }
+        // A successor waits at most controller.quorum.election.backoff.max.ms before it starts an election.
         long longest = state.timeouts.electionBackoffMaxNanos();
         if (position == 0 && !successors.isEmpty()) {
             return 0;

@@ -68,6 +68,7 @@ final class Following {
     }
 
     private void heardFromLeader(FollowerState follower) {
+        // The follower leaves a leader that does not respond for controller.quorum.fetch.timeout.ms.
         follower.fetchDeadline = state.now + state.timeouts.fetchNanos();
         follower.hasFetched = true;
         follower.heard();
@@ -296,6 +297,7 @@ final class Following {
             return RaftOutput.NO_DEADLINE;
         }
         if (state.peers.isReady(follower.leaderId, state.timerNow)) {
+            // controller.quorum.fetch.snapshot.max.bytes limits the response.
             RaftRequest request = follower.snapshot == null ? fetchRequest()
                     : new RaftRequest.FetchSnapshot(state.identity.clusterId(), state.identity.local(), state.epoch(),
                             follower.snapshot, follower.snapshotPosition, state.timeouts.fetchSnapshotMaxBytes());
@@ -325,6 +327,7 @@ final class Following {
     /** A fetch. The leader does not delay it if even an empty response is news: that the log is complete. */
     private RaftRequest.Fetch fetchRequest() {
         long highWatermark = state.caughtUp && !state.underRepair ? state.highWatermark : -1;
+        // controller.quorum.fetch.max.bytes limits the response.
         return new RaftRequest.Fetch(state.identity.clusterId(), state.identity.local(), state.epoch(),
                 state.log.endOffset(), state.log.lastEpoch(), highWatermark, state.timeouts.fetchMaxBytes(),
                 state.timeouts.fetchMaxWaitMs());

@@ -106,6 +106,7 @@ final class KernelState {
 
     /** A random time between one and two election timeouts from now (Raft, section 5.2). */
     long newElectionDeadline() {
+        // The timeout is drawn between controller.quorum.election.timeout.ms and twice that.
         long timeoutMs = Math.max(1, timeouts.electionNanos() / 1_000_000L);
         int bound = (int) Math.min(timeoutMs, Integer.MAX_VALUE);
         return now + timeouts.electionNanos() + random.nextInt(bound) * 1_000_000L;

@@ -99,6 +99,7 @@ final class PeerRequests {
     void backOff(int peerId, long now) {
         Peer peer = peers.computeIfAbsent(peerId, id -> new Peer());
         if (peer.correlationId < 0) {
+            // The pause starts at controller.quorum.retry.backoff.ms and doubles.
             peer.readyAtNanos = now + (timeouts.retryBackoffNanos() << peer.doublings);
             peer.backsOff = true;
         }

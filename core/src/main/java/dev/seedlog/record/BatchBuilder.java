@@ -228,6 +228,7 @@ public final class BatchBuilder {
     }
 
     private void compress(boolean last) {
+        // The level is compression.gzip.level, compression.lz4.level or compression.zstd.level.
         Compressor compressor = codecs.compressor(compression, levels.of(compression));
         if (consumedBytes == 0) {
             packedPosition = compressor.begin(packed, RecordBatch.HEADER_SIZE_BYTES);

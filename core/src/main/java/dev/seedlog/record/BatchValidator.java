@@ -137,6 +137,7 @@ public final class BatchValidator {
         if (batch.baseOffset() != 0) {
             return reject(BatchError.INVALID, "the base offset is " + batch.baseOffset() + " where 0 is expected");
         }
+        // The default of a topic's max.message.bytes is message.max.bytes.
         if (batch.sizeBytes() > rules.maxBatchBytes()) {
             return reject(BatchError.TOO_LARGE, "the batch has " + batch.sizeBytes() + " bytes, more than the "
                     + rules.maxBatchBytes() + " of max.message.bytes");
@@ -212,11 +213,13 @@ public final class BatchValidator {
             validation.defective(defectCount);
             return;
         }
+        // message.timestamp.type (log.message.timestamp.type) may replace the producer's timestamps.
         if (rules.timestampType() == TimestampType.LOG_APPEND_TIME) {
             validation.timestamps(nowMs, batch.lastOffsetDelta());
         } else {
             validation.timestamps(largest, largestAt);
         }
+        // compression.type decides whether the batch must be recompressed.
         Compression stored = rules.compression().storedAs(batch.compression());
         validation.stored(stored, !consecutive || stored != batch.compression());
     }
@@ -228,6 +231,8 @@ public final class BatchValidator {
         if (rules.timestampType() == TimestampType.CREATE_TIME && record.timestamp() != RecordBatch.NO_TIMESTAMP) {
             // Overflows for extreme timestamps, as in Kafka.
             long ageMs = nowMs - record.timestamp();
+            // The limits are message.timestamp.before.max.ms and message.timestamp.after.max.ms
+            // (log.message.timestamp.before.max.ms, log.message.timestamp.after.max.ms).
             boolean tooFar = ageMs > rules.timestampBeforeMaxMs() || -ageMs > rules.timestampAfterMaxMs();
             return tooFar ? BatchError.BAD_TIMESTAMP : BatchError.NONE;
         }

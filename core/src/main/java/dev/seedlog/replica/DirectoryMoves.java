@@ -57,6 +57,8 @@ public final class DirectoryMoves {
         this.reports = reports;
         int seconds = config.getInt(BrokerConfigKeys.ALTER_LOG_DIRS_REPLICATION_QUOTA_WINDOW_SIZE_SECONDS);
         int windows = config.getInt(BrokerConfigKeys.ALTER_LOG_DIRS_REPLICATION_QUOTA_WINDOW_NUM);
+        // The budget accumulates for alter.log.dirs.replication.quota.window.num windows of
+        // alter.log.dirs.replication.quota.window.size.seconds.
         this.budget = new ByteBudget(clock, seconds, (double) windows * seconds);
         this.clock = clock;
         // The timer only starts a turn. The moves continue at its end.
@@ -67,6 +69,7 @@ public final class DirectoryMoves {
     public void configure(Config config, int shards) {
         int threads = config.isSet(BrokerConfigKeys.NUM_REPLICA_ALTER_LOG_DIRS_THREADS)
                 ? config.getInt(BrokerConfigKeys.NUM_REPLICA_ALTER_LOG_DIRS_THREADS) : directories.all().size();
+        // The shards divide num.replica.alter.log.dirs.threads and replica.alter.log.dirs.io.max.bytes.per.second.
         copiedAtOnce = Math.max(1, threads / shards);
         long bytesPerSecond = config.getLong(BrokerConfigKeys.REPLICA_ALTER_LOG_DIRS_IO_MAX_BYTES_PER_SECOND);
         budget.limit(bytesPerSecond == Long.MAX_VALUE ? ByteBudget.UNLIMITED : (double) bytesPerSecond / shards);

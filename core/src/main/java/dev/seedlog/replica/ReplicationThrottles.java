@@ -63,6 +63,8 @@ public final class ReplicationThrottles {
 
     /** Applies the rates of the node's configuration. */
     public void configure(Config config) {
+        // leader.replication.throttled.rate limits what is sent, and follower.replication.throttled.rate what is
+        // fetched.
         limit(config.getLong(BrokerConfigKeys.LEADER_REPLICATION_THROTTLED_RATE),
                 config.getLong(BrokerConfigKeys.FOLLOWER_REPLICATION_THROTTLED_RATE));
     }
@@ -95,6 +97,7 @@ public final class ReplicationThrottles {
 
     private void cover(MetadataImage image, ConfigResource resource) {
         if (resource.type() == ConfigResource.TOPIC) {
+            // The throttles apply to leader.replication.throttled.replicas and follower.replication.throttled.replicas.
             cover(sending, image, resource, TopicConfigKeys.LEADER_REPLICATION_THROTTLED_REPLICAS);
             cover(fetching, image, resource, TopicConfigKeys.FOLLOWER_REPLICATION_THROTTLED_REPLICAS);
         }

@@ -42,6 +42,7 @@ final class ProducerInit {
     Decision<TransactionRecord, InitProducerIdResponse> init(String transactionalId, int timeoutMs,
             @Nullable Producer present,
             DecisionPoint at) {
+        // A producer may ask for at most transaction.max.timeout.ms.
         if (timeoutMs <= 0 || timeoutMs > config.maxTimeoutMs()) {
             throw new RejectedException(ErrorCode.INVALID_TRANSACTION_TIMEOUT, null);
         }

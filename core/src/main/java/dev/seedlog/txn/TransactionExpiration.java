@@ -46,6 +46,7 @@ final class TransactionExpiration {
     }
 
     private void startTimeoutCheck(DecisionBuilder<TransactionRecord> decision) {
+        // The check repeats after transaction.abort.timed.out.transaction.cleanup.interval.ms.
         long next = decision.at().nowNanos() + Nanos.ofMillis(config.timeoutCheckIntervalMs());
         decision.change(() -> timers.start(Check.TIMEOUTS, next, expired -> {
             abortTimedOut(expired);
@@ -73,6 +74,7 @@ final class TransactionExpiration {
     }
 
     private void startIdCheck(DecisionBuilder<TransactionRecord> decision) {
+        // The check repeats after transaction.remove.expired.transaction.cleanup.interval.ms.
         long next = decision.at().nowNanos() + Nanos.ofMillis(config.idExpirationCheckIntervalMs());
         decision.change(() -> timers.start(Check.IDS, next, expired -> {
             removeExpired(expired);
@@ -81,6 +83,7 @@ final class TransactionExpiration {
     }
 
     private void removeExpired(DecisionBuilder<TransactionRecord> decision) {
+        // An idle id is deleted after transactional.id.expiration.ms.
         long latestMs = decision.at().epochMillis() - config.idExpirationMs();
         for (Transaction transaction : transactions.all()) {
             if (transaction.state().isIdle() && transaction.value().transactionLastUpdateTimestampMs() <= latestMs) {

@@ -48,6 +48,7 @@ public record RealNodeOptions(String name, int shards, int mailboxSlots, int rec
     /** The resources that a configuration asks for on this machine. */
     public static RealNodeOptions of(NodeConfig node) {
         Config config = node.config();
+        // Without seedlog.shards, the number of shards follows the machine.
         return named("node-" + node.nodeId())
                 .withShards(node.shards().orElseGet(RealNodeOptions::shardsOfThisMachine))
                 .withFileAccess(FileAccess.of(config))

@@ -59,6 +59,7 @@ final class ListenerParser {
                         + "; name an address of this machine");
             }
         }
+        // early.start.listeners is only validated: controller listeners always start early, and no other can.
         for (String name : config.getList(BrokerConfigKeys.EARLY_START_LISTENERS)) {
             if (!binds.containsKey(upper(name)) && !controllerNames.contains(upper(name))) {
                 throw invalid(BrokerConfigKeys.EARLY_START_LISTENERS, name + " is neither one of "

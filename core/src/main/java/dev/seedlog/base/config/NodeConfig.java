@@ -247,6 +247,7 @@ public final class NodeConfig {
     }
 
     private static int readNodeId(Config config) {
+        // broker.id is the former name of node.id.
         int brokerId = config.getInt(BrokerConfigKeys.BROKER_ID);
         if (!config.isSet(BrokerConfigKeys.NODE_ID) && brokerId >= 0) {
             return brokerId;
@@ -275,6 +276,7 @@ public final class NodeConfig {
             return Optional.empty();
         }
         String name = config.getString(BrokerConfigKeys.INTER_BROKER_LISTENER_NAME);
+        // security.inter.broker.protocol selects the listener that has the name of that protocol.
         boolean namesProtocol = config.isSet(BrokerConfigKeys.SECURITY_INTER_BROKER_PROTOCOL);
         if (name != null && namesProtocol) {
             throw config.invalid(BrokerConfigKeys.SECURITY_INTER_BROKER_PROTOCOL, "it excludes "

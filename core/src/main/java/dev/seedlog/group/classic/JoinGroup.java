@@ -38,6 +38,7 @@ final class JoinGroup {
      * @param uuid the random part of a new member id
      */
     Decision<GroupRecord, JoinGroupResponse> decide(JoinCommand command, @Nullable String uuid, DecisionPoint at) {
+        // The timeout must lie between group.min.session.timeout.ms and group.max.session.timeout.ms.
         if (command.sessionTimeoutMs() < config.minSessionTimeoutMs()
                 || command.sessionTimeoutMs() > config.maxSessionTimeoutMs()) {
             throw rejected(ErrorCode.INVALID_SESSION_TIMEOUT);
@@ -171,6 +172,7 @@ final class JoinGroup {
         Member member = group.member(command.memberId());
         return switch (group.state()) {
             case EMPTY, DEAD -> true;
+            // group.max.size limits only members that the group does not count yet.
             case PREPARING_REBALANCE -> member != null && member.isJoining()
                     || group.joined() < config.maxSize();
             case COMPLETING_REBALANCE, STABLE -> member != null || group.staticMember(command.instanceId()) != null

@@ -164,6 +164,7 @@ final class Rebalance {
         cancel(GroupTimer.sync(group), decision);
         boolean initial = group.is(GroupState.EMPTY);
         group.become(GroupState.PREPARING_REBALANCE, decision.at().epochMillis());
+        // An empty group waits group.initial.rebalance.delay.ms for more members (KIP-134).
         int delayMs = config.initialRebalanceDelayMs();
         if (initial && delayMs <= 0) {
             complete(group, decision);

@@ -146,6 +146,7 @@ public final class GroupExpiration {
 
     /** Starts the periodic expiration. */
     public void startChecks(DecisionBuilder<GroupRecord> decision) {
+        // The check repeats after offsets.retention.check.interval.ms.
         long next = decision.at().nowNanos() + Nanos.ofMillis(config.offsetsRetentionCheckIntervalMs());
         decision.change(() -> timers.start(GroupExpiration.class, next, expired -> {
             for (Group group : groups.all()) {
@@ -184,6 +185,7 @@ public final class GroupExpiration {
         }
         long since = left == null ? offset.commitTimestampMs()
                 : Math.max(left.stateSinceMs(), offset.commitTimestampMs());
+        // An offset expires after offsets.retention.minutes.
         return nowMs - since >= config.offsetsRetentionMs();
     }
 

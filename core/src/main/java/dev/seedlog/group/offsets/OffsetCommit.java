@@ -46,6 +46,7 @@ public final class OffsetCommit {
         for (OffsetCommitRequest.OffsetCommitRequestTopic topic : request.topics()) {
             List<OffsetCommitResponse.OffsetCommitResponsePartition> partitions = new ArrayList<>();
             for (OffsetCommitRequest.OffsetCommitRequestPartition partition : topic.partitions()) {
+                // The metadata of an offset is limited to offset.metadata.max.bytes.
                 boolean tooLarge = length(partition.committedMetadata()) > config.offsetMetadataMaxBytes();
                 if (!tooLarge) {
                     records.put(new TopicPartition(topic.name(), partition.partitionIndex()),

@@ -219,6 +219,7 @@ final class BatchFilter {
                 .transactional(batch.isTransactional())
                 .control(batch.isControl());
         if (newHorizon) {
+            // Tombstones stay for delete.retention.ms (log.cleaner.delete.retention.ms).
             long horizon = nowMs + deleteRetentionMs;
             requireBuilder().deleteHorizon(horizon < nowMs ? Long.MAX_VALUE : horizon);
         } else if (batch.hasDeleteHorizon()) {

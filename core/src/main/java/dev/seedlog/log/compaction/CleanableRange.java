@@ -33,6 +33,7 @@ record CleanableRange(long firstDirtyOffset, long endOffset, long cleanBytes, lo
         long oldestDirtyMs = Long.MAX_VALUE;
         for (int number = firstDirtySegment; number < active; number++) {
             Segment segment = segments.get(number);
+            // min.compaction.lag.ms (log.cleaner.min.compaction.lag.ms) protects young records.
             if (config.minLagMs() > 0 && segment.maxTimestampMs() > nowMs - config.minLagMs()) {
                 limit = Math.min(limit, segment.baseOffset());
             }
@@ -49,6 +50,7 @@ record CleanableRange(long firstDirtyOffset, long endOffset, long cleanBytes, lo
             clean += segment.baseOffset() < firstDirty ? segment.sizeBytes() : 0;
             dirty += number >= firstDirtySegment ? segment.sizeBytes() : 0;
         }
+        // Older records than max.compaction.lag.ms (log.cleaner.max.compaction.lag.ms) are overdue.
         long oldestAllowedMs = nowMs - Math.max(0, config.maxLagMs());
         return new CleanableRange(firstDirty, Math.max(firstDirty, endOffset), clean, dirty,
                 oldestDirtyMs < oldestAllowedMs ? oldestAllowedMs - oldestDirtyMs : 0);
@@ -61,6 +63,7 @@ record CleanableRange(long firstDirtyOffset, long endOffset, long cleanBytes, lo
 
     /** Whether the log should be compacted now. */
     boolean isDue(CompactionConfig config) {
+        // The threshold is min.cleanable.dirty.ratio (log.cleaner.min.cleanable.ratio).
         return dirtyBytes > 0 && (overdueMs > 0 || ratio() > config.minCleanableRatio());
     }
 }

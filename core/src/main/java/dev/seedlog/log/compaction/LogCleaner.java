@@ -95,6 +95,7 @@ public final class LogCleaner {
     }
 
     private void rest() {
+        // The cleaner looks for work again after log.cleaner.backoff.ms.
         timer.startIn(Nanos.ofMillis(settings.backoffMs()));
     }
 
@@ -128,6 +129,7 @@ public final class LogCleaner {
     }
 
     private long pauseNanos(long bytes) {
+        // The pauses keep the cleaner below log.cleaner.io.max.bytes.per.second.
         return (long) (bytes / settings.maxBytesPerSecond() * NANOS_PER_SECOND);
     }
 
@@ -152,6 +154,7 @@ public final class LogCleaner {
 
     /** Starts with the log that has the highest dirty ratio; false if none has to be compacted. */
     private boolean choose() {
+        // log.cleaner.enable=false stops all compaction.
         if (!settings.enabled()) {
             return false;
         }

@@ -240,6 +240,8 @@ public final class LogDirectory implements DirectoryCheckpoints, LogStore {
                 return;
             }
             state = State.OPEN;
+            // The intervals are log.flush.offset.checkpoint.interval.ms and
+            // log.flush.start.offset.checkpoint.interval.ms.
             startInterval(pointsTimer, intervals.recoveryPointsNanos());
             startInterval(startsTimer, intervals.logStartsNanos());
             highWatermarksTimer.startIn(HIGH_WATERMARKS_INTERVAL_NANOS);

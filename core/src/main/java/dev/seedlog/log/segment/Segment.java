@@ -55,6 +55,7 @@ public final class Segment {
         this.logEnding = ending;
         this.indexEnding = ending;
         this.file = LogFile.open(context, path(LogFileNames.LOG), mode);
+        // Each index is limited to segment.index.bytes (log.index.size.max.bytes).
         this.offsetIndex = new OffsetIndex(context, path(LogFileNames.INDEX), baseOffset,
                 config.segmentIndexBytes());
         this.timeIndex = new TimeIndex(context, path(LogFileNames.TIME_INDEX), baseOffset,
@@ -63,6 +64,7 @@ public final class Segment {
         context.segments().addSegments(1);
         this.createdMs = context.clock().epochMillis();
         this.maxTimestampOffset = baseOffset;
+        // segment.jitter.ms (log.roll.jitter.ms, log.roll.jitter.hours) keeps partitions from rolling together.
         this.rollJitterMs = config.segmentJitterMs() <= 0 ? 0
                 : context.random().nextInt((int) Math.min(Integer.MAX_VALUE - 1,
                         Math.min(config.segmentJitterMs(), config.segmentMs())) + 1);
@@ -228,6 +230,7 @@ public final class Segment {
 
     /** Whether the topic's settings make the segment roll before batches of this size and timestamp. */
     public boolean shouldRoll(LogConfig config, int batchesBytes, int queuedBytes, long timestampMs) {
+        // The limits are segment.bytes (log.segment.bytes) and segment.ms (log.roll.ms, log.roll.hours).
         return (long) sizeBytes + queuedBytes > (long) config.segmentBytes() - batchesBytes
                 && sizeBytes + queuedBytes > 0
                 || context.faults().at("log.roll")

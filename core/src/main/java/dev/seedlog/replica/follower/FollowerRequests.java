@@ -40,6 +40,8 @@ final class FollowerRequests {
         List<ForgottenTopic> forgottenTopics = new ArrayList<>(forgottenByTopic.size());
         forgottenByTopic.forEach((id, partitions) -> forgottenTopics
                 .add(ForgottenTopic.builder().topicId(id).partitions(partitions).build()));
+        // The leader waits up to replica.fetch.wait.max.ms for replica.fetch.min.bytes, and sends at most
+        // replica.fetch.response.max.bytes.
         return FetchRequest.builder()
                 .replicaState(FetchRequest.ReplicaState.builder().replicaId(settings.brokerId())
                         .replicaEpoch(brokerEpoch).build())
@@ -50,6 +52,7 @@ final class FollowerRequests {
     }
 
     private FetchPartition position(FollowedPartition partition) {
+        // replica.fetch.max.bytes limits each partition.
         return FetchPartition.builder().partition(partition.partition())
                 .currentLeaderEpoch(partition.leaderEpoch()).fetchOffset(partition.fetchOffset())
                 .lastFetchedEpoch(partition.lastEpoch()).logStartOffset(partition.log().logStartOffset())

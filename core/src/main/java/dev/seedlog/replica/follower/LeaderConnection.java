@@ -84,6 +84,7 @@ final class LeaderConnection implements ChannelListener {
                     "broker-" + settings.brokerId() + "-fetcher",
                     LARGEST_RESPONSE_BYTES, this);
         }
+        // replica.socket.timeout.ms begins after the time that the leader may wait.
         return channel.send(api, api.highestVersion(), request, settings.timeoutNanos() + waitNanos, handler);
     }
 

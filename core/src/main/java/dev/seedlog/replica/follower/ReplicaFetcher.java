@@ -303,6 +303,7 @@ final class ReplicaFetcher {
 
     private void backOff(FollowedPartition partition, String why) {
         LOG.debug("Partition {}: retrying after the backoff: {}", partition, why);
+        // The partition is left out of fetches for replica.fetch.backoff.ms.
         partition.backOffUntil(env.clock().nanoTime() + settings.backoffNanos());
         backingOff.add(partition);
         changed.add(PartitionKey.of(partition));

@@ -393,6 +393,7 @@ public final class PartitionLeader extends ServedPartition {
         if (!hasMinInsyncReplicas()) {
             return false;
         }
+        // With seedlog.fsync.acks, only flushed records count.
         long end = settings.flushedAcks() ? log.flushedEndOffset() : log.logEndOffset();
         long min = replicas.minEnd(end, log.logEndOffset());
         if (min <= before) {

@@ -50,6 +50,7 @@ final class DescribeTopicPartitionsHandler {
             context.respond(rejected(names));
             return;
         }
+        // max.request.partition.size.limit caps the limit of the request.
         int left = Math.max(1, Math.min(maxPartitions, request.responsePartitionLimit()));
         List<DescribeTopicPartitionsResponse.DescribeTopicPartitionsResponseTopic> topics = new ArrayList<>();
         DescribeTopicPartitionsResponse.Cursor next = null;

@@ -56,6 +56,7 @@ final class MetadataHandler {
 
     void handle(RequestContext context, MetadataRequest request) {
         Set<String> missing = new LinkedHashSet<>();
+        // Both auto.create.topics.enable and the request must allow the creation.
         if (autoCreateEnabled && request.allowAutoTopicCreation() && !asksForAll(request, context.version())) {
             for (MetadataRequest.MetadataRequestTopic topic : requireNonNull(request.topics())) {
                 boolean byName = topic.topicId().isZero() && topic.name() != null;

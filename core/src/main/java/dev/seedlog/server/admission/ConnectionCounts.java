@@ -67,7 +67,9 @@ public final class ConnectionCounts implements ConnectionAdmission {
             descriptorRejections++;
             return Decision.REJECTED;
         }
+        // max.connections counts the connections of all listeners.
         boolean full = all >= limits.maxConnections();
+        // max.connections.per.ip applies unless max.connections.per.ip.overrides names the address.
         if (full && !limits.listeners().isProtected(listener)
                 || perListener.getOrDefault(listener, 0) >= limits.listeners().of(listener)
                 || perAddress.getOrDefault(address, 0) >= exceptions.getOrDefault(address,

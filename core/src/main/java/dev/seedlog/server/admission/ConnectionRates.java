@@ -88,6 +88,7 @@ public final class ConnectionRates implements ConnectionAdmission {
         }
         long delayNanos = waitOfListener(listener);
         if (delayNanos <= LONGEST_DELAY_NANOS && !limits.isProtected(listener)) {
+            // max.connection.creation.rate delays the connection.
             delayNanos = Math.max(delayNanos, waitOf(ofNode, limits.ofNode()));
         }
         if (delayNanos == 0) {

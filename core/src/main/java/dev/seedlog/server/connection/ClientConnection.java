@@ -390,6 +390,7 @@ public final class ClientConnection extends RequestOrigin implements ConnectionH
 
     /** Pauses or resumes reading. */
     void pauseOrResume() {
+        // A connection with queued.max.requests requests in flight is not read.
         boolean hold = sendRejected || inFlight.size() >= host.limits().maxRequestsInFlight() || host.holding()
                 || !admitted || muted != null || login != null && login.hasFailed()
                 || !inFlight.isEmpty() && !account.hasRoom(0);

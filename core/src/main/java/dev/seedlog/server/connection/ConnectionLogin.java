@@ -103,6 +103,7 @@ final class ConnectionLogin implements SaslLogin {
             context.respond(response.errorCode(ErrorCode.ILLEGAL_SASL_STATE.code()).build());
             return;
         }
+        // A client may choose only among sasl.enabled.mechanisms.
         SaslMechanism chosen = SaslMechanism.find(request.mechanism())
                 .filter(listener.config().mechanisms()::contains).orElse(null);
         if (chosen == null) {
@@ -213,6 +214,7 @@ final class ConnectionLogin implements SaslLogin {
         state = LoginState.FAILED;
         exchange = null;
         connection.pauseOrResume();
+        // connection.failed.authentication.delay.ms slows down the guessing of passwords.
         delay = host.startTimer("failed login", listener.config().failureDelayMs(), () -> {
             respond.run();
             connection.finish(CloseReason.AUTHENTICATION_FAILED);

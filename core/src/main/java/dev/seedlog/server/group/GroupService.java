@@ -48,6 +48,7 @@ public final class GroupService implements BrokerService {
         this.shard = shard;
         config = shard.node().config();
         coordinatorMetrics = new GroupCoordinatorMetrics(env.clock()::nanoTime);
+        // The partitions of the topic divide seedlog.group.state.max.bytes.
         limits = GroupLimits.of(shard.stateBudget(TOPIC, "group-bytes", BrokerConfigKeys.SEEDLOG_GROUP_STATE_MAX_BYTES,
                 MEMORY_DIVISOR));
         GroupConfig groupConfig = groupConfig(config);
@@ -75,6 +76,8 @@ public final class GroupService implements BrokerService {
         Map<String, String> configs = new LinkedHashMap<>();
         configs.put("cleanup.policy", "compact");
         configs.put("compression.type", "producer");
+        // offsets.topic.segment.bytes, offsets.topic.num.partitions and offsets.topic.replication.factor apply only
+        // when the topic is created.
         configs.put("segment.bytes", String.valueOf(config.getInt(BrokerConfigKeys.OFFSETS_TOPIC_SEGMENT_BYTES)));
         NewTopicSettings settings = NewTopicSettings.of(config, BrokerConfigKeys.OFFSETS_TOPIC_NUM_PARTITIONS,
                 BrokerConfigKeys.OFFSETS_TOPIC_REPLICATION_FACTOR, configs);

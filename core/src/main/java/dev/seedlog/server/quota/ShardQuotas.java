@@ -120,6 +120,7 @@ public final class ShardQuotas implements ClientQuotas {
         }
         return usages.computeIfAbsent(id, created -> {
             long now = clock.nanoTime();
+            // A burst may use the quota of quota.window.num times quota.window.size.seconds.
             return new QuotaUsage(created, new TokenBucket(windows.savingNanos(), now),
                     new RecentRate(windows.savingNanos(), now));
         });

@@ -76,6 +76,7 @@ final class TokenKeys implements VerificationKeyResolver, DocumentHandler {
         keys = read;
         reading = false;
         retryMs = config.retryBackoffMs();
+        // The keys are read again after sasl.oauthbearer.jwks.endpoint.refresh.ms.
         refresh.startIn(Nanos.ofMillis(config.refreshMs()));
     }
 
@@ -85,6 +86,8 @@ final class TokenKeys implements VerificationKeyResolver, DocumentHandler {
                 : "the old ones stay in use", reason);
         reading = false;
         refresh.startIn(Nanos.ofMillis(retryMs));
+        // The pause doubles from sasl.oauthbearer.jwks.endpoint.retry.backoff.ms to
+        // sasl.oauthbearer.jwks.endpoint.retry.backoff.max.ms.
         retryMs = Math.min(2 * retryMs, config.retryBackoffMaxMs());
     }
 

@@ -64,6 +64,7 @@ final class TokenVerifier {
         if (text.length() > LONGEST_TOKEN) {
             throw new SaslException("the token has " + text.length() + " characters, more than " + LONGEST_TOKEN);
         }
+        // The times in a token may be off by sasl.oauthbearer.clock.skew.seconds.
         JwtConsumerBuilder consumer = new JwtConsumerBuilder()
                 .setJwsAlgorithmConstraints(ALGORITHMS)
                 .setVerificationKeyResolver(keys)
@@ -74,11 +75,13 @@ final class TokenVerifier {
         if (!config.audience().isEmpty()) {
             consumer.setExpectedAudience(config.audience().toArray(new String[0]));
         }
+        // A token must match sasl.oauthbearer.expected.issuer and sasl.oauthbearer.expected.audience, if they are set.
         if (config.issuer() != null) {
             consumer.setExpectedIssuer(config.issuer());
         }
         try {
             JwtClaims claims = consumer.build().processToClaims(text);
+            // sasl.oauthbearer.sub.claim.name names the claim with the user.
             String user = claims.getClaimValue(config.userClaim(), String.class);
             if (user == null || user.isBlank()) {
                 throw new SaslException("the token has no claim " + config.userClaim());

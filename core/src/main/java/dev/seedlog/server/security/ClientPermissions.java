@@ -68,6 +68,7 @@ final class ClientPermissions {
         Matches matches = new Matches();
         acls.forEachOf(type.code(), name, matches::add);
         if (!matches.hasAcl) {
+            // allow.everyone.if.no.acl.found decides for a resource without ACLs.
             return allowsWithoutAcl ? Authorizer.ALL_OPERATIONS : 0;
         }
         return matches.allowed & ~matches.denied;

@@ -80,6 +80,7 @@ public final class TransactionVerifier {
 
     /** Verifies the partitions of a transaction. Retriable errors become NOT_ENOUGH_REPLICAS. */
     public void verify(String transactionalId, TransactionProtocol protocol, List<Question> questions) {
+        // transaction.partition.verification.enable concerns only clients that add partitions themselves.
         if (isEnabled || protocol == TransactionProtocol.IMPLICIT) {
             new Attempts(transactionalId, protocol, questions).send();
         } else {
@@ -170,6 +171,7 @@ public final class TransactionVerifier {
         }
 
         private boolean retryLater() {
+            // Retries end after add.partitions.to.txn.retry.backoff.max.ms.
             if (env.clock().nanoTime() + pauseNanos > lastRetryNanos) {
                 return false;
             }
@@ -178,6 +180,7 @@ public final class TransactionVerifier {
                 retry = env.timers().create("transaction verification", this::send);
             }
             retry.startIn(pauseNanos);
+            // The pause doubles up to add.partitions.to.txn.retry.backoff.ms.
             pauseNanos = Math.min(2 * pauseNanos, retryNanos);
             return true;
         }

@@ -108,6 +108,7 @@ public final class ClientTelemetry {
             return ErrorCode.NONE;
         } catch (BadBatchException e) {
             LOG.debug("Telemetry of client {} is rejected: {}", id, e.getMessage());
+            // telemetry.max.bytes limits a push.
             return e.error() == BatchError.TOO_LARGE ? ErrorCode.TELEMETRY_TOO_LARGE : ErrorCode.INVALID_RECORD;
         } catch (WireFormatException e) {
             LOG.debug("Telemetry of client {} is rejected: {}", id, e.getMessage());

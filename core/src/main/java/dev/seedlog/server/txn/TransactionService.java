@@ -64,6 +64,7 @@ public final class TransactionService implements BrokerService {
         this.shard = shard;
         this.groups = groups;
         config = shard.node().config();
+        // The partitions of the topic divide seedlog.transaction.state.max.bytes.
         budget = shard.stateBudget(TOPIC, "transaction-bytes", BrokerConfigKeys.SEEDLOG_TRANSACTION_STATE_MAX_BYTES,
                 MEMORY_DIVISOR);
         producerIds = new ProducerIdBlocks(reply -> controller.accept(producerIdsRequest(), reply));
@@ -88,6 +89,8 @@ public final class TransactionService implements BrokerService {
         configs.put("segment.bytes",
                 String.valueOf(config.getInt(BrokerConfigKeys.TRANSACTION_STATE_LOG_SEGMENT_BYTES)));
         configs.put("unclean.leader.election.enable", "false");
+        // transaction.state.log.num.partitions, transaction.state.log.replication.factor, transaction.state.log.min.isr
+        // and transaction.state.log.segment.bytes apply only when the topic is created.
         NewTopicSettings settings = NewTopicSettings.of(config, BrokerConfigKeys.TRANSACTION_STATE_LOG_NUM_PARTITIONS,
                 BrokerConfigKeys.TRANSACTION_STATE_LOG_REPLICATION_FACTOR, configs);
         // A producer can add a group's partition to a transaction before it looks for the group's coordinator.

@@ -56,6 +56,8 @@ final class NodeToken implements DocumentHandler {
             env.network().read(endpoint.address(), this);
             return;
         }
+        // The node logs in at sasl.oauthbearer.token.endpoint.url with sasl.oauthbearer.client.credentials.client.id
+        // and sasl.oauthbearer.client.credentials.client.secret, and asks for sasl.oauthbearer.scope.
         String credentials = endpoint.clientId() + ":" + endpoint.clientSecret();
         env.network().post(endpoint.address(),
                 "Basic " + Base64.getEncoder().encodeToString(credentials.getBytes(StandardCharsets.UTF_8)),
@@ -97,6 +99,7 @@ final class NodeToken implements DocumentHandler {
         failures.add(env.clock().nanoTime(), "The token of this node cannot be read; "
                 + (current == null ? "it cannot log in to others" : "the old one stays in use"), ": " + reason);
         refresh.startIn(Nanos.ofMillis(retryMs));
+        // The pause doubles from sasl.login.retry.backoff.ms to sasl.login.retry.backoff.max.ms.
         retryMs = Math.min(2 * retryMs, endpoint.retryBackoffMaxMs());
     }
 }

@@ -68,6 +68,7 @@ final class Documents {
         if (address.tls() != null && connection instanceof HttpsURLConnection secure) {
             secure.setSSLSocketFactory(TlsContext.socketFactory(address.tls()));
         }
+        // The limits are sasl.login.connect.timeout.ms and sasl.login.read.timeout.ms.
         connection.setConnectTimeout(address.connectTimeoutMs());
         connection.setReadTimeout(address.readTimeoutMs());
         request.send(connection);

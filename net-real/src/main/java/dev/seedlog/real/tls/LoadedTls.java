@@ -38,11 +38,15 @@ record LoadedTls(TlsConfig config, StoreFile keys, StoreFile trusted, OwnCertifi
         StoreFile trusted = null;
         String reading = "key store " + config.keyStore();
         try {
+            // The key is in ssl.keystore.location (ssl.keystore.type, ssl.keystore.password), or in ssl.keystore.key
+            // and ssl.keystore.certificate.chain. ssl.key.password decrypts it.
             keys = StoreFile.read(config.keyStore(), true);
             KeyStore keyStore = keys.load();
             OwnCertificates own = OwnCertificates.of(keyStore);
             KeyManager[] managers = keyManagers(config.algorithms(), keyStore, keys.keyPassword());
             reading = "trust store " + config.trustStore();
+            // The certificates are in ssl.truststore.location (ssl.truststore.type, ssl.truststore.password), or in
+            // ssl.truststore.certificates.
             trusted = StoreFile.read(config.trustStore(), false);
             TrustManagerFactory trust = trustManagers(config.algorithms(), trusted.load());
             reading = "TLS algorithms";
@@ -67,6 +71,7 @@ record LoadedTls(TlsConfig config, StoreFile keys, StoreFile trusted, OwnCertifi
         if (store == null) {
             return null;
         }
+        // The factory implements ssl.keymanager.algorithm.
         KeyManagerFactory factory = algorithms.provider() == null
                 ? KeyManagerFactory.getInstance(algorithms.keyManager())
                 : KeyManagerFactory.getInstance(algorithms.keyManager(), algorithms.provider());
@@ -77,6 +82,7 @@ record LoadedTls(TlsConfig config, StoreFile keys, StoreFile trusted, OwnCertifi
     /** A null store stands for the JDK's own certificates. */
     private static TrustManagerFactory trustManagers(TlsAlgorithms algorithms, @Nullable KeyStore store)
             throws GeneralSecurityException {
+        // The factory implements ssl.trustmanager.algorithm.
         TrustManagerFactory factory = algorithms.provider() == null
                 ? TrustManagerFactory.getInstance(algorithms.trustManager())
                 : TrustManagerFactory.getInstance(algorithms.trustManager(), algorithms.provider());
@@ -85,11 +91,13 @@ record LoadedTls(TlsConfig config, StoreFile keys, StoreFile trusted, OwnCertifi
     }
 
     private static SSLContext context(TlsAlgorithms algorithms) throws GeneralSecurityException {
+        // ssl.provider, or else the JDK, implements ssl.protocol.
         return algorithms.provider() == null ? SSLContext.getInstance(algorithms.protocol())
                 : SSLContext.getInstance(algorithms.protocol(), algorithms.provider());
     }
 
     private static @Nullable SecureRandom random(TlsAlgorithms algorithms) throws GeneralSecurityException {
+        // Without ssl.secure.random.implementation, the context chooses the generator.
         return algorithms.secureRandom() == null ? null : SecureRandom.getInstance(algorithms.secureRandom());
     }
 
@@ -97,6 +105,7 @@ record LoadedTls(TlsConfig config, StoreFile keys, StoreFile trusted, OwnCertifi
     SSLEngine engine(SSLEngine engine, boolean client) {
         engine.setUseClientMode(client);
         SSLParameters parameters = engine.getSSLParameters();
+        // ssl.enabled.protocols and ssl.cipher.suites replace the defaults of the JDK.
         List<String> protocols = config.algorithms().enabledProtocols();
         List<String> ciphers = config.algorithms().cipherSuites();
         if (!protocols.isEmpty()) {
@@ -106,8 +115,10 @@ record LoadedTls(TlsConfig config, StoreFile keys, StoreFile trusted, OwnCertifi
             parameters.setCipherSuites(ciphers.toArray(String[]::new));
         }
         if (client) {
+            // An empty ssl.endpoint.identification.algorithm accepts a certificate for any host.
             parameters.setEndpointIdentificationAlgorithm(config.verifiesHosts() ? "HTTPS" : null);
         } else if (config.clientAuthentication() == ClientAuthentication.REQUIRED) {
+            // ssl.client.auth decides whether a server asks for a certificate.
             parameters.setNeedClientAuth(true);
         } else if (config.clientAuthentication() == ClientAuthentication.REQUESTED) {
             parameters.setWantClientAuth(true);

@@ -8,6 +8,7 @@ import dev.seedlog.base.config.ConfigKey;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -29,7 +30,7 @@ class ConfigEffectsAreTestedTest {
         for (String line : Files.readAllLines(TABLE)) {
             if (!line.startsWith("#")) {
                 String[] columns = line.split("\t");
-                assertEquals(3, columns.length, line);
+                assertEquals(4, columns.length, line);
                 assertEquals(null, tests.put(columns[0] + " " + columns[1], columns[2]), line);
             }
         }
@@ -56,6 +57,26 @@ class ConfigEffectsAreTestedTest {
             assertTrue(TestSources.testsOf(test[0]).contains(test[1]), () -> "there is no " + row.getValue());
             String key = row.getKey().substring(row.getKey().indexOf(' ') + 1);
             assertTrue(isNamedBeside(TestSources.fileOf(test[0]), key), () -> row.getValue() + " does not set " + key);
+        }
+    }
+
+    @Test
+    void theClassWhereASettingActsNamesItsKey() throws IOException {
+        List<Path> sources = new ArrayList<>();
+        for (String module : ModuleRule.MODULES) {
+            try (Stream<Path> all = Files.walk(Project.ROOT.resolve(module).resolve("src/main/java"))) {
+                all.forEach(sources::add);
+            }
+        }
+        for (String line : Files.readAllLines(TABLE)) {
+            if (!line.startsWith("#")) {
+                String[] columns = line.split("\t");
+                boolean isNamed = false;
+                for (Path source : sources) {
+                    isNamed |= source.endsWith(columns[3] + ".java") && Files.readString(source).contains(columns[1]);
+                }
+                assertTrue(isNamed, () -> columns[3] + " does not name " + columns[1]);
+            }
         }
     }
 
