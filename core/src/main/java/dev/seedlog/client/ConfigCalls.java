@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /** Admin calls that describe and alter configurations. */
 public final class ConfigCalls {
@@ -30,7 +31,7 @@ public final class ConfigCalls {
     }
 
     /** Changes configurations of a topic, all or none. A null value restores the default. */
-    public static AdminCall<Void> alterTopic(String topic, Map<String, String> changes) {
+    public static AdminCall<Void> alterTopic(String topic, Map<String, @Nullable String> changes) {
         return alter(TOPIC, topic, changes);
     }
 
@@ -38,11 +39,11 @@ public final class ConfigCalls {
      * Changes dynamic configurations of a broker, all or none. A null value restores the value from its properties
      * file.
      */
-    public static AdminCall<Void> alterBroker(int brokerId, Map<String, String> changes) {
+    public static AdminCall<Void> alterBroker(int brokerId, Map<String, @Nullable String> changes) {
         return alter(BROKER, String.valueOf(brokerId), changes);
     }
 
-    private static AdminCall<Void> alter(byte type, String name, Map<String, String> changes) {
+    private static AdminCall<Void> alter(byte type, String name, Map<String, @Nullable String> changes) {
         List<AlterableConfig> configs = new ArrayList<>();
         changes.forEach((key, value) -> configs.add(AlterableConfig.builder().name(key)
                 .configOperation(value == null ? DELETE : SET).value(value).build()));

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The messages that members of a consumer group exchange through the coordinator: subscriptions and assignments. The
@@ -77,7 +78,7 @@ final class ConsumerProtocol {
      *
      * @throws WireFormatException if it is malformed
      */
-    static SortedSet<TopicPartition> assignment(BufferSlice bytes) {
+    static SortedSet<TopicPartition> assignment(@Nullable BufferSlice bytes) {
         SortedSet<TopicPartition> assigned = new TreeSet<>();
         if (bytes != null && bytes.lengthBytes() > 0) {
             WireReader in = new WireReader().wrap(bytes);

@@ -18,7 +18,7 @@ public final class ProducerBatch {
     private final Compression compression;
     private final long timestampMs;
     private final List<BufferSlice> keys;
-    private final List<BufferSlice> values;
+    private final List<@Nullable BufferSlice> values;
     private @Nullable ProducerSession session;
     private Uuid topicId = Uuid.ZERO;
     private ClusterView.@Nullable Leader sentTo;
@@ -31,7 +31,7 @@ public final class ProducerBatch {
 
     /** A batch of records without keys. It takes ownership of the values. */
     public ProducerBatch(TopicPartition partition, Compression compression, long timestampMs,
-            List<BufferSlice> values) {
+            List<@Nullable BufferSlice> values) {
         this(partition, compression, timestampMs, List.of(), values);
     }
 
@@ -42,7 +42,7 @@ public final class ProducerBatch {
      * @param values null for a tombstone
      */
     public ProducerBatch(TopicPartition partition, Compression compression, long timestampMs, List<BufferSlice> keys,
-            List<BufferSlice> values) {
+            List<@Nullable BufferSlice> values) {
         if (!keys.isEmpty() && keys.size() != values.size()) {
             throw new IllegalArgumentException(keys.size() + " keys for " + values.size() + " values");
         }
@@ -68,7 +68,7 @@ public final class ProducerBatch {
     }
 
     /** The values of the records. */
-    public List<BufferSlice> values() {
+    public List<@Nullable BufferSlice> values() {
         return values;
     }
 

@@ -265,7 +265,7 @@ public final class AlterConfigsHandler {
      * With eligible leader replicas, all brokers must have the same min.insync.replicas, because eligibility depends on
      * it (KIP-966).
      */
-    private void requireOneMinIsr(ConfigResource resource, String key, String value) {
+    private void requireOneMinIsr(ConfigResource resource, String key, @Nullable String value) {
         if (!image.features().eligibleLeaderReplicasEnabled() || resource.type() != ConfigResource.BROKER
                 || !key.equals(MIN_IN_SYNC_REPLICAS)) {
             return;

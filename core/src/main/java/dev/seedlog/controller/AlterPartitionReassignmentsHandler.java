@@ -82,13 +82,13 @@ public final class AlterPartitionReassignmentsHandler {
         try {
             TopicImage topic = image.topics().topic(name);
             PartitionImage partition = topic == null ? null : topic.partition(asked.partitionIndex());
-            if (partition == null) {
+            if (topic == null || partition == null) {
                 throw new RejectedException(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION,
                         "There is no partition " + name + "-" + asked.partitionIndex() + ".");
             }
             MetadataRecord record =
-                    asked.replicas() == null ? cancel(requireNonNull(topic), partition, asked.partitionIndex())
-                            : move(requireNonNull(topic), partition, asked, mayChangeFactor);
+                    asked.replicas() == null ? cancel(topic, partition, asked.partitionIndex())
+                            : move(topic, partition, asked, mayChangeFactor);
             if (record != null) {
                 records.add(record);
             }
@@ -104,16 +104,17 @@ public final class AlterPartitionReassignmentsHandler {
 
     private @Nullable MetadataRecord move(TopicImage topic, PartitionImage partition, ReassignablePartition asked,
             boolean mayChangeFactor) {
-        NewPartitions.requireValid(image.cluster(), requireNonNull(asked.replicas()), 0);
+        IntList wanted = requireNonNull(asked.replicas());
+        NewPartitions.requireValid(image.cluster(), wanted, 0);
         int factor = without(partition.replicas(), partition.assignment().removing()).size();
-        if (!mayChangeFactor && requireNonNull(asked.replicas()).size() != factor) {
+        if (!mayChangeFactor && wanted.size() != factor) {
             throw new RejectedException(ErrorCode.INVALID_REPLICATION_FACTOR,
                     "The replication factor would change from "
-                            + factor + " to " + asked.replicas().size() + ".");
+                            + factor + " to " + wanted.size() + ".");
         }
-        List<Integer> removing = sorted(without(partition.replicas(), requireNonNull(asked.replicas())));
-        List<Integer> adding = sorted(without(requireNonNull(asked.replicas()), partition.replicas()));
-        List<Integer> replicas = new ArrayList<>(asked.replicas());
+        List<Integer> removing = sorted(without(partition.replicas(), wanted));
+        List<Integer> adding = sorted(without(wanted, partition.replicas()));
+        List<Integer> replicas = new ArrayList<>(wanted);
         replicas.addAll(removing);
         return changes.changer(topic, partition, image.cluster()::isActive)
                 .assignment(replicas, removing, adding).change(topic.id(), asked.partitionIndex());

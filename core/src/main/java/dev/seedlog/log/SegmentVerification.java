@@ -147,7 +147,7 @@ public final class SegmentVerification {
             problem = "offset " + scan.batch().baseOffset() + " or leader epoch " + scan.batch().partitionLeaderEpoch()
                     + " is out of order";
             boolean contradictsLast = isInBounds(scan.batch()) && validBeforeLast != null;
-            valid = requireNonNull(contradictsLast ? validBeforeLast : valid);
+            valid = contradictsLast ? requireNonNull(validBeforeLast) : valid;
         }
         corruptPosition = position;
         corruptEndPosition = scan.nextPosition();

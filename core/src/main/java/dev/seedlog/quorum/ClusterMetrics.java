@@ -64,7 +64,7 @@ final class ClusterMetrics {
         // The active controller has written the log, so it does not lag.
         report.gauge(controller("LastAppliedRecordLagMs"), quorum.leads() ? 0 : clock.epochMillis() - timestampMs);
         report.gauge(controller("LastCommittedRecordOffset"),
-                quorum.driver().log() == null ? -1 : quorum.driver().log().highWatermark() - 1);
+                quorum.driver().hasLog() ? quorum.driver().log().highWatermark() - 1 : -1);
         report.gauge(controller("IgnoredStaticVoters"), quorum.ignoresStaticVoters() ? 1 : 0);
     }
 

@@ -68,7 +68,7 @@ public final class MetadataMetrics {
             report.gauge(raft("uncommitted-voter-change"),
                     driver.controls().lastVotersOffset() >= led.highWatermark() ? 1 : 0);
         }
-        if (driver.log() != null) {
+        if (driver.hasLog()) {
             report.gauge(raft("high-watermark"), driver.log().highWatermark());
             report.gauge(raft("log-end-offset"), driver.log().logEndOffset());
             report.gauge(raft("log-end-epoch"), driver.log().leaderEpochs().latestEpoch());

@@ -91,8 +91,7 @@ public final class RaftDriver implements PartitionLog.Listener, RaftEffects.Driv
     @LateInit
     private QuorumOpening opening;
     private @Nullable String damage;
-    @LateInit
-    private PartitionLog log;
+    private @Nullable PartitionLog log;
     @LateInit
     private MetadataLogReader reader;
     private @Nullable RaftEffects effects;
@@ -537,7 +536,12 @@ public final class RaftDriver implements PartitionLog.Listener, RaftEffects.Driv
 
     /** The metadata log, after it was opened. */
     public PartitionLog log() {
-        return log;
+        return requireNonNull(log);
+    }
+
+    /** Whether the metadata log was opened. */
+    public boolean hasLog() {
+        return log != null;
     }
 
     MetadataLogReader reader() {

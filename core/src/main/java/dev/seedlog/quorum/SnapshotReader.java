@@ -1,6 +1,7 @@
 package dev.seedlog.quorum;
 
 import static java.util.Objects.requireNonNull;
+import static java.util.Objects.requireNonNullElse;
 
 import dev.seedlog.base.BufferSlice;
 import dev.seedlog.env.Disk;
@@ -96,7 +97,7 @@ final class SnapshotReader {
     static void decode(RecordReader reader, RecordBatch batch, long errorOffset, List<MetadataRecord> into) {
         reader.wrap(batch);
         while (reader.next()) {
-            into.add(MetadataRecordCodec.read(requireNonNull(reader.hasValue() ? reader.value() : BufferSlice.EMPTY),
+            into.add(MetadataRecordCodec.read(requireNonNullElse(reader.value(), BufferSlice.EMPTY),
                     errorOffset));
         }
     }

@@ -1,7 +1,5 @@
 package dev.seedlog.replica;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.seedlog.base.Nanos;
 import dev.seedlog.base.Uuid;
 import dev.seedlog.env.DiskDone;
@@ -133,7 +131,7 @@ final class DirectoryMove {
     Uuid directory() {
         boolean isAssigned = state == State.ASSIGNING && !awaitsDisk || state == State.REPLACING
                 || state == State.DELETING;
-        return requireNonNull(isAssigned ? target.directoryId() : source.directoryId());
+        return (isAssigned ? target : source).requireDirectoryId();
     }
 
     private boolean isAssignedTo(LogStore directory) {

@@ -1,7 +1,5 @@
 package dev.seedlog.replica;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.seedlog.base.InvariantViolation;
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.base.Uuid;
@@ -185,7 +183,7 @@ public final class DirectoryMoves {
     /** The directory that the metadata should name for a replica that has a log. */
     Uuid directoryOf(Replica replica) {
         DirectoryMove move = moves.get(replica.requireLog().partition());
-        return requireNonNull(move == null ? directories.of(replica.requireLog()).directoryId() : move.directory());
+        return move == null ? directories.of(replica.requireLog()).requireDirectoryId() : move.directory();
     }
 
     /** Takes the directory that was requested for a partition's new replica; {@code otherwise} if there is none. */

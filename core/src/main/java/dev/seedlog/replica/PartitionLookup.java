@@ -13,6 +13,7 @@ import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.MetadataView;
 import dev.seedlog.metadata.ResourceType;
 import dev.seedlog.metadata.TopicImage;
+import dev.seedlog.replica.leader.PartitionLeader;
 import dev.seedlog.replica.metrics.BrokerTopicMetrics;
 import dev.seedlog.request.ClientInfo;
 import dev.seedlog.request.grant.Grant;
@@ -42,6 +43,11 @@ public final class PartitionLookup {
      * @param error NONE if this broker is the leader
      */
     public record Result(@Nullable Replica replica, ErrorCode error) {
+
+        /** The leader, for a result without an error. */
+        public PartitionLeader requireLeader() {
+            return requireNonNull(replica).requireLeader();
+        }
     }
 
     /** Searches this broker's replicas and the cluster's topics. */

@@ -44,7 +44,7 @@ public final class RequestContext {
     /** Null while there is no action. */
     private @Nullable List<Runnable> onAbandoned;
     private @Nullable RequestFailures failures;
-    private @Nullable Supplier<WireMessage> failure;
+    private @Nullable Supplier<@Nullable WireMessage> failure;
     private boolean failed;
     private @Nullable IntSupplier throttle;
     private int throttleTimeMs;
@@ -236,7 +236,7 @@ public final class RequestContext {
      *
      * @param response returns the response; null closes the connection
      */
-    public void whenFailed(RequestFailures log, Supplier<WireMessage> response) {
+    public void whenFailed(RequestFailures log, Supplier<@Nullable WireMessage> response) {
         failures = log;
         failure = response;
     }

@@ -10,6 +10,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** Converts free data to one form, so that equal data are equal objects. */
 final class Data {
@@ -22,7 +23,7 @@ final class Data {
      *
      * @throws IllegalArgumentException if the notation has no form for the value
      */
-    static Object plain(Object value) {
+    static @Nullable Object plain(@Nullable Object value) {
         if (value == null || value instanceof Long || value instanceof String || value instanceof Boolean
                 || value instanceof Keyword || value instanceof Double || value instanceof BigInteger
                 || value instanceof BigDecimal || value instanceof Character || value instanceof Tagged) {

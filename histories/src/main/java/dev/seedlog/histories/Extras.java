@@ -119,7 +119,7 @@ public final class Extras {
     }
 
     @Override
-    public boolean equals(Object other) {
+    public boolean equals(@Nullable Object other) {
         return other instanceof Extras that && Arrays.equals(pairs, that.pairs);
     }
 

@@ -101,7 +101,7 @@ public sealed interface OpValue permits OpValue.Nil, OpValue.Num, OpValue.Cas, O
      * @param keys the partitions
      * @param offsets the next offset of each partition, or -1 for none; null if they are not known yet
      */
-    record Offsets(String group, String member, long generation, List<Long> keys, List<Long> offsets)
+    record Offsets(String group, String member, long generation, List<Long> keys, @Nullable List<Long> offsets)
             implements OpValue {
 
         /** Copies the lists. */

@@ -1,6 +1,7 @@
 package dev.seedlog.histories;
 
 import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The records that a poll returned from a partition. The arrays are not copied and must not change.
@@ -24,7 +25,7 @@ public record Polled(int key, long[] offsets, long[] values) {
     }
 
     @Override
-    public boolean equals(Object other) {
+    public boolean equals(@Nullable Object other) {
         return other instanceof Polled that && key == that.key && Arrays.equals(offsets, that.offsets)
                 && Arrays.equals(values, that.values);
     }

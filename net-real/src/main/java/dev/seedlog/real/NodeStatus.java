@@ -1,6 +1,7 @@
 package dev.seedlog.real;
 
 import dev.seedlog.base.HostPort;
+import org.jspecify.annotations.Nullable;
 
 /** A listener that remembers the events of one run of a node, so that any thread can ask for them. */
 public final class NodeStatus implements NodeListener {
@@ -10,7 +11,7 @@ public final class NodeStatus implements NodeListener {
 
     private volatile boolean wasReady;
     private volatile int exitStatus = NO_EXIT;
-    private volatile String failure;
+    private volatile @Nullable String failure;
 
     /** Whether the node has become ready for clients. It may have ended since. */
     public boolean wasReady() {
@@ -22,8 +23,8 @@ public final class NodeStatus implements NodeListener {
         return exitStatus;
     }
 
-    /** The reason why the node has failed, or null. */
-    public String failure() {
+    /** The reason why the node has failed. */
+    public @Nullable String failure() {
         return failure;
     }
 

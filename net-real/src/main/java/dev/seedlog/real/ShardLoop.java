@@ -1,5 +1,6 @@
 package dev.seedlog.real;
 
+import dev.seedlog.base.LateInit;
 import dev.seedlog.env.Faults;
 import dev.seedlog.env.NodeControl;
 import dev.seedlog.env.NodeProgram;
@@ -23,6 +24,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The event loop of a shard, on its own thread. It sleeps in its selector until a socket, a helper thread, another
@@ -56,8 +58,9 @@ final class ShardLoop {
     private volatile boolean stopAsked;
     /** The loop must end after the current turn. */
     private volatile boolean abandoned;
-    /** The pause that begins after the current turn, or null. */
-    private volatile NodePause nextPause;
+    /** The pause that begins after the current turn. */
+    private volatile @Nullable NodePause nextPause;
+    @LateInit
     private ShardProgram program;
     private boolean stopTold;
     private boolean stopped;

@@ -44,7 +44,7 @@ public final class WireClient implements AutoCloseable {
     /**
      * Connects, logs in unless {@code login} is null, and waits until that has succeeded or the connection is closed.
      */
-    WireClient(ClientLoop loop, HostPort address, SaslCredentials login) {
+    WireClient(ClientLoop loop, HostPort address, @Nullable SaslCredentials login) {
         this.loop = loop;
         this.address = address;
         loop.execute(env -> connection.opened(

@@ -136,7 +136,7 @@ public final class ConfigKey {
     }
 
     @Override
-    public boolean equals(Object other) {
+    public boolean equals(@Nullable Object other) {
         return other instanceof ConfigKey that && that.scope == scope && that.name.equals(name);
     }
 

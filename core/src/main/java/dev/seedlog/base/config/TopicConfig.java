@@ -79,7 +79,7 @@ public final class TopicConfig {
         return new TopicConfig(this, own);
     }
 
-    private static Object parse(String name, String value) {
+    private static Object parse(String name, @Nullable String value) {
         ConfigKey key = ConfigDefinition.TOPIC.find(name)
                 .orElseThrow(() -> new ConfigException("Unknown topic configuration: " + name));
         if (value == null) {

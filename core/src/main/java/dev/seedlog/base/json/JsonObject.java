@@ -156,7 +156,7 @@ public final class JsonObject {
     }
 
     @Override
-    public boolean equals(Object other) {
+    public boolean equals(@Nullable Object other) {
         return other instanceof JsonObject that && members.equals(that.members);
     }
 

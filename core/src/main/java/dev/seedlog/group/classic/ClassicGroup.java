@@ -412,7 +412,7 @@ final class ClassicGroup implements Group {
     }
 
     /** A copy that does not depend on the receive buffer. */
-    static BufferSlice owned(BufferSlice bytes) {
+    static BufferSlice owned(@Nullable BufferSlice bytes) {
         return bytes == null || bytes.lengthBytes() == 0 ? BufferSlice.EMPTY : BufferSlice.of(bytes.toByteArray());
     }
 

@@ -43,7 +43,7 @@ final class DescribeGroups {
         }
         return response.groupState(group.state().text())
                 .protocolType(group.protocolType() == null ? "" : group.protocolType())
-                .protocolData(requireNonNull(stable ? group.protocol() : "")).members(members).build();
+                .protocolData(stable ? requireNonNull(group.protocol()) : "").members(members).build();
     }
 
     /** Lists the groups in these states and of these types; an empty list matches any. */

@@ -1,6 +1,6 @@
 package dev.seedlog.raft.message;
 
-import static java.util.Objects.requireNonNull;
+import static java.util.Objects.requireNonNullElse;
 
 import dev.seedlog.base.BufferSlice;
 import dev.seedlog.base.HostPort;
@@ -107,7 +107,7 @@ public final class ControlRecords {
     }
 
     private static BufferSlice value(RecordReader reader) {
-        return requireNonNull(reader.hasValue() ? reader.value() : BufferSlice.EMPTY);
+        return requireNonNullElse(reader.value(), BufferSlice.EMPTY);
     }
 
     private static VoterSet voterSet(VotersRecord record) {

@@ -40,7 +40,7 @@ public final class MetadataPartition {
         return partition == null || index.applyAsInt(partition) != INDEX ? null : partition;
     }
 
-    /** A replica key. The directory may be null; a negative id means none. */
+    /** A replica key. A negative id means none. */
     static ReplicaKey key(int id, Uuid directoryId) {
         return id < 0 ? ReplicaKey.NONE : new ReplicaKey(id, directoryId);
     }

@@ -211,7 +211,7 @@ public final class FetchSession implements FollowerLiveness, Waiter {
             }
             active.remove(partition.place());
             if (requireNonNull(reader).isFollower()) {
-                requireNonNull(((PartitionLeader) found.served())).setIdle(reader.brokerId(), this);
+                ((PartitionLeader) found.requireServed()).setIdle(reader.brokerId(), this);
             }
         }
     }

@@ -94,7 +94,7 @@ public final class PartitionReader {
     }
 
     /**
-     * The reader's current grant for a partition, or null: READ on the topic, or CLUSTER_ACTION for a follower. The
+     * The reader's current grant for a partition: READ on the topic, or CLUSTER_ACTION for a follower. The
      * session keeps it, so the authorizer is only asked again after a change.
      */
     private @Nullable Grant authorize(FetchReader reader, SessionPartition partition) {
@@ -192,7 +192,7 @@ public final class PartitionReader {
         for (FetchedPartition partition : partitions) {
             if (partition.isReadable()) {
                 FetchRequest.FetchPartition wanted = partition.requested().wanted();
-                PartitionLeader leader = requireNonNull((PartitionLeader) partition.served());
+                PartitionLeader leader = (PartitionLeader) partition.requireServed();
                 try {
                     leader.followerFetched(reader.brokerId(), reader.brokerEpoch(), wanted.fetchOffset(),
                             wanted.logStartOffset());
@@ -252,7 +252,7 @@ public final class PartitionReader {
 
     private static LogRead readForFollower(FetchReader reader, FetchedPartition partition, int maxBytes,
             boolean minOneBatch) {
-        PartitionLeader leader = requireNonNull((PartitionLeader) partition.served());
+        PartitionLeader leader = (PartitionLeader) partition.requireServed();
         long offset = partition.requested().wanted().fetchOffset();
         if (leader.isThrottled(reader.brokerId())) {
             partition.throttle();
@@ -284,7 +284,7 @@ public final class PartitionReader {
         if (reader.isFollower()) {
             for (FetchedPartition partition : result.partitions()) {
                 if (partition.sizeBytes() > 0) {
-                    requireNonNull(((PartitionLeader) partition.served())).sent(reader.brokerId(),
+                    ((PartitionLeader) partition.requireServed()).sent(reader.brokerId(),
                             partition.sizeBytes());
                 }
             }

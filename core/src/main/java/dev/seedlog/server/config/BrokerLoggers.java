@@ -1,7 +1,5 @@
 package dev.seedlog.server.config;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.seedlog.env.LogLevels;
 import dev.seedlog.machine.RejectedException;
 import dev.seedlog.wire.ErrorCode;
@@ -51,10 +49,10 @@ public final class BrokerLoggers {
      * @param changes the level of each logger; null for that of its parent
      * @throws RejectedException if a logger or level does not exist
      */
-    public void alter(String node, @Nullable Map<String, String> changes, boolean validateOnly) {
+    public void alter(String node, Map<String, @Nullable String> changes, boolean validateOnly) {
         requireHere(node);
         SortedMap<String, String> known = levels.all();
-        requireNonNull(changes).forEach((logger, level) -> requireValid(known, logger, level));
+        changes.forEach((logger, level) -> requireValid(known, logger, level));
         if (!validateOnly) {
             new LinkedHashMap<>(changes).forEach((logger, level) -> {
                 levels.set(logger, FATAL.equals(level) ? ERROR : level);
@@ -70,7 +68,7 @@ public final class BrokerLoggers {
         }
     }
 
-    private static void requireValid(SortedMap<String, String> known, String logger, String level) {
+    private static void requireValid(SortedMap<String, String> known, String logger, @Nullable String level) {
         boolean isPackage = known.keySet().stream().anyMatch(each -> each.startsWith(logger + "."));
         if (!known.containsKey(logger) && !isPackage) {
             throw new RejectedException(ErrorCode.INVALID_CONFIG, "Logger " + logger + " does not exist.");

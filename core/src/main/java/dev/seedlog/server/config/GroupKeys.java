@@ -70,7 +70,7 @@ final class GroupKeys {
     }
 
     private static long number(Map<String, Object> values, String name) {
-        return requireNonNull(((Number) values.get(name))).longValue();
+        return ((Number) requireNonNull(values.get(name))).longValue();
     }
 
     /** The limits of consumer.x are group.consumer.min.x and group.consumer.max.x. */

@@ -1,7 +1,5 @@
 package dev.seedlog.server.partition;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.seedlog.base.InvariantViolation;
 import dev.seedlog.base.Nanos;
 import dev.seedlog.base.Uuid;
@@ -10,7 +8,6 @@ import dev.seedlog.env.Timers;
 import dev.seedlog.log.file.LogDirectoryOffline;
 import dev.seedlog.metadata.AclOperation;
 import dev.seedlog.replica.PartitionLookup;
-import dev.seedlog.replica.Replica;
 import dev.seedlog.replica.leader.PartitionLeader;
 import dev.seedlog.replica.leader.PendingDelete;
 import dev.seedlog.request.RequestContext;
@@ -60,12 +57,11 @@ public final class DeleteRecordsHandler {
             return pending.addRejected(ErrorCode.INVALID_TOPIC_EXCEPTION);
         }
         PartitionLookup.Result result = lookup.find(grant, Uuid.ZERO, topic, asked.partitionIndex());
-        Replica replica = result.replica();
         ErrorCode error = result.error();
         if (error != ErrorCode.NONE) {
             return pending.addRejected(error);
         }
-        PartitionLeader leader = requireNonNull(replica).requireLeader();
+        PartitionLeader leader = result.requireLeader();
         if (leader.log().config().compacts() && !leader.log().config().deletes()) {
             // Deleting records would break the guarantee of a compacted log to keep the latest value of every key.
             return pending.addRejected(ErrorCode.POLICY_VIOLATION);

@@ -14,7 +14,6 @@ import dev.seedlog.record.Codecs;
 import dev.seedlog.replica.OffsetFound;
 import dev.seedlog.replica.OffsetSearch;
 import dev.seedlog.replica.PartitionLookup;
-import dev.seedlog.replica.Replica;
 import dev.seedlog.replica.leader.PartitionLeader;
 import dev.seedlog.replica.leader.TurnBudget;
 import dev.seedlog.replica.leader.TurnBudget.Progress;
@@ -145,17 +144,16 @@ final class ListOffsetsHandler {
                 return respond(asked, ErrorCode.UNSUPPORTED_VERSION, OffsetFound.NOTHING, version);
             }
             PartitionLookup.Result result = lookup.find(grant, Uuid.ZERO, topic, asked.partitionIndex());
-            Replica replica = result.replica();
             ErrorCode error = result.error();
             if (error == ErrorCode.NONE) {
                 error = PartitionLookup.checkEpoch(asked.currentLeaderEpoch(),
-                        requireNonNull(replica).requireLeader().leaderEpoch());
+                        result.requireLeader().leaderEpoch());
             }
             if (error != ErrorCode.NONE) {
                 return respond(asked, error, OffsetFound.NOTHING, version);
             }
             try {
-                return list(requireNonNull(replica).requireLeader(), asked, with);
+                return list(result.requireLeader(), asked, with);
             } catch (LogDirectoryOffline | CorruptFileException | DiskException e) {
                 return respond(asked, lookup.errorOf(e), OffsetFound.NOTHING, version);
             }

@@ -1,13 +1,10 @@
 package dev.seedlog.server.partition;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.seedlog.base.Uuid;
 import dev.seedlog.log.EpochEnd;
 import dev.seedlog.metadata.AclOperation;
 import dev.seedlog.metadata.ResourceType;
 import dev.seedlog.replica.PartitionLookup;
-import dev.seedlog.replica.Replica;
 import dev.seedlog.request.RequestContext;
 import dev.seedlog.request.grant.Grant;
 import dev.seedlog.wire.ErrorCode;
@@ -49,14 +46,13 @@ public final class OffsetForLeaderEpochHandler {
     private OffsetForLeaderEpochResponse.EpochEndOffset find(
             @Nullable Grant grant, String topic, OffsetForLeaderEpochRequest.OffsetForLeaderPartition asked) {
         PartitionLookup.Result result = lookup.find(grant, Uuid.ZERO, topic, asked.partition());
-        Replica replica = result.replica();
         ErrorCode error = result.error();
         if (error == ErrorCode.NONE) {
             error = PartitionLookup.checkEpoch(asked.currentLeaderEpoch(),
-                    requireNonNull(replica).requireLeader().leaderEpoch());
+                    result.requireLeader().leaderEpoch());
         }
         EpochEnd end = error != ErrorCode.NONE ? EpochEnd.UNKNOWN
-                : requireNonNull(replica).requireLeader().log().endOffsetFor(asked.leaderEpoch());
+                : result.requireLeader().log().endOffsetFor(asked.leaderEpoch());
         return OffsetForLeaderEpochResponse.EpochEndOffset.builder().partition(asked.partition())
                 .errorCode(error.code()).leaderEpoch(end.epoch()).endOffset(end.endOffset()).build();
     }

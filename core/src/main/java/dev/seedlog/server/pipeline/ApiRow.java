@@ -115,7 +115,7 @@ public final class ApiRow<Q extends WireMessage> {
      *
      * @param name returns the name of the resource, or null if the request does not need the permission
      */
-    public ApiRow<Q> needs(AclOperation operation, ResourceType type, @Nullable Function<Q, String> name) {
+    public ApiRow<Q> needs(AclOperation operation, ResourceType type, Function<Q, @Nullable String> name) {
         permissions.add(new Permission<>(operation, type, name, false));
         return this;
     }

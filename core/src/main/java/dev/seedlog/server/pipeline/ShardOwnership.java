@@ -1,6 +1,7 @@
 package dev.seedlog.server.pipeline;
 
 import dev.seedlog.base.Uuid;
+import org.jspecify.annotations.Nullable;
 
 /** Finds the shard that owns a partition or group. If it does not exist, this shard returns the error. */
 public interface ShardOwnership {
@@ -16,7 +17,7 @@ public interface ShardOwnership {
      *
      * @param topic null or empty in requests with topic ids
      */
-    int ofPartition(Uuid topicId, String topic, int partition);
+    int ofPartition(Uuid topicId, @Nullable String topic, int partition);
 
     /** The shard of a group's coordinator. */
     int ofGroup(String groupId);

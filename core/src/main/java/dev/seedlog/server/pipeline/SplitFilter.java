@@ -77,7 +77,7 @@ final class SplitFilter<Q extends WireMessage, A extends WireMessage> implements
         }
 
         @Override
-        public int ofPartition(Uuid topicId, String topic, int partition) {
+        public int ofPartition(Uuid topicId, @Nullable String topic, int partition) {
             return partOf(client.nameOf(topicId, topic));
         }
 

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param <Q> the request's type
  */
 public record Permission<Q>(AclOperation operation, ResourceType resourceType,
-        @Nullable Function<Q, String> resourceName,
+        @Nullable Function<Q, @Nullable String> resourceName,
         boolean nodesExempt) {
 
     /** The name of the resource with type {@link ResourceType#CLUSTER}. */

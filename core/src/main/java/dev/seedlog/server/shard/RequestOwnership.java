@@ -6,6 +6,7 @@ import dev.seedlog.coordinator.InternalTopics;
 import dev.seedlog.metadata.MetadataView;
 import dev.seedlog.replica.PartitionOwners;
 import dev.seedlog.server.pipeline.ShardOwnership;
+import org.jspecify.annotations.Nullable;
 
 /** Finds the shard of a partition, or of the coordinator of a group or transactional id. */
 public final class RequestOwnership implements ShardOwnership {
@@ -32,7 +33,7 @@ public final class RequestOwnership implements ShardOwnership {
     }
 
     @Override
-    public int ofPartition(Uuid topicId, String topic, int partition) {
+    public int ofPartition(Uuid topicId, @Nullable String topic, int partition) {
         return partitions.of(topicId, topic, partition);
     }
 

@@ -151,7 +151,7 @@ public final class ShardRequests {
         }
     }
 
-    private static void deliver(Asked request, RequestMessage.Response response) {
+    private static void deliver(@Nullable Asked request, RequestMessage.Response response) {
         if (request == null) {
             ResponseRegions.release(response.response());
         } else {

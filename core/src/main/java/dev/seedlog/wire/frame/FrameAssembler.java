@@ -30,7 +30,7 @@ public final class FrameAssembler {
     private int size;
     private int sizeFilled;
 
-    /** The buffer of the incomplete frame, or null, and the number of bytes in it. */
+    /** The buffer of the incomplete frame, and the number of bytes in it. */
     private @Nullable MutableDirectBuffer partial;
     private int partialFilled;
 

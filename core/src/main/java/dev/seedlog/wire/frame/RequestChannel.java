@@ -151,7 +151,7 @@ public final class RequestChannel {
         return ResponseHeader.read(reader, responded.api.responseHeaderVersion(responded.version)).correlationId();
     }
 
-    private void fail(Pending responded) {
+    private void fail(@Nullable Pending responded) {
         if (responded != null) {
             responded.handler.onLost(CloseReason.PROTOCOL_ERROR);
         }

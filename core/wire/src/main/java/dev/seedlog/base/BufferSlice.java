@@ -2,6 +2,7 @@ package dev.seedlog.base;
 
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A range of a buffer, without a copy.
@@ -70,7 +71,7 @@ public final class BufferSlice {
     }
 
     @Override
-    public boolean equals(Object other) {
+    public boolean equals(@Nullable Object other) {
         if (!(other instanceof BufferSlice that) || that.lengthBytes != lengthBytes) {
             return false;
         }

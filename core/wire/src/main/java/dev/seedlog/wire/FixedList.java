@@ -93,7 +93,7 @@ public final class FixedList<T> extends AbstractList<T> implements RandomAccess 
         }
 
         /** Adds an element to {@code list}, or to a new one if it is null. */
-        public static <T> Growing<T> add(Growing<T> list, T element) {
+        public static <T> Growing<T> add(@Nullable Growing<T> list, T element) {
             Growing<T> grown = list == null ? new Growing<>() : list;
             if (grown.count == grown.elements.length) {
                 grown.elements = Arrays.copyOf(grown.elements, 2 * grown.count);
@@ -103,7 +103,7 @@ public final class FixedList<T> extends AbstractList<T> implements RandomAccess 
         }
 
         /** Returns the list. */
-        public static <T> FixedList<T> finish(Growing<T> list) {
+        public static <T> FixedList<T> finish(@Nullable Growing<T> list) {
             return list == null ? empty() : new FixedList<>(Arrays.copyOf(list.elements, list.count));
         }
     }

@@ -2,6 +2,7 @@ package dev.seedlog.wire;
 
 import dev.seedlog.base.BufferSlice;
 import dev.seedlog.base.FileRegion;
+import org.jspecify.annotations.Nullable;
 
 /** The value of a {@code records} field: record batches in memory or in a range of a log file. */
 public sealed interface Payload {
@@ -46,7 +47,7 @@ public sealed interface Payload {
         }
 
         @Override
-        public boolean equals(Object other) {
+        public boolean equals(@Nullable Object other) {
             return other instanceof Region that && that.region == region;
         }
 

@@ -2,6 +2,7 @@ package dev.seedlog.wire;
 
 import dev.seedlog.base.BufferSlice;
 import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A tagged field (KIP-482) without a definition. It has a copy of its bytes, so that messages can outlive the receive
@@ -38,7 +39,7 @@ public final class UnknownTaggedField {
     }
 
     @Override
-    public boolean equals(Object other) {
+    public boolean equals(@Nullable Object other) {
         return other instanceof UnknownTaggedField that && that.tag == tag && Arrays.equals(that.value, value);
     }
 

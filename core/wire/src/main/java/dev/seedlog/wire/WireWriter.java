@@ -181,7 +181,7 @@ public final class WireWriter {
     }
 
     /** Writes 16 bytes. */
-    public void writeUuid(Uuid value, String field) {
+    public void writeUuid(@Nullable Uuid value, String field) {
         if (value == null) {
             throw nullNotAllowed(field);
         }
@@ -203,7 +203,7 @@ public final class WireWriter {
      * Writes a string in UTF-8. As in Kafka, a lone surrogate becomes a question mark. An error message that is too
      * long is truncated: it is only for people, and may quote a client's string of the maximum length.
      */
-    public void writeString(boolean flexible, boolean nullable, String value, String field) {
+    public void writeString(boolean flexible, boolean nullable, @Nullable String value, String field) {
         if (value == null) {
             writeNullLength(flexible, nullable, Short.BYTES, field);
             return;
@@ -230,7 +230,7 @@ public final class WireWriter {
         position += length;
     }
 
-    public void writeBytes(boolean flexible, boolean nullable, BufferSlice value, String field) {
+    public void writeBytes(boolean flexible, boolean nullable, @Nullable BufferSlice value, String field) {
         if (value == null) {
             writeNullLength(flexible, nullable, Integer.BYTES, field);
         } else {
@@ -241,7 +241,7 @@ public final class WireWriter {
     }
 
     /** Writes records. Bytes are copied; a file region is only referenced. */
-    public void writeRecords(boolean flexible, boolean nullable, Payload value, String field) {
+    public void writeRecords(boolean flexible, boolean nullable, @Nullable Payload value, String field) {
         if (value == null) {
             writeNullLength(flexible, nullable, Integer.BYTES, field);
             return;
@@ -283,7 +283,7 @@ public final class WireWriter {
      *
      * @return the number of elements to write; 0 for null
      */
-    public int writeCount(boolean flexible, boolean nullable, Collection<?> elements, String field) {
+    public int writeCount(boolean flexible, boolean nullable, @Nullable Collection<?> elements, String field) {
         if (elements == null) {
             writeNullLength(flexible, nullable, Integer.BYTES, field);
             return 0;
@@ -295,50 +295,50 @@ public final class WireWriter {
     }
 
     /** Writes an array of 1-byte numbers. */
-    public void writeInt8List(boolean flexible, boolean nullable, List<Byte> list, String field) {
+    public void writeInt8List(boolean flexible, boolean nullable, @Nullable List<Byte> list, String field) {
         int count = writeCount(flexible, nullable, list, field);
         for (int i = 0; i < count; i++) {
-            writeInt8(list.get(i));
+            writeInt8(requireNonNull(list).get(i));
         }
     }
 
     /** Writes an array of 2-byte numbers. */
-    public void writeInt16List(boolean flexible, boolean nullable, List<Short> list, String field) {
+    public void writeInt16List(boolean flexible, boolean nullable, @Nullable List<Short> list, String field) {
         int count = writeCount(flexible, nullable, list, field);
         for (int i = 0; i < count; i++) {
-            writeInt16(list.get(i));
+            writeInt16(requireNonNull(list).get(i));
         }
     }
 
     /** Writes an array of 4-byte numbers. */
-    public void writeInt32List(boolean flexible, boolean nullable, IntList list, String field) {
+    public void writeInt32List(boolean flexible, boolean nullable, @Nullable IntList list, String field) {
         int count = writeCount(flexible, nullable, list, field);
         for (int i = 0; i < count; i++) {
-            writeInt32(list.getInt(i));
+            writeInt32(requireNonNull(list).getInt(i));
         }
     }
 
     /** Writes an array of 8-byte numbers. */
-    public void writeInt64List(boolean flexible, boolean nullable, List<Long> list, String field) {
+    public void writeInt64List(boolean flexible, boolean nullable, @Nullable List<Long> list, String field) {
         int count = writeCount(flexible, nullable, list, field);
         for (int i = 0; i < count; i++) {
-            writeInt64(list.get(i));
+            writeInt64(requireNonNull(list).get(i));
         }
     }
 
     /** Writes an array of UUIDs. */
-    public void writeUuidList(boolean flexible, boolean nullable, List<Uuid> list, String field) {
+    public void writeUuidList(boolean flexible, boolean nullable, @Nullable List<Uuid> list, String field) {
         int count = writeCount(flexible, nullable, list, field);
         for (int i = 0; i < count; i++) {
-            writeUuid(list.get(i), field);
+            writeUuid(requireNonNull(list).get(i), field);
         }
     }
 
     /** Writes an array of strings. */
-    public void writeStringList(boolean flexible, boolean nullable, List<String> list, String field) {
+    public void writeStringList(boolean flexible, boolean nullable, @Nullable List<String> list, String field) {
         int count = writeCount(flexible, nullable, list, field);
         for (int i = 0; i < count; i++) {
-            writeString(flexible, false, list.get(i), field);
+            writeString(flexible, false, requireNonNull(list).get(i), field);
         }
     }
 

@@ -5,6 +5,7 @@ import java.io.StringWriter;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.event.Level;
 
 /** Formats a log line: UTC time with milliseconds, level, node, logger, message, and perhaps a stack trace. */
@@ -16,7 +17,8 @@ final class LogLine {
     private LogLine() {
     }
 
-    static String format(String time, Level level, String nodeId, String loggerName, String message, Throwable thrown) {
+    static String format(String time, Level level, String nodeId, String loggerName, @Nullable String message,
+            @Nullable Throwable thrown) {
         StringBuilder line = new StringBuilder(128).append(time);
         line.append(' ').append(level);
         line.append(" ".repeat(LEVEL_WIDTH - level.toString().length()));

@@ -16,7 +16,8 @@ final class StderrLogger extends LegacyAbstractLogger {
     }
 
     @Override
-    protected void handleNormalizedLoggingCall(Level level, Marker marker, String pattern, Object[] arguments,
+    protected void handleNormalizedLoggingCall(Level level, Marker marker, String pattern,
+            Object @Nullable [] arguments,
             Throwable thrown) {
         String message = arguments == null ? pattern : MessageFormatter.basicArrayFormat(pattern, arguments);
         LogOutput.current().print(level, name, message, thrown);

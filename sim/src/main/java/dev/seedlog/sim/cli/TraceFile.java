@@ -87,7 +87,7 @@ final class TraceFile {
             }
         }
 
-        private void check(String found, String expected) {
+        private void check(@Nullable String found, String expected) {
             String[] words = found == null ? new String[0] : found.split(" ", -1);
             if (words.length < 2 || !words[0].equals(NAME)) {
                 throw new IllegalArgumentException(file + " is no trace: it does not begin with '" + NAME + "'");
@@ -96,7 +96,7 @@ final class TraceFile {
                 throw new IllegalArgumentException(file + " is a trace of version " + words[1]
                         + "; this build compares version " + VERSION);
             }
-            if (!found.equals(expected)) {
+            if (!expected.equals(found)) {
                 throw new IllegalArgumentException(file + " is the trace of another run: it has '" + found
                         + "', and this run has '" + expected + "'");
             }
@@ -128,7 +128,7 @@ final class TraceFile {
             return difference;
         }
 
-        private String next() {
+        private @Nullable String next() {
             try {
                 return lines.readLine();
             } catch (MalformedInputException e) {

@@ -37,7 +37,7 @@ final class FeatureDraw {
         boolean old = random.nextInt(100) < OLD_PERCENT;
         int levels = MetadataVersion.LATEST.level() - lowest.level();
         MetadataVersion drawn = MetadataVersion.ofLevel(lowest.level() + random.nextInt(levels));
-        return requireNonNull(old ? drawn : MetadataVersion.LATEST);
+        return old ? requireNonNull(drawn) : MetadataVersion.LATEST;
     }
 
     /** The lowest metadata version with dynamic voters or several log directories, if the cluster has them. */

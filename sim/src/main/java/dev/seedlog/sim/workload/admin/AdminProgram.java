@@ -28,7 +28,7 @@ public final class AdminProgram implements NodeProgram {
 
     /** Whether no action is pending and all topics exist. */
     public boolean done() {
-        return shard != null && shard.admin() != null && shard.admin().pending() == 0
+        return shard != null && shard.isAdminIdle()
                 && workload.topicNames().stream().allMatch(shard.cluster().view()::knows);
     }
 

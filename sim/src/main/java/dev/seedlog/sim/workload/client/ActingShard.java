@@ -1,6 +1,7 @@
 package dev.seedlog.sim.workload.client;
 
-import dev.seedlog.base.LateInit;
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.client.AdminClient;
 import dev.seedlog.client.ClientSettings;
 import dev.seedlog.env.NodeControl;
@@ -8,6 +9,7 @@ import dev.seedlog.env.RandomSource;
 import dev.seedlog.env.ShardEnv;
 import dev.seedlog.env.Timer;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A client that runs random actions one after the other, and at the end a final one.
@@ -24,8 +26,7 @@ public abstract class ActingShard<A> extends ClientShard {
     private final long meanPauseNanos;
     private final RandomSource random;
     private final Timer next;
-    @LateInit
-    private AdminClient admin;
+    private @Nullable AdminClient admin;
 
     protected ActingShard(Workload workload, ClientSettings client, ShardEnv env, NodeControl control, String name,
             List<A> actions, long meanPauseNanos) {
@@ -40,9 +41,14 @@ public abstract class ActingShard<A> extends ClientShard {
         return random;
     }
 
-    /** Null before the first turn. */
+    /** The admin client, from the first turn on. */
     public AdminClient admin() {
-        return admin;
+        return requireNonNull(admin);
+    }
+
+    /** Whether the first turn has begun, and no call is pending. */
+    public boolean isAdminIdle() {
+        return admin != null && admin.pending() == 0;
     }
 
     /** Called in the first turn, when the admin client exists. */
@@ -63,7 +69,7 @@ public abstract class ActingShard<A> extends ClientShard {
     @Override
     protected final void end() {
         next.stop();
-        admin.stop();
+        admin().stop();
     }
 
     private void act() {
