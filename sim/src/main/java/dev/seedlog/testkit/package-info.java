@@ -2,6 +2,9 @@
  * Clusters for tests. Begin with {@link dev.seedlog.testkit.SeedlogCluster}: it starts a cluster that speaks the Kafka
  * protocol, and {@link dev.seedlog.testkit.ClusterNode} kills, pauses and isolates its nodes.
  *
+ * <p>A {@link dev.seedlog.testkit.SimulatedCluster} runs in virtual time under an oracle. A {@link
+ * dev.seedlog.testkit.RealCluster} runs on sockets and files, for Kafka's own clients.
+ *
  * <p>The package depends on no test framework. A failed expectation is an {@link java.lang.AssertionError}.
  */
 @NullMarked

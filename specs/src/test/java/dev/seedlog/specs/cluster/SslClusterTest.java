@@ -14,9 +14,11 @@ import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Three nodes that connect to each other over TLS with certificates on both sides. */
+@Tag("slow")
 class SslClusterTest {
 
     private static final int PATIENCE_SECONDS = 60;

@@ -35,10 +35,12 @@ import org.jose4j.jwk.RsaJwkGenerator;
 import org.jose4j.jws.JsonWebSignature;
 import org.jose4j.jwt.JwtClaims;
 import org.jose4j.lang.JoseException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Nodes that log in to each other over TLS with tokens of an identity provider. */
+@Tag("slow")
 class TokenClusterTest {
 
     private static final int PATIENCE_SECONDS = 60;

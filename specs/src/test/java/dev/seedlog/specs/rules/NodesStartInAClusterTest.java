@@ -27,7 +27,7 @@ class NodesStartInAClusterTest {
             + "|new\\s+ServerCluster\\([^;]*SeedlogNodes");
 
     /** Harnesses that are older than {@code SeedlogCluster}. Port their tests; never add to this list. */
-    private static final Set<String> NOT_PORTED = Set.of("BrokerTest.java", "RealCluster.java", "ServedApisTest.java");
+    private static final Set<String> NOT_PORTED = Set.of("BrokerTest.java");
 
     @TempDir
     Path folder;

@@ -3,13 +3,11 @@ package dev.seedlog.specs.broker.metrics;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.seedlog.env.contract.TestWorld;
 import dev.seedlog.metric.MetricReport;
 import dev.seedlog.metric.PrometheusText;
 import dev.seedlog.monitor.MetricsMBeanServerBuilder;
 import dev.seedlog.monitor.ProcessMetrics;
-import dev.seedlog.specs.broker.BrokerTest;
-import dev.seedlog.specs.broker.real.RealNodeWorld;
+import dev.seedlog.specs.broker.real.RealSingleNodeTest;
 import dev.seedlog.specs.rules.ListedMetric;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
@@ -39,7 +37,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** A real node reports its metrics by JMX and to Prometheus while Kafka's clients use it. */
-class ReportedMetricsTest extends BrokerTest {
+class ReportedMetricsTest extends RealSingleNodeTest {
 
     private static final long PATIENCE_SECONDS = 60;
     private static final Pattern NOT_EXPORTED = Pattern.compile(
@@ -48,14 +46,9 @@ class ReportedMetricsTest extends BrokerTest {
     private MetricReport report;
     private MBeanServer beans;
 
-    @Override
-    protected TestWorld newWorld() {
-        return new RealNodeWorld();
-    }
-
     @BeforeEach
     void report() throws Exception {
-        Map<String, Object> settings = Map.of("bootstrap.servers", node().bootstrap().toString(), "client.id",
+        Map<String, Object> settings = Map.of("bootstrap.servers", cluster.bootstrapServers(), "client.id",
                 "someone", "group.id", "readers", "auto.offset.reset", "earliest");
         try (Admin admin = Admin.create(settings)) {
             admin.alterClientQuotas(List.of(new ClientQuotaAlteration(
@@ -77,10 +70,10 @@ class ReportedMetricsTest extends BrokerTest {
                 new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer())) {
             consumer.subscribe(List.of("t"));
             while (consumer.poll(Duration.ofSeconds(1)).isEmpty()) {
-                assertTrue(node().running());
+                assertTrue(node.isRunning());
             }
             consumer.commitSync();
-            report = ((RealNodeWorld.Node) node()).process().report(60_000);
+            report = node.metricReport();
         }
         ProcessMetrics.addTo(report, "1.0", "0123abc");
         beans = ReportedNode.beans(report);

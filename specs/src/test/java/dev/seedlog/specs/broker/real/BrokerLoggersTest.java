@@ -4,8 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import dev.seedlog.env.contract.TestWorld;
-import dev.seedlog.specs.broker.BrokerTest;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
@@ -21,7 +19,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Log levels are changed by Kafka's admin client while the node runs (KIP-412). */
-class BrokerLoggersTest extends BrokerTest {
+class BrokerLoggersTest extends RealSingleNodeTest {
 
     private static final long PATIENCE_SECONDS = 30;
     private static final ConfigResource LOGGERS = new ConfigResource(ConfigResource.Type.BROKER_LOGGER, "1");
@@ -29,14 +27,9 @@ class BrokerLoggersTest extends BrokerTest {
 
     private Admin admin;
 
-    @Override
-    protected TestWorld newWorld() {
-        return new RealNodeWorld();
-    }
-
     @BeforeEach
     void openAdmin() {
-        admin = Admin.create(Map.of("bootstrap.servers", node().bootstrap().toString()));
+        admin = Admin.create(Map.of("bootstrap.servers", cluster.bootstrapServers()));
     }
 
     @AfterEach

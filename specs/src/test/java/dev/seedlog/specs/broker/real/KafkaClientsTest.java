@@ -3,8 +3,6 @@ package dev.seedlog.specs.broker.real;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.seedlog.env.contract.TestWorld;
-import dev.seedlog.specs.broker.BrokerTest;
 import dev.seedlog.specs.broker.OnOneAndThreeShards;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -29,15 +27,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Kafka's own clients with a complete node on sockets and files. */
 @OnOneAndThreeShards
-class KafkaClientsTest extends BrokerTest {
+class KafkaClientsTest extends RealSingleNodeTest {
 
     private static final int RECORDS = 200;
     private static final long PATIENCE_MS = 30_000;
-
-    @Override
-    protected TestWorld newWorld() {
-        return new RealNodeWorld();
-    }
 
     @BeforeEach
     void createTopic() throws Exception {
@@ -61,10 +54,9 @@ class KafkaClientsTest extends BrokerTest {
     void aGroupResumesWhereItCommittedAfterACleanStop() throws Exception {
         produce(0, RECORDS, "none");
         consume("g", RECORDS);
-        node().stop();
-        world().runUntil("the node has stopped", () -> !node().running());
-        assertEquals(0, node().exitStatus());
-        startAgain();
+        node.stop();
+        assertEquals(0, node.exitStatus());
+        node.restart();
         produce(RECORDS, 2 * RECORDS, "none");
         assertEquals(expected(RECORDS, 2 * RECORDS), consume("g", RECORDS));
         assertEquals(expected(0, 2 * RECORDS), consume("other", 2 * RECORDS));
@@ -74,9 +66,8 @@ class KafkaClientsTest extends BrokerTest {
     void nothingAcknowledgedIsLostByAKill() throws Exception {
         produce(0, RECORDS, "lz4");
         consume("g", RECORDS);
-        node().kill();
-        world().runUntil("the node is dead", () -> !node().running());
-        startAgain();
+        node.kill();
+        node.restart();
         produce(RECORDS, 2 * RECORDS, "lz4");
         assertEquals(expected(RECORDS, 2 * RECORDS), consume("g", RECORDS));
         assertEquals(expected(0, 2 * RECORDS), consume("other", 2 * RECORDS));
@@ -89,7 +80,7 @@ class KafkaClientsTest extends BrokerTest {
     }
 
     private String bootstrap() {
-        return node().bootstrap().toString();
+        return cluster.bootstrapServers();
     }
 
     /** Produces keyed records with these numbers. Each is acknowledged. */

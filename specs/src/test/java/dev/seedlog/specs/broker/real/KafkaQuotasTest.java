@@ -3,8 +3,6 @@ package dev.seedlog.specs.broker.real;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.seedlog.env.contract.TestWorld;
-import dev.seedlog.specs.broker.BrokerTest;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -26,17 +24,12 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.junit.jupiter.api.Test;
 
 /** Kafka's clients are throttled by quotas that Kafka's admin client sets. */
-class KafkaQuotasTest extends BrokerTest {
+class KafkaQuotasTest extends RealSingleNodeTest {
 
     private static final long PATIENCE_SECONDS = 30;
     private static final int RECORD_BYTES = 10_000;
     private static final int RECORDS = 12;
     private static final ClientQuotaEntity SLOW = new ClientQuotaEntity(Map.of(ClientQuotaEntity.CLIENT_ID, "slow"));
-
-    @Override
-    protected TestWorld newWorld() {
-        return new RealNodeWorld();
-    }
 
     @Test
     void clientsAboveTheirQuotaAreThrottledAndLoseNothing() throws Exception {
@@ -71,7 +64,7 @@ class KafkaQuotasTest extends BrokerTest {
     }
 
     private Map<String, Object> settings() {
-        return new HashMap<>(Map.of("bootstrap.servers", node().bootstrap().toString(), "client.id", "slow",
+        return new HashMap<>(Map.of("bootstrap.servers", cluster.bootstrapServers(), "client.id", "slow",
                 "linger.ms", "0"));
     }
 

@@ -3,11 +3,9 @@ package dev.seedlog.specs.broker.real;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.seedlog.env.contract.TestWorld;
 import dev.seedlog.metric.MetricReport;
 import dev.seedlog.monitor.MonitorServer;
 import dev.seedlog.monitor.MonitoredNode;
-import dev.seedlog.specs.broker.BrokerTest;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -27,20 +25,15 @@ import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.Test;
 
 /** Kafka's own producer pushes its metrics to a node, which exports them to Prometheus. */
-class KafkaTelemetryTest extends BrokerTest {
+class KafkaTelemetryTest extends RealSingleNodeTest {
 
     private static final ConfigResource SUBSCRIPTION = new ConfigResource(ConfigResource.Type.CLIENT_METRICS, "all");
-
-    @Override
-    protected TestWorld newWorld() {
-        return new RealNodeWorld();
-    }
 
     private MonitoredNode monitored() {
         return new MonitoredNode() {
             @Override
             public MetricReport report(long timeoutMs) {
-                return ((RealNodeWorld.Node) node()).process().report(timeoutMs);
+                return node.metricReport();
             }
 
             @Override
@@ -64,7 +57,7 @@ class KafkaTelemetryTest extends BrokerTest {
     }
 
     private void subscribeToAll() throws Exception {
-        try (Admin admin = Admin.create(Map.of("bootstrap.servers", node().bootstrap().toString()))) {
+        try (Admin admin = Admin.create(Map.of("bootstrap.servers", cluster.bootstrapServers()))) {
             admin.incrementalAlterConfigs(Map.of(SUBSCRIPTION, List.of(
                     new AlterConfigOp(new ConfigEntry("metrics", "*"), AlterConfigOp.OpType.SET),
                     new AlterConfigOp(new ConfigEntry("interval.ms", "200"), AlterConfigOp.OpType.SET),
@@ -79,11 +72,11 @@ class KafkaTelemetryTest extends BrokerTest {
 
     @Test
     void theMetricsOfAProducerAreShown() throws Exception {
-        createTopic("orders", 1);
+        cluster.createTopic("orders", 1, 1);
         subscribeToAll();
         try (MonitorServer server = MonitorServer.start("127.0.0.1", 0, monitored());
                 KafkaProducer<String, String> producer = new KafkaProducer<>(Map.of("bootstrap.servers",
-                        node().bootstrap().toString(), "client.id", "app"), new StringSerializer(),
+                        cluster.bootstrapServers(), "client.id", "app"), new StringSerializer(),
                         new StringSerializer())) {
             for (int i = 0; i < 3; i++) {
                 producer.send(new ProducerRecord<>("orders", "value")).get(30, TimeUnit.SECONDS);
@@ -91,7 +84,7 @@ class KafkaTelemetryTest extends BrokerTest {
             String id = producer.clientInstanceId(Duration.ofSeconds(30)).toString();
             String labels = "{client_id=\"app\",client_instance_id=\"" + id + "\",client_software_name=\""
                     + "apache-kafka-java\"";
-            world().runUntil("the records are counted",
+            cluster.awaitUntil("the records are counted",
                     () -> scrape(server).stream()
                             .anyMatch(line -> line.startsWith("org_apache_kafka_producer_record_send_total" + labels)
                                     && line.endsWith(" 3.0")));

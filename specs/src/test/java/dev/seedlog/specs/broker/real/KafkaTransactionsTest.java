@@ -5,8 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.seedlog.env.contract.TestWorld;
-import dev.seedlog.specs.broker.BrokerTest;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -36,6 +34,7 @@ import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -43,16 +42,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Transactions of Kafka's own clients with a complete node on sockets and files. */
 @Timeout(60)
-class KafkaTransactionsTest extends BrokerTest {
+@Tag("slow")
+class KafkaTransactionsTest extends RealSingleNodeTest {
 
     private static final long PATIENCE_MS = 20_000;
 
     private Admin admin;
-
-    @Override
-    protected TestWorld newWorld() {
-        return new RealNodeWorld();
-    }
 
     @Override
     protected Map<String, String> config() {
@@ -260,6 +255,6 @@ class KafkaTransactionsTest extends BrokerTest {
     }
 
     private String bootstrap() {
-        return node().bootstrap().toString();
+        return cluster.bootstrapServers();
     }
 }

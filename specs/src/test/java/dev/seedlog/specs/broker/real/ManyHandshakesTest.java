@@ -4,10 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.management.UnixOperatingSystemMXBean;
-import dev.seedlog.env.contract.TestWorld;
 import dev.seedlog.real.TestCertificates;
-import dev.seedlog.specs.broker.BrokerTest;
 import dev.seedlog.specs.wire.Damage;
+import dev.seedlog.testkit.WireClient;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.message.ApiVersionsRequest;
 import java.io.DataInputStream;
@@ -28,12 +27,14 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManagerFactory;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Complete, damaged and interrupted TLS handshakes over sockets. {@code -Dseedlog.test.handshakes} sets their number.
  */
-class ManyHandshakesTest extends BrokerTest {
+@Tag("slow")
+class ManyHandshakesTest extends RealSingleNodeTest {
 
     private static final int HANDSHAKES = Integer.getInteger("seedlog.test.handshakes", 100);
     private static final long MAX_GROWTH_BYTES = 4L * 1024 * 1024;
@@ -43,16 +44,10 @@ class ManyHandshakesTest extends BrokerTest {
     private final Random random = new Random(21);
 
     @Override
-    protected TestWorld newWorld() {
-        return new RealNodeWorld();
-    }
-
-    @Override
     protected Map<String, String> config() {
         try {
             Map<String, String> config = new TreeMap<>(certificates.settings(certificates.node()));
             config.putAll(Map.of("listeners", "SSL://localhost:0,CONTROLLER://localhost:0",
-                    "advertised.listeners", "SSL://localhost:0",
                     "listener.security.protocol.map", "SSL:SSL,CONTROLLER:PLAINTEXT"));
             return config;
         } catch (IOException e) {
@@ -68,7 +63,7 @@ class ManyHandshakesTest extends BrokerTest {
         long files = openFiles();
         long memory = usedBytes();
         shakeHands(context, HANDSHAKES);
-        world().runUntil("the node has closed all connections", () -> openFiles() <= files);
+        cluster.awaitUntil("the node has closed all connections", () -> openFiles() <= files);
         long growth = usedBytes() - memory;
         assertTrue(growth < MAX_GROWTH_BYTES, "memory has grown by " + growth + " bytes");
         shakeHands(context, KINDS);
@@ -98,11 +93,12 @@ class ManyHandshakesTest extends BrokerTest {
     /** Completes a handshake and a request. */
     private void complete(SSLContext context, String protocol) throws IOException {
         try (SSLSocket socket = (SSLSocket) context.getSocketFactory().createSocket("localhost",
-                node().bootstrap().port())) {
+                node.address().port())) {
             // Otherwise the request waits up to 40 ms for an acknowledgement of the handshake.
             socket.setTcpNoDelay(true);
             socket.setEnabledProtocols(new String[] {protocol});
-            socket.getOutputStream().write(frame(Api.API_VERSIONS, 0, 7, ApiVersionsRequest.builder().build()));
+            socket.getOutputStream()
+                    .write(WireClient.frame(Api.API_VERSIONS, 0, 7, ApiVersionsRequest.builder().build()));
             DataInputStream response = new DataInputStream(socket.getInputStream());
             assertTrue(response.readInt() > 0);
             assertEquals(7, response.readInt());
@@ -122,7 +118,7 @@ class ManyHandshakesTest extends BrokerTest {
     }
 
     private void breakOff(byte[] hello, int kind) throws IOException {
-        try (Socket socket = new Socket("localhost", node().bootstrap().port())) {
+        try (Socket socket = new Socket("localhost", node.address().port())) {
             OutputStream out = socket.getOutputStream();
             switch (kind) {
                 case 2 -> out.write(hello, 0, 1 + random.nextInt(hello.length - 1));
@@ -132,7 +128,7 @@ class ManyHandshakesTest extends BrokerTest {
                     // The server has sent its certificate, and waits for the client.
                     assertEquals(22, socket.getInputStream().read());
                 }
-                default -> out.write(frame(Api.API_VERSIONS, 0, 7, ApiVersionsRequest.builder().build()));
+                default -> out.write(WireClient.frame(Api.API_VERSIONS, 0, 7, ApiVersionsRequest.builder().build()));
             }
         }
     }

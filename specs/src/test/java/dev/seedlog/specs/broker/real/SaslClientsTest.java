@@ -6,8 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.seedlog.env.contract.TestWorld;
-import dev.seedlog.specs.broker.BrokerTest;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -36,7 +34,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Kafka's own clients log in to a whole node with SASL. */
-class SaslClientsTest extends BrokerTest {
+class SaslClientsTest extends RealSingleNodeTest {
 
     private static final String PLAIN = "org.apache.kafka.common.security.plain.PlainLoginModule required ";
     private static final String SCRAM = "org.apache.kafka.common.security.scram.ScramLoginModule required ";
@@ -45,14 +43,8 @@ class SaslClientsTest extends BrokerTest {
     private static final long PATIENCE_SECONDS = 30;
 
     @Override
-    protected TestWorld newWorld() {
-        return new RealNodeWorld();
-    }
-
-    @Override
     protected Map<String, String> config() {
         return Map.of("listeners", "SASL_PLAINTEXT://localhost:0,PLAINTEXT://localhost:0,CONTROLLER://localhost:0",
-                "advertised.listeners", "SASL_PLAINTEXT://localhost:0,PLAINTEXT://localhost:0",
                 "listener.security.protocol.map",
                 "SASL_PLAINTEXT:SASL_PLAINTEXT,PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT",
                 "sasl.enabled.mechanisms", "PLAIN,SCRAM-SHA-256,SCRAM-SHA-512",
@@ -61,7 +53,7 @@ class SaslClientsTest extends BrokerTest {
     }
 
     private Map<String, Object> client(String mechanism, String module, String name, String password) {
-        return new HashMap<>(Map.of("bootstrap.servers", node().bootstrap().toString(), "security.protocol",
+        return new HashMap<>(Map.of("bootstrap.servers", cluster.bootstrapServers(), "security.protocol",
                 "SASL_PLAINTEXT", "sasl.mechanism", mechanism, "sasl.jaas.config",
                 module + "username=\"" + name + "\" password=\"" + password + "\";"));
     }
@@ -116,9 +108,11 @@ class SaslClientsTest extends BrokerTest {
         token.setKey(key.getPrivateKey());
         Path file = Files.writeString(folder.resolve("token"), token.getCompactSerialization());
 
-        restartWith("sasl.enabled.mechanisms", "PLAIN,OAUTHBEARER", "sasl.oauthbearer.jwks.endpoint.url",
-                keys.toUri().toString(), "listener.name.sasl_plaintext.oauthbearer.sasl.server.callback.handler.class",
-                "org.apache.kafka.common.security.oauthbearer.OAuthBearerValidatorCallbackHandler");
+        node.config("sasl.enabled.mechanisms", "PLAIN,OAUTHBEARER")
+                .config("sasl.oauthbearer.jwks.endpoint.url", keys.toUri().toString())
+                .config("listener.name.sasl_plaintext.oauthbearer.sasl.server.callback.handler.class",
+                        "org.apache.kafka.common.security.oauthbearer.OAuthBearerValidatorCallbackHandler")
+                .restart();
         Map<String, Object> client = client("OAUTHBEARER", TOKEN, "", "");
         client.put("sasl.jaas.config", TOKEN + ";");
         client.put("sasl.login.callback.handler.class",
@@ -134,7 +128,7 @@ class SaslClientsTest extends BrokerTest {
 
     @Test
     void aDelegationToken() throws Exception {
-        restartWith("delegation.token.secret.key", "secret of the cluster");
+        node.config("delegation.token.secret.key", "secret of the cluster").restart();
         try (Admin alice = Admin.create(client("PLAIN", PLAIN, "alice", "secret of alice"))) {
             DelegationToken token = alice.createDelegationToken(new CreateDelegationTokenOptions()
                     .renewers(List.of(new KafkaPrincipal("User", "bob")))).delegationToken()

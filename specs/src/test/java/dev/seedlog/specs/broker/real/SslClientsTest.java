@@ -4,11 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.seedlog.env.contract.TestWorld;
-import dev.seedlog.metric.MetricNumbers;
 import dev.seedlog.real.TestCertificates;
 import dev.seedlog.real.tls.CertificateAuthority;
-import dev.seedlog.specs.broker.BrokerTest;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.security.GeneralSecurityException;
@@ -36,10 +33,12 @@ import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.SslAuthenticationException;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Kafka's own clients with a complete node over TLS. */
-class SslClientsTest extends BrokerTest {
+@Tag("slow")
+class SslClientsTest extends RealSingleNodeTest {
 
     private static final long PATIENCE_SECONDS = 30;
     private static final int RECORD_BYTES = 100_000;
@@ -48,16 +47,10 @@ class SslClientsTest extends BrokerTest {
     private final TestCertificates certificates = TestCertificates.get();
 
     @Override
-    protected TestWorld newWorld() {
-        return new RealNodeWorld();
-    }
-
-    @Override
     protected Map<String, String> config() {
         try {
             Map<String, String> config = new TreeMap<>(certificates.settings(certificates.node()));
             config.putAll(Map.of("listeners", "SSL://localhost:0,CONTROLLER://localhost:0",
-                    "advertised.listeners", "SSL://localhost:0",
                     "listener.security.protocol.map", "SSL:SSL,CONTROLLER:SSL",
                     "listener.name.ssl.ssl.client.auth", "required", "ssl.allow.dn.changes", "true",
                     "ssl.allow.san.changes", "true"));
@@ -69,13 +62,13 @@ class SslClientsTest extends BrokerTest {
 
     private Map<String, Object> client(CertificateAuthority.Issued own) throws Exception {
         Map<String, Object> settings = new HashMap<>(certificates.settings(own));
-        settings.put("bootstrap.servers", node().bootstrap().toString());
+        settings.put("bootstrap.servers", cluster.bootstrapServers());
         settings.put("security.protocol", "SSL");
         return settings;
     }
 
     private double logins(String outcome) {
-        return MetricNumbers.of(((RealNodeWorld.Node) node()).process().report(60_000))
+        return node.metrics()
                 .get("kafka.server:type=socket-server-metrics,listener=SSL,networkProcessor=0." + outcome
                         + "-authentication-total");
     }
@@ -126,7 +119,7 @@ class SslClientsTest extends BrokerTest {
                     set(prefix + "certificate.chain", certificates.elsewhere().certificatesAsPem())))).all()
                     .get(PATIENCE_SECONDS, TimeUnit.SECONDS);
         }
-        world().runUntil("it has the new certificate", () -> nameOfNode().equals("CN=elsewhere,O=Test"));
+        cluster.awaitUntil("it has the new certificate", () -> nameOfNode().equals("CN=elsewhere,O=Test"));
     }
 
     private static AlterConfigOp set(String name, String value) {
@@ -154,8 +147,8 @@ class SslClientsTest extends BrokerTest {
                     return new X509Certificate[0];
                 }
             }}, null);
-            try (SSLSocket socket = (SSLSocket) context.getSocketFactory().createSocket(node().bootstrap().host(),
-                    node().bootstrap().port())) {
+            try (SSLSocket socket = (SSLSocket) context.getSocketFactory().createSocket(node.address().host(),
+                    node.address().port())) {
                 socket.startHandshake();
             }
         } catch (IOException e) {
