@@ -54,7 +54,9 @@ public final class StandardAuthorizer implements Authorizer {
         this.denials = new DenialLog(clock);
     }
 
-    /** The authorizer in a node's configuration. */
+    /**
+     * The authorizer in a node's configuration. Without {@code authorizer.class.name}, every client may do everything.
+     */
     public static Authorizer of(NodeConfig node, MetadataView metadata, Clock clock, MemoryBudget budget) {
         return node.config().getRequiredString(BrokerConfigKeys.AUTHORIZER_CLASS_NAME).isEmpty() ? NONE
                 : new StandardAuthorizer(metadata, node.superUsers(),

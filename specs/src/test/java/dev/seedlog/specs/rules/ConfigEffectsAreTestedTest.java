@@ -63,7 +63,7 @@ class ConfigEffectsAreTestedTest {
     @Test
     void theClassWhereASettingActsNamesItsKey() throws IOException {
         List<Path> sources = new ArrayList<>();
-        for (String module : ModuleRule.MODULES) {
+        for (String module : List.of("core", "net-real", "net-real/cli")) {
             try (Stream<Path> all = Files.walk(Project.ROOT.resolve(module).resolve("src/main/java"))) {
                 all.forEach(sources::add);
             }
