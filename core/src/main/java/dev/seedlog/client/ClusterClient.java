@@ -223,10 +223,10 @@ public final class ClusterClient {
         } else {
             requestMetadata();
         }
-        tellUsers();
+        notifyUsers();
     }
 
-    private void tellUsers() {
+    private void notifyUsers() {
         users.forEach(Runnable::run);
     }
 
@@ -268,7 +268,7 @@ public final class ClusterClient {
             if (wanted && !asking && !refresh.armed()) {
                 ask();
             }
-            tellUsers();
+            notifyUsers();
         }
 
         @Override

@@ -41,7 +41,7 @@ final class GroupMembership {
     private @Nullable String protocolName;
     private long round;
     private boolean prepared;
-    private boolean beating;
+    private boolean isHeartbeatInFlight;
     private boolean rejoin;
 
     /** The consumer that uses the membership. */
@@ -79,7 +79,7 @@ final class GroupMembership {
         this.requests = new GroupRequests(settings);
         this.backoffNanos = cluster.settings().minBackoffNanos();
         this.lookup = new CoordinatorLookup(env, cluster, settings.groupId(), backoffNanos, new Found());
-        this.heartbeat = env.timers().create("heartbeat", this::beat);
+        this.heartbeat = env.timers().create("heartbeat", this::sendHeartbeat);
         this.retry = env.timers().create("join retry", this::advance);
     }
 
@@ -281,7 +281,7 @@ final class GroupMembership {
         }
     }
 
-    private void beat() {
+    private void sendHeartbeat() {
         boolean due = generation.known() && (state == MemberState.STABLE || state == MemberState.UNJOINED
                 || state == MemberState.PREPARING);
         if (!due) {
@@ -289,12 +289,13 @@ final class GroupMembership {
         }
         heartbeat.startIn(Nanos.ofMillis(settings.heartbeatIntervalMs()));
         ClientChannel channel = lookup.channel();
-        if (!beating && channel != null) {
-            beating = channel.send(Api.HEARTBEAT, requests.heartbeat(generation), new HeartbeatReceiver(generation));
+        if (!isHeartbeatInFlight && channel != null) {
+            isHeartbeatInFlight =
+                    channel.send(Api.HEARTBEAT, requests.heartbeat(generation), new HeartbeatReceiver(generation));
         }
     }
 
-    private void beaten(GroupGeneration in, ErrorCode error) {
+    private void onHeartbeatResponse(GroupGeneration in, ErrorCode error) {
         switch (error) {
             case NONE -> {
                 // The next heartbeat is due after a whole interval.
@@ -387,15 +388,15 @@ final class GroupMembership {
         @Override
         public void onResponse(WireReader body, short version) {
             ErrorCode error = ErrorCode.forCode(HeartbeatResponse.read(body, version).errorCode());
-            beating = false;
+            isHeartbeatInFlight = false;
             if (state != MemberState.LEAVING && state != MemberState.STOPPED) {
-                beaten(sentIn, error);
+                onHeartbeatResponse(sentIn, error);
             }
         }
 
         @Override
         public void onLost(CloseReason why) {
-            beating = false;
+            isHeartbeatInFlight = false;
             lookup.invalidate();
         }
     }

@@ -75,7 +75,7 @@ final class TransactionOffsets {
     }
 
     /** Sends the pending offsets, unless a request is in flight. */
-    void advance(ProducerSession session, TransactionProtocol protocol) {
+    void advance(ProducerSession session, TransactionVersion protocol) {
         ClientChannel channel =
                 pending.isEmpty() || awaited != null || retry.armed() ? null : requireLookup().channel();
         if (channel == null) {

@@ -49,7 +49,7 @@ public final class TransactionalProducer {
     private final TreeSet<TopicPartition> missing = new TreeSet<>();
     private final TreeSet<TopicPartition> added = new TreeSet<>();
     private TransactionState state = TransactionState.INITIALIZING;
-    private TransactionProtocol protocol = TransactionProtocol.V1;
+    private TransactionVersion protocol = TransactionVersion.V1;
     private ProducerSession session = ProducerSession.NONE;
     private @Nullable String addedGroup;
     private boolean asking;
@@ -92,13 +92,13 @@ public final class TransactionalProducer {
     /** Begins a transaction. The state must be {@link TransactionState#READY}. */
     public void begin() {
         become(TransactionState.IN_TRANSACTION);
-        protocol = TransactionProtocol.of(cluster);
+        protocol = TransactionVersion.of(cluster);
     }
 
     /** Adds a batch to the transaction. {@link #advance} sends it. */
     public void add(ProducerBatch batch) {
         requireOpen();
-        if (protocol == TransactionProtocol.V2) {
+        if (protocol == TransactionVersion.V2) {
             opened = true;
         } else if (!added.contains(batch.partition())) {
             missing.add(batch.partition());
@@ -109,7 +109,7 @@ public final class TransactionalProducer {
     /** Adds the offsets of a consumer to the transaction. All offsets of a transaction must belong to one group. */
     public void sendOffsets(ConsumerGroupMetadata group, SortedMap<TopicPartition, Long> positions) {
         requireOpen();
-        opened |= protocol == TransactionProtocol.V2;
+        opened |= protocol == TransactionVersion.V2;
         offsets.add(group, positions);
     }
 
@@ -178,7 +178,7 @@ public final class TransactionalProducer {
     }
 
     private boolean isGroupAdded() {
-        return protocol == TransactionProtocol.V2 || requireNonNull(offsets.pendingGroup()).equals(addedGroup);
+        return protocol == TransactionVersion.V2 || requireNonNull(offsets.pendingGroup()).equals(addedGroup);
     }
 
     /** Sends AddPartitionsToTxn or AddOffsetsToTxn if protocol V1 requires it. */
@@ -356,7 +356,7 @@ public final class TransactionalProducer {
         @Override
         public boolean admits(TopicPartition partition) {
             boolean open = state == TransactionState.IN_TRANSACTION || state == TransactionState.COMMITTING;
-            return open && (protocol == TransactionProtocol.V2 || added.contains(partition));
+            return open && (protocol == TransactionVersion.V2 || added.contains(partition));
         }
 
         @Override
@@ -502,7 +502,7 @@ public final class TransactionalProducer {
         @Override
         ErrorCode read(WireReader body, short version) {
             EndTxnResponse response = EndTxnResponse.read(body, version);
-            next = protocol == TransactionProtocol.V1 ? session
+            next = protocol == TransactionVersion.V1 ? session
                     : new ProducerSession(response.producerId(), response.producerEpoch());
             return ErrorCode.forCode(response.errorCode());
         }
@@ -514,7 +514,7 @@ public final class TransactionalProducer {
 
         @Override
         void rejected(ErrorCode error) {
-            boolean neverOpened = protocol == TransactionProtocol.V1 && added.isEmpty() && addedGroup == null;
+            boolean neverOpened = protocol == TransactionVersion.V1 && added.isEmpty() && addedGroup == null;
             if (state == TransactionState.COMMITTING && error == ErrorCode.TRANSACTION_ABORTABLE) {
                 fail(error);
             } else if (state == TransactionState.ABORTING && error == ErrorCode.INVALID_TXN_STATE && neverOpened) {

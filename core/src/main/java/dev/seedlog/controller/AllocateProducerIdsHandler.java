@@ -16,7 +16,7 @@ public final class AllocateProducerIdsHandler {
 
     /** The request as nodes send it to the active controller. */
     public static final ControllerCall<AllocateProducerIdsRequest, AllocateProducerIdsResponse> CALL =
-            new SimpleCall<>(Api.ALLOCATE_PRODUCER_IDS, AllocateProducerIdsRequest::read,
+            new SimpleControllerCall<>(Api.ALLOCATE_PRODUCER_IDS, AllocateProducerIdsRequest::read,
                     AllocateProducerIdsResponse::read,
                     (call, request) -> decide(call.controller().image(), request),
                     rejection -> AllocateProducerIdsResponse.ofError(rejection.error()),

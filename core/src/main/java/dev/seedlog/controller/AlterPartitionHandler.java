@@ -34,7 +34,7 @@ public final class AlterPartitionHandler {
 
     /** The request as nodes send it to the active controller. */
     public static final ControllerCall<AlterPartitionRequest, AlterPartitionResponse> CALL =
-            new SimpleCall<>(Api.ALTER_PARTITION, AlterPartitionRequest::read, AlterPartitionResponse::read,
+            new SimpleControllerCall<>(Api.ALTER_PARTITION, AlterPartitionRequest::read, AlterPartitionResponse::read,
                     (call, request) -> new AlterPartitionHandler(call.controller().image(), call.controller().schema())
                             .decide(request),
                     rejection -> AlterPartitionResponse.ofError(rejection.error()),

@@ -45,7 +45,8 @@ public final class AlterPartitionReassignmentsHandler {
      */
     public static final ControllerCall<ListPartitionReassignmentsRequest,
             ListPartitionReassignmentsResponse> LIST_CALL =
-                    new SimpleCall<>(Api.LIST_PARTITION_REASSIGNMENTS, ListPartitionReassignmentsRequest::read,
+                    new SimpleControllerCall<>(Api.LIST_PARTITION_REASSIGNMENTS,
+                            ListPartitionReassignmentsRequest::read,
                             ListPartitionReassignmentsResponse::read,
                             (call, request) -> new AlterPartitionReassignmentsHandler(call.controller().image(),
                                     call.controller().schema()).list(request),

@@ -31,7 +31,7 @@ public final class AssignReplicasToDirsHandler {
 
     /** The request as nodes send it to the active controller. */
     public static final ControllerCall<AssignReplicasToDirsRequest, AssignReplicasToDirsResponse> CALL =
-            new SimpleCall<>(Api.ASSIGN_REPLICAS_TO_DIRS, AssignReplicasToDirsRequest::read,
+            new SimpleControllerCall<>(Api.ASSIGN_REPLICAS_TO_DIRS, AssignReplicasToDirsRequest::read,
                     AssignReplicasToDirsResponse::read,
                     (call, request) -> new AssignReplicasToDirsHandler(call.controller().image(),
                             call.controller().schema(), call.controller().sessions(), call.at().nowNanos())

@@ -25,7 +25,8 @@ public final class BrokerHeartbeatHandler {
 
     /** The request as nodes send it to the active controller. */
     public static final ControllerCall<BrokerHeartbeatRequest, BrokerHeartbeatResponse> CALL =
-            new SimpleCall<>(Api.BROKER_HEARTBEAT, BrokerHeartbeatRequest::read, BrokerHeartbeatResponse::read,
+            new SimpleControllerCall<>(Api.BROKER_HEARTBEAT, BrokerHeartbeatRequest::read,
+                    BrokerHeartbeatResponse::read,
                     (call, request) -> new BrokerHeartbeatHandler(call.controller().image(),
                             call.controller().schema(), call.controller().sessions())
                             .decide(request, call.controller().registrationOffset(request.brokerId()), call.at()),

@@ -37,7 +37,8 @@ public final class BrokerRegistrationHandler {
 
     /** The request as nodes send it to the active controller. */
     public static final ControllerCall<BrokerRegistrationRequest, BrokerRegistrationResponse> CALL =
-            new SimpleCall<>(Api.BROKER_REGISTRATION, BrokerRegistrationRequest::read, BrokerRegistrationResponse::read,
+            new SimpleControllerCall<>(Api.BROKER_REGISTRATION, BrokerRegistrationRequest::read,
+                    BrokerRegistrationResponse::read,
                     (call, request) -> new BrokerRegistrationHandler(call.controller().image(),
                             call.controller().settings(), call.controller().schema(), call.controller().sessions())
                             .decide(request, call.at()),

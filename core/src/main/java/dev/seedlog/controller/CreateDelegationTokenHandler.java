@@ -30,7 +30,7 @@ public final class CreateDelegationTokenHandler {
 
     /** The request as nodes send it to the active controller. */
     public static final ControllerCall<CreateDelegationTokenRequest, CreateDelegationTokenResponse> CALL =
-            new SimpleCall<>(Api.CREATE_DELEGATION_TOKEN, CreateDelegationTokenRequest::read,
+            new SimpleControllerCall<>(Api.CREATE_DELEGATION_TOKEN, CreateDelegationTokenRequest::read,
                     CreateDelegationTokenHandler::read,
                     (call, request) -> new CreateDelegationTokenHandler(call.controller().image(),
                             call.controller().delegationTokens(), call.controller().random())

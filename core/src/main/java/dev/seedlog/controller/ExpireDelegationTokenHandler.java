@@ -23,7 +23,7 @@ public final class ExpireDelegationTokenHandler {
 
     /** The request as nodes send it to the active controller. */
     public static final ControllerCall<ExpireDelegationTokenRequest, ExpireDelegationTokenResponse> CALL =
-            new SimpleCall<>(Api.EXPIRE_DELEGATION_TOKEN, ExpireDelegationTokenHandler::read,
+            new SimpleControllerCall<>(Api.EXPIRE_DELEGATION_TOKEN, ExpireDelegationTokenHandler::read,
                     ExpireDelegationTokenResponse::read,
                     (call, request) -> new ExpireDelegationTokenHandler(call.controller().image(),
                             call.controller().delegationTokens())

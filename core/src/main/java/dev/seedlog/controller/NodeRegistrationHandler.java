@@ -23,7 +23,7 @@ public final class NodeRegistrationHandler {
 
     /** ControllerRegistration as nodes send it to the active controller. */
     public static final ControllerCall<ControllerRegistrationRequest, ControllerRegistrationResponse> REGISTER_CALL =
-            new SimpleCall<>(Api.CONTROLLER_REGISTRATION, ControllerRegistrationRequest::read,
+            new SimpleControllerCall<>(Api.CONTROLLER_REGISTRATION, ControllerRegistrationRequest::read,
                     ControllerRegistrationResponse::read,
                     (call, request) -> register(call.controller().image(), request),
                     rejection -> ControllerRegistrationResponse.builder().errorCode(rejection.error().code())
@@ -31,7 +31,8 @@ public final class NodeRegistrationHandler {
                     ControllerRegistrationResponse::errorCode);
     /** UnregisterBroker as nodes send it to the active controller. */
     public static final ControllerCall<UnregisterBrokerRequest, UnregisterBrokerResponse> UNREGISTER_CALL =
-            new SimpleCall<>(Api.UNREGISTER_BROKER, UnregisterBrokerRequest::read, UnregisterBrokerResponse::read,
+            new SimpleControllerCall<>(Api.UNREGISTER_BROKER, UnregisterBrokerRequest::read,
+                    UnregisterBrokerResponse::read,
                     (call, request) -> unregister(call.controller().image(), call.controller().schema(), request),
                     rejection -> UnregisterBrokerResponse.builder().errorCode(rejection.error().code())
                             .errorMessage(rejection.message()).build(),

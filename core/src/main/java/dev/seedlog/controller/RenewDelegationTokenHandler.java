@@ -18,7 +18,7 @@ public final class RenewDelegationTokenHandler {
 
     /** The request as nodes send it to the active controller. */
     public static final ControllerCall<RenewDelegationTokenRequest, RenewDelegationTokenResponse> CALL =
-            new SimpleCall<>(Api.RENEW_DELEGATION_TOKEN, RenewDelegationTokenHandler::read,
+            new SimpleControllerCall<>(Api.RENEW_DELEGATION_TOKEN, RenewDelegationTokenHandler::read,
                     RenewDelegationTokenResponse::read,
                     (call, request) -> new RenewDelegationTokenHandler(call.controller().image(),
                             call.controller().delegationTokens())

@@ -41,7 +41,7 @@ public final class UpdateFeaturesHandler {
 
     /** The request as nodes send it to the active controller. */
     public static final ControllerCall<UpdateFeaturesRequest, UpdateFeaturesResponse> CALL =
-            new SimpleCall<>(Api.UPDATE_FEATURES, UpdateFeaturesRequest::read, UpdateFeaturesResponse::read,
+            new SimpleControllerCall<>(Api.UPDATE_FEATURES, UpdateFeaturesRequest::read, UpdateFeaturesResponse::read,
                     (call, request) -> new UpdateFeaturesHandler(call.controller().image(),
                             call.controller().supported(), call.controller().settings().minInSyncReplicas())
                             .decide(request, call.version()),

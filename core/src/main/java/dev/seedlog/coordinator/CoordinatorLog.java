@@ -3,7 +3,7 @@ package dev.seedlog.coordinator;
 import dev.seedlog.base.BufferSlice;
 import dev.seedlog.env.Clock;
 import dev.seedlog.machine.MachineLog;
-import dev.seedlog.machine.Producer;
+import dev.seedlog.machine.ProducerIdAndEpoch;
 import dev.seedlog.machine.RecordCodec;
 import dev.seedlog.machine.Rejection;
 import dev.seedlog.metric.CommitTimes;
@@ -97,7 +97,7 @@ final class CoordinatorLog<T> implements MachineLog<T> {
             return LOST;
         }
         builder.begin(0, compression);
-        Producer producer = codec.producerOf(records.get(0));
+        ProducerIdAndEpoch producer = codec.producerOf(records.get(0));
         if (producer != null) {
             builder.producer(producer.id(), producer.epoch(), RecordBatch.NO_SEQUENCE).transactional(true);
         }

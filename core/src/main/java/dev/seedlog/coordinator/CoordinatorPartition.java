@@ -11,7 +11,7 @@ import dev.seedlog.machine.Decision;
 import dev.seedlog.machine.MachineHost;
 import dev.seedlog.machine.MachineRejections;
 import dev.seedlog.machine.MachineState;
-import dev.seedlog.machine.Producer;
+import dev.seedlog.machine.ProducerIdAndEpoch;
 import dev.seedlog.machine.Rejection;
 import dev.seedlog.machine.Reply;
 import dev.seedlog.metadata.MetadataImage;
@@ -156,7 +156,7 @@ final class CoordinatorPartition<T, M extends CoordinatorMachine<T>> {
     }
 
     /** Like {@link #submit}, for records in a producer's transaction. A newer producer epoch fences the older one. */
-    <A> void submitInTransaction(Producer producer, Function<M, Command<T, A>> command, Reply<A> reply) {
+    <A> void submitInTransaction(ProducerIdAndEpoch producer, Function<M, Command<T, A>> command, Reply<A> reply) {
         if (leader.log().producers().isFenced(producer.id(), producer.epoch())) {
             reply.reject(Rejection.of(ErrorCode.INVALID_PRODUCER_EPOCH));
             return;

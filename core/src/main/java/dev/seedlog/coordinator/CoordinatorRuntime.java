@@ -6,7 +6,7 @@ import dev.seedlog.env.ShardEnv;
 import dev.seedlog.machine.Command;
 import dev.seedlog.machine.CoordinatorMachine;
 import dev.seedlog.machine.MachineRejections;
-import dev.seedlog.machine.Producer;
+import dev.seedlog.machine.ProducerIdAndEpoch;
 import dev.seedlog.machine.RecordCodec;
 import dev.seedlog.machine.Reply;
 import dev.seedlog.metadata.MetadataDelta;
@@ -125,7 +125,7 @@ public final class CoordinatorRuntime<T, M extends CoordinatorMachine<T>> implem
     }
 
     /** Like {@link #submit}, for records that take effect when the producer's transaction is committed. */
-    public <A> void submitInTransaction(String key, Producer producer,
+    public <A> void submitInTransaction(String key, ProducerIdAndEpoch producer,
             Function<M, Command<T, A>> command, Reply<A> reply) {
         CoordinatorPartition<T, M> partition = led.get(partitionFor(key));
         if (partition == null) {

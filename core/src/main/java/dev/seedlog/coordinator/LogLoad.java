@@ -10,7 +10,7 @@ import dev.seedlog.log.LogRead;
 import dev.seedlog.log.PartitionLog;
 import dev.seedlog.log.file.CorruptFileException;
 import dev.seedlog.log.file.LogDirectoryOffline;
-import dev.seedlog.machine.Producer;
+import dev.seedlog.machine.ProducerIdAndEpoch;
 import dev.seedlog.machine.RecordCodec;
 import dev.seedlog.record.BadBatchException;
 import dev.seedlog.record.BatchCursor;
@@ -190,7 +190,7 @@ final class LogLoad<T> {
             return;
         }
         target.replay(batch.isTransactional() ? codec.inTransaction(record,
-                new Producer(batch.producerId(), batch.producerEpoch())) : record, records.offset());
+                new ProducerIdAndEpoch(batch.producerId(), batch.producerEpoch())) : record, records.offset());
     }
 
     private void warnOfUnsupportedType() {

@@ -74,7 +74,7 @@ public final class ControllerChannel implements ControllerGateway {
     /** Whether the latest connection was established. */
     private boolean wasEstablished;
     private Runnable onLost = () -> {};
-    private boolean pumping;
+    private boolean isSending;
     private boolean closed;
 
     /**
@@ -91,7 +91,7 @@ public final class ControllerChannel implements ControllerGateway {
         this.location = location;
         this.attemptNanos = attemptNanos;
         this.metrics = metrics;
-        this.timer = env.timers().create("controller channel", this::pump);
+        this.timer = env.timers().create("controller channel", this::sendQueued);
     }
 
     /** Adds a callback for connections that were closed by the peer or the network. */
@@ -115,7 +115,7 @@ public final class ControllerChannel implements ControllerGateway {
                 call.client().whenAbandoned(() -> drop(number));
             }
             earliestDeadlineNanos = Math.min(earliestDeadlineNanos, deadline);
-            pump();
+            sendQueued();
         }
     }
 
@@ -138,7 +138,7 @@ public final class ControllerChannel implements ControllerGateway {
     public void locationChanged() {
         retryAtNanos = Long.MIN_VALUE;
         retryNanos = FIRST_RETRY_NANOS;
-        pump();
+        sendQueued();
     }
 
     /** Stops sending, and fails the pending requests. */
@@ -154,11 +154,11 @@ public final class ControllerChannel implements ControllerGateway {
         }
     }
 
-    private void pump() {
-        if (pumping || closed) {
+    private void sendQueued() {
+        if (isSending || closed) {
             return;
         }
-        pumping = true;
+        isSending = true;
         try {
             expire();
             if (connection != null && hasMoved()) {
@@ -168,7 +168,7 @@ public final class ControllerChannel implements ControllerGateway {
                 LOG.trace("{} requests wait for the controller", waiting.size());
             }
         } finally {
-            pumping = false;
+            isSending = false;
         }
         arm();
     }
@@ -420,7 +420,7 @@ public final class ControllerChannel implements ControllerGateway {
         @Override
         public void onResponse(WireReader body, short responded) {
             if (isDone()) {
-                pump();
+                sendQueued();
                 return;
             }
             A response;
@@ -430,14 +430,14 @@ public final class ControllerChannel implements ControllerGateway {
                 EnvelopeResponse envelope = EnvelopeResponse.read(body, responded);
                 if (envelope.responseData() == null) {
                     reject(Rejection.of(ErrorCode.forCode(envelope.errorCode())));
-                    pump();
+                    sendQueued();
                     return;
                 }
                 response = read(Envelope.bodyOf(envelope.responseData(), requireCall().api(), version));
             }
             if (response == null) {
                 reject(Rejection.of(ErrorCode.UNKNOWN_SERVER_ERROR));
-                pump();
+                sendQueued();
                 return;
             }
             if (requireCall().error(response) == ErrorCode.NOT_CONTROLLER.code()) {
@@ -445,7 +445,7 @@ public final class ControllerChannel implements ControllerGateway {
                 return;
             }
             respond(response);
-            pump();
+            sendQueued();
         }
 
         /**

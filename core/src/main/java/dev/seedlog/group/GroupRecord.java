@@ -1,6 +1,6 @@
 package dev.seedlog.group;
 
-import dev.seedlog.machine.Producer;
+import dev.seedlog.machine.ProducerIdAndEpoch;
 import dev.seedlog.wire.WireMessage;
 import dev.seedlog.wire.coordinator.CoordinatorRecordType;
 import dev.seedlog.wire.coordinator.OffsetCommitKey;
@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param producer the producer if the record belongs to a transaction, otherwise null
  */
 public record GroupRecord(CoordinatorRecordType type, WireMessage key, @Nullable WireMessage value,
-        @Nullable Producer producer) {
+        @Nullable ProducerIdAndEpoch producer) {
 
     /** A record outside of a transaction. */
     public GroupRecord(CoordinatorRecordType type, WireMessage key, @Nullable WireMessage value) {
@@ -29,7 +29,7 @@ public record GroupRecord(CoordinatorRecordType type, WireMessage key, @Nullable
     }
 
     /** This record as a part of a transaction. */
-    public GroupRecord in(@Nullable Producer transaction) {
+    public GroupRecord in(@Nullable ProducerIdAndEpoch transaction) {
         return new GroupRecord(type, key, value, transaction);
     }
 }

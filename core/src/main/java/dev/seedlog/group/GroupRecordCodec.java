@@ -1,7 +1,7 @@
 package dev.seedlog.group;
 
 import dev.seedlog.base.BufferSlice;
-import dev.seedlog.machine.Producer;
+import dev.seedlog.machine.ProducerIdAndEpoch;
 import dev.seedlog.machine.RecordCodec;
 import dev.seedlog.wire.WireReader;
 import dev.seedlog.wire.WireWriter;
@@ -63,12 +63,12 @@ public final class GroupRecordCodec implements RecordCodec<GroupRecord> {
     }
 
     @Override
-    public GroupRecord inTransaction(GroupRecord record, Producer producer) {
+    public GroupRecord inTransaction(GroupRecord record, ProducerIdAndEpoch producer) {
         return record.in(producer);
     }
 
     @Override
-    public @Nullable Producer producerOf(GroupRecord record) {
+    public @Nullable ProducerIdAndEpoch producerOf(GroupRecord record) {
         return record.producer();
     }
 

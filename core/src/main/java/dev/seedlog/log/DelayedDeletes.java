@@ -13,12 +13,12 @@ import java.util.List;
  */
 final class DelayedDeletes {
 
-    private record Doomed(long deadlineNanos, Segment segment, List<String> paths) {
+    private record PendingDeletion(long deadlineNanos, Segment segment, List<String> paths) {
     }
 
     private final LogState log;
     private final Timer timer;
-    private final ArrayDeque<Doomed> doomed = new ArrayDeque<>(0);
+    private final ArrayDeque<PendingDeletion> pending = new ArrayDeque<>(0);
 
     DelayedDeletes(LogState log) {
         this.log = log;
@@ -27,7 +27,7 @@ final class DelayedDeletes {
 
     void add(Segment segment, List<String> paths, long delayMs) {
         long delayNanos = Math.max(0, Math.min(delayMs, Long.MAX_VALUE / 4_000_000)) * 1_000_000;
-        doomed.add(new Doomed(log.context.clock().nanoTime() + delayNanos, segment, paths));
+        pending.add(new PendingDeletion(log.context.clock().nanoTime() + delayNanos, segment, paths));
         if (!timer.armed()) {
             timer.startIn(delayNanos);
         }
@@ -35,15 +35,15 @@ final class DelayedDeletes {
 
     private void deleteDue() {
         long now = log.context.clock().nanoTime();
-        while (!doomed.isEmpty() && doomed.peekFirst().deadlineNanos <= now) {
-            delete(doomed.removeFirst());
+        while (!pending.isEmpty() && pending.peekFirst().deadlineNanos <= now) {
+            delete(pending.removeFirst());
         }
-        if (!doomed.isEmpty()) {
-            timer.startIn(doomed.peekFirst().deadlineNanos - now);
+        if (!pending.isEmpty()) {
+            timer.startIn(pending.peekFirst().deadlineNanos - now);
         }
     }
 
-    private void delete(Doomed files) {
+    private void delete(PendingDeletion files) {
         files.segment.close();
         if (!log.context.health().isOnline()) {
             return;
@@ -61,8 +61,8 @@ final class DelayedDeletes {
     /** Closes the files. The next load of the log deletes them. */
     void stop() {
         timer.stop();
-        while (!doomed.isEmpty()) {
-            doomed.removeFirst().segment.close();
+        while (!pending.isEmpty()) {
+            pending.removeFirst().segment.close();
         }
     }
 }

@@ -28,12 +28,12 @@ public interface RecordCodec<T> {
     boolean writeValue(T record, WireWriter out);
 
     /** The record as a part of a producer's transaction. A topic without such records leaves it as it is. */
-    default T inTransaction(T record, Producer producer) {
+    default T inTransaction(T record, ProducerIdAndEpoch producer) {
         return record;
     }
 
     /** The producer whose transaction a record belongs to; null if it belongs to none. */
-    default @Nullable Producer producerOf(T record) {
+    default @Nullable ProducerIdAndEpoch producerOf(T record) {
         return null;
     }
 }

@@ -27,7 +27,7 @@ public final class PrometheusText {
     /** Clients choose these texts, so they are labels and not a part of the name. */
     private static final String CLIENT_SOFTWARE = "clientSoftwareName";
     private static final char LAST_ASCII = 0x7F;
-    private static final int MAX_BYTES_OF_LETTER = 3;
+    private static final int MAX_BYTES_PER_CHAR = 3;
     private static final double[] QUANTILES = {0.5, 0.75, 0.95, 0.98, 0.99, 0.999};
     private static final String[] QUANTILE_LABELS = {"0.50", "0.75", "0.95", "0.98", "0.99", "0.999"};
 
@@ -227,7 +227,7 @@ public final class PrometheusText {
             for (int i = 0; i < text.length(); i++) {
                 char letter = text.charAt(i);
                 boolean isEscaped = letter == '\\' || letter == '"' || letter == '\n';
-                sizeBytes += isEscaped ? 2 : letter <= LAST_ASCII ? 1 : MAX_BYTES_OF_LETTER;
+                sizeBytes += isEscaped ? 2 : letter <= LAST_ASCII ? 1 : MAX_BYTES_PER_CHAR;
             }
         }
         return sizeBytes;

@@ -127,7 +127,7 @@ public final class BrokerLifecycle {
     /** The broker is ready for clients, and asks to be unfenced from now on. */
     public void readyToUnfence() {
         ready = true;
-        speakNow();
+        sendNow();
     }
 
     /**
@@ -136,14 +136,14 @@ public final class BrokerLifecycle {
      */
     public void sendHeartbeatNow() {
         if (state == State.FENCED || state == State.RUNNING) {
-            speakNow();
+            sendNow();
         }
     }
 
     /** Reports offline log directories, so that the controller elects other leaders for their partitions. */
     public void directoriesOffline(List<Uuid> offline) {
         offlineDirectories = List.copyOf(offline);
-        speakNow();
+        sendNow();
     }
 
     /** Reports the flushed epochs of the log directories with the following heartbeats. */
@@ -168,7 +168,7 @@ public final class BrokerLifecycle {
         directoriesUnknown =
                 known && image.metadataVersion().hasDirectories() && requireNonNull(self).logDirs().isEmpty();
         if (directoriesUnknown && state == State.RUNNING) {
-            speakNow();
+            sendNow();
         }
     }
 
@@ -193,7 +193,7 @@ public final class BrokerLifecycle {
         registrationTimeout.stop();
         become(State.SHUTTING_DOWN);
         if (registered) {
-            speakNow();
+            sendNow();
         } else {
             shutdownReady();
         }
@@ -234,7 +234,7 @@ public final class BrokerLifecycle {
         return lastProblem == null ? what : what + "; the last response was " + lastProblem;
     }
 
-    private void speakNow() {
+    private void sendNow() {
         if (awaiting) {
             urgent = true;
         } else if (state != State.NEW && state != State.STOPPED) {

@@ -93,7 +93,7 @@ final class WorkerShard implements ShardProgram {
             metadataOffset = changed.offset();
             requireData().onMetadata(changed.image(), changed.delta());
             requireServing().onMetadata(changed.delta());
-            tellFirst(new ShardControlMessage.Applied(changed.number()));
+            sendToFirstShard(new ShardControlMessage.Applied(changed.number()));
         } else if (mail instanceof ShardControlMessage.Serve) {
             become(WorkerState.SERVING);
             requireServing().clients().serve();
@@ -124,7 +124,7 @@ final class WorkerShard implements ShardProgram {
     private void loaded() {
         if (state == WorkerState.LOADING) {
             become(WorkerState.LOADED);
-            tellFirst(new ShardControlMessage.Loaded());
+            sendToFirstShard(new ShardControlMessage.Loaded());
         }
     }
 
@@ -137,7 +137,7 @@ final class WorkerShard implements ShardProgram {
         serving.begin(follow.offers(), admission);
         shareListeners(follow);
         requireData().start(image);
-        tellFirst(new ShardControlMessage.Following());
+        sendToFirstShard(new ShardControlMessage.Following());
     }
 
     private void shareListeners(ShardControlMessage.Follow follow) {
@@ -157,7 +157,7 @@ final class WorkerShard implements ShardProgram {
 
     private void oneFlushed() {
         if (--unflushed == 0) {
-            tellFirst(new ShardControlMessage.ResponsesFlushed());
+            sendToFirstShard(new ShardControlMessage.ResponsesFlushed());
         }
     }
 
@@ -176,12 +176,12 @@ final class WorkerShard implements ShardProgram {
 
     private void closed() {
         become(WorkerState.CLOSED);
-        tellFirst(new ShardControlMessage.Closed());
+        sendToFirstShard(new ShardControlMessage.Closed());
         codecs.close();
         control.stopped();
     }
 
-    private void tellFirst(ShardControlMessage mail) {
+    private void sendToFirstShard(ShardControlMessage mail) {
         mailbox.send(ApiRouting.FIRST_SHARD, mail);
     }
 

@@ -21,10 +21,10 @@ final class OtherLeaders {
 
     private static final Logger LOG = LoggerFactory.getLogger(OtherLeaders.class);
     /** The time for an election, in fetch timeouts. */
-    private static final int PATIENCE = 5;
+    private static final int FETCH_TIMEOUTS = 5;
 
     private final BooleanSupplier hasDynamicVoters;
-    private final long patienceNanos;
+    private final long timeoutNanos;
     private final Timer timer;
     @LateInit
     private String error;
@@ -36,7 +36,7 @@ final class OtherLeaders {
      */
     OtherLeaders(Timers timers, RaftTimeouts timeouts, BooleanSupplier hasDynamicVoters, Consumer<String> onTimeout) {
         this.hasDynamicVoters = hasDynamicVoters;
-        this.patienceNanos = PATIENCE * timeouts.fetchNanos();
+        this.timeoutNanos = FETCH_TIMEOUTS * timeouts.fetchNanos();
         this.timer = timers.create("other history", () -> onTimeout.accept(error));
     }
 
@@ -53,7 +53,7 @@ final class OtherLeaders {
         if (!timer.armed()) {
             error = String.valueOf(found.getMessage());
             LOG.error("This node ignores a leader, and stops unless it finds another one: {}", error);
-            timer.startIn(patienceNanos);
+            timer.startIn(timeoutNanos);
         }
     }
 

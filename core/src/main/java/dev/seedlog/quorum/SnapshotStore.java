@@ -154,7 +154,7 @@ final class SnapshotStore {
     }
 
     private DiskFile create(SnapshotId id) {
-        return SmallFiles.createAnew(disk, partPath(id));
+        return SmallFiles.recreate(disk, partPath(id));
     }
 
     private void finish(SnapshotId id, DiskFile file, DiskDone finished) {

@@ -219,7 +219,7 @@ final class Following {
             }
             long deadline = overdue ? RaftOutput.NO_DEADLINE : follower.electionDeadline();
             if (state.isVoterOutdated()) {
-                deadline = Math.min(deadline, tellWhereItListens(follower));
+                deadline = Math.min(deadline, announceEndpoints(follower));
             }
             return Math.min(deadline, fetchFromLeader(follower));
         }
@@ -307,7 +307,7 @@ final class Following {
     }
 
     /** Sends UpdateRaftVoter instead of a fetch now and then, while the voter set is outdated for this replica. */
-    private long tellWhereItListens(FollowerState follower) {
+    private long announceEndpoints(FollowerState follower) {
         if (!state.isDue(follower.updateVoterDeadline)) {
             return follower.updateVoterDeadline;
         }

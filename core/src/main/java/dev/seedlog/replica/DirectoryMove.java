@@ -57,7 +57,7 @@ final class DirectoryMove {
     private final LogStore target;
     private final LogCopy copy;
     private final ByteBudget budget;
-    private final Runnable tellController;
+    private final Runnable notifyController;
     private State state = State.PREPARING;
     private boolean awaitsDisk;
     private Attempt attempt = Attempt.NONE;
@@ -68,16 +68,16 @@ final class DirectoryMove {
 
     /**
      * @param copied an empty log in the target directory, or the unfinished copy of an earlier process
-     * @param tellController reports {@link #directory} to the controller, for the metadata
+     * @param notifyController reports {@link #directory} to the controller, for the metadata
      */
     DirectoryMove(Replica replica, LogStore source, LogStore target, PartitionLog copied, ByteBudget budget,
-            Runnable tellController) {
+            Runnable notifyController) {
         this.replica = replica;
         this.source = source;
         this.target = target;
         this.copy = new LogCopy(replica.requireLog(), copied);
         this.budget = budget;
-        this.tellController = tellController;
+        this.notifyController = notifyController;
     }
 
     Replica replica() {
@@ -173,7 +173,7 @@ final class DirectoryMove {
         if (copy.lag() == 0 && isAssignedTo(source)) {
             state = State.ASSIGNING;
             copy.copy().requestFlush();
-            awaitDisk(copy::flushNames, tellController);
+            awaitDisk(copy::flushNames, notifyController);
         }
         return wait;
     }

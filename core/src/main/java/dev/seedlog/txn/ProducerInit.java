@@ -4,7 +4,7 @@ import dev.seedlog.env.Probes;
 import dev.seedlog.machine.Decision;
 import dev.seedlog.machine.DecisionBuilder;
 import dev.seedlog.machine.DecisionPoint;
-import dev.seedlog.machine.Producer;
+import dev.seedlog.machine.ProducerIdAndEpoch;
 import dev.seedlog.machine.RejectedException;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.message.InitProducerIdResponse;
@@ -40,7 +40,7 @@ final class ProducerInit {
      * @param present the producer that requests the next epoch; null for a new one
      */
     Decision<TransactionRecord, InitProducerIdResponse> init(String transactionalId, int timeoutMs,
-            @Nullable Producer present,
+            @Nullable ProducerIdAndEpoch present,
             DecisionPoint at) {
         // A producer may ask for at most transaction.max.timeout.ms.
         if (timeoutMs <= 0 || timeoutMs > config.maxTimeoutMs()) {
@@ -70,13 +70,13 @@ final class ProducerInit {
             });
             return decision.atomic(rejected(ErrorCode.CONCURRENT_TRANSACTIONS));
         }
-        Producer latest = transaction.producer();
-        Producer next = isRepeated ? latest : latest.isExhausted() ? withNewId() : latest.next();
+        ProducerIdAndEpoch latest = transaction.producer();
+        ProducerIdAndEpoch next = isRepeated ? latest : latest.isExhausted() ? withNewId() : latest.next();
         return take(transactionalId, next, timeoutMs, present, decision);
     }
 
     private Decision<TransactionRecord, InitProducerIdResponse> take(
-            String transactionalId, Producer producer, int timeoutMs, @Nullable Producer before,
+            String transactionalId, ProducerIdAndEpoch producer, int timeoutMs, @Nullable ProducerIdAndEpoch before,
             DecisionBuilder<TransactionRecord> decision) {
         decision.append(Transaction.empty(transactionalId, producer, timeoutMs, decision.at().epochMillis())
                 .toRecord());
@@ -86,15 +86,15 @@ final class ProducerInit {
     }
 
     private static InitProducerIdResponse rejected(ErrorCode error) {
-        return InitProducerIdResponse.builder().errorCode(error.code()).producerId(Producer.NO_ID)
+        return InitProducerIdResponse.builder().errorCode(error.code()).producerId(ProducerIdAndEpoch.NO_ID)
                 .producerEpoch((short) -1).build();
     }
 
-    private Producer withNewId() {
+    private ProducerIdAndEpoch withNewId() {
         long id = ids.next();
-        if (id == Producer.NO_ID) {
+        if (id == ProducerIdAndEpoch.NO_ID) {
             throw new RejectedException(ErrorCode.COORDINATOR_LOAD_IN_PROGRESS, null);
         }
-        return new Producer(id, (short) 0);
+        return new ProducerIdAndEpoch(id, (short) 0);
     }
 }

@@ -4,7 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.seedlog.base.Invariant;
 import dev.seedlog.base.TopicPartition;
-import dev.seedlog.machine.Producer;
+import dev.seedlog.machine.ProducerIdAndEpoch;
 import dev.seedlog.machine.StateBudget;
 import dev.seedlog.wire.IntList;
 import dev.seedlog.wire.coordinator.TransactionLogValue;
@@ -33,7 +33,7 @@ public record Transaction(String transactionalId, TransactionLogValue value) {
     private static final int TOPIC_OVERHEAD_BYTES = 96;
 
     /** Returns the state of a producer without a transaction. */
-    static Transaction empty(String transactionalId, Producer producer, int timeoutMs, long nowMs) {
+    static Transaction empty(String transactionalId, ProducerIdAndEpoch producer, int timeoutMs, long nowMs) {
         return new Transaction(transactionalId, TransactionLogValue.builder().producerId(producer.id())
                 .producerEpoch(producer.epoch()).transactionTimeoutMs(timeoutMs)
                 .transactionStatus(TransactionState.EMPTY.id()).transactionPartitions(null)
@@ -57,13 +57,14 @@ public record Transaction(String transactionalId, TransactionLogValue value) {
     }
 
     /** The producer of the transaction. Markers have its epoch. */
-    public Producer producer() {
-        return new Producer(value.producerId(), value.producerEpoch());
+    public ProducerIdAndEpoch producer() {
+        return new ProducerIdAndEpoch(value.producerId(), value.producerEpoch());
     }
 
     /** The id and epoch of the client's next request. While markers are written, they may already be newer ones. */
-    Producer nextProducer() {
-        return value.nextProducerId() == Producer.NO_ID ? producer() : new Producer(value.nextProducerId(), (short) 0);
+    ProducerIdAndEpoch nextProducer() {
+        return value.nextProducerId() == ProducerIdAndEpoch.NO_ID ? producer()
+                : new ProducerIdAndEpoch(value.nextProducerId(), (short) 0);
     }
 
     /**
@@ -71,16 +72,16 @@ public record Transaction(String transactionalId, TransactionLogValue value) {
      * the response. Kafka also stores a previous id if the id has not changed.
      */
     @Nullable
-    Producer endedBy() {
+    ProducerIdAndEpoch endedBy() {
         boolean hasEnded = state() != TransactionState.EMPTY && state() != TransactionState.ONGOING;
         if (!hasEnded || !isOfSecondProtocol()) {
             return null;
         }
-        boolean hasSameId = value.previousProducerId() == Producer.NO_ID
+        boolean hasSameId = value.previousProducerId() == ProducerIdAndEpoch.NO_ID
                 || value.previousProducerId() == value.producerId();
         return hasSameId
-                ? new Producer(value.producerId(), (short) (value.producerEpoch() - 1))
-                : new Producer(value.previousProducerId(), Producer.LAST_EPOCH);
+                ? new ProducerIdAndEpoch(value.producerId(), (short) (value.producerEpoch() - 1))
+                : new ProducerIdAndEpoch(value.previousProducerId(), ProducerIdAndEpoch.LAST_EPOCH);
     }
 
     /** The partitions that need a marker of the transaction. */
@@ -131,13 +132,13 @@ public record Transaction(String transactionalId, TransactionLogValue value) {
     /**
      * Decides the outcome and increases the epoch: in the second protocol, and whenever the producer is fenced.
      *
-     * @param nextProducerId the id for epoch 0 after this transaction; {@link Producer#NO_ID} unless the epochs of the
-     *     current id are exhausted
+     * @param nextProducerId the id for epoch 0 after this transaction; {@link ProducerIdAndEpoch#NO_ID} unless the
+     *     epochs of the current id are exhausted
      */
     Transaction preparedWithNextEpoch(boolean committed, long nextProducerId, long nowMs) {
         boolean begins = state() != TransactionState.ONGOING;
         return become(committed ? TransactionState.PREPARE_COMMIT : TransactionState.PREPARE_ABORT,
-                value.toBuilder().producerEpoch(producer().next().epoch()).previousProducerId(Producer.NO_ID)
+                value.toBuilder().producerEpoch(producer().next().epoch()).previousProducerId(ProducerIdAndEpoch.NO_ID)
                         .nextProducerId(nextProducerId).clientTransactionVersion(SECOND_PROTOCOL)
                         .transactionPartitions(begins ? List.of() : value.transactionPartitions())
                         .transactionStartTimestampMs(begins ? nowMs : value.transactionStartTimestampMs())
@@ -154,10 +155,10 @@ public record Transaction(String transactionalId, TransactionLogValue value) {
 
     /** All markers are written. */
     Transaction completed(long nowMs) {
-        Producer next = nextProducer();
+        ProducerIdAndEpoch next = nextProducer();
         return become(state().completed(), value.toBuilder().producerId(next.id()).producerEpoch(next.epoch())
-                .previousProducerId(next.id() == value.producerId() ? Producer.NO_ID : value.producerId())
-                .nextProducerId(Producer.NO_ID).transactionPartitions(List.of())
+                .previousProducerId(next.id() == value.producerId() ? ProducerIdAndEpoch.NO_ID : value.producerId())
+                .nextProducerId(ProducerIdAndEpoch.NO_ID).transactionPartitions(List.of())
                 .transactionLastUpdateTimestampMs(nowMs));
     }
 

@@ -3,7 +3,7 @@ package dev.seedlog.txn;
 import dev.seedlog.machine.Decision;
 import dev.seedlog.machine.DecisionBuilder;
 import dev.seedlog.machine.DecisionPoint;
-import dev.seedlog.machine.Producer;
+import dev.seedlog.machine.ProducerIdAndEpoch;
 import dev.seedlog.machine.RejectedException;
 import dev.seedlog.wire.ErrorCode;
 
@@ -37,7 +37,8 @@ final class TransactionEnd {
     }
 
     /** EndTxn of the first protocol, which keeps the epoch. A retry with the same outcome gets the same response. */
-    Decision<TransactionRecord, Producer> end(String transactionalId, Producer producer, boolean committed,
+    Decision<TransactionRecord, ProducerIdAndEpoch> end(String transactionalId, ProducerIdAndEpoch producer,
+            boolean committed,
             DecisionPoint at) {
         Transaction transaction = transactions.require(transactionalId);
         transaction.nextProducer().require(producer);
@@ -54,7 +55,8 @@ final class TransactionEnd {
     }
 
     /** EndTxn of the second protocol. The result is the id and epoch of the client's next requests. */
-    Decision<TransactionRecord, Producer> endWithNextEpoch(String transactionalId, Producer producer,
+    Decision<TransactionRecord, ProducerIdAndEpoch> endWithNextEpoch(String transactionalId,
+            ProducerIdAndEpoch producer,
             boolean committed, DecisionPoint at) {
         Transaction transaction = transactions.require(transactionalId);
         if (producer.equals(transaction.endedBy())) {
@@ -91,10 +93,10 @@ final class TransactionEnd {
     /** The client of an id without further epochs continues with another id. */
     private Transaction withNextEpoch(Transaction transaction, boolean committed,
             DecisionBuilder<TransactionRecord> decision) {
-        long nextId = Producer.NO_ID;
+        long nextId = ProducerIdAndEpoch.NO_ID;
         if (transaction.producer().isExhausted()) {
             nextId = ids.next();
-            if (nextId == Producer.NO_ID) {
+            if (nextId == ProducerIdAndEpoch.NO_ID) {
                 throw new RejectedException(ErrorCode.COORDINATOR_LOAD_IN_PROGRESS, null);
             }
         }

@@ -9,7 +9,7 @@ import dev.seedlog.machine.DecisionBuilder;
 import dev.seedlog.machine.DecisionPoint;
 import dev.seedlog.machine.Growth;
 import dev.seedlog.machine.MachineTimers;
-import dev.seedlog.machine.Producer;
+import dev.seedlog.machine.ProducerIdAndEpoch;
 import dev.seedlog.machine.RejectedException;
 import dev.seedlog.machine.StateBudget;
 import dev.seedlog.metadata.MetadataImage;
@@ -57,7 +57,7 @@ public final class TransactionMachine implements CoordinatorMachine<TransactionR
      * @param present the producer that requests the next epoch; null for a new one
      */
     public Command<TransactionRecord, InitProducerIdResponse> init(String transactionalId, int timeoutMs,
-            @Nullable Producer present) {
+            @Nullable ProducerIdAndEpoch present) {
         return at -> init.init(transactionalId, timeoutMs, present, at);
     }
 
@@ -66,7 +66,7 @@ public final class TransactionMachine implements CoordinatorMachine<TransactionR
      * that the client retries. The client may have done so meanwhile, and then this request would fence it.
      */
     public Command<TransactionRecord, InitProducerIdResponse> initIfUnknown(String transactionalId, int timeoutMs,
-            @Nullable Producer present) {
+            @Nullable ProducerIdAndEpoch present) {
         return at -> {
             if (transactions.find(transactionalId) != null) {
                 throw new RejectedException(ErrorCode.COORDINATOR_LOAD_IN_PROGRESS, null);
@@ -76,13 +76,14 @@ public final class TransactionMachine implements CoordinatorMachine<TransactionR
     }
 
     /** AddPartitionsToTxn and AddOffsetsToTxn. The partitions must exist. */
-    public Command<TransactionRecord, ErrorCode> add(String transactionalId, Producer producer,
+    public Command<TransactionRecord, ErrorCode> add(String transactionalId, ProducerIdAndEpoch producer,
             List<TopicPartition> added) {
         return at -> partitions.add(transactionalId, producer, added, at);
     }
 
     /** AddPartitionsToTxn with {@code VerifyOnly}: returns the partitions that are part of the ongoing transaction. */
-    public Command<TransactionRecord, SortedSet<TopicPartition>> verify(String transactionalId, Producer producer,
+    public Command<TransactionRecord, SortedSet<TopicPartition>> verify(String transactionalId,
+            ProducerIdAndEpoch producer,
             List<TopicPartition> asked) {
         return at -> partitions.verify(transactionalId, producer, asked, at);
     }
@@ -92,7 +93,8 @@ public final class TransactionMachine implements CoordinatorMachine<TransactionR
      *
      * @param raisesEpoch whether the client uses the second protocol; then the result is its next id and epoch
      */
-    public Command<TransactionRecord, Producer> end(String transactionalId, Producer producer, boolean committed,
+    public Command<TransactionRecord, ProducerIdAndEpoch> end(String transactionalId, ProducerIdAndEpoch producer,
+            boolean committed,
             boolean raisesEpoch) {
         return at -> raisesEpoch ? end.endWithNextEpoch(transactionalId, producer, committed, at)
                 : end.end(transactionalId, producer, committed, at);

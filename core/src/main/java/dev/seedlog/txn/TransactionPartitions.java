@@ -5,7 +5,7 @@ import dev.seedlog.machine.Decision;
 import dev.seedlog.machine.DecisionBuilder;
 import dev.seedlog.machine.DecisionPoint;
 import dev.seedlog.machine.MachineTimers;
-import dev.seedlog.machine.Producer;
+import dev.seedlog.machine.ProducerIdAndEpoch;
 import dev.seedlog.machine.RejectedException;
 import dev.seedlog.wire.ErrorCode;
 import java.util.ArrayList;
@@ -41,7 +41,7 @@ final class TransactionPartitions {
     }
 
     /** Adds partitions. The first ones begin the transaction. */
-    Decision<TransactionRecord, ErrorCode> add(String transactionalId, Producer producer,
+    Decision<TransactionRecord, ErrorCode> add(String transactionalId, ProducerIdAndEpoch producer,
             List<TopicPartition> partitions, DecisionPoint at) {
         Transaction transaction = requireProducer(transactionalId, producer);
         if (transaction.state() == TransactionState.ONGOING && transaction.partitions().containsAll(partitions)) {
@@ -98,7 +98,7 @@ final class TransactionPartitions {
     }
 
     /** Returns the given partitions that are part of the ongoing transaction. */
-    Decision<TransactionRecord, SortedSet<TopicPartition>> verify(String transactionalId, Producer producer,
+    Decision<TransactionRecord, SortedSet<TopicPartition>> verify(String transactionalId, ProducerIdAndEpoch producer,
             List<TopicPartition> partitions, DecisionPoint at) {
         Transaction transaction = requireProducer(transactionalId, producer);
         if (transaction.state().isPrepared()) {
@@ -112,7 +112,7 @@ final class TransactionPartitions {
         return transactions.confirm(transaction, added, at);
     }
 
-    private Transaction requireProducer(String transactionalId, Producer producer) {
+    private Transaction requireProducer(String transactionalId, ProducerIdAndEpoch producer) {
         Transaction transaction = transactions.require(transactionalId);
         transaction.nextProducer().require(producer);
         return transaction;

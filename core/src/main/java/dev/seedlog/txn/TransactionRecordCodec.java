@@ -1,7 +1,7 @@
 package dev.seedlog.txn;
 
 import dev.seedlog.base.BufferSlice;
-import dev.seedlog.machine.Producer;
+import dev.seedlog.machine.ProducerIdAndEpoch;
 import dev.seedlog.machine.RecordCodec;
 import dev.seedlog.wire.WireFormatException;
 import dev.seedlog.wire.WireReader;
@@ -69,7 +69,8 @@ public final class TransactionRecordCodec implements RecordCodec<TransactionReco
         if (value == null) {
             return false;
         }
-        boolean hasNewFields = value.previousProducerId() != Producer.NO_ID || value.nextProducerId() != Producer.NO_ID
+        boolean hasNewFields = value.previousProducerId() != ProducerIdAndEpoch.NO_ID
+                || value.nextProducerId() != ProducerIdAndEpoch.NO_ID
                 || value.clientTransactionVersion() != 0;
         short version = hasNewFields ? VALUE_VERSION_WITH_KIP_890 : VALUE_VERSION;
         out.writeInt16(version);

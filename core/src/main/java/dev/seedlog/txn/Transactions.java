@@ -7,7 +7,7 @@ import dev.seedlog.machine.Decision;
 import dev.seedlog.machine.DecisionBuilder;
 import dev.seedlog.machine.DecisionPoint;
 import dev.seedlog.machine.Growth;
-import dev.seedlog.machine.Producer;
+import dev.seedlog.machine.ProducerIdAndEpoch;
 import dev.seedlog.machine.RejectedException;
 import dev.seedlog.wire.ErrorCode;
 import java.util.Collection;
@@ -19,7 +19,7 @@ final class Transactions {
 
     private final TreeMap<String, Transaction> byId = new TreeMap<>();
     /** The producers that exchanged their epoch for a new one (KIP-360). This is not persistent. */
-    private final TreeMap<String, Producer> renewed = new TreeMap<>();
+    private final TreeMap<String, ProducerIdAndEpoch> renewed = new TreeMap<>();
     /** The start of the latest transaction, or the start of this coordinator if that was later. */
     private final TreeMap<String, Long> startNanos = new TreeMap<>();
     private long sizeBytes;
@@ -49,12 +49,12 @@ final class Transactions {
     }
 
     /** Whether a producer has already exchanged its epoch, so that the request is a retry. */
-    boolean isRenewed(String transactionalId, @Nullable Producer producer) {
+    boolean isRenewed(String transactionalId, @Nullable ProducerIdAndEpoch producer) {
         return producer != null && producer.equals(renewed.get(transactionalId));
     }
 
     /** Records which producer has exchanged its epoch; null if another one took over. */
-    void renewed(String transactionalId, @Nullable Producer producer) {
+    void renewed(String transactionalId, @Nullable ProducerIdAndEpoch producer) {
         if (producer == null) {
             renewed.remove(transactionalId);
         } else {

@@ -16,7 +16,7 @@ import dev.seedlog.group.machine.GroupMachine;
 import dev.seedlog.log.LogWorld;
 import dev.seedlog.log.MemoryDisk;
 import dev.seedlog.machine.FakeClock;
-import dev.seedlog.machine.Producer;
+import dev.seedlog.machine.ProducerIdAndEpoch;
 import dev.seedlog.machine.Recorder;
 import dev.seedlog.machine.TestBudgets;
 import dev.seedlog.metadata.MetadataDelta;
@@ -205,7 +205,7 @@ final class LedPartition {
     }
 
     /** Commits an offset in a transaction of a verified producer. */
-    Recorder<OffsetCommitResponse> commitInTransaction(Producer producer, String topic, long offset) {
+    Recorder<OffsetCommitResponse> commitInTransaction(ProducerIdAndEpoch producer, String topic, long offset) {
         OffsetCommitRequest request = commitRequest(topic, offset);
         Recorder<OffsetCommitResponse> reply = new Recorder<>();
         coordinators.submitInTransaction(GROUP, producer, groups -> groups.commitInTransaction(request, producer),
@@ -224,7 +224,7 @@ final class LedPartition {
     }
 
     /** Writes a marker, as the transaction coordinator does. */
-    Recorder<ErrorCode> end(Producer producer, boolean commit) {
+    Recorder<ErrorCode> end(ProducerIdAndEpoch producer, boolean commit) {
         Recorder<ErrorCode> reply = new Recorder<>();
         coordinators.endTransaction(0, new TransactionMarker(producer.id(), (short) (producer.epoch() + 1), commit, 0,
                 2), reply);

@@ -3,7 +3,7 @@ package dev.seedlog.coordinator;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import dev.seedlog.machine.Producer;
+import dev.seedlog.machine.ProducerIdAndEpoch;
 import dev.seedlog.machine.Recorder;
 import dev.seedlog.wire.ErrorCode;
 import org.junit.jupiter.api.Test;
@@ -45,7 +45,7 @@ class ProducerIdFloodTest {
         assertFalse(partition.commitInTransaction(producer(0), "orders", 2).isRejected());
     }
 
-    private static Producer producer(int id) {
-        return new Producer(id, (short) 0);
+    private static ProducerIdAndEpoch producer(int id) {
+        return new ProducerIdAndEpoch(id, (short) 0);
     }
 }

@@ -4,16 +4,16 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.seedlog.machine.Producer;
+import dev.seedlog.machine.ProducerIdAndEpoch;
 import dev.seedlog.machine.Recorder;
 import dev.seedlog.wire.ErrorCode;
 import org.junit.jupiter.api.Test;
 
 class TransactionalOffsetsTest {
 
-    private static final Producer PRODUCER = new Producer(7, (short) 0);
-    private static final Producer NEXT = new Producer(7, (short) 1);
-    private static final Producer OTHER = new Producer(8, (short) 0);
+    private static final ProducerIdAndEpoch PRODUCER = new ProducerIdAndEpoch(7, (short) 0);
+    private static final ProducerIdAndEpoch NEXT = new ProducerIdAndEpoch(7, (short) 1);
+    private static final ProducerIdAndEpoch OTHER = new ProducerIdAndEpoch(8, (short) 0);
 
     private final LedPartition partition = new LedPartition();
 

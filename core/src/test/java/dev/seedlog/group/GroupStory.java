@@ -15,7 +15,7 @@ import dev.seedlog.machine.MachineHost;
 import dev.seedlog.machine.MachineRejections;
 import dev.seedlog.machine.MachineState;
 import dev.seedlog.machine.MemoryLog;
-import dev.seedlog.machine.Producer;
+import dev.seedlog.machine.ProducerIdAndEpoch;
 import dev.seedlog.machine.Recorder;
 import dev.seedlog.machine.TestBudgets;
 import dev.seedlog.metadata.MetadataDelta;
@@ -202,7 +202,7 @@ final class GroupStory {
                         .build()))
                 .build();
         var reply = submit(groups -> groups.commitInTransaction(request,
-                new Producer(producerId, (short) 0)));
+                new ProducerIdAndEpoch(producerId, (short) 0)));
         settle();
         return reply;
     }

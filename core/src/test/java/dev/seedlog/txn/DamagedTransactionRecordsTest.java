@@ -2,7 +2,7 @@ package dev.seedlog.txn;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.seedlog.machine.Producer;
+import dev.seedlog.machine.ProducerIdAndEpoch;
 import dev.seedlog.machine.RecordDamage;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -29,7 +29,7 @@ class DamagedTransactionRecordsTest {
 
     private static List<TransactionRecord> writtenByATransaction() {
         TransactionStory story = new TransactionStory();
-        Producer producer = story.init();
+        ProducerIdAndEpoch producer = story.init();
         story.add(producer, TransactionStory.ORDERS);
         story.end(producer, true);
         story.writeMarkers();
@@ -41,7 +41,7 @@ class DamagedTransactionRecordsTest {
         story.log.records().add(record);
         story.commit();
         story.failOver();
-        Producer producer = new Transaction(TransactionStory.ID, record.value()).nextProducer();
+        ProducerIdAndEpoch producer = new Transaction(TransactionStory.ID, record.value()).nextProducer();
         switch (request) {
             case 0 -> story.add(producer, TransactionStory.REFUNDS);
             case 1 -> story.end(producer, true);

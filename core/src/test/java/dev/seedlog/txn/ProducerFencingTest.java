@@ -3,7 +3,7 @@ package dev.seedlog.txn;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
-import dev.seedlog.machine.Producer;
+import dev.seedlog.machine.ProducerIdAndEpoch;
 import dev.seedlog.machine.Recorder;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.message.InitProducerIdResponse;
@@ -19,11 +19,11 @@ class ProducerFencingTest {
     private static final long HOUR_MS = 3_600_000;
 
     private final TransactionStory story = new TransactionStory();
-    private final Producer first = story.init();
+    private final ProducerIdAndEpoch first = story.init();
 
     @Test
     void aNewProducerFencesTheLast() {
-        Producer second = story.init();
+        ProducerIdAndEpoch second = story.init();
         assertEquals(first.next(), second);
         assertEquals(ErrorCode.PRODUCER_FENCED, story.add(first, TransactionStory.ORDERS).rejection().error());
         assertEquals(ErrorCode.PRODUCER_FENCED, story.initAgain(first).rejection().error());
@@ -59,7 +59,7 @@ class ProducerFencingTest {
 
     @Test
     void aProducerContinuesWithTheNextEpoch() {
-        Producer second = TransactionStory.producer(story.initAgain(first));
+        ProducerIdAndEpoch second = TransactionStory.producer(story.initAgain(first));
         assertEquals(first.next(), second);
         assertEquals(second, TransactionStory.producer(story.initAgain(first)), "its response was lost");
         story.add(second, TransactionStory.ORDERS);
@@ -71,8 +71,8 @@ class ProducerFencingTest {
     @Test
     void aRepeatedInitOfAnUnknownProducerIsNotFenced() {
         TransactionStory other = new TransactionStory();
-        Producer gone = new Producer(77, (short) 3);
-        Producer renewed = TransactionStory.producer(other.initAgain(gone));
+        ProducerIdAndEpoch gone = new ProducerIdAndEpoch(77, (short) 3);
+        ProducerIdAndEpoch renewed = TransactionStory.producer(other.initAgain(gone));
         assertEquals(renewed, TransactionStory.producer(other.initAgain(gone)), "its response was lost");
     }
 
@@ -87,14 +87,14 @@ class ProducerFencingTest {
     /** KAFKA-18660, in the first protocol: only takeovers use up epochs. */
     @Test
     void theLastEpochIsFollowedByAnotherId() {
-        Producer producer = first;
+        ProducerIdAndEpoch producer = first;
         while (!producer.isExhausted()) {
             producer = story.init();
         }
         story.hasIds = false;
         assertEquals(ErrorCode.COORDINATOR_LOAD_IN_PROGRESS, story.initAgain(null).rejection().error());
         story.hasIds = true;
-        Producer next = TransactionStory.producer(story.initAgain(producer));
+        ProducerIdAndEpoch next = TransactionStory.producer(story.initAgain(producer));
         assertNotEquals(first.id(), next.id());
         assertEquals(0, next.epoch());
         assertEquals(next, TransactionStory.producer(story.initAgain(producer)), "its response was lost");

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.seedlog.base.BufferSlice;
-import dev.seedlog.machine.Producer;
+import dev.seedlog.machine.ProducerIdAndEpoch;
 import dev.seedlog.wire.UnknownTaggedField;
 import dev.seedlog.wire.WireFormatException;
 import dev.seedlog.wire.WireWriter;
@@ -16,7 +16,8 @@ import org.junit.jupiter.api.Test;
 
 class TransactionRecordCodecTest {
 
-    private static final Transaction EMPTY = Transaction.empty("payments", new Producer(7, (short) 3), 60_000, 1_000);
+    private static final Transaction EMPTY =
+            Transaction.empty("payments", new ProducerIdAndEpoch(7, (short) 3), 60_000, 1_000);
 
     private final TransactionRecordCodec codec = new TransactionRecordCodec();
 
@@ -52,7 +53,7 @@ class TransactionRecordCodecTest {
         Transaction ongoing = EMPTY.withPartitions(List.of(TransactionStory.ORDERS), 2_000);
         assertEquals(0, value(EMPTY)[1]);
         assertEquals(0, value(ongoing.prepared(true, 3_000))[1]);
-        assertEquals(1, value(ongoing.preparedWithNextEpoch(true, Producer.NO_ID, 3_000))[1]);
+        assertEquals(1, value(ongoing.preparedWithNextEpoch(true, ProducerIdAndEpoch.NO_ID, 3_000))[1]);
     }
 
     @Test

@@ -11,7 +11,7 @@ import dev.seedlog.machine.FakeClock;
 import dev.seedlog.machine.MachineHost;
 import dev.seedlog.machine.MachineRejections;
 import dev.seedlog.machine.MemoryLog;
-import dev.seedlog.machine.Producer;
+import dev.seedlog.machine.ProducerIdAndEpoch;
 import dev.seedlog.machine.Recorder;
 import dev.seedlog.machine.TestBudgets;
 import dev.seedlog.wire.ErrorCode;
@@ -67,11 +67,11 @@ final class TransactionStory {
     }
 
     /** A new producer takes over the transactional id. */
-    Producer init() {
+    ProducerIdAndEpoch init() {
         return producer(submit(coordinator -> coordinator.init(ID, TIMEOUT_MS, null)));
     }
 
-    Recorder<InitProducerIdResponse> initAgain(Producer present) {
+    Recorder<InitProducerIdResponse> initAgain(ProducerIdAndEpoch present) {
         return submit(coordinator -> coordinator.init(ID, TIMEOUT_MS, present));
     }
 
@@ -80,25 +80,25 @@ final class TransactionStory {
         return submit(coordinator -> coordinator.initIfUnknown(ID, TIMEOUT_MS, null));
     }
 
-    static Producer producer(Recorder<InitProducerIdResponse> reply) {
+    static ProducerIdAndEpoch producer(Recorder<InitProducerIdResponse> reply) {
         InitProducerIdResponse response = reply.response();
         if (response.errorCode() != 0) {
             throw new AssertionError("rejected: " + ErrorCode.forCode(response.errorCode()));
         }
-        return new Producer(response.producerId(), response.producerEpoch());
+        return new ProducerIdAndEpoch(response.producerId(), response.producerEpoch());
     }
 
-    Recorder<ErrorCode> add(Producer producer, TopicPartition... partitions) {
+    Recorder<ErrorCode> add(ProducerIdAndEpoch producer, TopicPartition... partitions) {
         return submit(coordinator -> coordinator.add(ID, producer, List.of(partitions)));
     }
 
     /** EndTxn of the second protocol. */
-    Recorder<Producer> end(Producer producer, boolean committed) {
+    Recorder<ProducerIdAndEpoch> end(ProducerIdAndEpoch producer, boolean committed) {
         return submit(coordinator -> coordinator.end(ID, producer, committed, true));
     }
 
     /** EndTxn of the first protocol. */
-    Recorder<Producer> endInPlace(Producer producer, boolean committed) {
+    Recorder<ProducerIdAndEpoch> endInPlace(ProducerIdAndEpoch producer, boolean committed) {
         return submit(coordinator -> coordinator.end(ID, producer, committed, false));
     }
 
@@ -148,18 +148,19 @@ final class TransactionStory {
     }
 
     private void begin() {
-        machine = new TransactionMachine(config, () -> hasIds ? nextId++ : Producer.NO_ID, new MarkerSender() {
-            @Override
-            public void send(Transaction prepared, int coordinatorEpoch) {
-                markers.add(prepared);
-                markerEpoch = coordinatorEpoch;
-            }
+        machine =
+                new TransactionMachine(config, () -> hasIds ? nextId++ : ProducerIdAndEpoch.NO_ID, new MarkerSender() {
+                    @Override
+                    public void send(Transaction prepared, int coordinatorEpoch) {
+                        markers.add(prepared);
+                        markerEpoch = coordinatorEpoch;
+                    }
 
-            @Override
-            public void cancelAll() {
-                markers.clear();
-            }
-        }, Probes.NONE, TestBudgets.unlimited(clock));
+                    @Override
+                    public void cancelAll() {
+                        markers.clear();
+                    }
+                }, Probes.NONE, TestBudgets.unlimited(clock));
         host = new MachineHost<>(machine, log, MachineRejections.COORDINATOR, clock, timers, Faults.NONE,
                 UnexpectedFailures.forbidden(), 10_000);
         host.begin(++epoch);

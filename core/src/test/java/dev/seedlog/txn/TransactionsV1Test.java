@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import dev.seedlog.base.TopicPartition;
-import dev.seedlog.machine.Producer;
+import dev.seedlog.machine.ProducerIdAndEpoch;
 import dev.seedlog.machine.Recorder;
 import dev.seedlog.wire.ErrorCode;
 import java.util.List;
@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 class TransactionsV1Test {
 
     private final TransactionStory story = new TransactionStory();
-    private final Producer producer = story.init();
+    private final ProducerIdAndEpoch producer = story.init();
 
     @Test
     void theEpochStaysFromTransactionToTransaction() {
@@ -57,7 +57,7 @@ class TransactionsV1Test {
         story.endInPlace(producer, true);
         story.writeMarkers();
         story.holdCommits();
-        Recorder<Producer> ended = story.endInPlace(producer, true);
+        Recorder<ProducerIdAndEpoch> ended = story.endInPlace(producer, true);
         assertFalse(ended.isDone());
         story.commit();
         assertEquals(producer, ended.response());
@@ -77,8 +77,8 @@ class TransactionsV1Test {
 
     @Test
     void rejectsAnUnknownProducer() {
-        Producer newer = producer.next();
-        Producer other = new Producer(producer.id() + 1, producer.epoch());
+        ProducerIdAndEpoch newer = producer.next();
+        ProducerIdAndEpoch other = new ProducerIdAndEpoch(producer.id() + 1, producer.epoch());
         assertEquals(ErrorCode.PRODUCER_FENCED, story.add(newer, TransactionStory.ORDERS).rejection().error());
         assertEquals(ErrorCode.INVALID_PRODUCER_ID_MAPPING,
                 story.endInPlace(other, true).rejection().error());

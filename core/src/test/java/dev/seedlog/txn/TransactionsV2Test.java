@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.base.TopicPartition;
-import dev.seedlog.machine.Producer;
+import dev.seedlog.machine.ProducerIdAndEpoch;
 import dev.seedlog.machine.Recorder;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.coordinator.TransactionLogValue;
@@ -18,13 +18,13 @@ import org.junit.jupiter.api.Test;
 class TransactionsV2Test {
 
     private final TransactionStory story = new TransactionStory();
-    private final Producer first = story.init();
+    private final ProducerIdAndEpoch first = story.init();
 
     @Test
     void eachTransactionHasAnEpochOfItsOwn() {
-        assertEquals(new Producer(1_000, (short) 0), first);
+        assertEquals(new ProducerIdAndEpoch(1_000, (short) 0), first);
         story.add(first, TransactionStory.ORDERS);
-        Producer second = story.end(first, true).response();
+        ProducerIdAndEpoch second = story.end(first, true).response();
         assertEquals(first.next(), second);
         assertEquals("PrepareCommit", story.state());
         assertEquals(second, story.markers.get(0).producer(), "the markers fence the first epoch");
@@ -41,7 +41,7 @@ class TransactionsV2Test {
     @Test
     void aDelayedEndDoesNotEndTheNextTransaction() {
         story.add(first, TransactionStory.ORDERS);
-        Producer second = story.end(first, true).response();
+        ProducerIdAndEpoch second = story.end(first, true).response();
         story.writeMarkers();
         story.add(second, TransactionStory.REFUNDS);
 
@@ -53,7 +53,7 @@ class TransactionsV2Test {
     @Test
     void aRepeatedEndIsAcknowledged() {
         story.add(first, TransactionStory.ORDERS);
-        Producer second = story.end(first, true).response();
+        ProducerIdAndEpoch second = story.end(first, true).response();
         assertEquals(second, story.end(first, true).response(), "while markers are written");
         story.writeMarkers();
         assertEquals(second, story.end(first, true).response(), "afterwards");
@@ -65,7 +65,7 @@ class TransactionsV2Test {
 
     @Test
     void anAbortWithoutPartitionsRaisesTheEpochAtOnce() {
-        Producer second = story.end(first, false).response();
+        ProducerIdAndEpoch second = story.end(first, false).response();
         assertEquals("CompleteAbort", story.state());
         assertEquals(first.next(), second);
         assertEquals(ErrorCode.PRODUCER_FENCED, story.add(first, TransactionStory.ORDERS).rejection().error(),
@@ -77,7 +77,7 @@ class TransactionsV2Test {
     @Test
     void theNextTransactionWaitsForTheMarkersOfTheLast() {
         story.add(first, TransactionStory.ORDERS);
-        Producer second = story.end(first, true).response();
+        ProducerIdAndEpoch second = story.end(first, true).response();
         Recorder<ErrorCode> orders = story.add(second, TransactionStory.ORDERS);
         Recorder<ErrorCode> refunds = story.add(second, TransactionStory.REFUNDS);
         assertFalse(orders.isDone());
@@ -93,7 +93,7 @@ class TransactionsV2Test {
     @Test
     void aPartitionWaitsOnlyShortlyForMarkers() {
         story.add(first, TransactionStory.ORDERS);
-        Producer second = story.end(first, true).response();
+        ProducerIdAndEpoch second = story.end(first, true).response();
         Recorder<ErrorCode> waiting = story.add(second, TransactionStory.ORDERS);
         story.pass(30);
         assertEquals(ErrorCode.CONCURRENT_TRANSACTIONS, waiting.rejection().error());
@@ -107,9 +107,9 @@ class TransactionsV2Test {
     /** KAFKA-18660 */
     @Test
     void theLastEpochIsFollowedByAnotherId() {
-        Producer last = exhaust();
+        ProducerIdAndEpoch last = exhaust();
         story.add(last, TransactionStory.ORDERS);
-        Producer next = story.end(last, true).response();
+        ProducerIdAndEpoch next = story.end(last, true).response();
         assertEquals(0, next.epoch());
         assertTrue(next.id() != last.id(), "the producer gets a new id");
         assertEquals(last.next(), story.markers.get(0).producer(), "the markers have the old id");
@@ -124,7 +124,7 @@ class TransactionsV2Test {
 
     @Test
     void withoutAnotherIdTheLastEpochIsNotEnded() {
-        Producer last = exhaust();
+        ProducerIdAndEpoch last = exhaust();
         story.add(last, TransactionStory.ORDERS);
         story.hasIds = false;
         assertEquals(ErrorCode.COORDINATOR_LOAD_IN_PROGRESS, story.end(last, true).rejection().error());
@@ -137,8 +137,8 @@ class TransactionsV2Test {
     }
 
     /** Aborts without partitions, until no client may have a higher epoch. */
-    private Producer exhaust() {
-        Producer producer = first;
+    private ProducerIdAndEpoch exhaust() {
+        ProducerIdAndEpoch producer = first;
         while (!producer.isExhausted()) {
             producer = story.end(producer, false).response();
         }
@@ -149,14 +149,14 @@ class TransactionsV2Test {
     void aPartitionIsVerifiedForItsTransactionOnly() {
         story.add(first, TransactionStory.ORDERS);
         assertEquals(Set.of(TransactionStory.ORDERS), verify(first).response());
-        Producer second = story.end(first, true).response();
+        ProducerIdAndEpoch second = story.end(first, true).response();
         assertEquals(ErrorCode.PRODUCER_FENCED, verify(first).rejection().error());
         assertEquals(ErrorCode.CONCURRENT_TRANSACTIONS, verify(second).rejection().error());
         story.writeMarkers();
         assertEquals(Set.of(), verify(second).response());
     }
 
-    private Recorder<SortedSet<TopicPartition>> verify(Producer producer) {
+    private Recorder<SortedSet<TopicPartition>> verify(ProducerIdAndEpoch producer) {
         return story.submit(coordinator -> coordinator.verify(TransactionStory.ID, producer,
                 List.of(TransactionStory.ORDERS, TransactionStory.REFUNDS)));
     }
@@ -167,7 +167,7 @@ class TransactionsV2Test {
         TransactionLogValue value = TransactionLogValue.builder().producerId(7).producerEpoch((short) 3)
                 .previousProducerId(7).transactionStatus(TransactionState.COMPLETE_COMMIT.id())
                 .clientTransactionVersion((short) 2).build();
-        assertEquals(new Producer(7, (short) 2), new Transaction("payments", value).endedBy());
+        assertEquals(new ProducerIdAndEpoch(7, (short) 2), new Transaction("payments", value).endedBy());
     }
 
     /** The marker then has the producer's own epoch, which partitions reject in the second protocol. */

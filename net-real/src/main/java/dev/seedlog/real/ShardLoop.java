@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 final class ShardLoop {
 
     /** How long closed connections may send their remaining bytes after the shard has stopped. */
-    private static final long FAREWELL_NANOS = TimeUnit.SECONDS.toNanos(1);
+    private static final long DRAIN_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final long NANOS_PER_MS = TimeUnit.MILLISECONDS.toNanos(1);
     private static final long LONGEST_SLEEP_MS = TimeUnit.HOURS.toMillis(1);
     private static final long NO_WAIT = 0;
@@ -62,7 +62,7 @@ final class ShardLoop {
     private volatile @Nullable NodePause nextPause;
     @LateInit
     private ShardProgram program;
-    private boolean stopTold;
+    private boolean isStopDelivered;
     private boolean stopped;
 
     /**
@@ -163,7 +163,7 @@ final class ShardLoop {
                 idle.slept(clock.nanoTime() - sleepNanos);
                 turn();
             }
-            sayFarewell();
+            drainClosedConnections();
         } finally {
             sockets.abandon();
         }
@@ -178,8 +178,8 @@ final class ShardLoop {
         diskTasks.deliver();
         shards.deliver(program);
         timers.expire();
-        if (stopAsked && !stopTold) {
-            stopTold = true;
+        if (stopAsked && !isStopDelivered) {
+            isStopDelivered = true;
             program.stop();
         }
         endTurn();
@@ -208,7 +208,7 @@ final class ShardLoop {
 
     private boolean hasWork() {
         return sockets.hasWork() || diskTasks.hasCompletions() || shards.hasMail() || !questions.isEmpty()
-                || stopAsked && !stopTold || abandoned || nextPause != null;
+                || stopAsked && !isStopDelivered || abandoned || nextPause != null;
     }
 
     /** Rounded up, because a timer that is too early would cost an extra turn. */
@@ -221,8 +221,8 @@ final class ShardLoop {
     }
 
     /** Sends the remaining bytes of closed connections, without the program. */
-    private void sayFarewell() throws IOException {
-        long deadlineNanos = System.nanoTime() + FAREWELL_NANOS;
+    private void drainClosedConnections() throws IOException {
+        long deadlineNanos = System.nanoTime() + DRAIN_NANOS;
         while (stopped && sockets.isClosing() && System.nanoTime() < deadlineNanos) {
             sockets.select(timeoutMs(deadlineNanos));
             clock.sample();

@@ -333,7 +333,7 @@ final class SimConnection implements Connection, Endpoint {
             sendEnd(false);
         } else if (refused && queue.sizeBytes() <= options.queueLimitBytes() / 2) {
             refused = false;
-            io.addInput(this::tellWritable);
+            io.addInput(this::notifyWritable);
         }
     }
 
@@ -346,7 +346,7 @@ final class SimConnection implements Connection, Endpoint {
         return Math.min(room, 1 + random.nextInt(limit));
     }
 
-    private void tellWritable() {
+    private void notifyWritable() {
         if (state == State.OPEN) {
             trace.note(Trace.Kind.WRITABLE, id, 0);
             requireHandler().onWritable();
@@ -391,7 +391,7 @@ final class SimConnection implements Connection, Endpoint {
         }
         byte[] bytes = unread.poll();
         if (bytes == END) {
-            tellClosed(CloseReason.PEER_CLOSED);
+            notifyClosed(CloseReason.PEER_CLOSED);
             return;
         }
         if (bytes.length - targetLeft > maxReadBytes) {
@@ -450,11 +450,11 @@ final class SimConnection implements Connection, Endpoint {
         if (state != State.CLOSED && process.alive()) {
             unread.clear();
             queue.clear();
-            io.addInput(() -> tellClosed(why));
+            io.addInput(() -> notifyClosed(why));
         }
     }
 
-    private void tellClosed(CloseReason why) {
+    private void notifyClosed(CloseReason why) {
         if (state == State.CLOSED) {
             return;
         }

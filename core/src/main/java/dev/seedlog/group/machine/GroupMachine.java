@@ -19,7 +19,7 @@ import dev.seedlog.machine.Decision;
 import dev.seedlog.machine.DecisionBuilder;
 import dev.seedlog.machine.DecisionPoint;
 import dev.seedlog.machine.MachineTimers;
-import dev.seedlog.machine.Producer;
+import dev.seedlog.machine.ProducerIdAndEpoch;
 import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.coordinator.GroupMetadataKey;
@@ -104,7 +104,7 @@ public final class GroupMachine implements CoordinatorMachine<GroupRecord> {
 
     /** TxnOffsetCommit: like {@link #commit}, but the offsets take effect when the transaction is committed. */
     public Command<GroupRecord, OffsetCommitResponse> commitInTransaction(OffsetCommitRequest request,
-            Producer producer) {
+            ProducerIdAndEpoch producer) {
         return at -> {
             groups.requireTransactionalCommitPermission(request);
             return offsetCommit.decide(request, producer, new DecisionBuilder<>(at));

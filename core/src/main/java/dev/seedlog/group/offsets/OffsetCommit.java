@@ -8,7 +8,7 @@ import dev.seedlog.group.GroupRecord;
 import dev.seedlog.machine.Decision;
 import dev.seedlog.machine.DecisionBuilder;
 import dev.seedlog.machine.DecisionPoint;
-import dev.seedlog.machine.Producer;
+import dev.seedlog.machine.ProducerIdAndEpoch;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.message.OffsetCommitRequest;
 import dev.seedlog.wire.message.OffsetCommitResponse;
@@ -38,7 +38,7 @@ public final class OffsetCommit {
      * @param producer the producer if the commit belongs to a transaction, otherwise null
      */
     public Decision<GroupRecord, OffsetCommitResponse> decide(OffsetCommitRequest request,
-            @Nullable Producer producer,
+            @Nullable ProducerIdAndEpoch producer,
             DecisionBuilder<GroupRecord> decision) {
         List<OffsetCommitResponse.OffsetCommitResponseTopic> topics = new ArrayList<>(request.topics().size());
         // Each record repeats the group id, so a repeated partition would cost far more than it does in the request.

@@ -153,7 +153,7 @@ final class BatchFilter {
     }
 
     private @Nullable BufferSlice withoutRecords(RecordBatch batch) {
-        if (tellsOfProducer(batch) || batch.nextOffset() == rangeEndOffset) {
+        if (carriesProducerState(batch) || batch.nextOffset() == rangeEndOffset) {
             return headerOf(batch);
         }
         return beginsEpoch ? headerWithoutProducerOf(batch) : null;
@@ -185,7 +185,7 @@ final class BatchFilter {
         return reader.offset() >= newest && !expired;
     }
 
-    private boolean tellsOfProducer(RecordBatch batch) {
+    private boolean carriesProducerState(RecordBatch batch) {
         ProducerEntry entry = batch.hasProducerId() ? producers.entry(batch.producerId()) : null;
         if (entry == null) {
             return false;

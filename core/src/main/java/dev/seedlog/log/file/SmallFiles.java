@@ -56,7 +56,7 @@ public final class SmallFiles {
 
     /** Writes a new temporary file. It stays open, so that it can be flushed. */
     static DiskFile writeTemporary(Disk disk, String path, byte[] bytes) {
-        DiskFile file = createAnew(disk, path + LogFileNames.TEMPORARY);
+        DiskFile file = recreate(disk, path + LogFileNames.TEMPORARY);
         try {
             if (bytes.length > 0) {
                 file.write(0, new BufferSlice[] {BufferSlice.of(bytes)}, 1);
@@ -72,7 +72,7 @@ public final class SmallFiles {
      * Creates an empty file. An existing one from before a crash is deleted, not truncated: until the directory is
      * flushed, a power failure could bring the truncated bytes back after the new ones.
      */
-    public static DiskFile createAnew(Disk disk, String path) {
+    public static DiskFile recreate(Disk disk, String path) {
         DiskFile file = disk.open(path, OpenMode.CREATE);
         if (file.size() == 0) {
             return file;

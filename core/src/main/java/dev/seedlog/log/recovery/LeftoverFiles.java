@@ -26,7 +26,7 @@ final class LeftoverFiles {
         /** The work is complete. The directory must be flushed later. */
         CHANGED,
         /** The directory must be flushed now; then {@code clear} is called again. */
-        FLUSH_AND_GO_ON
+        FLUSH_AND_CONTINUE
     }
 
     /**
@@ -69,7 +69,7 @@ final class LeftoverFiles {
             }
         }
         if (incomplete) {
-            return Step.FLUSH_AND_GO_ON;
+            return Step.FLUSH_AND_CONTINUE;
         }
         for (String name : cleaned) {
             disk.delete(directory + "/" + name);
@@ -79,7 +79,7 @@ final class LeftoverFiles {
             return changed ? Step.CHANGED : Step.UNCHANGED;
         }
         if (!namesDurable) {
-            return Step.FLUSH_AND_GO_ON;
+            return Step.FLUSH_AND_CONTINUE;
         }
         return completeSwaps(disk, directory, swaps, scan);
     }
@@ -119,7 +119,7 @@ final class LeftoverFiles {
             replaced |= deleteReplaced(disk, directory, base, next);
         }
         if (replaced) {
-            return Step.FLUSH_AND_GO_ON;
+            return Step.FLUSH_AND_CONTINUE;
         }
         for (String name : batches.isEmpty() ? swaps : batches) {
             String plain = name.substring(0, name.length() - LogFileNames.SWAP.length());
@@ -130,7 +130,7 @@ final class LeftoverFiles {
                 disk.rename(directory + "/" + name, directory + "/" + plain);
             }
         }
-        return batches.isEmpty() ? Step.CHANGED : Step.FLUSH_AND_GO_ON;
+        return batches.isEmpty() ? Step.CHANGED : Step.FLUSH_AND_CONTINUE;
     }
 
     private static long nextOffset(Disk disk, String path, long base, BatchScan scan) {

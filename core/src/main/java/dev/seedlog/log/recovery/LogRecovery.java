@@ -140,7 +140,7 @@ public final class LogRecovery {
         List<DirectoryEntry> entries = log.context.disk().list(log.directory);
         LeftoverFiles.Step leftovers = LeftoverFiles.clear(log.context.disk(), log.directory, entries,
                 log.context.scan(), namesDurable);
-        if (leftovers == LeftoverFiles.Step.FLUSH_AND_GO_ON) {
+        if (leftovers == LeftoverFiles.Step.FLUSH_AND_CONTINUE) {
             state = State.FLUSHING;
             afterFlushing = State.LISTING;
             namesDurable = true;

@@ -43,7 +43,7 @@ final class ReplicaFetcher {
 
     private static final Logger LOG = LoggerFactory.getLogger(ReplicaFetcher.class);
     /** The time that a fetch waits for a flush. After that the other partitions continue without the slow one. */
-    private static final long FLUSH_PATIENCE_NANOS = Nanos.ofMillis(100);
+    private static final long FLUSH_WAIT_NANOS = Nanos.ofMillis(100);
 
     private final ShardEnv env;
     private final FollowerSettings settings;
@@ -56,7 +56,7 @@ final class ReplicaFetcher {
     private final Meter requests;
     private final Meter fetchedBytes;
     private final Timer backoffTimer;
-    private final Timer flushPatience;
+    private final Timer flushWaitTimer;
     private final Map<PartitionKey, FollowedPartition> partitions = new LinkedHashMap<>();
     private final Set<PartitionKey> changed = new LinkedHashSet<>();
     private final Set<FollowedPartition> touched = new LinkedHashSet<>();
@@ -87,7 +87,7 @@ final class ReplicaFetcher {
         this.throttle = new FollowerThrottle(throttle, env.timers());
         this.backoffTimer = env.timers().create("follower backoff", this::endBackoffs);
         // The end of the turn sends a fetch.
-        this.flushPatience = env.timers().create("follower flush", flushing::clear);
+        this.flushWaitTimer = env.timers().create("follower flush", flushing::clear);
     }
 
     /** Sets the leader's address after a registration. */
@@ -149,7 +149,7 @@ final class ReplicaFetcher {
         new ArrayList<>(partitions.values()).forEach(this::remove);
         connection.stop();
         backoffTimer.stop();
-        flushPatience.stop();
+        flushWaitTimer.stop();
         throttle.stop();
     }
 
@@ -209,8 +209,8 @@ final class ReplicaFetcher {
         }
         if (partition.state() == PartitionFetchState.FETCHING && partition.isFlushing()) {
             flushing.add(partition);
-            if (!flushPatience.armed()) {
-                flushPatience.startIn(FLUSH_PATIENCE_NANOS);
+            if (!flushWaitTimer.armed()) {
+                flushWaitTimer.startIn(FLUSH_WAIT_NANOS);
             }
         }
     }

@@ -17,7 +17,7 @@ import dev.seedlog.controller.ElectLeadersHandler;
 import dev.seedlog.controller.NodeRegistrationHandler;
 import dev.seedlog.controller.UpdateFeaturesHandler;
 import dev.seedlog.forwarding.ControllerGateway;
-import dev.seedlog.forwarding.QuorumCalls;
+import dev.seedlog.forwarding.ForwardedQuorumCalls;
 import dev.seedlog.forwarding.VoterCalls;
 import dev.seedlog.metadata.AclOperation;
 import dev.seedlog.metadata.ResourceType;
@@ -129,9 +129,9 @@ public final class AdminApis {
                 .filteredBy(ConfigFilters.DESCRIBE)
                 .failsWith(DescribeConfigsHandler::failed)
                 .handledBy(new DescribeConfigsHandler(node, quorum::image, loggers, budget)::handle);
-        ControllerCallHandler.row(apis, QuorumCalls.DESCRIBE_QUORUM).failsWith(DescribeQuorumHandler::failed)
+        ControllerCallHandler.row(apis, ForwardedQuorumCalls.DESCRIBE_QUORUM).failsWith(DescribeQuorumHandler::failed)
                 .needs(AclOperation.DESCRIBE, ResourceType.CLUSTER)
-                .handledBy(onLeader(QuorumCalls.DESCRIBE_QUORUM, new DescribeQuorumHandler(quorum)::handle));
+                .handledBy(onLeader(ForwardedQuorumCalls.DESCRIBE_QUORUM, new DescribeQuorumHandler(quorum)::handle));
     }
 
     private void registerVoters(ApiTable apis) {

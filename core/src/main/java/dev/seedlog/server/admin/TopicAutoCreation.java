@@ -59,7 +59,7 @@ final class TopicAutoCreation {
 
     /** This broker has applied new metadata. */
     void metadataChanged() {
-        List.copyOf(unseen).forEach(Creation::goOnIfSeen);
+        List.copyOf(unseen).forEach(Creation::resumeIfVisible);
     }
 
     /**
@@ -108,7 +108,7 @@ final class TopicAutoCreation {
 
             @Override
             public void reject(Rejection rejection) {
-                creation.goOn();
+                creation.resume();
             }
         });
     }
@@ -121,7 +121,7 @@ final class TopicAutoCreation {
 
     /** A request that waits for new topics. */
     private final class Creation {
-        private final Timer limit = timers.create("created topics", this::goOn);
+        private final Timer limit = timers.create("created topics", this::resume);
         private List<String> topics = List.of();
         /** Null after it has run. */
         private @Nullable Runnable then;
@@ -135,17 +135,17 @@ final class TopicAutoCreation {
             topics = names;
             if (then != null) {
                 unseen.add(this);
-                goOnIfSeen();
+                resumeIfVisible();
             }
         }
 
-        private void goOnIfSeen() {
+        private void resumeIfVisible() {
             if (topics.stream().allMatch(topic -> metadata.image().topics().topic(topic) != null)) {
-                goOn();
+                resume();
             }
         }
 
-        private void goOn() {
+        private void resume() {
             Runnable waiting = then;
             if (waiting != null) {
                 then = null;

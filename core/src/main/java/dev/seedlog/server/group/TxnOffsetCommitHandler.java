@@ -4,7 +4,7 @@ import dev.seedlog.coordinator.CoordinatorRuntime;
 import dev.seedlog.coordinator.InternalTopics;
 import dev.seedlog.group.GroupRecord;
 import dev.seedlog.group.machine.GroupMachine;
-import dev.seedlog.machine.Producer;
+import dev.seedlog.machine.ProducerIdAndEpoch;
 import dev.seedlog.machine.Rejection;
 import dev.seedlog.machine.Reply;
 import dev.seedlog.metadata.AclOperation;
@@ -98,7 +98,7 @@ final class TxnOffsetCommitHandler {
 
     private void commit(TxnOffsetCommitRequest request, OffsetCommitRequest existing,
             Reply<OffsetCommitResponse> reply) {
-        Producer producer = new Producer(request.producerId(), request.producerEpoch());
+        ProducerIdAndEpoch producer = new ProducerIdAndEpoch(request.producerId(), request.producerEpoch());
         coordinators.submitInTransaction(request.groupId(), producer,
                 groups -> groups.commitInTransaction(existing, producer), reply);
     }

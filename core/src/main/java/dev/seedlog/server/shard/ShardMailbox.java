@@ -82,12 +82,12 @@ public final class ShardMailbox {
 
     /** Handles a batch. */
     public void onMail(int fromShard, ShardMessage mail) {
-        MessageBatch letter = (MessageBatch) mail;
-        if (!letter.receipt()) {
+        MessageBatch batch = (MessageBatch) mail;
+        if (!batch.receipt()) {
             routes[fromShard].owedReceipts++;
         }
-        for (int i = 0; i < letter.mails().size(); i++) {
-            recipient.onMessage(fromShard, letter.mails().get(i));
+        for (int i = 0; i < batch.mails().size(); i++) {
+            recipient.onMessage(fromShard, batch.mails().get(i));
         }
     }
 

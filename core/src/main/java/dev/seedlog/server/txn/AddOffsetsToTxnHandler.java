@@ -3,7 +3,7 @@ package dev.seedlog.server.txn;
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.coordinator.CoordinatorRuntime;
 import dev.seedlog.coordinator.InternalTopics;
-import dev.seedlog.machine.Producer;
+import dev.seedlog.machine.ProducerIdAndEpoch;
 import dev.seedlog.machine.Rejection;
 import dev.seedlog.machine.Reply;
 import dev.seedlog.request.RequestContext;
@@ -57,7 +57,7 @@ public final class AddOffsetsToTxnHandler {
         } else {
             List<TopicPartition> added = List.of(new TopicPartition(InternalTopics.CONSUMER_OFFSETS, partition));
             coordinators.submit(request.transactionalId(), machine -> machine.add(request.transactionalId(),
-                    new Producer(request.producerId(), request.producerEpoch()), added), reply);
+                    new ProducerIdAndEpoch(request.producerId(), request.producerEpoch()), added), reply);
         }
     }
 }

@@ -2,7 +2,7 @@ package dev.seedlog.server.txn;
 
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.coordinator.CoordinatorRuntime;
-import dev.seedlog.machine.Producer;
+import dev.seedlog.machine.ProducerIdAndEpoch;
 import dev.seedlog.machine.Rejection;
 import dev.seedlog.machine.Reply;
 import dev.seedlog.metadata.MetadataView;
@@ -76,7 +76,7 @@ public final class AddPartitionsToTxnHandler {
         } else if (transaction.verifyOnly()) {
             verify(context, transaction, partitions, reply);
         } else if (partitions.stream().allMatch(this::exists)) {
-            Producer producer = new Producer(transaction.producerId(), transaction.producerEpoch());
+            ProducerIdAndEpoch producer = new ProducerIdAndEpoch(transaction.producerId(), transaction.producerEpoch());
             coordinators.submit(transaction.transactionalId(),
                     machine -> machine.add(transaction.transactionalId(), producer, partitions),
                     context.guard(responding(reply, error -> result(transaction, partition -> error))));
@@ -91,7 +91,7 @@ public final class AddPartitionsToTxnHandler {
             List<TopicPartition> partitions, Reply<AddPartitionsToTxnResult> reply) {
         ErrorCode notAdded = context.version() >= FIRST_VERSION_WITH_ABORTABLE
                 ? ErrorCode.TRANSACTION_ABORTABLE : ErrorCode.INVALID_TXN_STATE;
-        Producer producer = new Producer(transaction.producerId(), transaction.producerEpoch());
+        ProducerIdAndEpoch producer = new ProducerIdAndEpoch(transaction.producerId(), transaction.producerEpoch());
         coordinators.submit(transaction.transactionalId(),
                 machine -> machine.verify(transaction.transactionalId(), producer, partitions),
                 context.guard(responding(reply, (SortedSet<TopicPartition> added) -> result(transaction,

@@ -1,7 +1,7 @@
 package dev.seedlog.server.txn;
 
 import dev.seedlog.coordinator.CoordinatorRuntime;
-import dev.seedlog.machine.Producer;
+import dev.seedlog.machine.ProducerIdAndEpoch;
 import dev.seedlog.machine.Rejection;
 import dev.seedlog.machine.Reply;
 import dev.seedlog.request.RequestContext;
@@ -29,9 +29,9 @@ public final class EndTxnHandler {
 
     void handle(RequestContext context, EndTxnRequest request) {
         boolean raisesEpoch = context.version() >= FIRST_VERSION_WITH_NEXT_EPOCH;
-        Reply<Producer> reply = context.guard(new Reply<>() {
+        Reply<ProducerIdAndEpoch> reply = context.guard(new Reply<>() {
             @Override
-            public void respond(Producer next) {
+            public void respond(ProducerIdAndEpoch next) {
                 EndTxnResponse.Builder response = EndTxnResponse.builder();
                 if (raisesEpoch) {
                     response.producerId(next.id()).producerEpoch(next.epoch());
@@ -48,7 +48,7 @@ public final class EndTxnHandler {
         if (request.transactionalId().isEmpty()) {
             reply.reject(Rejection.of(ErrorCode.INVALID_REQUEST));
         } else {
-            Producer producer = new Producer(request.producerId(), request.producerEpoch());
+            ProducerIdAndEpoch producer = new ProducerIdAndEpoch(request.producerId(), request.producerEpoch());
             coordinators.submit(request.transactionalId(), machine -> machine.end(request.transactionalId(), producer,
                     request.committed(), raisesEpoch), reply);
         }

@@ -3,7 +3,7 @@ package dev.seedlog.server.txn;
 import static java.util.Objects.requireNonNull;
 
 import dev.seedlog.coordinator.CoordinatorRuntime;
-import dev.seedlog.machine.Producer;
+import dev.seedlog.machine.ProducerIdAndEpoch;
 import dev.seedlog.machine.Rejection;
 import dev.seedlog.machine.Reply;
 import dev.seedlog.request.RequestContext;
@@ -55,8 +55,8 @@ public final class InitProducerIdHandler {
 
     private void takeOver(RequestContext context, InitProducerIdRequest request) {
         boolean knowsFenced = context.version() >= FIRST_VERSION_WITH_FENCED;
-        Producer present = request.producerId() < 0 ? null
-                : new Producer(request.producerId(), request.producerEpoch());
+        ProducerIdAndEpoch present = request.producerId() < 0 ? null
+                : new ProducerIdAndEpoch(request.producerId(), request.producerEpoch());
         Reply<InitProducerIdResponse> reply = MachineReplies.of(context,
                 rejection -> rejected(TransactionErrors.known(rejection.error(), knowsFenced)));
         String id = requireNonNull(request.transactionalId());

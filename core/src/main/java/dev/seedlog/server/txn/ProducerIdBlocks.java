@@ -1,6 +1,6 @@
 package dev.seedlog.server.txn;
 
-import dev.seedlog.machine.Producer;
+import dev.seedlog.machine.ProducerIdAndEpoch;
 import dev.seedlog.machine.Rejection;
 import dev.seedlog.machine.Reply;
 import dev.seedlog.txn.ProducerIds;
@@ -33,7 +33,7 @@ public final class ProducerIdBlocks implements ProducerIds {
             return nextId++;
         }
         ask();
-        return Producer.NO_ID;
+        return ProducerIdAndEpoch.NO_ID;
     }
 
     /**

@@ -72,8 +72,8 @@ public final class FrameBuffers implements FrameMemory {
             waiters.add(onFree);
             return null;
         }
-        ArrayDeque<MutableDirectBuffer> shelf = shelf(capacity);
-        MutableDirectBuffer buffer = shelf == null ? null : shelf.pollLast();
+        ArrayDeque<MutableDirectBuffer> freeList = freeList(capacity);
+        MutableDirectBuffer buffer = freeList == null ? null : freeList.pollLast();
         if (buffer != null) {
             keptBytes -= capacity;
         } else if (!exhausted || usedBytes == 0) {
@@ -130,8 +130,8 @@ public final class FrameBuffers implements FrameMemory {
     /** Returns a buffer at once, for bytes that were already received. It counts towards the limit. */
     public MutableDirectBuffer take(int sizeBytes) {
         int capacity = capacityFor(sizeBytes);
-        ArrayDeque<MutableDirectBuffer> shelf = shelf(capacity);
-        MutableDirectBuffer buffer = shelf == null ? null : shelf.pollLast();
+        ArrayDeque<MutableDirectBuffer> freeList = freeList(capacity);
+        MutableDirectBuffer buffer = freeList == null ? null : freeList.pollLast();
         if (buffer != null) {
             keptBytes -= capacity;
         } else {
@@ -193,14 +193,14 @@ public final class FrameBuffers implements FrameMemory {
     private void keep(MutableDirectBuffer buffer) {
         int capacity = buffer.capacity();
         usedBytes -= capacity;
-        ArrayDeque<MutableDirectBuffer> shelf = shelf(capacity);
-        if (shelf != null && buffer.byteBuffer() != null && keptBytes + capacity <= KEPT_BYTES) {
+        ArrayDeque<MutableDirectBuffer> freeList = freeList(capacity);
+        if (freeList != null && buffer.byteBuffer() != null && keptBytes + capacity <= KEPT_BYTES) {
             keptBytes += capacity;
-            shelf.add(buffer);
+            freeList.add(buffer);
         }
     }
 
-    private @Nullable ArrayDeque<MutableDirectBuffer> shelf(int capacity) {
+    private @Nullable ArrayDeque<MutableDirectBuffer> freeList(int capacity) {
         return capacity > LARGEST_KEPT_BYTES
                 ? null : kept.get(Integer.numberOfTrailingZeros(capacity / MIN_BYTES));
     }

@@ -29,9 +29,9 @@ class LeftoverFilesTest {
         String replaced = LogFileNames.file(DIRECTORY, 0, LogFileNames.LOG);
         disk.put(replaced, new byte[1]);
         disk.put(replaced + LogFileNames.SWAP, new byte[1]);
-        assertEquals(LeftoverFiles.Step.FLUSH_AND_GO_ON, clear(false));
+        assertEquals(LeftoverFiles.Step.FLUSH_AND_CONTINUE, clear(false));
         assertTrue(disk.exists(replaced));
-        assertEquals(LeftoverFiles.Step.FLUSH_AND_GO_ON, clear(true));
+        assertEquals(LeftoverFiles.Step.FLUSH_AND_CONTINUE, clear(true));
         assertFalse(disk.exists(replaced));
     }
 

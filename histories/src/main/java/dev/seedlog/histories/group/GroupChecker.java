@@ -38,7 +38,7 @@ public final class GroupChecker implements OpSink {
     /** The known state of a group. */
     private static final class Group {
         private final GroupLife life;
-        private final Map<Long, GroupOffsets> offsets = new TreeMap<>();
+        private final Map<Long, CommittedOffsetsCheck> offsets = new TreeMap<>();
         /** Deletions that may still take effect. They may also delete offsets that are committed in the meantime. */
         private final List<Open> deletions = new ArrayList<>();
 
@@ -50,7 +50,7 @@ public final class GroupChecker implements OpSink {
     /** An open operation with the offsets that it commits. A commit may already have an old generation. */
     private record Open(Op op, Map<Long, OffsetWrite> writes, long overtakenAt) {
 
-        private void deletes(long key, GroupOffsets offsets) {
+        private void deletes(long key, CommittedOffsetsCheck offsets) {
             writes.put(key, offsets.begin(new OffsetWrite(OffsetWrite.NOTHING, OffsetWrite.NEW_LIFE, false,
                     op.index())));
         }
@@ -96,9 +96,9 @@ public final class GroupChecker implements OpSink {
         return groups.computeIfAbsent(name, unseen -> new Group(unseen, violations));
     }
 
-    private GroupOffsets offsets(String group, long key) {
+    private CommittedOffsetsCheck offsets(String group, long key) {
         return group(group).offsets.computeIfAbsent(key, unseen -> {
-            GroupOffsets offsets = new GroupOffsets(group, (int) key, violations);
+            CommittedOffsetsCheck offsets = new CommittedOffsetsCheck(group, (int) key, violations);
             group(group).deletions.forEach(deletion -> deletion.deletes(key, offsets));
             return offsets;
         });

@@ -27,7 +27,7 @@ import java.util.Set;
 public final class ListAppendChecker implements OpSink {
 
     private final Violations violations = new Violations();
-    private final Map<Object, Versions> lists = new LinkedHashMap<>();
+    private final Map<Object, ListVersions> lists = new LinkedHashMap<>();
     private final List<ListTxn> possible = new ArrayList<>();
     private final Map<Integer, Op> open = new LinkedHashMap<>();
     private final DependencyTimes times = new DependencyTimes();
@@ -92,8 +92,8 @@ public final class ListAppendChecker implements OpSink {
         }
     }
 
-    private Versions list(Object key) {
-        return lists.computeIfAbsent(key, Versions::new);
+    private ListVersions list(Object key) {
+        return lists.computeIfAbsent(key, ListVersions::new);
     }
 
     /** Ends the history and returns the violations. Open transactions may have taken effect. */

@@ -16,9 +16,9 @@ import java.util.function.Function;
 final class ReadCheck {
 
     private final Violations violations;
-    private final Function<Object, Versions> lists;
+    private final Function<Object, ListVersions> lists;
 
-    ReadCheck(Violations violations, Function<Object, Versions> lists) {
+    ReadCheck(Violations violations, Function<Object, ListVersions> lists) {
         this.violations = violations;
         this.lists = lists;
     }
@@ -67,7 +67,7 @@ final class ReadCheck {
         if (new HashSet<>(values).size() < values.size()) {
             report(ListAnomaly.DUPLICATE_ELEMENTS, reader, "list " + key + " has a value twice: " + values, reader);
         }
-        Versions list = lists.apply(key);
+        ListVersions list = lists.apply(key);
         for (Long value : values) {
             ListTxn writer = list.writer(value);
             if (writer == null) {

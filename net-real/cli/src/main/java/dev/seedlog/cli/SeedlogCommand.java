@@ -40,7 +40,7 @@ public final class SeedlogCommand implements Runnable {
      * @return the exit status, see {@link ExitStatus}
      */
     public static int execute(CommandLine line, String... arguments) {
-        line.setParameterExceptionHandler(SeedlogCommand::tellUsageError);
+        line.setParameterExceptionHandler(SeedlogCommand::printUsageError);
         line.setExecutionExceptionHandler((failure, command, parsed) -> {
             failure.printStackTrace(command.getErr());
             return ExitStatus.FAILURE;
@@ -54,7 +54,7 @@ public final class SeedlogCommand implements Runnable {
     }
 
     /** Prints the error in one line. */
-    private static int tellUsageError(ParameterException error, String[] arguments) {
+    private static int printUsageError(ParameterException error, String[] arguments) {
         CommandLine command = error.getCommandLine();
         String name = command.getCommandSpec().qualifiedName();
         boolean noSuchCommand = command.getCommandSpec().parent() == null && arguments.length > 0

@@ -340,7 +340,7 @@ class RealConnection implements Connection, SelectableConnection {
     public void deliverNotices() {
         noticeQueued = false;
         if (state == ConnectionState.FAILED) {
-            tellClosed();
+            notifyClosed();
             return;
         }
         if (connectedNotice) {
@@ -533,13 +533,13 @@ class RealConnection implements Connection, SelectableConnection {
         failure = why;
         letGo();
         if (sockets.inInput()) {
-            tellClosed();
+            notifyClosed();
         } else {
             noticeLater();
         }
     }
 
-    private void tellClosed() {
+    private void notifyClosed() {
         become(ConnectionState.CLOSED);
         silent = true;
         requireHandler().onClosed(failure);

@@ -96,14 +96,14 @@ final class TlsConnection extends RealConnection {
         }
     }
 
-    private boolean isShakingHands() {
+    private boolean isHandshaking() {
         return tls != null && !tls.isOpen();
     }
 
     /** A handshake continues while the handler has paused reads, or has closed the connection after its messages. */
     @Override
     boolean wantsInput() {
-        if (isShakingHands()) {
+        if (isHandshaking()) {
             return (state() == ConnectionState.OPEN || state() == ConnectionState.DRAINING) && !requireTls().isWorking()
                     && !requireTls().isEnded() && mayHandshake();
         }
@@ -126,7 +126,7 @@ final class TlsConnection extends RealConnection {
     @Override
     void receive() {
         int slabFrom = slab.used();
-        boolean shaking = isShakingHands();
+        boolean handshaking = isHandshaking();
         int inTarget;
         try {
             inTarget = requireTls().receive(target(), targetOffset(), targetLeft(), super.wantsInput(), maxReadBytes);
@@ -137,7 +137,7 @@ final class TlsConnection extends RealConnection {
             fail(NetworkErrors.ofTransfer(e));
             return;
         }
-        if (shaking) {
+        if (handshaking) {
             handshakeAdvanced();
         }
         if (inTarget > 0 && !isSilent()) {
@@ -145,8 +145,8 @@ final class TlsConnection extends RealConnection {
         }
         deliver(slabFrom, slab.used() - slabFrom);
         // The handler may have paused reads to handle what it has received. It must do that before the end.
-        if (requireTls().isEnded() && (isShakingHands() || !areReadsPaused())) {
-            if (isShakingHands() && !accepted) {
+        if (requireTls().isEnded() && (isHandshaking() || !areReadsPaused())) {
+            if (isHandshaking() && !accepted) {
                 sockets.logTlsFailure(remote() + " closed the connection during the TLS handshake");
             }
             fail(CloseReason.PEER_CLOSED);
@@ -205,7 +205,7 @@ final class TlsConnection extends RealConnection {
 
     @Override
     boolean flush(SendQueue queue, SocketOutput to) throws IOException, RegionFailure {
-        return isShakingHands() ? to.flush() : super.flush(queue, to);
+        return isHandshaking() ? to.flush() : super.flush(queue, to);
     }
 
     @Override

@@ -43,13 +43,13 @@ final class TrialHandshake {
     private void run() throws SSLException {
         client.beginHandshake();
         server.beginHandshake();
-        while (isShakingHands(client) || isShakingHands(server)) {
+        while (isHandshaking(client) || isHandshaking(server)) {
             advance(client, toClient, toServer);
             advance(server, toServer, toClient);
         }
     }
 
-    private static boolean isShakingHands(SSLEngine engine) {
+    private static boolean isHandshaking(SSLEngine engine) {
         return engine.getHandshakeStatus() != HandshakeStatus.NOT_HANDSHAKING;
     }
 

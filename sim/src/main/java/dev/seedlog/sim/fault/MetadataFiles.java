@@ -121,7 +121,7 @@ public final class MetadataFiles {
         machine.start(1, (env, control) -> new ToolShard(() -> {
             env.disk().createDirectories(target + "/" + PARTITION);
             files.forEach((name, content) -> {
-                DiskFile file = SmallFiles.createAnew(env.disk(), target + "/" + name);
+                DiskFile file = SmallFiles.recreate(env.disk(), target + "/" + name);
                 if (content.length > 0) {
                     file.write(0, new BufferSlice[] {BufferSlice.of(content)}, 1);
                 }

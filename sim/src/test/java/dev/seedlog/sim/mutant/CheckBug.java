@@ -132,7 +132,7 @@ enum CheckBug {
             Bug.in("client.FetchedEpochs", "last/0", PlantedClientBugs.NoEpoch.class)),
     /** A fenced transactional producer gets INVALID_PRODUCER_ID_MAPPING. */
     FENCED_AS_UNKNOWN("transaction-rejected", VerdictOfSeed.NONE,
-            Bug.in("machine.Producer", "require/1", PlantedTransactionBugs.FencedAsUnknown.class)),
+            Bug.in("machine.ProducerIdAndEpoch", "require/1", PlantedTransactionBugs.FencedAsUnknown.class)),
     /** The permissions in the API table are not checked. */
     TABLE_PERMISSIONS_IGNORED("acl-ignored", VerdictOfSeed.NONE,
             Bug.in("server.security.Permission", "isGranted/2", PlantedBugs.Always.class)),

@@ -5,7 +5,7 @@ import dev.seedlog.log.PartitionLog;
 import dev.seedlog.log.append.AppendStatus;
 import dev.seedlog.log.producer.ProducerEntry;
 import dev.seedlog.log.segment.AbortedTransaction;
-import dev.seedlog.machine.Producer;
+import dev.seedlog.machine.ProducerIdAndEpoch;
 import dev.seedlog.machine.RejectedException;
 import dev.seedlog.record.RecordBatch;
 import dev.seedlog.replica.leader.TransactionMarker;
@@ -60,9 +60,10 @@ final class PlantedTransactionBugs {
         }
 
         @Advice.OnMethodExit
-        static void exit(@Advice.This Transaction transaction, @Advice.Return(readOnly = false) Producer next) {
+        static void exit(@Advice.This Transaction transaction,
+                @Advice.Return(readOnly = false) ProducerIdAndEpoch next) {
             if (next.id() != transaction.value().producerId()) {
-                next = new Producer(transaction.value().producerId(), next.epoch());
+                next = new ProducerIdAndEpoch(transaction.value().producerId(), next.epoch());
             }
         }
     }
@@ -121,7 +122,7 @@ final class PlantedTransactionBugs {
         }
 
         @Advice.OnMethodExit
-        static void exit(@Advice.Return(readOnly = false) Producer producer) {
+        static void exit(@Advice.Return(readOnly = false) ProducerIdAndEpoch producer) {
             producer = null;
         }
     }

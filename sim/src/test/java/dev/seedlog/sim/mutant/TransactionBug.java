@@ -5,7 +5,7 @@ import dev.seedlog.log.producer.PlantedProducerBugs;
 /** Bugs that tear transactions apart, each with the test of {@code KnownTransactionBugsTest} that finds it. */
 enum TransactionBug {
     /** EndTxn ends the transaction of any epoch (KAFKA-17754). */
-    DELAYED_END_OBEYED(Bug.in("machine.Producer", "require/1", PlantedBugs.Nothing.class),
+    DELAYED_END_OBEYED(Bug.in("machine.ProducerIdAndEpoch", "require/1", PlantedBugs.Nothing.class),
             "aDelayedEndOfATransactionDoesNotEndTheNextOne"),
     /** A marker does not void a verification that is on its way (KAFKA-14884). */
     VERIFIED_FOREVER(Bug.in("replica.leader.TransactionVerification", "onMarker/0", PlantedBugs.Nothing.class),

@@ -14,7 +14,7 @@ import dev.seedlog.env.contract.Script;
 import dev.seedlog.forwarding.ControllerChannels;
 import dev.seedlog.forwarding.ControllerGateway;
 import dev.seedlog.forwarding.ControllerLocation;
-import dev.seedlog.forwarding.QuorumCalls;
+import dev.seedlog.forwarding.ForwardedQuorumCalls;
 import dev.seedlog.machine.Rejection;
 import dev.seedlog.machine.Reply;
 import dev.seedlog.metadata.AclsImage;
@@ -136,7 +136,7 @@ class ForwardingTest {
 
     private void askQuorumThenTopics() {
         broker.submit(env -> {
-            ask("quorum", channels.requests(), QuorumCalls.DESCRIBE_QUORUM, ASK_QUORUM);
+            ask("quorum", channels.requests(), ForwardedQuorumCalls.DESCRIBE_QUORUM, ASK_QUORUM);
             ask("topics", channels.requests(), CreateTopicsHandler.CALL, CreateTopicsRequest.builder().build());
         });
         world.runFor(SECOND / 10);
@@ -145,7 +145,8 @@ class ForwardingTest {
     @Test
     void anAnswerWithoutAnEncodingFailsItsRequestAlone() {
         List<Integer> connections = new ArrayList<>();
-        apis.serve(Api.DESCRIBE_QUORUM, DescribeQuorumRequest::read).failsWith(QuorumCalls.DESCRIBE_QUORUM::failed)
+        apis.serve(Api.DESCRIBE_QUORUM, DescribeQuorumRequest::read)
+                .failsWith(ForwardedQuorumCalls.DESCRIBE_QUORUM::failed)
                 .needsNoPermission()
                 .handledBy((context, request) -> {
                     connections.add(host.connectionCount());

@@ -3,7 +3,7 @@ package dev.seedlog.client;
 import dev.seedlog.wire.Api;
 
 /** The versions of the transaction protocol. Brokers distinguish them by the versions of the requests. */
-enum TransactionProtocol {
+enum TransactionVersion {
 
     /** The producer adds partitions and groups to the transaction. The epoch stays the same. */
     V1,
@@ -17,7 +17,7 @@ enum TransactionProtocol {
     private static final short FIRST_BROKERS_ADD_PARTITIONS = 4;
 
     /** V2 if {@code transaction.version} is finalized at 2 or above, and the client's settings allow its requests. */
-    static TransactionProtocol of(ClusterClient cluster) {
+    static TransactionVersion of(ClusterClient cluster) {
         boolean spoken = cluster.settings().highestVersion(Api.PRODUCE) >= FIRST_V2_PRODUCE
                 && cluster.settings().highestVersion(Api.TXN_OFFSET_COMMIT) >= FIRST_V2_TXN_OFFSET_COMMIT
                 && cluster.settings().highestVersion(Api.END_TXN) >= FIRST_V2_END_TXN;

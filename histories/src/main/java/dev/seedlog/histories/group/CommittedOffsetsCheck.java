@@ -6,7 +6,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The possible committed offsets of a group in one partition, in their order. */
-final class GroupOffsets {
+final class CommittedOffsetsCheck {
 
     /** After this number of commits, those that were certainly replaced are removed. */
     private static final int KEPT = 512;
@@ -18,7 +18,7 @@ final class GroupOffsets {
     /** Whether an offset was committed that the remaining writes do not show. */
     private boolean everCommitted;
 
-    GroupOffsets(String group, int key, Violations violations) {
+    CommittedOffsetsCheck(String group, int key, Violations violations) {
         this.group = group;
         this.key = key;
         this.violations = violations;

@@ -10,13 +10,13 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /** A request whose response has a single error code. */
-final class SimpleCall<Q extends WireMessage, A extends WireMessage> extends ControllerCall<Q, A> {
+final class SimpleControllerCall<Q extends WireMessage, A extends WireMessage> extends ControllerCall<Q, A> {
 
     private final BiFunction<CallContext, Q, Decision<MetadataRecord, A>> decide;
     private final Function<Rejection, A> rejected;
     private final Function<A, Short> error;
 
-    SimpleCall(Api api, RequestReader<Q> requests, RequestReader<A> responses,
+    SimpleControllerCall(Api api, RequestReader<Q> requests, RequestReader<A> responses,
             BiFunction<CallContext, Q, Decision<MetadataRecord, A>> decide, Function<Rejection, A> rejected,
             Function<A, Short> error) {
         super(api, requests, responses);

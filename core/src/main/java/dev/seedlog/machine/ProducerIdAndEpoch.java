@@ -9,7 +9,7 @@ import dev.seedlog.wire.ErrorCode;
  * @param id the producer id
  * @param epoch increases when a producer takes over the id, and in the second protocol with every transaction (KIP-890)
  */
-public record Producer(long id, short epoch) {
+public record ProducerIdAndEpoch(long id, short epoch) {
 
     /** Stands for no producer id. */
     public static final long NO_ID = -1;
@@ -22,8 +22,8 @@ public record Producer(long id, short epoch) {
     }
 
     /** The producer that fences this one. */
-    public Producer next() {
-        return new Producer(id, (short) Math.min(Short.MAX_VALUE, epoch + 1));
+    public ProducerIdAndEpoch next() {
+        return new ProducerIdAndEpoch(id, (short) Math.min(Short.MAX_VALUE, epoch + 1));
     }
 
     /**
@@ -31,7 +31,7 @@ public record Producer(long id, short epoch) {
      *
      * @throws RejectedException with INVALID_PRODUCER_ID_MAPPING or PRODUCER_FENCED if it does not
      */
-    public void require(Producer requesting) {
+    public void require(ProducerIdAndEpoch requesting) {
         if (id != requesting.id) {
             throw new RejectedException(ErrorCode.INVALID_PRODUCER_ID_MAPPING, null);
         }

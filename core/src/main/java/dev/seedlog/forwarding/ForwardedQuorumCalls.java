@@ -13,13 +13,13 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Requests to the leader of the quorum: DescribeQuorum 0 to 2 (KIP-836). */
-public final class QuorumCalls {
+public final class ForwardedQuorumCalls {
 
     /** Describes the quorum. The leader itself does not send it. */
     public static final ControllerCall<DescribeQuorumRequest, DescribeQuorumResponse> DESCRIBE_QUORUM =
             new DescribeQuorum();
 
-    private QuorumCalls() {
+    private ForwardedQuorumCalls() {
     }
 
     private static final class DescribeQuorum extends ControllerCall<DescribeQuorumRequest, DescribeQuorumResponse> {

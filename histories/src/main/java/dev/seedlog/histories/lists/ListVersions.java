@@ -16,7 +16,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** The appends and reads of a list, and the order of its values as far as reads show it. */
-final class Versions {
+final class ListVersions {
 
     /** The last value of an empty list. */
     private static final @Nullable Long NOTHING = null;
@@ -29,7 +29,7 @@ final class Versions {
     private final Map<List<Long>, ListTxn> reads = new HashMap<>();
     private final Set<List<Long>> inTheirOrder = new LinkedHashSet<>();
 
-    Versions(Object key) {
+    ListVersions(Object key) {
         this.key = key;
     }
 
