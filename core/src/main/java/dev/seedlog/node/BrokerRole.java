@@ -24,7 +24,9 @@ import dev.seedlog.server.admin.ClusterIdentity;
 import dev.seedlog.server.admission.ConnectionRateLimits;
 import dev.seedlog.server.config.BrokerLoggers;
 import dev.seedlog.server.config.EffectiveBrokerConfigs;
+import dev.seedlog.server.service.CoordinatorTopic;
 import dev.seedlog.server.service.FeatureFacts;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
 import org.slf4j.Logger;
@@ -87,7 +89,7 @@ final class BrokerRole {
     void register(BrokerLifecycle.Listener listener, QuorumObserver observer) {
         serving = new ShardServing(env, config, data, quorum::image,
                 new FeatureFacts(quorum::appliedOffset, quorum::kraftVersion), node.mailbox());
-        serving.add(adminService());
+        serving.add(adminService(serving.internalTopics()));
         serving.begin(node.admission(), node.workers().gate());
         node.listeners().open(serving.clients(), false);
         BrokerRegistration first = registration();
@@ -263,12 +265,12 @@ final class BrokerRole {
                 : lifecycle.waitingFor() + "; " + quorum.controllerReport();
     }
 
-    private AdminService adminService() {
+    private AdminService adminService(List<CoordinatorTopic> internalTopics) {
         ClusterIdentity cluster = new ClusterIdentity(node.directories().requireClusterId(), config.nodeId());
         ListenerChangeGate gate = new ListenerChangeGate(channels.requests(), config, env.network(), quorum::image);
         AdminApis apis = new AdminApis(ProcessRole.BROKER, config, cluster, quorum, gate,
                 new BrokerLoggers(node.logLevels(), config.nodeId()), data.turnBudget());
-        return new AdminService(apis, config.config(), cluster, quorum, gate, env.timers(), serving.internalTopics());
+        return new AdminService(apis, config.config(), cluster, quorum, gate, env.timers(), internalTopics);
     }
 
     private BrokerRegistration registration() {
