@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Settings have the names and defaults of Kafka's {@code server.properties}. The builder chooses ids, listeners,
  * voters and directories, and lowers the replication factor of the internal topics if there are fewer than three
  * brokers. A test's own settings win over all of these. In a value, {@code {id}} stands for each node's id. A null
- * value removes the setting.
+ * value removes the setting. An invalid value fails the start, but an unknown name does not.
  *
  * @param <B> the type of this builder
  */

@@ -225,7 +225,15 @@ public final class RealCluster extends AbstractCluster<RealClusterNode> {
         }
     }
 
+    /** Rejects the use of a closed cluster: a node would leak its threads and files, and a wait would time out. */
+    void requireOpen() {
+        if (isClosed) {
+            throw new IllegalStateException("the cluster is closed and its data is deleted: start a new cluster");
+        }
+    }
+
     private void advance() {
+        requireOpen();
         try {
             Thread.sleep(POLL_MS);
         } catch (InterruptedException e) {
@@ -250,7 +258,8 @@ public final class RealCluster extends AbstractCluster<RealClusterNode> {
     }
 
     /**
-     * Kills all nodes, waits for their threads, and deletes their data.
+     * Kills all nodes, waits for their threads, and deletes their data. Starting a node or waiting then throws an
+     * {@link IllegalStateException}.
      *
      * @throws ClusterFailure if a node has exited although the test has not allowed that
      */

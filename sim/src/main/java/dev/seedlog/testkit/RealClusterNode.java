@@ -139,6 +139,7 @@ public final class RealClusterNode implements ClusterNode {
 
     @Override
     public RealClusterNode start() {
+        cluster.requireOpen();
         if (isRunning()) {
             throw new IllegalStateException(this + " is running: stop or kill it before it is started again");
         }

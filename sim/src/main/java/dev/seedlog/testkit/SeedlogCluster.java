@@ -18,6 +18,9 @@ import java.util.function.Supplier;
  * }
  * }</pre>
  *
+ * <p>Kafka's own clients need a {@linkplain #real real} cluster. On a simulated cluster, a {@link
+ * dev.seedlog.sim.scenario.Scenario} produces and consumes records.
+ *
  * <p>A test never sleeps. Methods that wait let the cluster run, and throw a {@link ClusterFailure} after a minute.
  * They also throw it if a node exits although the test has not {@linkplain ClusterNode#allowExit allowed} that.
  *
@@ -151,7 +154,7 @@ public interface SeedlogCluster extends AutoCloseable {
 
     /**
      * Ends all nodes and leaves nothing behind. A simulated cluster is {@linkplain SimulatedCluster#close checked}
-     * first.
+     * first, and its nodes can still be inspected afterwards. A second call does nothing.
      */
     @Override
     void close();

@@ -93,6 +93,16 @@ class RealClusterFaultsTest {
         assertEquals(Set.of(), left);
     }
 
+    @Test
+    void aClosedClusterRejectsStartsAndWaits() {
+        RealCluster cluster = SeedlogCluster.real().start();
+        cluster.close();
+        cluster.close();
+        assertThrows(IllegalStateException.class, cluster.node(1)::start);
+        assertThrows(IllegalStateException.class, () -> cluster.leaderOf("orders", 0));
+        assertFalse(Files.exists(cluster.node(1).directory()));
+    }
+
     private static boolean endsSoon(Thread thread) {
         try {
             thread.join(10_000);

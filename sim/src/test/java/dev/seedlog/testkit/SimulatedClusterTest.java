@@ -113,6 +113,16 @@ class SimulatedClusterTest {
     }
 
     @Test
+    void aScenarioExplainsAnUnknownNodeAndAMissingTopic() {
+        try (var t = Scenario.on(simulated(6).topic("orders", 1, 1))) {
+            String noNode = assertThrows(IllegalArgumentException.class, () -> t.node(9)).getMessage();
+            assertEquals("there is no node 9, only [node 1]", noNode);
+            String noTopic = assertThrows(IllegalStateException.class, () -> t.producer().send(1)).getMessage();
+            assertTrue(noTopic.contains("Scenario.topic"), noTopic);
+        }
+    }
+
+    @Test
     void anExitFailsTheTestUnlessItIsAwaited() {
         try (var cluster = simulated(7).build()) {
             cluster.node(1).disk().setCapacity(0);

@@ -120,9 +120,13 @@ public final class Scenario implements AutoCloseable {
         return new ScenarioOffsetFetch(story, node, group, partition);
     }
 
-    /** The node with this id. */
+    /**
+     * The node with this id.
+     *
+     * @throws IllegalArgumentException if there is none
+     */
     public ScenarioNode node(int id) {
-        return nodes.get(id - 1);
+        return nodes.get(cluster().nodes().indexOf(cluster().node(id)));
     }
 
     /** All nodes, by id. */

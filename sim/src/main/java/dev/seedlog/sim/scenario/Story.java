@@ -55,6 +55,10 @@ final class Story {
 
     /** The default partition. */
     TopicPartition firstPartition() {
+        if (topics.isEmpty()) {
+            throw new IllegalStateException(
+                    "the scenario has no topic: create it with Scenario.topic, not with the cluster's builder");
+        }
         return new TopicPartition(topics.get(0).name(), 0);
     }
 
