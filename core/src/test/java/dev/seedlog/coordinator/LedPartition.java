@@ -29,6 +29,7 @@ import dev.seedlog.record.CodecInstances;
 import dev.seedlog.record.Codecs;
 import dev.seedlog.replica.LoneBroker;
 import dev.seedlog.replica.Replicas;
+import dev.seedlog.replica.leader.PartitionLeader;
 import dev.seedlog.replica.leader.TransactionMarker;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.IntList;
@@ -176,6 +177,10 @@ final class LedPartition {
     void append(BufferSlice batch) {
         replicas.find(TOPIC, 0).leader().appendInternal(BufferSlice.of(batch.toByteArray()));
         endTurn();
+    }
+
+    PartitionLeader leader() {
+        return replicas.find(TOPIC, 0).leader();
     }
 
     /** The number of producers that the log remembers. */

@@ -3,9 +3,16 @@ package dev.seedlog.coordinator;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import dev.seedlog.base.BufferSlice;
+import dev.seedlog.log.Batches;
 import dev.seedlog.machine.ProducerIdAndEpoch;
 import dev.seedlog.machine.Recorder;
+import dev.seedlog.replica.leader.Acks;
+import dev.seedlog.replica.leader.TransactionMarker;
+import dev.seedlog.replica.leader.TransactionVerification;
 import dev.seedlog.wire.ErrorCode;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Markers and transactional offsets do not make a log remember more producers than its budget. */
@@ -43,6 +50,49 @@ class ProducerIdFloodTest {
         assertEquals(ErrorCode.THROTTLING_QUOTA_EXCEEDED,
                 partition.commitInTransaction(producer(100), "orders", 1).rejection().error());
         assertFalse(partition.commitInTransaction(producer(0), "orders", 2).isRejected());
+    }
+
+    /** The log does not know the epoch of the marker, so it cannot fence the batch. No marker would follow it. */
+    @Test
+    void aDeferredBatchIsNotAppendedAfterAMarkerWithoutItsProducer() {
+        TransactionVerification verification = partition.leader().verificationOf(firstBatch(0), true);
+        verification.decide(ErrorCode.NONE, false);
+        abortAtTheLimitAndExpireAll();
+        assertEquals(ErrorCode.THROTTLING_QUOTA_EXCEEDED, append(firstBatch(0), verification));
+
+        TransactionVerification next = partition.leader().verificationOf(firstBatch(1), true);
+        next.decide(ErrorCode.NONE, false);
+        assertEquals(ErrorCode.NONE, append(firstBatch(1), next));
+    }
+
+    @Test
+    void aVerificationFailsAfterAMarkerWithoutItsProducer() {
+        TransactionVerification verification = partition.leader().verificationOf(5, (short) 0, true);
+        List<ErrorCode> outcomes = new ArrayList<>();
+        verification.await(outcomes::add);
+        abortAtTheLimitAndExpireAll();
+        verification.decide(ErrorCode.NONE, false);
+        assertEquals(List.of(ErrorCode.THROTTLING_QUOTA_EXCEEDED), outcomes);
+    }
+
+    /** Aborts the transaction of producer 5 in epoch 0. */
+    private void abortAtTheLimitAndExpireAll() {
+        for (int id = 0; id < MAX_PRODUCERS; id++) {
+            partition.end(producer(id), false);
+        }
+        partition.leader().endTransaction(new TransactionMarker(5, (short) 1, false, 0, 2));
+        partition.endTurn();
+        partition.leader().log().producers().expire(0, 1);
+        partition.leader().log().producers().expire(1, 1);
+    }
+
+    private ErrorCode append(BufferSlice batch, TransactionVerification verification) {
+        return partition.leader().append(batch, Acks.LEADER, (short) 12, verification).error();
+    }
+
+    private static BufferSlice firstBatch(int epoch) {
+        var bytes = Batches.at(0).producer(5, epoch, 0).transactional().records(1, 10);
+        return new BufferSlice(bytes, 0, bytes.capacity());
     }
 
     private static ProducerIdAndEpoch producer(int id) {

@@ -5,6 +5,7 @@ import dev.seedlog.record.Sequences;
 import dev.seedlog.wire.ErrorCode;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -14,13 +15,14 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A marker that is written meanwhile makes the response void, because it may have ended this transaction
  * (KAFKA-14884). With an epoch for each transaction, a marker of the previous one does not invalidate the verification
- * (KAFKA-18575).
+ * (KAFKA-18575). The log then fences a late batch by the marker's epoch, which a marker without its producer lacks.
  */
 public final class TransactionVerification {
 
     private final long producerId;
     private final short producerEpoch;
     private final boolean hasOwnEpoch;
+    private final BooleanSupplier mayHaveMissedMarker;
     private final Consumer<TransactionVerification> onFinished;
     private final List<Consumer<ErrorCode>> waiting = new ArrayList<>(1);
     private int firstSequence;
@@ -28,9 +30,15 @@ public final class TransactionVerification {
     private boolean isVoid;
     private boolean isFinished;
 
-    /** A verification that was not sent yet; {@code onFinished} runs when the producer will not request it again. */
+    /**
+     * A verification that was not sent yet.
+     *
+     * @param mayHaveMissedMarker whether a marker without its producer may have ended the transaction since now
+     * @param onFinished runs when the producer will not request it again
+     */
     TransactionVerification(long producerId, short producerEpoch, int baseSequence, boolean hasOwnEpoch,
-            Consumer<TransactionVerification> onFinished) {
+            BooleanSupplier mayHaveMissedMarker, Consumer<TransactionVerification> onFinished) {
+        this.mayHaveMissedMarker = mayHaveMissedMarker;
         this.onFinished = onFinished;
         this.producerId = producerId;
         this.producerEpoch = producerEpoch;
@@ -71,8 +79,16 @@ public final class TransactionVerification {
         }
         List<Consumer<ErrorCode>> decided = List.copyOf(waiting);
         waiting.clear();
-        ErrorCode outcome = isVoid && error == ErrorCode.NONE ? ErrorCode.INVALID_TXN_STATE : error;
+        ErrorCode outcome = error == ErrorCode.NONE ? errorByMarkers() : error;
         decided.forEach(waiter -> waiter.accept(outcome));
+    }
+
+    /** The missed marker may be another producer's, so that error is retriable. The retry is verified again. */
+    private ErrorCode errorByMarkers() {
+        if (isVoid) {
+            return ErrorCode.INVALID_TXN_STATE;
+        }
+        return hasOwnEpoch && mayHaveMissedMarker.getAsBoolean() ? ErrorCode.THROTTLING_QUOTA_EXCEEDED : ErrorCode.NONE;
     }
 
     /** The transaction has begun in the partition, or will not. */
@@ -105,8 +121,9 @@ public final class TransactionVerification {
     @Nullable
     ErrorCode rejectionOf(RecordBatch batch, boolean isProducerKnown) {
         // A deferred batch may come after the verification has finished. No marker has voided it since.
-        if (isVoid || isFinished && !hasOwnEpoch) {
-            return ErrorCode.INVALID_TXN_STATE;
+        ErrorCode error = isFinished && !hasOwnEpoch ? ErrorCode.INVALID_TXN_STATE : errorByMarkers();
+        if (error != ErrorCode.NONE) {
+            return error;
         }
         boolean isFirst = hasOwnEpoch ? batch.baseSequence() == 0
                 : !Sequences.isBefore(firstSequence, batch.baseSequence());
