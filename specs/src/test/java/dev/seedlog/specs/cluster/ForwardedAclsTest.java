@@ -15,9 +15,13 @@ import dev.seedlog.wire.Api;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.message.CreateAclsRequest;
 import dev.seedlog.wire.message.CreateAclsResponse;
+import dev.seedlog.wire.message.CreateTopicsRequest;
+import dev.seedlog.wire.message.CreateTopicsResponse;
 import dev.seedlog.wire.message.DeleteAclsRequest;
 import dev.seedlog.wire.message.EnvelopeRequest;
 import dev.seedlog.wire.message.EnvelopeResponse;
+import dev.seedlog.wire.message.FindCoordinatorRequest;
+import dev.seedlog.wire.message.FindCoordinatorResponse;
 import dev.seedlog.wire.message.MetadataRequest;
 import dev.seedlog.wire.message.MetadataResponse;
 import java.time.Duration;
@@ -29,8 +33,11 @@ import org.junit.jupiter.api.Test;
 /** The controller authorizes the client of a forwarded request, not the broker that forwards it. */
 class ForwardedAclsTest {
 
+    private static final String OFFSETS = "__consumer_offsets";
+    private static final String TRANSACTIONS = "__transaction_state";
     private static final byte ANY = 1;
     private static final byte TOPIC = 2;
+    private static final byte GROUP = 3;
     private static final byte CLUSTER = 4;
     private static final byte CREATE = 5;
     private static final byte ALTER = 7;
@@ -111,6 +118,31 @@ class ForwardedAclsTest {
         }
         cluster.awaitServing();
         awaitKnownToAllBrokers(cluster, "t");
+    }
+
+    @Test
+    void brokersCreateInternalTopicsForAClientWithFewPermissions() {
+        restrict(allow(GROUP, "g", "client", DESCRIBE), allow(TOPIC, TRANSACTIONS, "client", CREATE),
+                allow(TOPIC, TRANSACTIONS, "client", DESCRIBE), allow(TOPIC, OFFSETS, "other", CREATE));
+        broker.call(Api.FIND_COORDINATOR, 2, FindCoordinatorRequest.builder().key("g").build(),
+                FindCoordinatorResponse::read);
+        broker.call(Api.METADATA, 12, MetadataRequest.builder().topics(List.of(
+                MetadataRequest.MetadataRequestTopic.builder().name(TRANSACTIONS).build())).allowAutoTopicCreation(true)
+                .build(), MetadataResponse::read);
+        for (String topic : List.of(OFFSETS, TRANSACTIONS)) {
+            cluster.awaitUntil(topic + " exists", () -> cluster.metadata().topics().topic(topic) != null);
+        }
+    }
+
+    @Test
+    void onlyNodesCreateInternalTopicsOnAControllerListener() {
+        restrict(allow(CLUSTER, "kafka-cluster", "client", CREATE));
+        CreateTopicsRequest request = CreateTopicsRequest.builder().timeoutMs(5_000).topics(List.of(
+                CreateTopicsRequest.CreatableTopic.builder().name(OFFSETS).numPartitions(1).replicationFactor((short) 1)
+                        .build()))
+                .build();
+        assertEquals(ErrorCode.INVALID_TOPIC_EXCEPTION.code(), cluster.call(cluster.node(1).controllerAddress(),
+                Api.CREATE_TOPICS, 7, request, CreateTopicsResponse::read).topics().get(0).errorCode());
     }
 
     @Test

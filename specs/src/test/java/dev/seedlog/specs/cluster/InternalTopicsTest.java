@@ -14,6 +14,7 @@ import dev.seedlog.client.AdminListener;
 import dev.seedlog.client.ClientSettings;
 import dev.seedlog.client.SimpleCall;
 import dev.seedlog.client.TopicCalls;
+import dev.seedlog.log.Batches;
 import dev.seedlog.record.BatchBuilder;
 import dev.seedlog.record.CodecInstances;
 import dev.seedlog.record.Codecs;
@@ -25,6 +26,8 @@ import dev.seedlog.testkit.SimulatedCluster;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.Payload;
+import dev.seedlog.wire.message.IncrementalAlterConfigsRequest;
+import dev.seedlog.wire.message.IncrementalAlterConfigsResponse;
 import dev.seedlog.wire.message.ProduceRequest;
 import dev.seedlog.wire.message.ProduceResponse;
 import java.util.ArrayList;
@@ -37,6 +40,7 @@ import org.junit.jupiter.api.Test;
 class InternalTopicsTest {
 
     private static final String OFFSETS = "__consumer_offsets";
+    private static final byte BROKER = 4;
     private static final String KEY_OF_A_GROUP = "0002" + "0001" + "67";
     private static final ClientSettings TOOL = new ClientSettings("__admin_client", Nanos.ofSeconds(10),
             Nanos.ofMillis(10), Nanos.ofSeconds(1), Map.of(Api.PRODUCE, (short) 12));
@@ -50,6 +54,7 @@ class InternalTopicsTest {
         try (SimulatedCluster cluster = cluster().start()) {
             cluster.coordinatorOf("g");
             assertEquals(INVALID_TOPIC_EXCEPTION, appendTombstone(cluster));
+            assertEquals(INVALID_TOPIC_EXCEPTION.code(), appendByTopicId(cluster));
         }
     }
 
@@ -68,12 +73,41 @@ class InternalTopicsTest {
     }
 
     @Test
+    void clientsCannotChangeTheSetting() {
+        try (SimulatedCluster cluster = cluster().start()) {
+            var setting = IncrementalAlterConfigsRequest.AlterableConfig.builder()
+                    .name("seedlog.internal.topics.writable").value("true").build();
+            for (String broker : List.of("", "2")) {
+                var request = IncrementalAlterConfigsRequest.builder().resources(List.of(
+                        IncrementalAlterConfigsRequest.AlterConfigsResource.builder().resourceType(BROKER)
+                                .resourceName(broker).configs(List.of(setting)).build()))
+                        .build();
+                assertEquals(ErrorCode.INVALID_CONFIG.code(), cluster.node(2).call(Api.INCREMENTAL_ALTER_CONFIGS, 1,
+                        request, IncrementalAlterConfigsResponse::read).responses().get(0).errorCode());
+            }
+        }
+    }
+
+    @Test
     void anOperatorCanAllowBoth() {
         try (SimulatedCluster cluster = cluster().config("seedlog.internal.topics.writable", "true").start()) {
             assertEquals(NONE, create(cluster, OFFSETS));
             assertEquals(NONE, cluster.call(TopicCalls.addPartitions(OFFSETS, 3)).error());
             assertEquals(NONE, appendTombstone(cluster));
         }
+    }
+
+    private static short appendByTopicId(SimulatedCluster cluster) {
+        var bytes = Batches.at(1).keyed().records(1, 20);
+        ProduceRequest request = ProduceRequest.builder().acks((short) 1).topicData(List.of(
+                ProduceRequest.TopicProduceData.builder().topicId(TopicClient.of(cluster, OFFSETS).id())
+                        .partitionData(List.of(ProduceRequest.PartitionProduceData.builder()
+                                .records(Payload.of(new BufferSlice(bytes, 0, bytes.capacity()))).build()))
+                        .build()))
+                .build();
+        return cluster.leaderOf(OFFSETS, 0).connect().clientId("__admin_client")
+                .call(Api.PRODUCE, 13, request, ProduceResponse::read).responses().get(0).partitionResponses().get(0)
+                .errorCode();
     }
 
     private static ErrorCode create(SimulatedCluster cluster, String topic) {
