@@ -91,7 +91,7 @@ final class NodeQuorum {
 
     private void create(QuorumSettings settings) {
         quorum = new MetadataQuorum(toControllers(), node.directories().metadata(), settings, node.codecs(), observer,
-                new MetadataQuorum.Listeners(onMetadata, () -> {}, onFatal));
+                new MetadataQuorum.Listeners(onMetadata, onFatal));
         channels = new ControllerChannels(toControllers(), config.nodeId(), quorum,
                 config.config().getInt(BrokerConfigKeys.BROKER_SESSION_TIMEOUT_MS));
         metrics = new MetadataMetrics(quorum, env.clock(), config.has(ProcessRole.BROKER));

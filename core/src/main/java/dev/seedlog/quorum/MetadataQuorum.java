@@ -41,7 +41,6 @@ public final class MetadataQuorum implements ControllerLocation {
     private final RaftDriver driver;
     private final MetadataLoader loader;
     private final ElectionMetrics elections;
-    private final Runnable onStarted;
     private final Consumer<String> onFatal;
     private final List<Runnable> onLeaderChange = new ArrayList<>();
     private final List<Runnable> onMetadataChange = new ArrayList<>();
@@ -51,10 +50,9 @@ public final class MetadataQuorum implements ControllerLocation {
      * The callbacks of the quorum.
      *
      * @param metadata receives committed metadata
-     * @param onStarted called once, when the log is recovered
      * @param onFatal called at most once, with the reason why the node cannot continue
      */
-    public record Listeners(MetadataListener metadata, Runnable onStarted, Consumer<String> onFatal) {
+    public record Listeners(MetadataListener metadata, Consumer<String> onFatal) {
     }
 
     /**
@@ -80,7 +78,6 @@ public final class MetadataQuorum implements ControllerLocation {
                     listeners.metadata().onMetadata(image, delta);
                     onMetadataChange.forEach(Runnable::run);
                 });
-        this.onStarted = listeners.onStarted();
         this.onFatal = listeners.onFatal();
     }
 
@@ -227,11 +224,6 @@ public final class MetadataQuorum implements ControllerLocation {
 
     /** Forwards the replica's events in a fixed order: metadata listeners before the controller. */
     private final class Events implements RaftListener {
-        @Override
-        public void onStarted() {
-            onStarted.run();
-        }
-
         @Override
         public void onLoadSnapshot(SnapshotId id) {
             loader.load(id);

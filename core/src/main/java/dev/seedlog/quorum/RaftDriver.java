@@ -133,7 +133,7 @@ public final class RaftDriver implements PartitionLog.Listener, RaftEffects.Driv
         }
     }
 
-    /** Starts to open the log. {@link RaftListener#onStarted()} is called in a later turn. */
+    /** Starts to open the log. The replica joins the quorum in a later turn. */
     public void start() {
         beginOpening();
         whileOpening(opening::start);
@@ -162,9 +162,6 @@ public final class RaftDriver implements PartitionLog.Listener, RaftEffects.Driv
         if (problem != null) {
             fail(problem);
             return;
-        }
-        if (kernel == null) {
-            callbacks.add(listener::onStarted);
         }
         kernel = recovery.kernel(controls);
         peers.open(new HistoryCheck(settings.clusterId(), kernel, new MetadataLogView(log, snapshots),

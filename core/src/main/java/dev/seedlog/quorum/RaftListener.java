@@ -8,9 +8,6 @@ import java.util.List;
 /** Callbacks of a replica, called between the steps of the kernel. */
 public interface RaftListener {
 
-    /** The log is recovered, and the replica joins the quorum. */
-    void onStarted();
-
     /** A snapshot replaces everything read from the log so far. {@link #onCommitted} follows with later records. */
     void onLoadSnapshot(SnapshotId id);
 
