@@ -116,8 +116,8 @@ public interface SeedlogCluster extends AutoCloseable {
     }
 
     /**
-     * Partitions the network between two sets of nodes, in both directions, until {@link #heal}. Connections stay open
-     * and deliver nothing. Clients still reach all nodes.
+     * Partitions the network between two sets of nodes, in both directions, until {@link #heal}. Requests across it
+     * get no response. Clients still reach all nodes.
      */
     void partition(Collection<? extends ClusterNode> side, Collection<? extends ClusterNode> otherSide);
 
