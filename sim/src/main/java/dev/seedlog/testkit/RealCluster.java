@@ -30,6 +30,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A cluster in the test's JVM, on real sockets and files. Any Kafka client can use it:
@@ -63,6 +64,7 @@ public final class RealCluster extends AbstractCluster<RealClusterNode> {
     private final List<RealClusterNode> nodes = new ArrayList<>();
     private final Map<Integer, Integer> nodeIdsByPort = new ConcurrentHashMap<>();
     private final Set<Link> cutLinks = ConcurrentHashMap.newKeySet();
+    private @Nullable RealClientLoop clientLoop;
     private boolean hasFailed;
     private boolean isClosed;
 
@@ -201,6 +203,14 @@ public final class RealCluster extends AbstractCluster<RealClusterNode> {
     }
 
     @Override
+    public WireClient connect(HostPort address) {
+        if (clientLoop == null) {
+            clientLoop = new RealClientLoop(this);
+        }
+        return new WireClient(clientLoop, address, null);
+    }
+
+    @Override
     Runnable runClient(NodeProgram program) {
         return RealNode.start(RealNodeOptions.named("test-client"), program, new NodeStatus())::close;
     }
@@ -281,6 +291,9 @@ public final class RealCluster extends AbstractCluster<RealClusterNode> {
         isClosed = true;
         // A test that has timed out is interrupted, and must still wait for the nodes to close their files.
         boolean wasInterrupted = Thread.interrupted();
+        if (clientLoop != null) {
+            clientLoop.close();
+        }
         nodes.forEach(RealClusterNode::kill);
         ports.close();
         try (Stream<Path> paths = Files.walk(directory)) {

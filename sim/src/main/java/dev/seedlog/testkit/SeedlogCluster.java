@@ -1,5 +1,6 @@
 package dev.seedlog.testkit;
 
+import dev.seedlog.base.HostPort;
 import dev.seedlog.base.Uuid;
 import dev.seedlog.metadata.MetadataImage;
 import java.time.Duration;
@@ -48,6 +49,9 @@ public interface SeedlogCluster extends AutoCloseable {
 
     /** The value for a client's {@code bootstrap.servers}: the addresses of all brokers, separated by commas. */
     String bootstrapServers();
+
+    /** Opens a connection to a listener without TLS, on which the test sends requests or bytes of its own. */
+    WireClient connect(HostPort address);
 
     /** All nodes, whether they run or not. */
     List<? extends ClusterNode> nodes();

@@ -260,6 +260,7 @@ public final class SimulatedCluster extends AbstractCluster<SimulatedNode> {
     }
 
     /** Opens a connection to any listener, from the machine {@code client}. */
+    @Override
     public WireClient connect(HostPort address) {
         return connect(address, login);
     }

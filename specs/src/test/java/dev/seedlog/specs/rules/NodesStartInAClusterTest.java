@@ -8,7 +8,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -25,9 +24,6 @@ class NodesStartInAClusterTest {
     private static final Pattern CREATES_A_NODE = Pattern.compile("new\\s+(?:[\\w.]+\\.)?BrokerProgram\\s*\\("
             + "|BrokerProgram::new|SeedlogNodes\\(\\)\\s*(?:\\.|::)create"
             + "|new\\s+ServerCluster\\([^;]*SeedlogNodes");
-
-    /** Harnesses that are older than {@code SeedlogCluster}. Port their tests; never add to this list. */
-    private static final Set<String> NOT_PORTED = Set.of("BrokerTest.java");
 
     @TempDir
     Path folder;
@@ -51,9 +47,8 @@ class NodesStartInAClusterTest {
                     .filter(file -> !file.endsWith(getClass().getSimpleName() + ".java")).toList();
         }
         assertTrue(tests.stream().anyMatch(file -> file.endsWith("SimulatedClusterTest.java")), "no tests were found");
-        List<String> found = startingNodes(tests);
-        found.removeAll(NOT_PORTED);
-        assertEquals(List.of(), found, "start nodes with SeedlogCluster.simulated(seed) or SeedlogCluster.real()");
+        assertEquals(List.of(), startingNodes(tests),
+                "start nodes with SeedlogCluster.simulated(seed) or SeedlogCluster.real()");
     }
 
     @ParameterizedTest

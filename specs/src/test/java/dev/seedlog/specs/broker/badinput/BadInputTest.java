@@ -5,17 +5,19 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.base.Uuid;
 import dev.seedlog.log.Batches;
-import dev.seedlog.specs.broker.BrokerTest;
 import dev.seedlog.specs.broker.DataPath;
+import dev.seedlog.testkit.ClusterNode;
+import dev.seedlog.testkit.SeedlogCluster;
+import dev.seedlog.testkit.WireClient;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.message.CreateTopicsRequest;
 import dev.seedlog.wire.message.CreateTopicsResponse;
-import dev.seedlog.wire.message.FetchResponse;
 import dev.seedlog.wire.message.MetadataRequest;
 import dev.seedlog.wire.message.MetadataResponse;
 import dev.seedlog.wire.message.ProduceResponse;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -27,27 +29,38 @@ import org.junit.jupiter.api.Test;
  * Invalid requests get a clear error, or their connection is closed. The node stays up, serves the next client, and
  * keeps all acknowledged records. Runs in both worlds.
  */
-abstract class BadInputTest extends BrokerTest {
+abstract class BadInputTest {
 
     private static final String TOPIC = "orders";
-    private static final long SILENCE_NANOS = 5_000_000;
+    private static final Duration SILENCE = Duration.ofMillis(5);
 
     private final List<Long> acknowledged = new ArrayList<>();
+    private SeedlogCluster cluster;
+    private ClusterNode node;
+    private WireClient client;
+
+    /** Starts a cluster of one node. */
+    abstract SeedlogCluster startCluster();
 
     @BeforeEach
     void acknowledgeSomething() {
-        createTopic(TOPIC, 1);
+        cluster = startCluster();
+        cluster.createTopic(TOPIC, 1, 1);
+        node = cluster.node(1);
+        client = cluster.connect(node.address());
         assertServesANewClient("the first record");
     }
 
     /** After all invalid requests and a kill, exactly the acknowledged records exist. */
     @AfterEach
     void nothingAcknowledgedIsLost() {
-        assertEquals(acknowledged, DataPath.baseOffsets(fetchAll(connect())));
-        node().kill();
-        world().runUntil("the node is dead", () -> !node().running());
-        startAgain();
-        assertEquals(acknowledged, DataPath.baseOffsets(fetchAll(client())));
+        try (SeedlogCluster closed = cluster) {
+            assertEquals(acknowledged,
+                    DataPath.baseOffsets(DataPath.fetch(cluster.connect(node.address()), TOPIC, 0, 0)));
+            node.kill().restart();
+            assertEquals(acknowledged,
+                    DataPath.baseOffsets(DataPath.fetch(cluster.connect(node.address()), TOPIC, 0, 0)));
+        }
     }
 
     @Test
@@ -73,10 +86,10 @@ abstract class BadInputTest extends BrokerTest {
     @Test
     void additionalBytesOfAFrameAreIgnored() {
         for (BadBytes request : BadBytes.longRequests()) {
-            TestClient client = connect();
+            WireClient client = cluster.connect(node.address());
             for (int i = 0; i < 2; i++) {
                 client.sendRaw(request.bytes());
-                assertEquals(1, ByteBuffer.wrap(client.nextFrame()).getInt(), request.name());
+                assertEquals(1, ByteBuffer.wrap(client.receiveFrame()).getInt(), request.name());
             }
             client.close();
         }
@@ -117,25 +130,25 @@ abstract class BadInputTest extends BrokerTest {
             assertEquals(ErrorCode.INVALID_TOPIC_EXCEPTION.code(), create(name), "creating '" + name + "'");
             assertEquals(ErrorCode.INVALID_TOPIC_EXCEPTION.code(), describe(name), "describing '" + name + "'");
             assertEquals(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION.code(),
-                    produce(client(), name, DataPath.batch(1)).errorCode(), "writing to '" + name + "'");
+                    DataPath.produce(client, name, 0, DataPath.batch(1)).errorCode(), "writing to '" + name + "'");
         }
         assertServesANewClient("illegal topic names");
     }
 
     private void assertSurvives(BadBytes bad) {
-        TestClient client = connect();
+        WireClient client = cluster.connect(node.address());
         client.sendRaw(bad.bytes());
         if (bad.closes()) {
             client.awaitClosed();
         } else {
-            world().runFor(SILENCE_NANOS);
+            cluster.runFor(SILENCE);
             client.close();
         }
         assertServesANewClient(bad.name());
     }
 
     private void assertRejected(BadBatch bad, int version) {
-        ProduceResponse.PartitionProduceResponse response = DataPath.only(client().call(Api.PRODUCE, version,
+        ProduceResponse.PartitionProduceResponse response = DataPath.only(client.call(Api.PRODUCE, version,
                 DataPath.produceRequest(TOPIC, Uuid.ZERO, 0, DataPath.ALL, bad.records()), ProduceResponse::read));
         ErrorCode error = ErrorCode.forCode(response.errorCode());
         assertTrue(bad.errors().contains(error), () -> bad.name() + " in version " + version + " is answered with "
@@ -145,15 +158,15 @@ abstract class BadInputTest extends BrokerTest {
     }
 
     private void assertServesANewClient(String after) {
-        TestClient other = connect();
-        ProduceResponse.PartitionProduceResponse response = produce(other, TOPIC, DataPath.batch(1));
+        WireClient other = cluster.connect(node.address());
+        ProduceResponse.PartitionProduceResponse response = DataPath.produce(other, TOPIC, 0, DataPath.batch(1));
         assertEquals(0, response.errorCode(), "after " + after);
         acknowledged.add(response.baseOffset());
         other.close();
     }
 
     private ProduceResponse.PartitionProduceResponse produceIdempotent(int sequence, int records) {
-        ProduceResponse.PartitionProduceResponse response = produce(client(), TOPIC,
+        ProduceResponse.PartitionProduceResponse response = DataPath.produce(client, TOPIC, 0,
                 DataPath.bytes(Batches.at(DataPath.NOW).producer(99, 0, sequence).records(records, 1)));
         if (response.errorCode() == 0) {
             acknowledged.add(response.baseOffset());
@@ -162,25 +175,15 @@ abstract class BadInputTest extends BrokerTest {
     }
 
     private short create(String name) {
-        return client().call(Api.CREATE_TOPICS, 5, CreateTopicsRequest.builder().timeoutMs(10_000).topics(List.of(
+        return client.call(Api.CREATE_TOPICS, 5, CreateTopicsRequest.builder().timeoutMs(10_000).topics(List.of(
                 CreateTopicsRequest.CreatableTopic.builder().name(name).numPartitions(1).replicationFactor((short) 1)
                         .build()))
                 .build(), CreateTopicsResponse::read).topics().get(0).errorCode();
     }
 
     private short describe(String name) {
-        return client().call(Api.METADATA, 9, MetadataRequest.builder().allowAutoTopicCreation(true).topics(List.of(
+        return client.call(Api.METADATA, 9, MetadataRequest.builder().allowAutoTopicCreation(true).topics(List.of(
                 MetadataRequest.MetadataRequestTopic.builder().name(name).build())).build(), MetadataResponse::read)
                 .topics().get(0).errorCode();
-    }
-
-    private static ProduceResponse.PartitionProduceResponse produce(TestClient client, String topic, byte[] records) {
-        return DataPath.only(client.call(Api.PRODUCE, DataPath.PRODUCE_VERSION,
-                DataPath.produceRequest(topic, Uuid.ZERO, 0, DataPath.ALL, records), ProduceResponse::read));
-    }
-
-    private static FetchResponse.PartitionData fetchAll(TestClient client) {
-        return DataPath.partitions(client.call(Api.FETCH, DataPath.FETCH_VERSION,
-                DataPath.fetchRequest(TOPIC, DataPath.from(0, 0)).build(), FetchResponse::read)).get(0);
     }
 }

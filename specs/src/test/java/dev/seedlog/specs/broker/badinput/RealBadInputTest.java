@@ -1,7 +1,6 @@
 package dev.seedlog.specs.broker.badinput;
 
-import dev.seedlog.env.contract.TestWorld;
-import dev.seedlog.specs.broker.real.RealNodeWorld;
+import dev.seedlog.testkit.SeedlogCluster;
 import org.junit.jupiter.api.Tag;
 
 /** On real sockets and files. */
@@ -9,7 +8,7 @@ import org.junit.jupiter.api.Tag;
 class RealBadInputTest extends BadInputTest {
 
     @Override
-    protected TestWorld newWorld() {
-        return new RealNodeWorld();
+    SeedlogCluster startCluster() {
+        return SeedlogCluster.simulated(99).start();
     }
 }

@@ -1,7 +1,20 @@
 package dev.seedlog.specs.broker.badinput;
 
-import dev.seedlog.specs.broker.OnOneAndThreeShards;
+import dev.seedlog.testkit.SeedlogCluster;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.ValueSource;
+
 /** In a simulated world. */
-@OnOneAndThreeShards
+@ParameterizedClass(name = "{0} shards")
+@ValueSource(ints = {1, 3})
 class SimBadInputTest extends BadInputTest {
+
+    @Parameter
+    private int shards;
+
+    @Override
+    SeedlogCluster startCluster() {
+        return SeedlogCluster.simulated(1).shards(shards).start();
+    }
 }
