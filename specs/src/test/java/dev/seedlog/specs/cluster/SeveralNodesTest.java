@@ -49,6 +49,7 @@ class SeveralNodesTest {
 
     @Test
     void brokersJoinTheClusterOfTheirControllers() {
+        // The topology sets process.roles: only nodes 4 and 5 are brokers.
         try (SimulatedCluster cluster = threeControllersTwoBrokers(2).start()) {
             createTopicThrough(cluster.node(4), "orders");
             awaitKnownToAllBrokers(cluster, "orders");
