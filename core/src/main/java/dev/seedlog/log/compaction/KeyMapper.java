@@ -58,7 +58,7 @@ final class KeyMapper {
     }
 
     long usedBytes() {
-        return (long) keys.size() * OffsetMap.SLOT_BYTES;
+        return keys.size() * OffsetMap.SLOT_BYTES;
     }
 
     long maxBytes() {
