@@ -78,10 +78,11 @@ public interface SeedlogCluster extends AutoCloseable {
     /** The ids of a partition's in-sync replicas at this moment, sorted; empty if the partition does not exist. */
     List<Integer> isrOf(String topic, int partition);
 
-    /** Waits until the committed ISR of a partition has exactly these brokers, given in ascending order. */
+    /** Waits until the committed ISR of a partition has exactly these brokers, in any order. */
     default void awaitIsr(String topic, int partition, List<Integer> brokerIds) {
-        awaitUntil("the ISR of " + topic + "-" + partition + " is " + brokerIds,
-                () -> isrOf(topic, partition).equals(brokerIds), () -> isrOf(topic, partition).toString());
+        List<Integer> sorted = brokerIds.stream().sorted().toList();
+        awaitUntil("the ISR of " + topic + "-" + partition + " is " + sorted,
+                () -> isrOf(topic, partition).equals(sorted), () -> isrOf(topic, partition).toString());
     }
 
     /** Waits until this broker leads a partition and serves. */
