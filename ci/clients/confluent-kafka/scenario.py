@@ -183,7 +183,7 @@ def produce_through_restarts():
 
 
 def read_and_commit(count):
-    """Reads so many, commits what was read, and leaves. Answers the records and the committed offsets."""
+    """Reads so many, commits what was read, and leaves. Returns the records and the committed offsets."""
     consumer = Consumer(configuration(group_id="py-readers", auto_offset_reset="earliest", enable_auto_commit=False))
     consumer.subscribe([KEYED])
     read = consume(consumer, count, 40)

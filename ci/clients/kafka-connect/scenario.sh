@@ -53,7 +53,7 @@ kill_worker() {
 connector() {
     local deadline=$((SECONDS + PATIENCE))
     until curl --silent --fail --max-time 20 --request PUT --header 'Content-Type: application/json' --data "$2" \
-        "$rest/connectors/$1/config" >"$scratch/answer" 2>&1; do
+        "$rest/connectors/$1/config" >"$scratch/response" 2>&1; do
         ((SECONDS < deadline)) || fail "connector $1: $(curl --silent --max-time 20 --request PUT \
             --header 'Content-Type: application/json' --data "$2" "$rest/connectors/$1/config" 2>&1 | cut -c 1-500)"
         sleep 0.5

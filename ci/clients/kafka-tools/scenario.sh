@@ -143,13 +143,13 @@ measure() {
 
 # Runs further tools that describe the cluster or delete records.
 ask_around() {
-    local answer
-    answer=$(tool $tools.BrokerApiVersionsCommand "${connection[@]}")
-    contains "$answer" "Produce(0)" kafka-broker-api-versions
-    answer=$(tool $tools.MetadataQuorumCommand "${connection[@]}" describe --status)
-    contains "$answer" "LeaderId:" "kafka-metadata-quorum describe --status"
-    answer=$(tool $tools.LogDirsCommand "${connection[@]}" --describe --topic-list tools-keyed)
-    contains "$answer" '"partition":"tools-keyed-2"' "kafka-log-dirs --describe"
+    local output
+    output=$(tool $tools.BrokerApiVersionsCommand "${connection[@]}")
+    contains "$output" "Produce(0)" kafka-broker-api-versions
+    output=$(tool $tools.MetadataQuorumCommand "${connection[@]}" describe --status)
+    contains "$output" "LeaderId:" "kafka-metadata-quorum describe --status"
+    output=$(tool $tools.LogDirsCommand "${connection[@]}" --describe --topic-list tools-keyed)
+    contains "$output" '"partition":"tools-keyed-2"' "kafka-log-dirs --describe"
     echo '{"version":1,"partitions":[{"topic":"tools-perf","partition":0,"offset":5}]}' >"$scratch/delete.json"
     tool $tools.DeleteRecordsCommand "${connection[@]}" --offset-json-file "$scratch/delete.json" >/dev/null
     check 5 "$(sum_of_offsets tools-perf earliest)" "sum of the earliest offsets, after a deletion of records"

@@ -14,7 +14,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Sends admin calls and retries them until they are answered or time out. */
+/** Sends admin calls and retries them until they get a response or time out. */
 public final class AdminClient {
 
     private final ShardEnv env;

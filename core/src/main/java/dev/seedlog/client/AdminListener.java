@@ -16,9 +16,9 @@ public interface AdminListener<T> {
     /**
      * The call failed.
      *
-     * @param error the last error from a broker, or REQUEST_TIMED_OUT if no broker answered in time
+     * @param error the last error from a broker, or REQUEST_TIMED_OUT if no broker responded in time
      * @param message the broker's error message
-     * @param certain true if the call certainly had no effect: every attempt was answered
+     * @param certain true if the call certainly had no effect: every attempt got a response
      */
     void onFailed(ErrorCode error, @Nullable String message, boolean certain);
 }

@@ -117,7 +117,7 @@ final class FetchSessionHandler {
      * Starts a new session after a request without a response, or because the old one contains a deleted topic. The
      * next request also closes the old one.
      */
-    void unanswered() {
+    void onNoResponse() {
         if (used) {
             epoch = FULL_EPOCH;
             abandoned = true;

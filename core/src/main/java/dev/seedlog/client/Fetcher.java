@@ -142,7 +142,7 @@ public final class Fetcher {
             if (state.learnTopicId(cluster.view().topicId(state.partition().topic()))) {
                 state.moveTo(FetchState.UNKNOWN);
                 // The session contains the old topic id.
-                leaders.forEach(leader -> leader.session.unanswered());
+                leaders.forEach(leader -> leader.session.onNoResponse());
                 listener.onTopicReplaced(state.partition());
             }
         }
@@ -354,7 +354,7 @@ public final class Fetcher {
             @Override
             public void onLost(CloseReason why) {
                 fetching = false;
-                session.unanswered();
+                session.onNoResponse();
                 asked.forEach(FetchState::preferLeader);
             }
         }

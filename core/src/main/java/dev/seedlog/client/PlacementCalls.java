@@ -65,7 +65,9 @@ public final class PlacementCalls {
         return alter(partition, null);
     }
 
-    /** Moves the leader's replica of a partition to another log directory; it is answered when that has begun. */
+    /**
+     * Moves the leader's replica of a partition to another log directory; the response says that the move has begun.
+     */
     public static AdminCall<Void> moveToDirectory(TopicPartition partition, String directory) {
         AlterReplicaLogDirsRequest request = AlterReplicaLogDirsRequest.builder().dirs(List.of(
                 AlterReplicaLogDirsRequest.AlterReplicaLogDir.builder().path(directory).topics(List.of(

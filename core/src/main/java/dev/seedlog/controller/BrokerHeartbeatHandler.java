@@ -19,7 +19,7 @@ import java.util.List;
 
 /**
  * Handles BrokerHeartbeat, versions 0 to 2 (KIP-631): extends the broker's session, fences and unfences it, and
- * completes its controlled shutdown. A heartbeat without a change is answered at once.
+ * completes its controlled shutdown. A heartbeat without a change gets a response at once.
  */
 public final class BrokerHeartbeatHandler {
 

@@ -27,14 +27,14 @@ public interface Shards {
      */
     boolean trySend(int shard, ShardMessage request);
 
-    /** The limit for unanswered requests to one shard. */
+    /** The limit for outstanding requests to one shard. */
     int capacity();
 
-    /** Replies to the oldest unanswered request. The reserved slot always has room. */
+    /** Replies to the oldest outstanding request. The reserved slot always has room. */
     default void reply(int shard, ShardMessage reply) {
         reply(shard, 1, reply);
     }
 
-    /** Replies to the {@code requests} oldest unanswered requests with one message. */
+    /** Replies to the {@code requests} oldest outstanding requests with one message. */
     void reply(int shard, int requests, ShardMessage reply);
 }

@@ -31,7 +31,7 @@ final class ChannelMetrics {
     }
 
     /**
-     * The controller has answered a request.
+     * The controller has responded to a request.
      *
      * @param queueNanos the time until it was sent for the last time
      * @param remoteNanos the time from then on
@@ -58,10 +58,10 @@ final class ChannelMetrics {
     /**
      * Reports the requests as those of clients.
      *
-     * @param unanswered the number of requests without a response
+     * @param outstanding the number of requests without a response
      */
-    void reportRequests(MetricReport report, int unanswered) {
-        report.gauge(MetricName.attribute(SERVER, FORWARDING, "QueueLength"), unanswered);
+    void reportRequests(MetricReport report, int outstanding) {
+        report.gauge(MetricName.attribute(SERVER, FORWARDING, "QueueLength"), outstanding);
         for (int i = 0; i < QUANTILES.length; i++) {
             report.quantile(MetricName.attribute(SERVER, FORWARDING, "QueueTimeMs" + QUANTILE_NAMES[i]), queueTimes,
                     QUANTILES[i]);

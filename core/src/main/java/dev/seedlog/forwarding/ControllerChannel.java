@@ -104,7 +104,7 @@ public final class ControllerChannel implements ControllerGateway {
             Q request, long timeoutMs, Reply<A> reply) {
         if (closed) {
             reply.reject(Rejection.of(ErrorCode.NOT_CONTROLLER));
-        } else if (unanswered() >= MAX_WAITING) {
+        } else if (outstanding() >= MAX_WAITING) {
             reply.reject(new Rejection(ErrorCode.REQUEST_TIMED_OUT, "Too many requests wait for the controller."));
         } else {
             long deadline = env.clock().nanoTime()
@@ -130,7 +130,7 @@ public final class ControllerChannel implements ControllerGateway {
     }
 
     /** The number of pending requests. */
-    int unanswered() {
+    int outstanding() {
         return waiting.size() + asked.size();
     }
 

@@ -76,7 +76,7 @@ public final class ControllerChannels {
         lifecycleMetrics.reportConnections(report, "heartbeat-metrics", nodeId);
         requestMetrics.reportConnections(report, "forwarding-metrics", nodeId);
         partitionMetrics.reportConnections(report, "alter-partition-metrics", nodeId);
-        requestMetrics.reportRequests(report, requests.unanswered());
+        requestMetrics.reportRequests(report, requests.outstanding());
     }
 
     /** Releases received buffers. */

@@ -41,11 +41,11 @@ final class ForwardingChannels implements ControllerGateway {
     private ControllerChannel leastBusy() {
         ControllerChannel min = channels.get(0);
         for (ControllerChannel channel : channels) {
-            if (channel.unanswered() < min.unanswered()) {
+            if (channel.outstanding() < min.outstanding()) {
                 min = channel;
             }
         }
-        if (!closed && min.unanswered() > 0 && channels.size() < MAX_CHANNELS) {
+        if (!closed && min.outstanding() > 0 && channels.size() < MAX_CHANNELS) {
             min = factory.apply(channels.size());
             channels.add(min);
         }
@@ -53,8 +53,8 @@ final class ForwardingChannels implements ControllerGateway {
     }
 
     /** The number of pending requests. */
-    int unanswered() {
-        return channels.stream().mapToInt(ControllerChannel::unanswered).sum();
+    int outstanding() {
+        return channels.stream().mapToInt(ControllerChannel::outstanding).sum();
     }
 
     /** Retries pending requests at once, because the active controller has changed. */

@@ -56,7 +56,7 @@ final class Elections {
         if (request.preVote()) {
             return upToDate && switch (state.role.role()) {
                 case LEADER -> false;
-                // If the leader answers this replica, only the sender has lost the connection to it.
+                // If the leader responds to this replica, only the sender has lost the connection to it.
                 case FOLLOWER -> !((FollowerState) state.role).leaderResponds(state.timerNow);
                 case UNATTACHED, PROSPECTIVE, CANDIDATE, RESIGNED -> true;
             };
@@ -83,7 +83,7 @@ final class Elections {
         nominee.record(peerId, response.granted());
     }
 
-    /** A peer without support for pre-votes cannot answer one, so the candidate starts a real election. */
+    /** A peer without support for pre-votes cannot respond to one, so the candidate starts a real election. */
     void preVoteUnsupported() {
         if (state.isRole(RaftRole.PROSPECTIVE)) {
             changes.toCandidate();

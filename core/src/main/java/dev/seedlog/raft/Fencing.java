@@ -82,7 +82,7 @@ final class Fencing {
 
     /**
      * Whether the leader's address in responses of other replicas is used. It is while this replica asks for pre-votes
-     * because the leader does not answer.
+     * because the leader does not respond.
      */
     private boolean takesAddressFromOthers() {
         return state.role instanceof FollowerState follower ? !follower.leaderSaidWhere

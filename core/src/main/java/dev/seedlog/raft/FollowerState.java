@@ -7,7 +7,7 @@ final class FollowerState implements RoleState {
 
     final int leaderId;
     long fetchDeadline;
-    /** Whether the leader has answered a fetch, which confirms that it is the leader. */
+    /** Whether the leader has responded to a fetch, which confirms that it is the leader. */
     boolean hasFetched;
     /**
      * Whether the leader itself has sent its address, which does not change within its epoch. Until then, the addresses

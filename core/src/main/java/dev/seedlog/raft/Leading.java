@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The behaviour of a leader: it appends records, answers fetches, advances the high watermark, and resigns without a
+ * The behaviour of a leader: it appends records, serves fetches, advances the high watermark, and resigns without a
  * majority.
  */
 final class Leading {

@@ -55,7 +55,7 @@ final class NomineeState implements RoleState {
         return voters.size() - rejected.size() < voters.majority();
     }
 
-    /** The voters that have not answered. */
+    /** The voters that have not responded. */
     List<Voter> unrecorded() {
         List<Voter> waiting = new ArrayList<>();
         for (Voter voter : voters.voters()) {

@@ -10,7 +10,7 @@ final class ReplicaProgress {
     long lastFetchNanos = -1;
     /** The last time the replica had everything that the leader had at the fetch before, or -1. */
     long lastCaughtUpNanos = -1;
-    /** Whether it has answered BeginQuorumEpoch. */
+    /** Whether it has responded to BeginQuorumEpoch. */
     boolean acknowledged;
 
     private long leaderEndAtLastFetch = -1;

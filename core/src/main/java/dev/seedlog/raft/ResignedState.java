@@ -8,7 +8,7 @@ final class ResignedState implements RoleState {
 
     final long electionDeadline;
     final List<ReplicaKey> preferredSuccessors;
-    /** The voters that have not answered EndQuorumEpoch. */
+    /** The voters that have not responded to EndQuorumEpoch. */
     final TreeSet<Integer> unacknowledged = new TreeSet<>();
 
     ResignedState(long electionDeadline, List<ReplicaKey> preferredSuccessors) {

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 class ClientFetchSessionTest {
 
-    /** The broker would answer each request at once with an error for the deleted topic. */
+    /** The broker would respond to each request at once with an error for the deleted topic. */
     @Test
     void aSessionThatIsAbandonedDuringARequestDoesNotContinueWithItsResponse() {
         FetchSessionHandler session = new FetchSessionHandler(true);
@@ -17,7 +17,7 @@ class ClientFetchSessionTest {
         session.responded(7);
         assertTrue(session.incremental());
         session.sent(List.of(), new ClusterView());
-        session.unanswered();
+        session.onNoResponse();
         session.responded(7);
         assertFalse(session.incremental());
         assertEquals(7, session.id(), "the next request closes it");

@@ -44,7 +44,7 @@ class BrokerHeartbeatHandlerTest {
     }
 
     @Test
-    void aHeartbeatThatChangesNothingIsAnsweredAtOnceAndWritesNothing() {
+    void aHeartbeatThatChangesNothingGetsAResponseAtOnceAndWritesNothing() {
         cluster.start(0);
         long before = cluster.log.endOffset();
         Recorder<BrokerHeartbeatResponse> reply = cluster.submit(BrokerHeartbeatHandler.CALL, cluster.beat(0).build());

@@ -178,7 +178,7 @@ final class ControllerFixture {
         return controller.command(call, request, version);
     }
 
-    /** Answers a request in the latest version. */
+    /** Handles a request in the latest version. */
     <Q extends WireMessage, A extends WireMessage> A respond(ControllerCall<Q, A> call, Q request) {
         return respond(command(call, request, call.api().highestVersion()));
     }

@@ -205,7 +205,7 @@ class CreateTopicsHandlerTest {
     }
 
     @Test
-    void theAnswerWaitsForTheCommitAndTheNextRequestSeesTheTopicAtOnce() {
+    void theResponseWaitsForTheCommitAndTheNextRequestSeesTheTopicAtOnce() {
         CreateTopicsRequest request = CreateTopicsRequest.builder().topics(List.of(topic("a", 1, 1).build())).build();
         Recorder<CreateTopicsResponse> first = cluster.submit(CreateTopicsHandler.CALL, request);
         Recorder<CreateTopicsResponse> second = cluster.submit(CreateTopicsHandler.CALL, request);

@@ -49,7 +49,7 @@ class CoordinatorRuntimeTest {
     }
 
     @Test
-    void aCommitIsAnsweredAtTheEndOfTheTurnThatWritesIt() {
+    void aCommitGetsAResponseAtTheEndOfTheTurnThatWritesIt() {
         partition.lead().turns();
         Recorder<OffsetCommitResponse> commit = partition.commit("orders", 42);
         assertFalse(commit.isDone());

@@ -41,7 +41,7 @@ class TransactionalOffsetsTest {
 
     /** KAFKA-17507: otherwise the next transaction would start with the old offsets. */
     @Test
-    void aMarkerIsAnsweredWhenItsOffsetsCount() {
+    void aMarkerGetsAResponseWhenItsOffsetsCount() {
         partition.commitInTransaction(PRODUCER, "orders", 6);
         Recorder<ErrorCode> end = partition.end(PRODUCER, true);
         assertFalse(end.isDone(), "the marker is not committed yet");

@@ -78,7 +78,7 @@ class CommitTest {
     }
 
     @Test
-    void aCommitIsAnsweredAndReadOnceItIsCommitted() {
+    void aCommitIsAcknowledgedAndReadOnceItIsCommitted() {
         story.holdCommits();
         Recorder<OffsetCommitResponse> commit = ada.committing("orders", 9, "");
         Recorder<OffsetFetchResponse.OffsetFetchResponseGroup> fetch = story.fetching("orders");
@@ -156,7 +156,7 @@ class CommitTest {
     }
 
     @Test
-    void heartbeatsOfAStableGenerationAreAnsweredAtOnce() {
+    void heartbeatsOfAStableGenerationGetAResponseAtOnce() {
         stable();
         story.holdCommits();
         ada.committing("orders", 3, "");

@@ -95,7 +95,7 @@ final class GroupWorld {
         }
         for (Recorder<?> each : asked) {
             if (!each.isDone()) {
-                throw new AssertionError("a request was never answered");
+                throw new AssertionError("a request never got a response");
             }
         }
     }

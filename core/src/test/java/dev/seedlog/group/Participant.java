@@ -220,7 +220,7 @@ final class Participant {
                 : ErrorCode.forCode(reply.response().topics().get(0).partitions().get(0).errorCode());
     }
 
-    /** The error of a rejected request; NONE if it was answered. */
+    /** The error of a rejected request; NONE if it got a response. */
     static ErrorCode rejectionOf(Recorder<?> reply) {
         if (!reply.isDone()) {
             throw new AssertionError("there is no response");

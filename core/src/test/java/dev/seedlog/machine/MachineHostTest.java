@@ -28,7 +28,7 @@ class MachineHostTest {
             Faults.NONE, UnexpectedFailures.passedTo(failures::add), 4);
 
     @Test
-    void aCommandIsAppliedAtOnceAndAnsweredWhenItIsCommitted() {
+    void aCommandIsAppliedAtOnceAndAcknowledgedWhenItIsCommitted() {
         lead();
         Recorder<Integer> first = say("a");
         assertEquals(List.of("a"), words.said);
@@ -61,7 +61,7 @@ class MachineHostTest {
     }
 
     @Test
-    void anImmediateAnswerWaitsForNothing() {
+    void anImmediateResponseWaitsForNothing() {
         lead();
         say("a");
 
@@ -289,7 +289,7 @@ class MachineHostTest {
     }
 
     @Test
-    void aDeferredRequestIsAnsweredByALaterDecision() {
+    void aDeferredRequestIsCompletedByALaterDecision() {
         lead();
         Recorder<Integer> first = submit(this::remembering);
         assertFalse(first.isDone());
@@ -315,7 +315,7 @@ class MachineHostTest {
     }
 
     @Test
-    void aRejectedDecisionChangesNoVolatileStateAndAnswersNothing() {
+    void aRejectedDecisionChangesNoVolatileStateAndCompletesNothing() {
         lead();
         Recorder<Integer> waiting = submit(this::remembering);
         log.reject(Rejection.of(ErrorCode.NOT_ENOUGH_REPLICAS));

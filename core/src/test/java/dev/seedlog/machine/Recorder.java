@@ -19,7 +19,7 @@ public final class Recorder<A> implements Reply<A> {
         times++;
     }
 
-    /** Whether the request was answered or rejected. */
+    /** Whether the request got a response or was rejected. */
     public boolean isDone() {
         if (times > 1) {
             throw new AssertionError("replied " + times + " times");
@@ -35,7 +35,7 @@ public final class Recorder<A> implements Reply<A> {
     /** The response. */
     public A response() {
         if (!isDone() || rejection != null) {
-            throw new AssertionError("not answered, rejected: " + rejection);
+            throw new AssertionError("no response, rejected: " + rejection);
         }
         return response;
     }
@@ -43,7 +43,7 @@ public final class Recorder<A> implements Reply<A> {
     /** The reason of the rejection. */
     public Rejection rejection() {
         if (!isDone() || rejection == null) {
-            throw new AssertionError("not rejected, answered: " + response);
+            throw new AssertionError("not rejected, responded: " + response);
         }
         return rejection;
     }

@@ -88,7 +88,7 @@ class RaftKernelTest {
     }
 
     @Test
-    void answersAFetchWithAnOutdatedHighWatermarkAtOnce() {
+    void respondsToAFetchWithAnOutdatedHighWatermarkAtOnce() {
         TestNode leader = soleLeader();
         leader.kernel.step(new RaftInput.RequestReceived(1, fetch(5, 1, 1, 1, 500)), 0);
         RaftOutput behind = leader.kernel.step(new RaftInput.RequestReceived(2, fetch(6, 1, 1, 0, 500)), 0);
@@ -101,7 +101,7 @@ class RaftKernelTest {
     }
 
     @Test
-    void anAbandonedFetchIsNotAnswered() {
+    void anAbandonedFetchGetsNoResponse() {
         TestNode leader = soleLeader();
         leader.kernel.step(new RaftInput.RequestReceived(1, fetch(5, 1, 1, 1, 500)), 0);
         leader.kernel.step(new RaftInput.RequestAbandoned(1), 0);

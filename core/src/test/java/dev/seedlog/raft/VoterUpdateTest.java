@@ -66,7 +66,7 @@ class VoterUpdateTest {
         }
     }
 
-    /** Runs the node while its leader has no new records. Answers its requests and returns them. */
+    /** Runs the node while its leader has no new records. Responds to its requests and returns them. */
     private List<RaftRequest> followFor(long nanos) {
         List<RaftRequest> asked = new ArrayList<>();
         LeaderInfo leader = new LeaderInfo(1, 1, TestCluster.endpoints(1));

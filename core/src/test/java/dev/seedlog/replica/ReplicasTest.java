@@ -283,7 +283,7 @@ class ReplicasTest {
     }
 
     @Test
-    void aProduceThatTakesTooLongIsAnsweredWithATimeoutOnce() {
+    void aProduceThatTakesTooLongGetsATimeoutOnce() {
         fixture.flushedAcks = true;
         fixture.withTopic(1);
         produce(Acks.ALL);

@@ -34,7 +34,7 @@ class TransactionsV1Test {
     }
 
     @Test
-    void theSameOutcomeAgainIsAnsweredAndAnotherIsRejected() {
+    void theSameOutcomeAgainIsAcceptedAndAnotherIsRejected() {
         assertEquals(ErrorCode.INVALID_TXN_STATE, story.endInPlace(producer, true).rejection().error(), "no begin");
         story.add(producer, TransactionStory.ORDERS);
         story.endInPlace(producer, true);
@@ -47,7 +47,7 @@ class TransactionsV1Test {
 
     /** A deposed coordinator cannot commit records, so it does not confirm what its successor may have changed. */
     @Test
-    void aRetryIsAnsweredWhenTheUnchangedStateIsCommittedAgain() {
+    void aRetryGetsAResponseWhenTheUnchangedStateIsCommittedAgain() {
         story.add(producer, TransactionStory.ORDERS);
         story.holdCommits();
         Recorder<ErrorCode> added = story.add(producer, TransactionStory.ORDERS);

@@ -27,7 +27,7 @@ public record Finding(String subject, Violation earliest, int count, long lowest
             case "duplicate" -> "has " + counted("record") + " twice";
             case "inconsistent-offsets" -> "showed different records at " + counted("offset");
             case "offset-out-of-range" -> "rejected a valid position " + counted("time");
-            case "nonmonotonic-latest" -> "answered a lower end offset than before " + counted("time");
+            case "nonmonotonic-latest" -> "returned a lower end offset than before " + counted("time");
             case "G1a" -> "showed " + counted("record") + " that it had rejected";
             default -> null;
         };

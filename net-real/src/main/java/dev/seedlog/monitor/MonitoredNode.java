@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 /** The questions of a monitoring system to a node. Any thread but those of its event loops may ask them. */
 public interface MonitoredNode {
 
-    /** The metrics of the node; null if an event loop does not answer within the time. */
+    /** The metrics of the node; null if an event loop does not respond within the time. */
     @Nullable
     MetricReport report(long timeoutMs);
 

@@ -159,7 +159,7 @@ public final class RealNode implements AutoCloseable {
      * The metrics of all shards; from any other thread. Without one of the shards, totals would go back.
      *
      * @param timeoutMs the longest time to wait, as a shard may be in a long turn
-     * @return null if a shard does not answer in time
+     * @return null if a shard does not respond in time
      */
     public @Nullable MetricReport report(long timeoutMs) {
         List<CompletableFuture<MetricReport>> responses = new ArrayList<>();

@@ -11,7 +11,7 @@ import dev.seedlog.real.network.SocketSettings;
  *
  * @param name the name in threads and log lines
  * @param shards the number of event loops
- * @param mailboxSlots the limit of unanswered requests from one shard to another
+ * @param mailboxSlots the limit of outstanding requests from one shard to another
  * @param receiveSlabBytes the size of a shard's receive buffer, and the limit for each turn
  * @param sendLimitBytes the limit of queued bytes of a connection
  * @param flushThreads the number of threads for flushes

@@ -11,7 +11,7 @@ import org.agrona.concurrent.OneToOneConcurrentArrayQueue;
  * The mailboxes of a shard. Each ordered pair of shards has one queue for requests and replies, which keeps their
  * order.
  *
- * <p>A shard has at most {@code slots} unanswered requests to another one. So a queue has at most {@code slots}
+ * <p>A shard has at most {@code slots} outstanding requests to another one. So a queue has at most {@code slots}
  * requests and {@code slots} replies, and always has room for both.
  */
 final class RealShards implements Shards {

@@ -90,7 +90,7 @@ class MonitorServerTest {
     }
 
     @Test
-    void scrapesAboveTheLimitAreRejectedAndProbesAreAnswered() throws Exception {
+    void scrapesAboveTheLimitAreRejectedAndProbesGetAResponse() throws Exception {
         node.reportable = new CountDownLatch(1);
         HttpClient client = HttpClient.newHttpClient();
         List<CompletableFuture<HttpResponse<String>>> scrapes = new ArrayList<>();

@@ -146,7 +146,7 @@ class KernelSocketsTest extends WorldTest {
                 peer.connection().closeAfterSends(CloseReason.PROTOCOL_ERROR);
             }));
             socket.getOutputStream().write(1);
-            world().runUntil("it answered", () -> serverEnd.arrivals() == 1);
+            world().runUntil("it responded", () -> serverEnd.arrivals() == 1);
             socket.getOutputStream().write(new byte[1000]);
             world().runFor(50_000_000);
             assertArrayEquals(response, socket.getInputStream().readNBytes(response.length));

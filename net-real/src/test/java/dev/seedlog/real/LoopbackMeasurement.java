@@ -101,7 +101,7 @@ public final class LoopbackMeasurement {
         }
     }
 
-    /** Counts requests by their bytes and answers each. */
+    /** Counts requests by their bytes and responds to each. */
     private static final class Server implements ShardProgram {
         private final ShardEnv env;
         private final NodeControl control;

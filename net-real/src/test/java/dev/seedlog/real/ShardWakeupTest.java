@@ -44,7 +44,7 @@ class ShardWakeupTest {
     private record Mail(Runnable response) implements ShardMessage {
     }
 
-    /** Answers each byte after a message from another shard, or after a flush. */
+    /** Responds to each byte after a message from another shard, or after a flush. */
     private final class Responding extends QuietProgram {
         private final boolean byDisk;
         private Runnable response;

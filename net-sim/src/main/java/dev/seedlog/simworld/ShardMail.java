@@ -20,14 +20,14 @@ final class ShardMail implements Shards {
     private final int self;
     private final List<ShardMail> mailboxes;
     private final RandomSource random;
-    private final int[] unanswered;
+    private final int[] outstanding;
     private final int[] owed;
     private final long[] lastArrival;
     private final List<Mail> leaving = new ArrayList<>();
     @LateInit
     private ShardProgram program;
 
-    /** A message; {@code answered} is the number of requests that it replies to, 0 for a request. */
+    /** A message; {@code responded} is the number of requests that it replies to, 0 for a request. */
     private record Mail(int to, ShardMessage message, int responded) {
     }
 
@@ -42,7 +42,7 @@ final class ShardMail implements Shards {
         this.self = self;
         this.mailboxes = mailboxes;
         this.random = process.random().fork("mail/" + self);
-        this.unanswered = new int[shards];
+        this.outstanding = new int[shards];
         this.owed = new int[shards];
         this.lastArrival = new long[shards];
     }
@@ -69,10 +69,10 @@ final class ShardMail implements Shards {
 
     @Override
     public boolean trySend(int to, ShardMessage request) {
-        if (unanswered[to] >= capacity()) {
+        if (outstanding[to] >= capacity()) {
             return false;
         }
-        unanswered[to]++;
+        outstanding[to]++;
         leaving.add(new Mail(to, request, 0));
         return true;
     }
@@ -109,7 +109,7 @@ final class ShardMail implements Shards {
         if (process.alive()) {
             input.add(() -> {
                 if (mail.responded > 0) {
-                    unanswered[from] -= mail.responded;
+                    outstanding[from] -= mail.responded;
                 } else {
                     owed[from]++;
                 }

@@ -50,7 +50,7 @@ public record SimOptions(NetworkOptions network, DiskOptions disk, TurnOptions t
      * @param maxTurnNanos the longest
      * @param maxMailNanos the longest way of a mail that is not slow
      * @param slowMailPermille how likely a mail is a hundred times slower, in thousandths
-     * @param mailboxCapacity how many requests may be unanswered between two shards
+     * @param mailboxCapacity how many requests may be outstanding between two shards
      */
     public record TurnOptions(long minTurnNanos, long maxTurnNanos, long maxMailNanos, int slowMailPermille,
             int mailboxCapacity) {

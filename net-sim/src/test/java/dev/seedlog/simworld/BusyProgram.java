@@ -93,7 +93,7 @@ final class BusyProgram implements ShardProgram {
         }
     }
 
-    /** Answers with the received bytes. */
+    /** Responds with the received bytes. */
     private final class Echo implements ConnectionHandler {
         private final Connection accepted;
         private final Outbound response = new Outbound();

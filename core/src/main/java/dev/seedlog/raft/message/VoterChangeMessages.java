@@ -19,7 +19,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Converts AddRaftVoter (80), whose version 1 can be answered before the commit, RemoveRaftVoter (81) and
+ * Converts AddRaftVoter (80), whose version 1 can get its response before the commit, RemoveRaftVoter (81) and
  * UpdateRaftVoter (82) (KIP-853).
  */
 public final class VoterChangeMessages {

@@ -68,7 +68,7 @@ public final class TransactionVerification {
     }
 
     /**
-     * The coordinator has answered.
+     * The coordinator has responded.
      *
      * @param isRetriable whether the producer will send the same batches again
      */

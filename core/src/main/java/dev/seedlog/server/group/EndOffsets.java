@@ -42,7 +42,7 @@ public final class EndOffsets {
     private final Timer asking;
     private final Map<TopicPartition, Long> known = new LinkedHashMap<>();
     private final Set<TopicPartition> wanted = new LinkedHashSet<>();
-    private int unanswered;
+    private int outstanding;
 
     /** Knows the partitions of this shard only. */
     public EndOffsets(Replicas replicas, MetadataView metadata, BrokerRequests brokers, Timers timers) {
@@ -66,7 +66,7 @@ public final class EndOffsets {
     /** Asks for the ends that the report lacked, or that are as old as the last one. */
     void refresh() {
         known.keySet().retainAll(wanted);
-        if (unanswered == 0 && !wanted.isEmpty()) {
+        if (outstanding == 0 && !wanted.isEmpty()) {
             asking.startIn(0);
         }
     }
@@ -84,7 +84,7 @@ public final class EndOffsets {
             }
         }
         wanted.clear();
-        unanswered = byLeader.size();
+        outstanding = byLeader.size();
         byLeader.forEach((leader, topics) -> {
             List<ListOffsetsRequest.ListOffsetsTopic> asked = new ArrayList<>();
             topics.forEach((name, partitions) -> asked.add(
@@ -99,7 +99,7 @@ public final class EndOffsets {
     private final class Receiver implements Reply<ListOffsetsResponse> {
         @Override
         public void respond(ListOffsetsResponse response) {
-            unanswered--;
+            outstanding--;
             for (ListOffsetsResponse.ListOffsetsTopicResponse topic : response.topics()) {
                 for (ListOffsetsResponse.ListOffsetsPartitionResponse partition : topic.partitions()) {
                     if (partition.errorCode() == 0) {
@@ -112,7 +112,7 @@ public final class EndOffsets {
         @Override
         public void reject(Rejection rejection) {
             // The next report asks again.
-            unanswered--;
+            outstanding--;
         }
     }
 }

@@ -24,8 +24,8 @@ import org.agrona.DirectBuffer;
  *
  * <p>A malformed request ends the connection, as in Kafka: an unknown API, a version that is not served, a body
  * that does not match its header. Bytes between the end of a request and the end of its frame are ignored. The
- * exception is ApiVersions, which a newer client may ask in a version that we do not know; it is answered in version 0
- * with what we serve (KIP-511).
+ * exception is ApiVersions, which a newer client may ask in a version that we do not know; it gets a response in
+ * version 0 with what we serve (KIP-511).
  */
 public final class RequestPipeline {
 

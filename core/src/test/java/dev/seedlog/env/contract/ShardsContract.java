@@ -30,7 +30,7 @@ public abstract class ShardsContract extends WorldTest {
         shards = startScripts(world().node(), 3);
     }
 
-    /** Lets a shard answer each request. Returns the numbers in the requests. */
+    /** Lets a shard reply to each request. Returns the numbers in the requests. */
     private List<Integer> responding(Script shard) {
         List<Integer> seen = Collections.synchronizedList(new ArrayList<>());
         run(shard, env -> shard.onMailDo((message, from) -> {
@@ -113,7 +113,7 @@ public abstract class ShardsContract extends WorldTest {
             return count;
         });
         assertTrue(taken > 0 && taken < NO_LIMIT, taken + " were taken");
-        world().runUntil("all were answered", () -> replies.size() == taken);
+        world().runUntil("all got a reply", () -> replies.size() == taken);
         assertEquals(taken, seen.size(), "rejected messages were not sent");
         for (int i = 0; i < taken; i++) {
             assertEquals(i, replies.get(i));
@@ -123,7 +123,7 @@ public abstract class ShardsContract extends WorldTest {
     }
 
     @Test
-    void oneReplyAnswersAllThatHaveCome() {
+    void oneReplyCoversAllThatHaveCome() {
         List<Integer> replies = collecting(shards.get(0));
         int capacity = on(shards.get(0), env -> env.shards().capacity());
         List<Integer> seen = Collections.synchronizedList(new ArrayList<>());
@@ -141,7 +141,7 @@ public abstract class ShardsContract extends WorldTest {
                 assertFalse(env.shards().trySend(1, new Request(capacity)));
             });
             int responses = round;
-            world().runUntil("they were answered", () -> replies.size() == responses);
+            world().runUntil("they got a reply", () -> replies.size() == responses);
         }
         assertEquals(List.of(capacity, 2 * capacity), replies);
     }
@@ -176,6 +176,6 @@ public abstract class ShardsContract extends WorldTest {
                 return count;
             });
         }
-        world().runUntil("all were answered", () -> replies.size() == taken[0] + taken[1]);
+        world().runUntil("all got a reply", () -> replies.size() == taken[0] + taken[1]);
     }
 }

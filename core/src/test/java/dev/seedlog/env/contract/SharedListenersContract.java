@@ -34,7 +34,7 @@ public abstract class SharedListenersContract extends WorldTest {
         first = on(shards.get(0), env -> env.network().listen(new HostPort(node.host(), 0), accepted -> responding(0)));
     }
 
-    /** Records the shard that accepted, and answers each arrival with its number. */
+    /** Records the shard that accepted, and responds to each arrival with its number. */
     private Peer responding(int shard) {
         acceptedBy.add(shard);
         return new Peer();

@@ -121,7 +121,7 @@ class PendingFetchTest {
     }
 
     @Test
-    void aFetchIsAnsweredAsSoonAsThereIsEnough() {
+    void aFetchGetsAResponseAsSoonAsThereIsEnough() {
         lead(2, 1);
         fetch(all(0));
         minBytes = 1;
@@ -220,7 +220,7 @@ class PendingFetchTest {
     }
 
     @Test
-    void theEndOfTheLeadershipAnswersAPendingFetch() {
+    void theEndOfTheLeadershipCompletesAPendingFetch() {
         lead(2, 1);
         fetch(all(0));
         minBytes = 1;
@@ -266,7 +266,7 @@ class PendingFetchTest {
         minBytes = 1;
         // Another shard owns partitions 0 and 2, and sends a batch of each.
         shards = new TwoShards(topic.replicas().find(LedTopic.ID, 0).leader());
-        assertNull(fetch(all(0)), "the other shard has not answered");
+        assertNull(fetch(all(0)), "the other shard has not responded");
         CountedRegion first = new CountedRegion(new byte[MAX_BYTES + 1]);
         CountedRegion last = new CountedRegion(new byte[10]);
         shards.send(first, last);

@@ -26,7 +26,7 @@ class ClientConnectionTest {
     private final ConnectionFixture.Client client = fixture.connect("10.0.0.1");
 
     @Test
-    void answersLeaveInTheOrderOfTheRequests() {
+    void responsesLeaveInTheOrderOfTheRequests() {
         client.send(ConnectionFixture.ask(1), ConnectionFixture.ask(2), ConnectionFixture.ask(3));
         fixture.asked.get(2).respond(ConnectionFixture.response());
         fixture.asked.get(1).respond(ConnectionFixture.response());
@@ -36,7 +36,7 @@ class ClientConnectionTest {
     }
 
     @Test
-    void aRequestWithoutAnAnswerLetsTheNextOnesPass() {
+    void aRequestWithoutAResponseLetsTheNextOnesPass() {
         client.send(ConnectionFixture.ask(1), ConnectionFixture.ask(2));
         fixture.asked.get(1).respond(ConnectionFixture.response());
         fixture.asked.get(0).respondNothing();
@@ -44,7 +44,7 @@ class ClientConnectionTest {
     }
 
     @Test
-    void aRequestIsAnsweredOnce() {
+    void aRequestGetsAResponseOnce() {
         client.send(ConnectionFixture.ask(1));
         fixture.asked.get(0).respond(ConnectionFixture.response());
         assertThrows(IllegalStateException.class, () -> fixture.asked.get(0).respond(ConnectionFixture.response()));
@@ -129,7 +129,7 @@ class ClientConnectionTest {
     }
 
     @Test
-    void anAnswerThatCannotBeEncodedFailsItsRequestOnly() {
+    void aResponseThatCannotBeEncodedFailsItsRequestOnly() {
         CountedRegion region = new CountedRegion((byte) 1);
         client.send(ConnectionFixture.askFetch(16, 1), ConnectionFixture.ask(2));
         fixture.asked.get(1).respond(ConnectionFixture.response());
@@ -140,7 +140,7 @@ class ClientConnectionTest {
     }
 
     @Test
-    void anAnswerThatCannotBeEncodedEndsTheConnectionWhereTheVersionHasNoPlaceForTheError() {
+    void aResponseThatCannotBeEncodedEndsTheConnectionWhereTheVersionHasNoPlaceForTheError() {
         CountedRegion region = new CountedRegion((byte) 1);
         client.send(ConnectionFixture.askFetch(4, 1), ConnectionFixture.askFetch(4, 2));
         ConnectionFixture.Client other = fixture.connect("10.0.0.2");

@@ -90,7 +90,7 @@ class ConnectionManagerTest {
     }
 
     @Test
-    void aClientThatWaitsForItsAnswerIsNotIdle() {
+    void aClientThatWaitsForItsResponseIsNotIdle() {
         ConnectionFixture.Client client = fixture.connect("10.0.0.1");
         client.send(ConnectionFixture.ask(1));
         passIdleTime();
@@ -101,7 +101,7 @@ class ConnectionManagerTest {
     }
 
     @Test
-    void aClientThatDoesNotReadItsAnswersIsClosed() {
+    void aClientThatDoesNotReadItsResponsesIsClosed() {
         ConnectionFixture.Client client = fixture.connect("10.0.0.1");
         client.connection.rejecting = true;
         CountedRegion region = new CountedRegion((byte) 1);

@@ -48,7 +48,7 @@ class PartitionFailureResponsesTest {
     }
 
     @Test
-    void aProduceThatWantsNoAnswerGetsNone() {
+    void aProduceThatWantsNoResponseGetsNone() {
         assertEquals(null, ProduceHandler.failed(produce((short) 0), Api.PRODUCE.highestVersion(),
                 ErrorCode.UNKNOWN_SERVER_ERROR));
     }

@@ -42,7 +42,7 @@ class RequestPipelineTest {
     }
 
     @Test
-    void apiVersionsInAnUnknownVersionIsAnsweredInVersionZero() {
+    void apiVersionsInAnUnknownVersionGetsAResponseInVersionZero() {
         client.send(headerOnly(Api.API_VERSIONS.id(), 99, 7));
         assertEquals(List.of(7), client.responded());
         assertEquals(35, ByteBuffer.wrap(client.connection.respond(0)).getShort(8));
@@ -137,7 +137,7 @@ class RequestPipelineTest {
     }
 
     @Test
-    void aHandlerThatFailsAfterItsAnswerEndsTheConnectionToo() {
+    void aHandlerThatFailsAfterItsResponseEndsTheConnectionToo() {
         fixture.onApiVersions = (context, request) -> {
             context.respond(ConnectionFixture.response());
             throw new IllegalStateException("a defect");

@@ -16,7 +16,7 @@ final class Mailboxes implements Shards {
     }
 
     final ArrayDeque<Mail> in = new ArrayDeque<>();
-    int unanswered;
+    int outstanding;
     private final int self;
     private Mailboxes other;
     private int owed;
@@ -34,7 +34,7 @@ final class Mailboxes implements Shards {
 
     ShardMessage take() {
         Mail mail = in.poll();
-        unanswered -= mail.responded();
+        outstanding -= mail.responded();
         owed += mail.responded() == 0 ? 1 : 0;
         return mail.message();
     }
@@ -56,10 +56,10 @@ final class Mailboxes implements Shards {
 
     @Override
     public boolean trySend(int shard, ShardMessage request) {
-        if (unanswered == CAPACITY) {
+        if (outstanding == CAPACITY) {
             return false;
         }
-        unanswered++;
+        outstanding++;
         return other.in.add(new Mail(0, request));
     }
 

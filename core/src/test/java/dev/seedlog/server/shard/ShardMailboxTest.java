@@ -104,7 +104,7 @@ class ShardMailboxTest {
         assertEquals(1, mailboxes[1].in.size(), "one receipt for both");
         turn(1);
         assertEquals(List.of(1), heard.get(1), "the message that was not urgent was sent with it");
-        assertEquals(0, mailboxes[1].unanswered);
+        assertEquals(0, mailboxes[1].outstanding);
         assertEquals(0, mailboxes[0].in.size(), "a receipt is not acknowledged");
     }
 

@@ -74,14 +74,14 @@ class RequestChannelTest {
     }
 
     @Test
-    void anAnswerOfAnIllegalSizeEndsTheConnection() {
+    void aResponseOfAnIllegalSizeEndsTheConnection() {
         ask("one");
         peer.deliver(ByteBuffer.allocate(4).putInt(1_001).array());
         assertEquals(List.of("one is lost: PROTOCOL_ERROR", "closed: PROTOCOL_ERROR"), heard);
     }
 
     @Test
-    void anAnswerThatDoesNotComeInTimeEndsTheConnection() {
+    void aResponseThatDoesNotComeInTimeEndsTheConnection() {
         ask("one");
         pass(900);
         ask("two");

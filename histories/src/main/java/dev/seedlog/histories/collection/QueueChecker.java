@@ -41,7 +41,7 @@ public final class QueueChecker implements OpSink {
     private final Map<Long, Element> elements = new LinkedHashMap<>();
     private final Map<Integer, Op> open = new HashMap<>();
     private long lastFoundEmpty = -1;
-    private int unanswered;
+    private int indeterminate;
     private int missing;
 
     @Override
@@ -91,7 +91,7 @@ public final class QueueChecker implements OpSink {
         } else if (op.type() == OpType.FAIL) {
             lastFoundEmpty = Math.max(lastFoundEmpty, invoked.index());
         } else if (op.type() == OpType.INFO) {
-            unanswered++;
+            indeterminate++;
         }
     }
 
@@ -100,7 +100,7 @@ public final class QueueChecker implements OpSink {
         Violations violations = new Violations();
         elements.forEach((value, element) -> cameOut(value, element, violations));
         long gone = elements.values().stream().filter(this::isGone).count();
-        boolean surely = gone > unanswered + open.size();
+        boolean surely = gone > indeterminate + open.size();
         elements.forEach((value, element) -> {
             if (!isMissing(element)) {
                 return;

@@ -67,7 +67,7 @@ public final class HistorySplitter implements OpSink, Closeable {
         /** The file without its extension, or null for a read whose file is not known yet. */
         private @Nullable String part;
         /** Whether the read ended without a result. */
-        private boolean unanswered;
+        private boolean indeterminate;
 
         private Entry(Op op, @Nullable String part) {
             this.op = op;
@@ -102,14 +102,14 @@ public final class HistorySplitter implements OpSink, Closeable {
             invoked.part = completed.op.value() instanceof OpValue.NumberSet ? SET : REGISTER;
         }
         completed.part = invoked.part;
-        invoked.unanswered = invoked.part == null;
-        completed.unanswered = invoked.unanswered;
+        invoked.indeterminate = invoked.part == null;
+        completed.indeterminate = invoked.indeterminate;
     }
 
     private void writeHeld() {
         while (!held.isEmpty()) {
             Entry first = held.peek();
-            String name = first.unanswered ? lastPartOfReads : first.part;
+            String name = first.indeterminate ? lastPartOfReads : first.part;
             if (name == null) {
                 return;
             }

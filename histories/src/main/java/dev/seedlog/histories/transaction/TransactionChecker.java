@@ -40,7 +40,7 @@ public final class TransactionChecker implements OpSink {
     private final Map<Integer, Txn> open = new HashMap<>();
     private final Map<Integer, Long> openPolls = new HashMap<>();
     private final List<Txn> readers = new ArrayList<>();
-    private final List<Txn> unanswered = new ArrayList<>();
+    private final List<Txn> indeterminate = new ArrayList<>();
     private final ConsumedRanges consumed = new ConsumedRanges();
     private boolean profiled;
     private boolean started;
@@ -170,7 +170,7 @@ public final class TransactionChecker implements OpSink {
         if (op.type() == OpType.OK) {
             txn.committed(op.index());
         } else {
-            unanswered.add(txn);
+            indeterminate.add(txn);
         }
         if (!txn.readFrom().isEmpty()) {
             readers.add(txn);
@@ -186,7 +186,7 @@ public final class TransactionChecker implements OpSink {
         CommitOrder order = new CommitOrder(violations);
         readers.forEach(order::check);
         if (!mayLoseRecords) {
-            unanswered.stream().filter(Txn::isCommitted).forEach(this::checkComplete);
+            indeterminate.stream().filter(Txn::isCommitted).forEach(this::checkComplete);
             consumed.check(violations);
         }
         return violations;

@@ -81,7 +81,7 @@ class SetAndQueueTest {
     }
 
     @Test
-    void anUnansweredDequeueExcusesOneValueThatIsMissingFromAnEmptyQueue() {
+    void anIndeterminateDequeueExcusesOneValueThatIsMissingFromAnEmptyQueue() {
         String[] emptied = {"0 enqueue 1 -> 1", "1 invoke dequeue nil", "1 info dequeue nil", "2 invoke dequeue nil",
             "2 fail dequeue nil | :error :empty", "0 enqueue 2 -> 2"};
         queue("", 2, emptied);

@@ -88,7 +88,7 @@ class HistorySplitterTest {
     }
 
     @Test
-    void readsWithoutAnAnswerAreInTheFileOfTheOthers() throws IOException {
+    void readsWithoutAResponseAreInTheFileOfTheOthers() throws IOException {
         assertEquals(List.of("set.edn"), split("0 invoke read nil", "0 info read nil", "1 add 1 -> 1"));
         assertEquals(List.of("register.edn"), split("0 invoke read nil", "0 info read nil").stream()
                 .filter(name -> name.startsWith("r")).toList());

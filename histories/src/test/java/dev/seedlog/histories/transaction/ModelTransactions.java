@@ -139,7 +139,7 @@ final class ModelTransactions {
 
     private void begin(Client client) {
         if (client.transaction != null && !client.transaction.open.isEmpty()) {
-            return; // The coordinator answers CONCURRENT_TRANSACTIONS until all markers are written.
+            return; // The coordinator returns CONCURRENT_TRANSACTIONS until all markers are written.
         }
         client.plan = new ArrayList<>();
         for (int i = random.nextInt(4); i >= 0; i--) {

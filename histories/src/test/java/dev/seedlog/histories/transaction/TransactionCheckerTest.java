@@ -144,7 +144,7 @@ class TransactionCheckerTest {
     }
 
     @Test
-    void anUnansweredTransactionConsumedIfItsRecordsAreVisible() {
+    void anIndeterminateTransactionConsumedIfItsRecordsAreVisible() {
         String[] twice = {"0 invoke txn [[:send 0 1]] | :group \"g\", :consumed {7 [0 5]}",
             "0 info txn [[:send 0 1]] | :group \"g\", :consumed {7 [0 5]}",
             "1 txn [[:send 0 2]] -> [[:send 0 [2 2]]] | :group \"g\", :consumed {7 [0 5]}",

@@ -11,7 +11,7 @@ import java.util.Map;
 
 /**
  * Detects hot loops: a run fails if it has more events or messages than its workload explains, for example because a
- * request is always answered and sent again at once. Requests and responses are counted apart from events, because
+ * request is always served and sent again at once. Requests and responses are counted apart from events, because
  * messages that a program sends in one turn arrive with one event.
  *
  * <p>The limits are generous, because clients retry rejected requests after their backoff.

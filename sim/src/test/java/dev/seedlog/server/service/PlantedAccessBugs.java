@@ -26,7 +26,7 @@ public final class PlantedAccessBugs {
         }
     }
 
-    /** Processes a denied request before it is answered with the error. */
+    /** Processes a denied request before it responds with the error. */
     public static final class DeniedButDone {
         private DeniedButDone() {
         }

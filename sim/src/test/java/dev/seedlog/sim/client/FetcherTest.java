@@ -104,7 +104,7 @@ class FetcherTest {
                 .records(Payload.EMPTY);
     }
 
-    /** A broker that answers each fetch after its longest wait. */
+    /** A broker that responds to each fetch after its longest wait. */
     private static final class FakeBroker implements ShardProgram {
         private final ShardEnv env;
         private final Supplier<FetchResponse.PartitionData> fetched;

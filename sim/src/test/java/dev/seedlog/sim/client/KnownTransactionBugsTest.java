@@ -109,7 +109,7 @@ class KnownTransactionBugsTest {
 
     /** KAFKA-17507: otherwise the next transaction would read the same records again. */
     @Test
-    void theOffsetsOfATransactionAreKnownWhenItsMarkerIsAnswered() {
+    void theOffsetsOfATransactionAreKnownWhenItsMarkerGetsAResponse() {
         try (TransactionFixture t = new TransactionFixture()) {
             Writer writer = t.writer("writer", 60_000);
             writer.producer.begin();

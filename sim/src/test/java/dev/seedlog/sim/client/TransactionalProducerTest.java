@@ -140,7 +140,7 @@ class TransactionalProducerTest {
     }
 
     @Test
-    void aCommitIsSentAgainUntilItIsAnswered() {
+    void aCommitIsSentAgainUntilItGetsAResponse() {
         start(2);
         coordinator.fails(Api.END_TXN, ErrorCode.NETWORK_EXCEPTION, ErrorCode.CONCURRENT_TRANSACTIONS);
         commit();
@@ -162,7 +162,7 @@ class TransactionalProducerTest {
     }
 
     @Test
-    void aFencedProducerMayHaveCommittedIfAnAnswerWasLost() {
+    void aFencedProducerMayHaveCommittedIfAResponseWasLost() {
         start(2);
         coordinator.fails(Api.END_TXN, ErrorCode.NETWORK_EXCEPTION, ErrorCode.PRODUCER_FENCED);
         producer.begin();

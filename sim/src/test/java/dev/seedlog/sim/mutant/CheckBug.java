@@ -124,7 +124,7 @@ enum CheckBug {
     /** OffsetForLeaderEpoch returns an end offset that is one too high. */
     EPOCH_END_TOO_LATE("wrong-offset", VerdictOfSeed.NONE,
             Bug.in("server.partition.OffsetForLeaderEpochHandler", "find/3", PlantedBugs.EpochEndTooLate.class)),
-    /** A fetch is answered at once without records, and sent again at once. */
+    /** A fetch gets a response at once without records, and sent again at once. */
     NEVER_WAITS("hot-loop", VerdictOfSeed.NONE,
             Bug.in("replica.fetch.PendingFetch", "isEnough/1", PlantedBugs.Always.class)),
     /** A consumer does not send its last fetched epoch, so it misses truncations. */

@@ -18,7 +18,7 @@ enum TransactionBug {
             PlantedTransactionBugs.AlwaysVoid.class), "aTransactionBeginsWhileTheMarkersOfTheLastOneAreWritten"),
     /** A group coordinator acknowledges a marker without applying the offsets of the transaction (KAFKA-17507). */
     OFFSETS_STAY_PENDING(Bug.in("group.machine.GroupMachine", "transactionEnded/2", PlantedBugs.Nothing.class),
-            "theOffsetsOfATransactionAreKnownWhenItsMarkerIsAnswered"),
+            "theOffsetsOfATransactionAreKnownWhenItsMarkerGetsAResponse"),
     /** A takeover during a transaction uses up an epoch too many (KAFKA-19367). */
     EPOCH_RAISED_TWICE(Bug.in("txn.Transaction", "withoutEndingProducer/0",
             PlantedTransactionBugs.RaisedTwice.class), "aTakeoverDuringATransactionUsesOneEpochToFenceAndOneForItself"),

@@ -61,7 +61,7 @@ class BrokersWithoutControllerTest {
                 SeedlogCluster.simulated(2).controllers(1).brokers(3).brokerConfig("num.partitions", "5")
                         .brokerConfig("default.replication.factor", "3").start()) {
             MetadataResponse.MetadataResponseTopic made = use(cluster, "made");
-            assertEquals(0, made.errorCode(), "it is answered when it exists");
+            assertEquals(0, made.errorCode(), "it responds when the topic exists");
             assertEquals(5, made.partitions().size());
             assertEquals(3, made.partitions().get(0).replicaNodes().size());
         }

@@ -124,7 +124,7 @@ class ForwardingTest {
         way.submit(call, request, TIMEOUT_MS, new Reply<A>() {
             @Override
             public void respond(A response) {
-                outcomes.add(name + " answered");
+                outcomes.add(name + " responded");
             }
 
             @Override
@@ -143,7 +143,7 @@ class ForwardingTest {
     }
 
     @Test
-    void anAnswerWithoutAnEncodingFailsItsRequestAlone() {
+    void aResponseWithoutAnEncodingFailsItsRequestAlone() {
         List<Integer> connections = new ArrayList<>();
         apis.serve(Api.DESCRIBE_QUORUM, DescribeQuorumRequest::read)
                 .failsWith(ForwardedQuorumCalls.DESCRIBE_QUORUM::failed)
@@ -154,12 +154,12 @@ class ForwardingTest {
                 });
         start();
         askQuorumThenTopics();
-        assertEquals(List.of("quorum answered", "topics answered"), outcomes.stream().sorted().toList());
+        assertEquals(List.of("quorum responded", "topics responded"), outcomes.stream().sorted().toList());
         assertEquals(1, connections.size(), "it is asked once");
     }
 
     @Test
-    void anAnswerThatCannotBeReadFailsItsRequestAlone() {
+    void aResponseThatCannotBeReadFailsItsRequestAlone() {
         apis.serve(Api.UNREGISTER_BROKER, UnregisterBrokerRequest::read).needsNoPermission().handledBy(
                 (context, request) -> context.respond(new Garbage()));
         start();
@@ -170,7 +170,7 @@ class ForwardingTest {
             ask("topics", channels.lifecycle(), CreateTopicsHandler.CALL, CreateTopicsRequest.builder().build());
         });
         world.runFor(SECOND / 10);
-        assertEquals(List.of("broker " + ErrorCode.UNKNOWN_SERVER_ERROR, "topics answered"), outcomes);
+        assertEquals(List.of("broker " + ErrorCode.UNKNOWN_SERVER_ERROR, "topics responded"), outcomes);
     }
 
     @Test
@@ -182,14 +182,14 @@ class ForwardingTest {
             ask("good", channels.lifecycle(), CreateTopicsHandler.CALL, CreateTopicsRequest.builder().build());
         });
         world.runFor(SECOND / 10);
-        assertEquals(List.of("bad " + ErrorCode.UNKNOWN_SERVER_ERROR, "good answered"), outcomes);
+        assertEquals(List.of("bad " + ErrorCode.UNKNOWN_SERVER_ERROR, "good responded"), outcomes);
     }
 
     @Test
     void aRequestThatEndsItsConnectionHoldsUpNoOther() {
         start();
         askQuorumThenTopics();
-        assertEquals(List.of("topics answered"), outcomes, "this controller does not know DescribeQuorum");
+        assertEquals(List.of("topics responded"), outcomes, "this controller does not know DescribeQuorum");
     }
 
     /** This controller does not know Envelope, so it closes the connection, as it does for one that is too large. */
@@ -208,7 +208,7 @@ class ForwardingTest {
         });
         world.runFor(5 * SECOND);
         assertEquals(8, Collections.frequency(outcomes, "large " + ErrorCode.REQUEST_TIMED_OUT));
-        assertTrue(outcomes.contains("topics answered"));
+        assertTrue(outcomes.contains("topics responded"));
     }
 
     @Test
@@ -235,7 +235,7 @@ class ForwardingTest {
             }
         };
         world.runFor(SECOND);
-        assertEquals(List.of("after answered", "before " + ErrorCode.NOT_CONTROLLER),
+        assertEquals(List.of("after responded", "before " + ErrorCode.NOT_CONTROLLER),
                 outcomes.stream().sorted().toList());
     }
 
@@ -262,7 +262,7 @@ class ForwardingTest {
         for (int i = 0; i < 3; i++) {
             askQuorumThenTopics();
         }
-        assertEquals(List.of("topics answered", "topics answered", "topics answered"), outcomes);
+        assertEquals(List.of("topics responded", "topics responded", "topics responded"), outcomes);
         assertTrue(waiting.size() >= 3);
     }
 }

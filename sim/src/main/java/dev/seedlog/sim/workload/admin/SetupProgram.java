@@ -107,7 +107,7 @@ public final class SetupProgram implements NodeProgram {
                 }
                 if (error != ErrorCode.INVALID_REPLICATION_FACTOR && error != ErrorCode.REQUEST_TIMED_OUT) {
                     // Right after a start, no broker may be available.
-                    recorder().broken("create-topics", "creating " + topic.name() + " is answered with " + error + " ("
+                    recorder().broken("create-topics", "creating " + topic.name() + " gets " + error + " ("
                             + message + ")");
                 }
                 retry.startIn(RETRY_NANOS);

@@ -47,7 +47,7 @@ public final class Expected<T> implements AdminListener<T> {
     @Override
     public void onFailed(ErrorCode error, @Nullable String message, boolean certain) {
         if (!allowed.contains(error)) {
-            recorder.broken("admin-rejected", what + " is answered with " + error + " (" + message + ")");
+            recorder.broken("admin-rejected", what + " gets " + error + " (" + message + ")");
         }
         failed.failed(error, certain);
     }

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /** An operator that runs random actions. At the end, it reassigns all partitions once more. */
 public final class ClusterProgram implements NodeProgram {
 
-    /** The time after which an unanswered request can no longer take effect. */
+    /** The time after which an outstanding request can no longer take effect. */
     private static final long STRAY_NANOS = 2 * PlacementCalls.TIMEOUT_MS * 1_000_000L;
 
     private final Workload workload;

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * An operation of the guest between two DescribeAcls requests, and then a request for its result. All requests use one
- * connection, so one process of a broker answers them. Each grant leaves a mark, so equal ACLs mean that nothing has
+ * connection, so one process of a broker serves them. Each grant leaves a mark, so equal ACLs mean that nothing has
  * changed in between.
  */
 final class GuestAttempt {
@@ -100,7 +100,7 @@ final class GuestAttempt {
         if (allowed && isDenied()) {
             recorder.broken("denied-wrongly", operation + " was denied although the broker had the ACLs that allow it");
         } else if (!allowed && !isDenied()) {
-            recorder.broken("acl-ignored", operation + " without permission was answered with " + result);
+            recorder.broken("acl-ignored", operation + " without permission got " + result);
         }
     }
 

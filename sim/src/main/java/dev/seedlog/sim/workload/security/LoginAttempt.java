@@ -18,7 +18,7 @@ import dev.seedlog.wire.sasl.SaslException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A login with SCRAM between two requests for the broker's credential, which the same process answers. If both
+ * A login with SCRAM between two requests for the broker's credential, which the same process serves. If both
  * responses are equal, the credential decides whether the login must succeed.
  */
 final class LoginAttempt {

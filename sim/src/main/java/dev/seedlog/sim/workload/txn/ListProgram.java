@@ -41,7 +41,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>All these clients share a transactional id, so a transaction is only committed if no other one has begun since.
  * Therefore the committed ones are strictly serializable. A transaction appends to a list before it reads it: its own
- * record shows where the list ends, even if a former leader answers.
+ * record shows where the list ends, even if a former leader responds.
  */
 public final class ListProgram implements KillableProgram {
 

@@ -13,7 +13,7 @@ class StrayRequestsTest {
     private final StrayRequests strays = new StrayRequests(10);
 
     @Test
-    void anAnsweredRequestMayApplyAgainForALimitedTime() {
+    void aCompletedRequestMayApplyAgainForALimitedTime() {
         assertFalse(strays.isOver(1, LAST_RESPONSE_NANOS - 100), "a request is in flight");
         assertFalse(strays.isOver(0, LAST_RESPONSE_NANOS), "another broker may still forward the request");
         assertFalse(strays.isOver(0, LAST_RESPONSE_NANOS + 9));

@@ -151,7 +151,7 @@ abstract class BadInputTest {
         ProduceResponse.PartitionProduceResponse response = DataPath.only(client.call(Api.PRODUCE, version,
                 DataPath.produceRequest(TOPIC, Uuid.ZERO, 0, DataPath.ALL, bad.records()), ProduceResponse::read));
         ErrorCode error = ErrorCode.forCode(response.errorCode());
-        assertTrue(bad.errors().contains(error), () -> bad.name() + " in version " + version + " is answered with "
+        assertTrue(bad.errors().contains(error), () -> bad.name() + " in version " + version + " gets "
                 + error);
         assertEquals(-1, response.baseOffset(), bad.name());
         assertServesANewClient(bad.name());

@@ -102,7 +102,7 @@ class FuzzedRequestsTest extends SingleNodeTest {
 
     /** No memory for requests is in use, no request failed unexpectedly, and a client can work. */
     private void assertHealthy() {
-        // Failed logins are answered late.
+        // Failed logins get their response late.
         cluster.runFor(Duration.ofSeconds(1));
         assertTrue(node.isRunning(), node.exitReason());
         Map<String, Double> metrics = node.metrics();
@@ -188,7 +188,7 @@ class FuzzedRequestsTest extends SingleNodeTest {
             admin.close();
         }
 
-        /** Sends requests until the node has answered this many, or closed their connection. */
+        /** Sends requests until the node has responded to this many, or closed their connection. */
         private void send(int frames) {
             for (int seen = 0; seen < frames;) {
                 List<WireClient> clients = new ArrayList<>();

@@ -60,7 +60,7 @@ class ClusterQueriesTest extends SingleNodeTest {
     }
 
     @Test
-    void apiVersionsInAnUnknownVersionIsAnsweredInVersionZero() {
+    void apiVersionsInAnUnknownVersionGetsAResponseInVersionZero() {
         client.sendRaw(java.nio.ByteBuffer.allocate(14).putInt(10).putShort(Api.API_VERSIONS.id())
                 .putShort((short) 77)
                 .putInt(5).putShort((short) -1).array());

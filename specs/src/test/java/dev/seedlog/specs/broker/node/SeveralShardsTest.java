@@ -92,7 +92,7 @@ class SeveralShardsTest extends SingleNodeTest {
     }
 
     @Test
-    void answersNameThePartitionsInTheOrderOfTheRequest() {
+    void responsesNameThePartitionsInTheOrderOfTheRequest() {
         List<Integer> order = List.of(5, 0, 3, 1, 4, 2);
         ProduceResponse produced = everyShard.get(1).call(Api.PRODUCE, DataPath.PRODUCE_VERSION,
                 produceTo(order, 1, DataPath.ALL), ProduceResponse::read);

@@ -55,7 +55,7 @@ class FlushedAcksTest extends SingleNodeTest {
     }
 
     @Test
-    void aFlushThatTakesTooLongIsAnsweredWithATimeout() {
+    void aFlushThatTakesTooLongGetsATimeout() {
         node.disk().faults().where(path -> path.contains("/t-0")).stick();
         ProduceResponse.PartitionProduceResponse response = DataPath.produce(client, "t", 0, DataPath.batch(2));
         assertEquals(ErrorCode.REQUEST_TIMED_OUT.code(), response.errorCode());

@@ -64,7 +64,7 @@ class ProduceFetchTest extends SingleNodeTest {
         assertEquals(0, produce((short) 1, DataPath.batch(1)).baseOffset());
         assertEquals(1, produce(DataPath.ALL, DataPath.batch(1)).baseOffset());
         client.send(Api.PRODUCE, 9, DataPath.produceRequest("t", Uuid.ZERO, 0, (short) 0, DataPath.batch(1)));
-        assertEquals(3, produce(DataPath.ALL, DataPath.batch(1)).baseOffset(), "behind the one that is not answered");
+        assertEquals(3, produce(DataPath.ALL, DataPath.batch(1)).baseOffset(), "behind the one without a response");
         assertEquals(ErrorCode.INVALID_REQUIRED_ACKS.code(), produce((short) 2, DataPath.batch(1)).errorCode());
     }
 
@@ -100,7 +100,7 @@ class ProduceFetchTest extends SingleNodeTest {
     }
 
     @Test
-    void aRepeatedBatchIsAnsweredAsTheFirstTime() {
+    void aRepeatedBatchGetsItsFirstResponse() {
         byte[] batch = DataPath.bytes(Batches.at(DataPath.NOW).producer(7, 0, 0).records(3, 1));
         assertEquals(0, produce(DataPath.ALL, batch.clone()).baseOffset());
         assertEquals(0, produce(DataPath.ALL, batch.clone()).baseOffset());
@@ -137,7 +137,7 @@ class ProduceFetchTest extends SingleNodeTest {
     }
 
     @Test
-    void aFetchWaitsForRecordsAndIsAnsweredAtOnceWhenTheyCome() {
+    void aFetchWaitsForRecordsAndGetsAResponseAtOnceWhenTheyCome() {
         WireClient consumer = node.connect();
         consumer.send(Api.FETCH, DataPath.FETCH_VERSION,
                 DataPath.fetchRequest("t", DataPath.from(0, 0), DataPath.from(1, 0)).minBytes(1).maxWaitMs(20_000)
@@ -150,7 +150,7 @@ class ProduceFetchTest extends SingleNodeTest {
     }
 
     @Test
-    void aFetchThatFindsTooLittleIsAnsweredWhenItsWaitIsOver() {
+    void aFetchThatFindsTooLittleGetsAResponseWhenItsWaitIsOver() {
         DataPath.produce(client, "t", 0, DataPath.batch(1));
         FetchResponse response = DataPath.fetch(client,
                 DataPath.fetchRequest("t", DataPath.from(0, 0)).minBytes(10_000).maxWaitMs(200));

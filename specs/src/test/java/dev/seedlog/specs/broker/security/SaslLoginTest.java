@@ -117,7 +117,7 @@ class SaslLoginTest extends SingleNodeTest {
     }
 
     @Test
-    void aFailedLoginIsAnsweredLate() {
+    void aFailedLoginGetsAResponseLate() {
         restartWith("connection.failed.authentication.delay.ms", "7000");
         choose(client, 1, "PLAIN");
         client.send(Api.SASL_AUTHENTICATE, 2, SaslAuthenticateRequest.builder()

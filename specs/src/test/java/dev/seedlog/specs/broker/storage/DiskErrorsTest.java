@@ -178,7 +178,7 @@ class DiskErrorsTest extends SingleNodeTest {
     }
 
     @Test
-    void aTopicThatWaitsForItsCommitIsAnsweredWhenTheMetadataLogFails() {
+    void aTopicThatWaitsForItsCommitGetsAResponseWhenTheMetadataLogFails() {
         node.disk().faults().where(path -> path.contains("__cluster_metadata")).failFlushes(1000);
         client.send(Api.CREATE_TOPICS, 7, CreateTopicsRequest.builder().timeoutMs(30_000)
                 .topics(List.of(CreateTopicsRequest.CreatableTopic.builder().name("u")
@@ -232,7 +232,7 @@ class DiskErrorsTest extends SingleNodeTest {
     }
 
     @Test
-    void aFetchThatMeetsAFailingReadWhileItWaitsIsAnsweredOnce() {
+    void aFetchThatMeetsAFailingReadWhileItWaitsGetsAResponseOnce() {
         createTopic("t", PARTITIONS);
         produceToAll();
         int partition = 0;

@@ -63,7 +63,7 @@ class StorageTest extends SingleNodeTest {
     }
 
     @Test
-    void aRequestToBothDirectoriesIsAnsweredIfOneFails() {
+    void aRequestToBothDirectoriesGetsAResponseIfOneFails() {
         createTopic("t", PARTITIONS);
         node.disk().faults().where(path -> path.startsWith(SECOND)).failWrites(1_000);
         client.send(Api.PRODUCE, 9, toAllPartitions());
@@ -77,7 +77,7 @@ class StorageTest extends SingleNodeTest {
     }
 
     @Test
-    void anOfflineDirectoryAnswersPendingFetches() {
+    void anOfflineDirectoryCompletesPendingFetches() {
         createTopic("t", PARTITIONS);
         WireClient consumer = node.connect();
         FetchRequest.FetchPartition[] all = new FetchRequest.FetchPartition[PARTITIONS];
