@@ -342,6 +342,8 @@
               <eclipse>
                 <file>${rules.dir}/eclipse-format.properties</file>
               </eclipse>
+              <!-- Keeps @Nullable in front of its type. -->
+              <formatAnnotations/>
             </java>
           </configuration>
           <executions>

@@ -145,8 +145,7 @@ public final class ClusterClient {
     }
 
     /** The channel to a broker. If it is not ready, returns null and connects. */
-    @Nullable
-    ClientChannel brokerChannel(int nodeId) {
+    @Nullable ClientChannel brokerChannel(int nodeId) {
         ClientChannel channel = channel(requireNonNull(view.broker(nodeId)));
         return channel.ready() ? channel : null;
     }

@@ -69,8 +69,7 @@ final class CoordinatorLookup {
     }
 
     /** The channel to the coordinator. If it is not ready, returns null and connects or sends FindCoordinator. */
-    @Nullable
-    ClientChannel channel() {
+    @Nullable ClientChannel channel() {
         if (address == null) {
             ask();
             return null;

@@ -81,8 +81,7 @@ final class FetchSessionHandler {
     }
 
     /** The position that the pending request asked for; null if it did not contain the partition. */
-    @Nullable
-    Long askedPosition(TopicPartition partition) {
+    @Nullable Long askedPosition(TopicPartition partition) {
         Asked asked = positions.get(partition);
         return asked == null ? null : asked.position;
     }

@@ -92,8 +92,7 @@ final class GroupMembership {
     }
 
     /** The channel to the coordinator, or null if it is unknown or not ready. */
-    @Nullable
-    ClientChannel coordinator() {
+    @Nullable ClientChannel coordinator() {
         return lookup.channel();
     }
 

@@ -89,14 +89,12 @@ final class PartitionQueue {
     }
 
     /** The oldest batch. */
-    @Nullable
-    ProducerBatch head() {
+    @Nullable ProducerBatch head() {
         return batches.isEmpty() ? null : batches.get(0);
     }
 
     /** The batch to send next. */
-    @Nullable
-    ProducerBatch sendable() {
+    @Nullable ProducerBatch sendable() {
         if (backoff.armed()) {
             return null;
         }

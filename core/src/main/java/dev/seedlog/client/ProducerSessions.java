@@ -15,8 +15,7 @@ interface ProducerSessions {
      *
      * @return the next session, or null if it has to be requested
      */
-    @Nullable
-    ProducerSession next(@Nullable ProducerSession ended, ErrorCode why);
+    @Nullable ProducerSession next(@Nullable ProducerSession ended, ErrorCode why);
 
     /** Stops all requests for sessions. */
     void stop();

@@ -69,8 +69,7 @@ final class TransactionOffsets {
     }
 
     /** The group with pending offsets. */
-    @Nullable
-    String pendingGroup() {
+    @Nullable String pendingGroup() {
         return pending.isEmpty() ? null : requireGroup().groupId();
     }
 

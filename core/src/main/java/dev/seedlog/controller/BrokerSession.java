@@ -42,8 +42,7 @@ final class BrokerSession {
     }
 
     /** The report of a replica from this leader epoch. */
-    @Nullable
-    ReportedLogEnd logEndOf(TopicPartitionId partition, int leaderEpoch) {
+    @Nullable ReportedLogEnd logEndOf(TopicPartitionId partition, int leaderEpoch) {
         ReportedLogEnd report = logEnds.get(partition);
         return report != null && report.logEnd().leaderEpoch() == leaderEpoch ? report : null;
     }

@@ -61,8 +61,7 @@ final class BrokerSessions {
     }
 
     /** The session of a broker whose process has sent a heartbeat to this controller; otherwise null. */
-    @Nullable
-    BrokerSession heard(int brokerId) {
+    @Nullable BrokerSession heard(int brokerId) {
         BrokerSession session = sessions.get(brokerId);
         return session != null && session.isHeard() ? session : null;
     }

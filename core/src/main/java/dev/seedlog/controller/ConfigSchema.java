@@ -24,15 +24,13 @@ public interface ConfigSchema {
     boolean isList(byte resourceType, String key);
 
     /** The default value of a key. */
-    @Nullable
-    String defaultValue(byte resourceType, String key);
+    @Nullable String defaultValue(byte resourceType, String key);
 
     /**
      * The effective value of a topic's key: the topic's own, the dynamic value of this node or of all brokers, the
      * value in this node's properties, or the default.
      */
-    @Nullable
-    String effectiveTopicValue(ConfigsImage configs, String topic, String key);
+    @Nullable String effectiveTopicValue(ConfigsImage configs, String topic, String key);
 
     /** All configurations of a topic, sorted by name, for the response of CreateTopics. Sensitive values are null. */
     List<CreatableTopicConfigs> effectiveTopicConfigs(ConfigsImage configs, TreePMap<String, String> ofTopic);

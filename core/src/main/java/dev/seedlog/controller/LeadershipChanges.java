@@ -192,8 +192,7 @@ final class LeadershipChanges {
     }
 
     /** Elects the winner of an {@link UncleanRecovery}; null if it cannot lead now. */
-    @Nullable
-    MetadataRecord recover(TopicImage topic, int partitionId, int winner) {
+    @Nullable MetadataRecord recover(TopicImage topic, int partitionId, int winner) {
         IntPredicate chosen = id -> id == winner && image.cluster().isActive(id);
         return changer(topic, requireNonNull(topic.partition(partitionId)), chosen).incompleteMayLead(chosen)
                 .election(Election.UNCLEAN).change(topic.id(), partitionId);
@@ -203,8 +202,7 @@ final class LeadershipChanges {
      * Moves a broker's replica to another directory. If that is offline, the replica leaves the ISR. An incomplete
      * replica leaves the ELR too.
      */
-    @Nullable
-    MetadataRecord inDirectory(TopicImage topic, int partitionId, int broker, Uuid directory) {
+    @Nullable MetadataRecord inDirectory(TopicImage topic, int partitionId, int broker, Uuid directory) {
         PartitionImage partition = requireNonNull(topic.partition(partitionId));
         boolean online = requireNonNull(image.cluster().broker(broker)).hasOnlineDirectory(directory);
         IntPredicate others = inOnlineDirectory(partition, image.cluster()::isActive);
@@ -223,8 +221,7 @@ final class LeadershipChanges {
      *
      * @return null if no other ISR member can lead
      */
-    @Nullable
-    MetadataRecord resigned(TopicImage topic, int partitionId, int broker) {
+    @Nullable MetadataRecord resigned(TopicImage topic, int partitionId, int broker) {
         PartitionImage partition = requireNonNull(topic.partition(partitionId));
         IntPredicate others = id -> id != broker && image.cluster().isActive(id);
         if (partition.isr().stream().noneMatch(inOnlineDirectory(partition, others)::test)) {

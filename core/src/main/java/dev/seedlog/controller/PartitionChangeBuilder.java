@@ -125,8 +125,7 @@ final class PartitionChangeBuilder {
     }
 
     /** The change record, or null if nothing changes. */
-    @Nullable
-    MetadataRecord change(Uuid topicId, int partitionId) {
+    @Nullable MetadataRecord change(Uuid topicId, int partitionId) {
         completeReassignment();
         chooseEligible();
         elect();

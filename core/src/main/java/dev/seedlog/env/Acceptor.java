@@ -7,6 +7,5 @@ import org.jspecify.annotations.Nullable;
 public interface Acceptor {
 
     /** Returns the handler of a new connection, or null to close it at once. */
-    @Nullable
-    ConnectionHandler accept(Connection connection);
+    @Nullable ConnectionHandler accept(Connection connection);
 }

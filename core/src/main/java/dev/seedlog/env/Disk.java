@@ -58,6 +58,5 @@ public interface Disk {
      *
      * @return the lock, or null if another process has it
      */
-    @Nullable
-    DiskLock tryLock(String path);
+    @Nullable DiskLock tryLock(String path);
 }

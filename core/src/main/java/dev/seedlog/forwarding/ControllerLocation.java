@@ -12,8 +12,7 @@ public interface ControllerLocation {
     Optional<ControllerGateway> localController();
 
     /** The address of the active controller on another node. */
-    @Nullable
-    HostPort remoteAddress();
+    @Nullable HostPort remoteAddress();
 
     /** The committed metadata of this node, by which it authorizes its clients. */
     MetadataImage image();

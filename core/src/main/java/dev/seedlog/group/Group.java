@@ -15,8 +15,7 @@ public interface Group {
     boolean hasPendingMembers();
 
     /** The protocol type, such as "consumer"; null if the group never had a member. */
-    @Nullable
-    String protocolType();
+    @Nullable String protocolType();
 
     /** The time of the last state change, on the wall clock. */
     long stateSinceMs();

@@ -7,8 +7,7 @@ import org.jspecify.annotations.Nullable;
 public interface Groups {
 
     /** The group with this id. */
-    @Nullable
-    Group find(String groupId);
+    @Nullable Group find(String groupId);
 
     /** All groups, in the order in which they were created. */
     Collection<? extends Group> all();

@@ -122,8 +122,7 @@ public final class DamagedRanges {
     }
 
     /** Removes and returns the oldest suspicion; null if there is none. */
-    @Nullable
-    Suspicion takeSuspicion() {
+    @Nullable Suspicion takeSuspicion() {
         return suspicions.isEmpty() ? null : suspicions.remove(0);
     }
 
@@ -195,8 +194,7 @@ public final class DamagedRanges {
     }
 
     /** The segment that has a range; null if the range is gone. */
-    @Nullable
-    Segment segmentOf(DamagedRange range) {
+    @Nullable Segment segmentOf(DamagedRange range) {
         for (Segment segment : segments.all()) {
             if (segment.damage().ranges().contains(range)) {
                 return segment;

@@ -113,8 +113,7 @@ final class LogReader {
         return (int) log.context.scan().position();
     }
 
-    @Nullable
-    BatchPosition batchByTimestamp(long timestampMs, long fromOffset) {
+    @Nullable BatchPosition batchByTimestamp(long timestampMs, long fromOffset) {
         for (int number = 0; number < log.segments.size(); number++) {
             Segment segment = log.segments.get(number);
             long endOffset = log.segments.endOffset(number, log.logEndOffset);
@@ -131,8 +130,7 @@ final class LogReader {
         return null;
     }
 
-    @Nullable
-    BatchPosition batchOfMaxTimestamp() {
+    @Nullable BatchPosition batchOfMaxTimestamp() {
         Segment latest = log.segments.first();
         for (Segment segment : log.segments.all()) {
             if (segment.maxTimestampMs() > latest.maxTimestampMs()) {
@@ -147,8 +145,7 @@ final class LogReader {
         return located(latest);
     }
 
-    @Nullable
-    BatchPosition batchAt(long offset) {
+    @Nullable BatchPosition batchAt(long offset) {
         if (offset < log.logStartOffset || offset >= log.logEndOffset) {
             return null;
         }

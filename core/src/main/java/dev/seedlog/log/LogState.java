@@ -71,8 +71,7 @@ final class LogState {
     /** The log was truncated, but its files still have the old records after the log's end. */
     boolean truncationDeferred;
     /** The compaction that reads the log's segments now. */
-    @Nullable
-    OngoingCompaction compaction;
+    @Nullable OngoingCompaction compaction;
     boolean closed;
 
     /** An empty log without a segment. */

@@ -18,8 +18,7 @@ public interface MachineLog<T> {
      *
      * @return the error, if any
      */
-    @Nullable
-    Rejection admit();
+    @Nullable Rejection admit();
 
     /** The largest possible size of a record in a batch. */
     int sizeBytes(T record);

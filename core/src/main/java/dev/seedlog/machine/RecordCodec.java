@@ -14,8 +14,7 @@ public interface RecordCodec<T> {
      * @return null if the type of the key is unknown
      * @throws dev.seedlog.wire.WireFormatException if key or value is malformed
      */
-    @Nullable
-    T read(BufferSlice key, @Nullable BufferSlice value);
+    @Nullable T read(BufferSlice key, @Nullable BufferSlice value);
 
     /** Encodes the key. */
     void writeKey(T record, WireWriter out);

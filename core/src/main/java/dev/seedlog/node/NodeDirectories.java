@@ -156,8 +156,7 @@ final class NodeDirectories implements LogDirectory.Listener {
     }
 
     /** The cluster id, known after the directories were identified. */
-    @Nullable
-    String clusterId() {
+    @Nullable String clusterId() {
         return clusterId;
     }
 

@@ -116,8 +116,7 @@ final class NodeQuorum {
     }
 
     /** The quorum; null before it has started. */
-    @Nullable
-    MetadataQuorum quorum() {
+    @Nullable MetadataQuorum quorum() {
         return quorum;
     }
 
@@ -130,8 +129,7 @@ final class NodeQuorum {
     }
 
     /** The channels; null before the quorum has started. */
-    @Nullable
-    ControllerChannels channels() {
+    @Nullable ControllerChannels channels() {
         return channels;
     }
 

@@ -64,8 +64,7 @@ final class HistoryCheck {
     }
 
     /** The probe for the leader of an epoch; null if the log has no committed batch that this leader must have. */
-    @Nullable
-    Probe probe(int leaderEpoch) {
+    @Nullable Probe probe(int leaderEpoch) {
         long start = view.startOffset();
         long committedEnd = Math.min(kernel.highWatermark(), view.end().offset());
         long end = Math.min(committedEnd, view.endOffsetForEpoch(leaderEpoch).offset());

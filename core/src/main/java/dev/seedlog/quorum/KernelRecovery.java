@@ -62,8 +62,7 @@ final class KernelRecovery {
     }
 
     /** The reason why the replica cannot find its voters; null if it can. */
-    @Nullable
-    String problemWith(ControlHistory controls) {
+    @Nullable String problemWith(ControlHistory controls) {
         boolean lost = controls.lastVoters().size() == 0 && settings.contacts().bootstrapServers().isEmpty();
         List<Integer> former = lost ? FormerVoters.ids(env.disk(), directory) : List.of();
         return former.isEmpty() ? null : "controller.quorum.voters is not set, but was when " + directory.path()

@@ -500,8 +500,7 @@ public final class RaftDriver implements PartitionLog.Listener, RaftEffects.Driv
     }
 
     /** The leader's address on this node's listener. */
-    @Nullable
-    HostPort leaderAddress() {
+    @Nullable HostPort leaderAddress() {
         return kernel == null || !quorumState().hasLeader() || quorumState().leaderId() == settings.nodeId() ? null
                 : kernel.leaderEndpoints().addressOf(settings.listener());
     }

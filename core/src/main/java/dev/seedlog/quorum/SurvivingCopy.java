@@ -162,8 +162,7 @@ final class SurvivingCopy {
     }
 
     /** The id of its cluster; null if {@code meta.properties} was not copied with it. */
-    @Nullable
-    String clusterId() {
+    @Nullable String clusterId() {
         return owner == null ? null : owner.clusterId();
     }
 

@@ -24,8 +24,7 @@ final class FollowerState implements RoleState {
     /** The time of the next UpdateRaftVoter, if the voter set is outdated for this replica. */
     long updateVoterDeadline;
     /** The snapshot being fetched. */
-    @Nullable
-    SnapshotId snapshot;
+    @Nullable SnapshotId snapshot;
     /** The number of bytes of the snapshot received so far. */
     long snapshotPosition;
 

@@ -37,8 +37,7 @@ final class LeaderState implements RoleState {
     long beginQuorumEpochDeadline;
     long checkQuorumDeadline;
     /** The waiting change of the voters. */
-    @Nullable
-    VoterChange voterChange;
+    @Nullable VoterChange voterChange;
 
     private final ReplicaKey local;
     private VoterSet voterSet;
@@ -100,8 +99,7 @@ final class LeaderState implements RoleState {
     }
 
     /** The progress of a replica; null for the leader itself and for unknown replicas. */
-    @Nullable
-    ReplicaProgress progress(ReplicaKey replica, long now) {
+    @Nullable ReplicaProgress progress(ReplicaKey replica, long now) {
         ReplicaProgress voter = voters.get(replica.id());
         if (voter != null && voter.key.matches(replica)) {
             return voter;

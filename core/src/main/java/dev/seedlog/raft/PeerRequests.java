@@ -82,8 +82,7 @@ final class PeerRequests {
     }
 
     /** The request of a response; null if it was removed. */
-    @Nullable
-    Responded responded(long correlationId) {
+    @Nullable Responded responded(long correlationId) {
         for (Map.Entry<Integer, Peer> entry : peers.entrySet()) {
             Peer peer = entry.getValue();
             if (peer.correlationId == correlationId) {

@@ -9,8 +9,7 @@ import org.jspecify.annotations.Nullable;
 public sealed interface RaftRequest {
 
     /** The sender's cluster id. */
-    @Nullable
-    String clusterId();
+    @Nullable String clusterId();
 
     /**
      * Vote (52): requests a vote, or a pre-vote (KIP-996).

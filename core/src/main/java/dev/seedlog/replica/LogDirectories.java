@@ -55,8 +55,7 @@ public final class LogDirectories {
     }
 
     /** The directory at a path; null if {@code log.dirs} has none. */
-    @Nullable
-    LogStore at(String path) {
+    @Nullable LogStore at(String path) {
         for (LogStore directory : all) {
             if (directory.path().equals(path)) {
                 return directory;
@@ -95,8 +94,7 @@ public final class LogDirectories {
      * @param mayBeginEmpty whether an empty log is correct even if the replica had records
      * @return null if no directory can be used now
      */
-    @Nullable
-    LogStore place(Uuid assigned, boolean mayBeginEmpty) {
+    @Nullable LogStore place(Uuid assigned, boolean mayBeginEmpty) {
         LogStore fewest = null;
         boolean allOnline = true;
         for (int i = 0; i < all.size(); i++) {

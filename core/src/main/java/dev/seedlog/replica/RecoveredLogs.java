@@ -49,8 +49,7 @@ final class RecoveredLogs {
      * @param assignedOffline whether that directory is offline: then a log elsewhere may be what a move has left behind
      * @return null if there is none
      */
-    @Nullable
-    PartitionLog take(TopicPartition name, Uuid topicId, Uuid assigned, boolean assignedOffline) {
+    @Nullable PartitionLog take(TopicPartition name, Uuid topicId, Uuid assigned, boolean assignedOffline) {
         List<Found> candidates = loaded.getOrDefault(name, List.of());
         Found best = candidates.stream()
                 .filter(found -> found.isOf(topicId) && !found.log.isCopy())
@@ -93,8 +92,7 @@ final class RecoveredLogs {
     }
 
     /** Takes out a copy of a partition's log that was to replace it; null if there is none. */
-    @Nullable
-    PartitionLog takeCopy(TopicPartition name, Uuid topicId) {
+    @Nullable PartitionLog takeCopy(TopicPartition name, Uuid topicId) {
         for (Found found : loaded.getOrDefault(name, List.of())) {
             if (found.isOf(topicId) && found.log.isCopy()) {
                 remove(name, found);

@@ -161,8 +161,7 @@ public final class Replica {
     }
 
     /** The metadata of the leadership that waits for the log. */
-    @Nullable
-    PartitionImage awaitingLead() {
+    @Nullable PartitionImage awaitingLead() {
         return awaitingLead;
     }
 

@@ -20,8 +20,7 @@ final class ReplicaTopic {
         return name;
     }
 
-    @Nullable
-    Replica partition(int number) {
+    @Nullable Replica partition(int number) {
         return number >= 0 && number < byNumber.size() ? byNumber.get(number) : null;
     }
 

@@ -71,8 +71,7 @@ public record Transaction(String transactionalId, TransactionLogValue value) {
      * The producer that ended the transaction in the second protocol. If it sends EndTxn again, it did not get
      * the response. Kafka also stores a previous id if the id has not changed.
      */
-    @Nullable
-    ProducerIdAndEpoch endedBy() {
+    @Nullable ProducerIdAndEpoch endedBy() {
         boolean hasEnded = state() != TransactionState.EMPTY && state() != TransactionState.ONGOING;
         if (!hasEnded || !isOfSecondProtocol()) {
             return null;

@@ -25,8 +25,7 @@ final class Transactions {
     private long sizeBytes;
 
     /** The state of an id, or null if it is unknown. */
-    @Nullable
-    Transaction find(String transactionalId) {
+    @Nullable Transaction find(String transactionalId) {
         return byId.get(transactionalId);
     }
 

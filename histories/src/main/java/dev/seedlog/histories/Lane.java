@@ -54,8 +54,7 @@ public final class Lane {
         }
     }
 
-    @Nullable
-    Invocation open() {
+    @Nullable Invocation open() {
         return open;
     }
 

@@ -7,8 +7,7 @@ import org.jspecify.annotations.Nullable;
 public interface MonitoredNode {
 
     /** The metrics of the node; null if an event loop does not respond within the time. */
-    @Nullable
-    MetricReport report(long timeoutMs);
+    @Nullable MetricReport report(long timeoutMs);
 
     /** Whether the node serves its clients: a broker is not fenced, or a controller follows the metadata log. */
     boolean isReady(long timeoutMs);

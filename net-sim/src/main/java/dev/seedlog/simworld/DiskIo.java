@@ -49,15 +49,13 @@ final class DiskIo {
     }
 
     /** The error of a flush of this path. */
-    @Nullable
-    DiskException failureOfFlush(String path) {
+    @Nullable DiskException failureOfFlush(String path) {
         return disk.faults().failsFlush(path)
                 ? new DiskException(Kind.FLUSH_FAILED, path, "cannot flush", null) : null;
     }
 
     /** The error of a prefetch of this path. */
-    @Nullable
-    DiskException failureOfRead(String path) {
+    @Nullable DiskException failureOfRead(String path) {
         try {
             disk.faults().beforeRead(path);
             return null;

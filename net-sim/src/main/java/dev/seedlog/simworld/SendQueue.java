@@ -50,8 +50,7 @@ final class SendQueue {
     }
 
     /** The reason why no more can be sent. */
-    @Nullable
-    CloseReason failure() {
+    @Nullable CloseReason failure() {
         return failure;
     }
 

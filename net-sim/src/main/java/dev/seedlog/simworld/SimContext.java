@@ -96,8 +96,7 @@ final class SimContext {
     }
 
     /** The failure that has ended the run. */
-    @Nullable
-    SimFailure failure() {
+    @Nullable SimFailure failure() {
         return failure;
     }
 }

@@ -42,15 +42,13 @@ final class SimDirectory extends Inode {
     }
 
     /** The inode that certainly has this name after a power failure. */
-    @Nullable
-    Inode durableEntry(String name) {
+    @Nullable Inode durableEntry(String name) {
         Inode inode = durable.get(name);
         return inode == entries.get(name) ? inode : null;
     }
 
     /** The inode that certainly has this name or its former one after a power failure. */
-    @Nullable
-    Inode durableEntry(String name, String formerName) {
+    @Nullable Inode durableEntry(String name, String formerName) {
         Inode inode = entries.get(name);
         return inode == durable.get(name) || inode == durable.get(formerName) ? inode : null;
     }

@@ -419,8 +419,7 @@ public final class SimDisk {
     }
 
     /** The inode of a path. */
-    @Nullable
-    Inode find(String path) {
+    @Nullable Inode find(String path) {
         Inode at = root;
         int from = nameFrom(path, 0);
         while (from < path.length()) {

@@ -94,8 +94,7 @@ final class SimFile extends Inode {
     }
 
     /** Locks the file. Returns null if it is locked already. */
-    @Nullable
-    DiskLock tryLock() {
+    @Nullable DiskLock tryLock() {
         if (lock != null) {
             return null;
         }
@@ -231,8 +230,7 @@ final class SimFile extends Inode {
     }
 
     /** The state of truncations that a flush of the directory covers. */
-    @Nullable
-    Object cutTail() {
+    @Nullable Object cutTail() {
         return cutTail;
     }
 

@@ -39,8 +39,7 @@ final class SimListener implements Listener {
     }
 
     /** The TLS configuration. */
-    @Nullable
-    TlsConfig tls() {
+    @Nullable TlsConfig tls() {
         return tls;
     }
 

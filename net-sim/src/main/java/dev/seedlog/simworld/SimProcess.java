@@ -106,8 +106,7 @@ final class SimProcess {
         return paused;
     }
 
-    @Nullable
-    HostPort bootstrap() {
+    @Nullable HostPort bootstrap() {
         return bootstrap;
     }
 
@@ -115,8 +114,7 @@ final class SimProcess {
         return exitStatus;
     }
 
-    @Nullable
-    String fatalReason() {
+    @Nullable String fatalReason() {
         return fatalReason;
     }
 

@@ -38,8 +38,7 @@ final class TcpNetwork {
     }
 
     /** The machine with a host name. */
-    @Nullable
-    SimMachine machine(String host) {
+    @Nullable SimMachine machine(String host) {
         return machines.get(host);
     }
 
@@ -82,8 +81,7 @@ final class TcpNetwork {
     }
 
     /** The listener that a connection to a port reaches. */
-    @Nullable
-    SimListener reach(SimMachine machine, int port) {
+    @Nullable SimListener reach(SimMachine machine, int port) {
         SimListener listener = listeners.get(key(machine, port));
         if (listener != null && machine.rejecting()) {
             context.hits().hit(Hits.Kind.REFUSED);
@@ -93,8 +91,7 @@ final class TcpNetwork {
     }
 
     /** The listener at a port if it belongs to this process, otherwise null. */
-    @Nullable
-    SimListener listener(SimProcess process, int port) {
+    @Nullable SimListener listener(SimProcess process, int port) {
         SimListener found = listeners.get(key(process.machine(), port));
         return found != null && found.process() == process ? found : null;
     }

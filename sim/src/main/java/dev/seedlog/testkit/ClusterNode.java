@@ -37,8 +37,7 @@ public interface ClusterNode {
     int exitStatus();
 
     /** The error with which its last process exited by itself; null if it did not. */
-    @Nullable
-    String exitReason();
+    @Nullable String exitReason();
 
     /**
      * Starts the node without waiting, because it may need other nodes to complete its start.

@@ -159,14 +159,12 @@ final class ClassicGroup implements Group {
     }
 
     /** The assignor of this generation. */
-    @Nullable
-    String protocol() {
+    @Nullable String protocol() {
         return protocol;
     }
 
     /** The member that computes the assignment. */
-    @Nullable
-    String leaderId() {
+    @Nullable String leaderId() {
         return leaderId;
     }
 
@@ -200,14 +198,12 @@ final class ClassicGroup implements Group {
         return members.values();
     }
 
-    @Nullable
-    Member member(String memberId) {
+    @Nullable Member member(String memberId) {
         return members.get(memberId);
     }
 
     /** The member with this {@code group.instance.id}. */
-    @Nullable
-    Member staticMember(@Nullable String instanceId) {
+    @Nullable Member staticMember(@Nullable String instanceId) {
         String memberId = instanceId == null ? null : memberIdByInstance.get(instanceId);
         return memberId == null ? null : members.get(memberId);
     }
@@ -324,8 +320,7 @@ final class ClassicGroup implements Group {
     }
 
     /** The protocol that all members support and most prefer. */
-    @Nullable
-    String preferredProtocol() {
+    @Nullable String preferredProtocol() {
         Set<String> common = new TreeSet<>();
         members.values().stream().limit(1).flatMap(member -> member.protocols().stream()).map(Protocol::name)
                 .filter(this::knownToAll).forEach(common::add);

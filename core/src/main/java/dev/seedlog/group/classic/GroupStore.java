@@ -25,8 +25,7 @@ final class GroupStore {
     }
 
     /** The group. */
-    @Nullable
-    ClassicGroup find(String groupId) {
+    @Nullable ClassicGroup find(String groupId) {
         return byId.get(groupId);
     }
 
@@ -34,8 +33,7 @@ final class GroupStore {
      * A copy of a group to decide on. It replaces the group when the decision is appended. Null if the group does not
      * exist.
      */
-    @Nullable
-    ClassicGroup draft(String groupId, DecisionBuilder<GroupRecord> decision) {
+    @Nullable ClassicGroup draft(String groupId, DecisionBuilder<GroupRecord> decision) {
         ClassicGroup group = byId.get(groupId);
         return group == null ? null : replaceIfAccepted(group.copy(), decision);
     }
@@ -77,8 +75,7 @@ final class GroupStore {
     }
 
     /** Removes and returns a group, or returns null. */
-    @Nullable
-    ClassicGroup remove(String groupId) {
+    @Nullable ClassicGroup remove(String groupId) {
         sizes.add(groupId, -sizeBytes(byId.get(groupId)));
         return byId.remove(groupId);
     }

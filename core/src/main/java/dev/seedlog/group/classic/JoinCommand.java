@@ -37,8 +37,7 @@ public final class JoinCommand {
         return request.memberId();
     }
 
-    @Nullable
-    String instanceId() {
+    @Nullable String instanceId() {
         return request.groupInstanceId();
     }
 

@@ -48,8 +48,7 @@ final class Member {
     }
 
     /** The {@code group.instance.id} of a static member (KIP-345). */
-    @Nullable
-    String instanceId() {
+    @Nullable String instanceId() {
         return instanceId;
     }
 

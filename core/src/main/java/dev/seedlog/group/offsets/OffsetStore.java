@@ -32,8 +32,7 @@ public final class OffsetStore {
     }
 
     /** The committed offset. */
-    @Nullable
-    CommittedOffset find(String groupId, String topic, int partition) {
+    @Nullable CommittedOffset find(String groupId, String topic, int partition) {
         SortedMap<Integer, CommittedOffset> ofTopic = ofGroup(groupId).get(topic);
         return ofTopic == null ? null : ofTopic.get(partition);
     }

@@ -111,8 +111,7 @@ final class BatchFilter {
      * @return null if nothing is left; {@link #UNFINISHED} if the next call must have the same arguments
      * @throws dev.seedlog.record.BadBatchException if the records cannot be read, or grow too much
      */
-    @Nullable
-    BufferSlice filter(RecordBatch batch, boolean discarded) {
+    @Nullable BufferSlice filter(RecordBatch batch, boolean discarded) {
         long untilWork = work + sliceWork;
         if (step == Step.NONE) {
             beginBatch(batch, discarded);

@@ -449,8 +449,7 @@ final class LogCompaction implements OngoingCompaction {
     }
 
     /** The reason why the log cannot be compacted. */
-    @Nullable
-    RuntimeException failure() {
+    @Nullable RuntimeException failure() {
         return failure;
     }
 

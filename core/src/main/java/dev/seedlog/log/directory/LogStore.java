@@ -23,8 +23,7 @@ public interface LogStore extends CleanerCheckpoints {
     String path();
 
     /** The directory's own id, once it is open. */
-    @Nullable
-    Uuid directoryId();
+    @Nullable Uuid directoryId();
 
     /** Whether it is online, as this shard knows it. */
     DirectoryHealth health();

@@ -105,8 +105,7 @@ final class SegmentCheck {
     }
 
     /** Why the segment's valid part ends, or null if all of it is valid. */
-    @Nullable
-    String problem() {
+    @Nullable String problem() {
         return problem;
     }
 }

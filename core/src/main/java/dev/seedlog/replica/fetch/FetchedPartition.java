@@ -60,8 +60,7 @@ public final class FetchedPartition {
     }
 
     /** The partition's leader or follower on this shard; null with an error, and on other shards. */
-    @Nullable
-    ServedPartition served() {
+    @Nullable ServedPartition served() {
         return served;
     }
 
@@ -81,8 +80,7 @@ public final class FetchedPartition {
     }
 
     /** The name of the topic; null if the partition was not found. */
-    @Nullable
-    String topic() {
+    @Nullable String topic() {
         return topic;
     }
 

@@ -71,8 +71,7 @@ public final class SessionPartition {
         return wanted.highWatermark() != Long.MAX_VALUE;
     }
 
-    @Nullable
-    Grant grant() {
+    @Nullable Grant grant() {
         return grant;
     }
 

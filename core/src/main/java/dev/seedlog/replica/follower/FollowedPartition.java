@@ -76,8 +76,7 @@ public final class FollowedPartition {
     }
 
     /** The repair of the log's damage; null without damage. */
-    @Nullable
-    FollowerRepair repair() {
+    @Nullable FollowerRepair repair() {
         return repair;
     }
 
@@ -204,8 +203,7 @@ public final class FollowedPartition {
      *
      * @return an error message
      */
-    @Nullable
-    String append(BufferSlice records) {
+    @Nullable String append(BufferSlice records) {
         int lengthBytes = 0;
         cursor.wrap(records.buffer(), records.offset(), records.lengthBytes());
         BatchCursor.Step step = cursor.next();

@@ -42,8 +42,7 @@ final class FollowerSession {
      * @param changed the partitions whose position or state may have changed; cleared if there is a fetch
      * @return null if there is nothing to fetch
      */
-    @Nullable
-    FetchRequest next(long brokerEpoch, Map<PartitionKey, FollowedPartition> all, Set<PartitionKey> changed) {
+    @Nullable FetchRequest next(long brokerEpoch, Map<PartitionKey, FollowedPartition> all, Set<PartitionKey> changed) {
         List<FollowedPartition> wanted = new ArrayList<>();
         List<PartitionKey> forgotten = new ArrayList<>();
         int count = members.size();

@@ -55,8 +55,7 @@ final class LeaderConnection implements ChannelListener {
     }
 
     /** The leader's address; null if it is not known. */
-    @Nullable
-    HostPort address() {
+    @Nullable HostPort address() {
         return address;
     }
 

@@ -118,8 +118,7 @@ final class BatchPreparation {
     }
 
     /** The error of an invalid batch. */
-    @Nullable
-    AppendOutcome rejection() {
+    @Nullable AppendOutcome rejection() {
         return rejection;
     }
 

@@ -103,8 +103,7 @@ final class InSyncReplicas {
     }
 
     /** The state of a follower; null if the broker has no replica. */
-    @Nullable
-    FollowerProgress follower(int brokerId) {
+    @Nullable FollowerProgress follower(int brokerId) {
         return followers.get(brokerId);
     }
 
@@ -238,8 +237,7 @@ final class InSyncReplicas {
      *
      * @return null if no member lags
      */
-    @Nullable
-    List<BrokerState> shrink(long logEnd) {
+    @Nullable List<BrokerState> shrink(long logEnd) {
         if (proposed != null) {
             return null;
         }
@@ -280,8 +278,7 @@ final class InSyncReplicas {
     }
 
     /** The proposed ISR; null if no proposal is pending. */
-    @Nullable
-    IntList proposed() {
+    @Nullable IntList proposed() {
         return proposed;
     }
 

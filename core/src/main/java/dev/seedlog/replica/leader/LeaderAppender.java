@@ -118,8 +118,7 @@ public final class LeaderAppender {
         return outcome;
     }
 
-    @Nullable
-    AppendOutcome admitProducer(PartitionLeader leader, long producerId) {
+    @Nullable AppendOutcome admitProducer(PartitionLeader leader, long producerId) {
         return leader.log().producers().isKnown(producerId) ? null : producers.rejectionOfNewProducer(leader.log());
     }
 
@@ -147,8 +146,7 @@ public final class LeaderAppender {
         return batch.magic() == RecordBatch.MAGIC && batch.isTransactional();
     }
 
-    @Nullable
-    TransactionVerification verificationOf(PartitionLeader leader, BufferSlice records, boolean hasOwnEpoch) {
+    @Nullable TransactionVerification verificationOf(PartitionLeader leader, BufferSlice records, boolean hasOwnEpoch) {
         if (!isTransactional(records)) {
             return null;
         }
@@ -159,8 +157,7 @@ public final class LeaderAppender {
                 : null;
     }
 
-    @Nullable
-    TransactionVerification verificationOf(PartitionLeader leader, long producerId, short producerEpoch,
+    @Nullable TransactionVerification verificationOf(PartitionLeader leader, long producerId, short producerEpoch,
             boolean hasOwnEpoch) {
         return leader.verifications().of(producerId, producerEpoch, RecordBatch.NO_SEQUENCE, hasOwnEpoch);
     }

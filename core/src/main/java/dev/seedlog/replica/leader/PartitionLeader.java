@@ -95,8 +95,7 @@ public final class PartitionLeader extends ServedPartition {
     }
 
     /** The error with which the epoch ended. */
-    @Nullable
-    ErrorCode ended() {
+    @Nullable ErrorCode ended() {
         return end;
     }
 

@@ -48,8 +48,7 @@ public final class ProducerBudget {
     }
 
     /** The rejection of a producer that a log does not know; null if it is admitted. */
-    @Nullable
-    AppendOutcome rejectionOfNewProducer(PartitionLog log) {
+    @Nullable AppendOutcome rejectionOfNewProducer(PartitionLog log) {
         countIfStale();
         if (producers < maxProducers || log.producers().sizeWithQueued() * (long) logCount < maxProducers) {
             producers++;

@@ -118,8 +118,7 @@ public final class TransactionVerification {
      * before it may have been rejected and is sent again. Where the transaction has its own epoch, sequences begin at 0
      * (KAFKA-18202). The log checks the sequences of a known producer, whose lowest one may be a delayed duplicate.
      */
-    @Nullable
-    ErrorCode rejectionOf(RecordBatch batch, boolean isProducerKnown) {
+    @Nullable ErrorCode rejectionOf(RecordBatch batch, boolean isProducerKnown) {
         // A deferred batch may come after the verification has finished. No marker has voided it since.
         ErrorCode error = isFinished && !hasOwnEpoch ? ErrorCode.INVALID_TXN_STATE : errorByMarkers();
         if (error != ErrorCode.NONE) {

@@ -20,8 +20,7 @@ final class TransactionVerifications {
     }
 
     /** The verification that records have to wait for; null if their transaction has begun in this partition. */
-    @Nullable
-    TransactionVerification of(long producerId, short producerEpoch, int baseSequence, boolean hasOwnEpoch) {
+    @Nullable TransactionVerification of(long producerId, short producerEpoch, int baseSequence, boolean hasOwnEpoch) {
         if (producers.hasTransaction(producerId, producerEpoch)) {
             return null;
         }

@@ -34,8 +34,7 @@ final class LeaderHints {
     }
 
     /** The partition with its leader, or null if it is unknown. */
-    @Nullable
-    PartitionImage of(Uuid topicId, @Nullable String topic, int partition) {
+    @Nullable PartitionImage of(Uuid topicId, @Nullable String topic, int partition) {
         TopicImage known = topicId.isZero() ? topic == null ? null : image.topics().topic(topic)
                 : image.topics().topic(topicId);
         PartitionImage found = known == null ? null : known.partition(partition);

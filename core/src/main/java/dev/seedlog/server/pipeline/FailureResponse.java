@@ -13,6 +13,5 @@ import org.jspecify.annotations.Nullable;
 public interface FailureResponse<Q extends WireMessage> {
 
     /** The response for the request's version. */
-    @Nullable
-    WireMessage of(Q request, short version, ErrorCode error);
+    @Nullable WireMessage of(Q request, short version, ErrorCode error);
 }

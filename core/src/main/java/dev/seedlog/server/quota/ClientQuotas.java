@@ -11,6 +11,5 @@ public interface ClientQuotas {
     ClientQuotas NONE = context -> null;
 
     /** The quotas of the client that sent a request; null if it has none. */
-    @Nullable
-    LimitedClient find(RequestContext context);
+    @Nullable LimitedClient find(RequestContext context);
 }

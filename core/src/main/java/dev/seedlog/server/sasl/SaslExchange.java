@@ -18,8 +18,7 @@ public interface SaslExchange {
     byte[] respondTo(byte[] message) throws SaslException;
 
     /** The name of the user after a successful login; null before. */
-    @Nullable
-    String user();
+    @Nullable String user();
 
     /** The id of the user's delegation token with which the client has logged in. */
     default @Nullable String delegationTokenId() {

@@ -96,8 +96,7 @@ final class ScramCredentials {
     }
 
     /** A delegation token; null if it was revoked or has expired. */
-    @Nullable
-    DelegationTokenRecord validToken(String tokenId) {
+    @Nullable DelegationTokenRecord validToken(String tokenId) {
         return metadata.image().security().validToken(tokenId, clock.epochMillis());
     }
 

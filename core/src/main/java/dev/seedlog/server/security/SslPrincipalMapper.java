@@ -74,8 +74,7 @@ public final class SslPrincipalMapper {
     /** A rule; without a pattern it keeps every name. */
     private record Rule(@Nullable Pattern pattern, @Nullable String replacement, String letterCase) {
 
-        @Nullable
-        String apply(String name) {
+        @Nullable String apply(String name) {
             if (pattern == null) {
                 return name;
             }

@@ -13,8 +13,7 @@ public interface FrameMemory {
      * @return null if there is no memory; then {@code onFree} is called once, in a later turn
      * @throws FrameSizeException if the process does not have enough memory at all
      */
-    @Nullable
-    MutableDirectBuffer acquire(int frameBytes, int arrivedBytes, Runnable onFree);
+    @Nullable MutableDirectBuffer acquire(int frameBytes, int arrivedBytes, Runnable onFree);
 
     /** Releases a buffer. Its bytes are valid until the end of the turn. */
     void release(MutableDirectBuffer buffer);

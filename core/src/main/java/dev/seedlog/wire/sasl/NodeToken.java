@@ -46,8 +46,7 @@ final class NodeToken implements DocumentHandler {
     }
 
     /** The token; null before the first one was read. */
-    @Nullable
-    String current() {
+    @Nullable String current() {
         return current;
     }
 

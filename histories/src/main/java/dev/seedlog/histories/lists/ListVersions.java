@@ -45,8 +45,7 @@ final class ListVersions {
     }
 
     /** The transaction that appended a value. */
-    @Nullable
-    ListTxn writer(Long value) {
+    @Nullable ListTxn writer(Long value) {
         return writers.get(value);
     }
 

@@ -19,11 +19,9 @@ final class Sent {
     /** The number of sends before it. */
     int number;
     /** The last record that was known to be in the log when this one was sent. */
-    @Nullable
-    Fact behind;
+    @Nullable Fact behind;
     /** The record key, or null if it is unknown. */
-    @Nullable
-    Long recordKey;
+    @Nullable Long recordKey;
     Outcome outcome = Outcome.PENDING;
     /** Whether it was sent at most once. */
     boolean once;

@@ -46,8 +46,7 @@ final class DirectoryFlush {
      *
      * @return the error, if any
      */
-    @Nullable
-    DiskException run() {
+    @Nullable DiskException run() {
         begin();
         try (FileChannel channel = FileChannel.open(at, StandardOpenOption.READ)) {
             channel.force(true);

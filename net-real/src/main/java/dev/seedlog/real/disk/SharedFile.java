@@ -94,8 +94,7 @@ final class SharedFile implements OpenFiles.Entry {
      *
      * @return the first error
      */
-    @Nullable
-    DiskException flush(boolean withMetadata) {
+    @Nullable DiskException flush(boolean withMetadata) {
         if (flushFailure == null) {
             try {
                 channel.force(withMetadata);

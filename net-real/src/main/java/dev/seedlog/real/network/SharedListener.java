@@ -40,8 +40,7 @@ final class SharedListener {
     }
 
     /** The keys and certificates; null without TLS. */
-    @Nullable
-    TlsContext tls() {
+    @Nullable TlsContext tls() {
         return tls;
     }
 

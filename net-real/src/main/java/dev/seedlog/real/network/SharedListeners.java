@@ -23,8 +23,7 @@ final class SharedListeners {
     }
 
     /** The listener at an address. */
-    @Nullable
-    SharedListener find(HostPort at) {
+    @Nullable SharedListener find(HostPort at) {
         return bound.get(at);
     }
 

@@ -106,8 +106,7 @@ final class TlsSession implements SocketOutput {
     }
 
     /** The distinguished name of the peer's certificate. */
-    @Nullable
-    String peerName() {
+    @Nullable String peerName() {
         try {
             return open ? requireEngine().getSession().getPeerPrincipal().getName() : null;
         } catch (SSLPeerUnverifiedException e) {

@@ -66,8 +66,7 @@ final class StoreFile {
     }
 
     /** The parsed store; null if none is configured. */
-    @Nullable
-    KeyStore load() throws GeneralSecurityException, IOException {
+    @Nullable KeyStore load() throws GeneralSecurityException, IOException {
         if (!config.isPresent()) {
             return null;
         }

@@ -115,8 +115,7 @@ final class TraceFile {
         }
 
         /** Describes the first difference after the run; null if there is none. */
-        @Nullable
-        String difference() {
+        @Nullable String difference() {
             if (difference == null) {
                 String last = next();
                 if (last == null) {

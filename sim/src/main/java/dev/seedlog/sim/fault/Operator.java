@@ -99,8 +99,7 @@ public final class Operator {
     }
 
     /** The violation if the node has stopped without a reason. */
-    @Nullable
-    Violation gaveUp() {
+    @Nullable Violation gaveUp() {
         watch();
         return gaveUp;
     }

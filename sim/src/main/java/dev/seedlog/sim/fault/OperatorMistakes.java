@@ -76,8 +76,7 @@ final class OperatorMistakes {
     }
 
     /** Returns one of the mistakes that are possible now. */
-    @Nullable
-    Runnable draw(RandomSource random) {
+    @Nullable Runnable draw(RandomSource random) {
         List<String> logs = logs();
         if (logs.isEmpty() || !metadata.newest().metadataVersion().hasDirectories()) {
             return null;

@@ -35,6 +35,5 @@ public interface FaultInjector {
     void end();
 
     /** Describes what has not recovered yet; null if nothing is left. */
-    @Nullable
-    String unhealed();
+    @Nullable String unhealed();
 }

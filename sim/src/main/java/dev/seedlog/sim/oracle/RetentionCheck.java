@@ -45,8 +45,7 @@ record RetentionCheck(String policy, long retentionMs, long retentionBytes) {
     }
 
     /** Describes why a log must not advance its start offset from {@code before} to {@code start}; null if it may. */
-    @Nullable
-    String violation(SimNode node, String directory, long before, long start) {
+    @Nullable String violation(SimNode node, String directory, long before, long start) {
         List<String> segments = ReplicaLog.segments(node.disk(), directory);
         if (!policy.contains("delete") || segments.stream().noneMatch(name -> LogFileNames.offsetOf(name) == start)) {
             return "deletes the records before offset " + start + " without a DeleteRecords request";

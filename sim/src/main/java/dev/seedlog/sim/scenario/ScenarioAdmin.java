@@ -45,8 +45,7 @@ final class ScenarioAdmin {
             return error;
         }
 
-        @Nullable
-        T result() {
+        @Nullable T result() {
             return result;
         }
     }

@@ -74,8 +74,7 @@ final class Story {
     }
 
     /** The committed state of a partition. */
-    @Nullable
-    PartitionImage image(TopicPartition partition) {
+    @Nullable PartitionImage image(TopicPartition partition) {
         TopicImage topic = image().topics().topic(partition.topic());
         return topic == null ? null : topic.partition(partition.partition());
     }

@@ -46,8 +46,7 @@ final class Flow {
     }
 
     /** The first chunk. */
-    @Nullable
-    ByteBuffer first() {
+    @Nullable ByteBuffer first() {
         return held.isEmpty() ? null : held.peek().bytes;
     }
 

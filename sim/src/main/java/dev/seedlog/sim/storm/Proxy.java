@@ -146,8 +146,7 @@ final class Proxy implements Closeable {
     }
 
     /** The exception that has stopped the thread. */
-    @Nullable
-    Throwable failure() {
+    @Nullable Throwable failure() {
         return failure.get();
     }
 

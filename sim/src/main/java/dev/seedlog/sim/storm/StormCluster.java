@@ -154,8 +154,7 @@ public final class StormCluster implements Closeable {
     }
 
     /** The next event. */
-    @Nullable
-    Event nextEvent() {
+    @Nullable Event nextEvent() {
         return events.poll();
     }
 

@@ -36,8 +36,7 @@ final class StormLinks {
     }
 
     /** The link state of a planned fault, or null if it does not affect links. */
-    @Nullable
-    Rule rule(PlannedFault planned) {
+    @Nullable Rule rule(PlannedFault planned) {
         Link blocked = new Link(false, false, 0);
         Link late = new Link(true, true, planned.amount() * 1_000_000L);
         return switch (planned.fault()) {

@@ -11,8 +11,7 @@ import org.jspecify.annotations.Nullable;
 public interface Clients {
 
     /** Describes the pending work, or returns null. */
-    @Nullable
-    String unfinished();
+    @Nullable String unfinished();
 
     /**
      * Creates a client that reads all partitions.

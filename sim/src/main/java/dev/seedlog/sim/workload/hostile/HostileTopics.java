@@ -140,8 +140,7 @@ final class HostileTopics {
     }
 
     /** The address of the denied topic's leader. Also refreshes the metadata for the next call. */
-    @Nullable
-    HostPort findLeader() {
+    @Nullable HostPort findLeader() {
         cluster.requestMetadata();
         return cluster.view().broker(leaderId(DENIED));
     }

@@ -44,8 +44,7 @@ public final class RequestGenerator {
     public interface Values {
 
         /** The value of a field, null or {@link #DEFAULT}. Structures can be given as their number, by default 1. */
-        @Nullable
-        Object of(Field field);
+        @Nullable Object of(Field field);
     }
 
     private RequestGenerator(Api api, short version, Values values) {

@@ -45,8 +45,7 @@ final class ConsumedRecords {
      *
      * @param compacted whether the replica that the consumer has read may have fewer records
      */
-    @Nullable
-    String difference(TopicPartition partition, NavigableMap<Long, Long> content, boolean compacted) {
+    @Nullable String difference(TopicPartition partition, NavigableMap<Long, Long> content, boolean compacted) {
         Run run = runs.get(partition);
         if (run == null) {
             return null;
