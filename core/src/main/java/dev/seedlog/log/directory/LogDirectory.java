@@ -10,7 +10,6 @@ import dev.seedlog.env.DiskDone;
 import dev.seedlog.env.DiskException;
 import dev.seedlog.env.DiskLock;
 import dev.seedlog.env.ShardEnv;
-import dev.seedlog.env.Timer;
 import dev.seedlog.log.LogLocation;
 import dev.seedlog.log.PartitionLog;
 import dev.seedlog.log.TurnWrites;
@@ -71,8 +70,6 @@ public final class LogDirectory implements DirectoryCheckpoints, LogStore {
     }
 
     private static final Logger LOGGER = LoggerFactory.getLogger(LogDirectory.class);
-    private static final int OFTEN = 500;
-    private static final long HIGH_WATERMARKS_INTERVAL_NANOS = 5_000_000_000L;
 
     private final ShardEnv env;
     private final String path;
@@ -84,10 +81,7 @@ public final class LogDirectory implements DirectoryCheckpoints, LogStore {
     private final LogDeleter deleter;
     private final DurabilityMarker run;
     private final DirectoryEpoch directoryEpoch;
-    private final CheckpointIntervals intervals;
-    private final Timer pointsTimer;
-    private final Timer startsTimer;
-    private final Timer highWatermarksTimer;
+    private final PeriodicCheckpoints periodicCheckpoints;
     private final List<TopicPartition> partitions = new ArrayList<>();
     @LateInit
     private PartitionDirectories found;
@@ -125,10 +119,7 @@ public final class LogDirectory implements DirectoryCheckpoints, LogStore {
         this.context = new LogContext(env, health, this, maxOpenFiles);
         this.offsets = new DirectoryOffsets(env.disk(), path);
         this.deleter = new LogDeleter(context, () -> state == State.OPEN, this::forget);
-        this.intervals = intervals;
-        this.pointsTimer = env.timers().create("recovery point checkpoint", this::writePointsInTime);
-        this.startsTimer = env.timers().create("log start checkpoint", this::writeStartsInTime);
-        this.highWatermarksTimer = env.timers().create("high watermark checkpoint", this::writeHighWatermarksInTime);
+        this.periodicCheckpoints = new PeriodicCheckpoints(env, offsets, health, intervals, () -> state == State.OPEN);
     }
 
     /**
@@ -240,11 +231,7 @@ public final class LogDirectory implements DirectoryCheckpoints, LogStore {
                 return;
             }
             state = State.OPEN;
-            // The intervals are log.flush.offset.checkpoint.interval.ms and
-            // log.flush.start.offset.checkpoint.interval.ms.
-            startInterval(pointsTimer, intervals.recoveryPointsNanos());
-            startInterval(startsTimer, intervals.logStartsNanos());
-            highWatermarksTimer.startIn(HIGH_WATERMARKS_INTERVAL_NANOS);
+            periodicCheckpoints.start();
             listener.onOpen(this);
         }
     }
@@ -355,8 +342,7 @@ public final class LogDirectory implements DirectoryCheckpoints, LogStore {
     public void forget(TopicPartition partition) {
         partitions.remove(partition);
         offsets.remove(partition);
-        pointsTimer.startIn(0);
-        startsTimer.startIn(0);
+        periodicCheckpoints.writeSoon();
     }
 
     @Override
@@ -398,49 +384,6 @@ public final class LogDirectory implements DirectoryCheckpoints, LogStore {
         }
     }
 
-    private void writePointsInTime() {
-        try {
-            offsets.writeRecoveryPoints(failure -> onCheckpoint(failure, pointsTimer, intervals.recoveryPointsNanos()));
-        } catch (DiskException e) {
-            health.fail("writing a checkpoint", e);
-        }
-    }
-
-    private void writeStartsInTime() {
-        try {
-            offsets.writeLogStarts(failure -> onCheckpoint(failure, startsTimer, intervals.logStartsNanos()));
-        } catch (DiskException e) {
-            health.fail("writing a checkpoint", e);
-        }
-    }
-
-    private void writeHighWatermarksInTime() {
-        if (!offsets.haveWatermarksMoved()) {
-            onCheckpoint(null, highWatermarksTimer, HIGH_WATERMARKS_INTERVAL_NANOS);
-            return;
-        }
-        try {
-            offsets.writeHighWatermarks(failure -> onCheckpoint(failure, highWatermarksTimer,
-                    HIGH_WATERMARKS_INTERVAL_NANOS));
-        } catch (DiskException e) {
-            health.fail("writing a checkpoint", e);
-        }
-    }
-
-    private void onCheckpoint(@Nullable DiskException failure, Timer timer, long intervalNanos) {
-        if (failure != null) {
-            health.fail("writing a checkpoint", failure);
-        } else if (state == State.OPEN) {
-            startInterval(timer, env.faults().at("log.checkpoint") ? intervalNanos / OFTEN : intervalNanos);
-        }
-    }
-
-    private static void startInterval(Timer timer, long intervalNanos) {
-        if (intervalNanos > 0) {
-            timer.startIn(intervalNanos);
-        }
-    }
-
     /**
      * Flushes and closes all logs of this shard. Then it writes the checkpoints and the clean shutdown marker, and
      * releases the lock. The other shards must have closed their logs and reported the offsets before. The marker is
@@ -455,9 +398,7 @@ public final class LogDirectory implements DirectoryCheckpoints, LogStore {
         state = State.CLOSING;
         run.abandon();
         directoryEpoch.abandon();
-        pointsTimer.stop();
-        startsTimer.stop();
-        highWatermarksTimer.stop();
+        periodicCheckpoints.stop();
         brokerEpoch = epoch;
         onClosed = closed;
         CleanClosing.begin(offsets.logs().values(), this::onLogsClosed);
@@ -513,9 +454,7 @@ public final class LogDirectory implements DirectoryCheckpoints, LogStore {
     private void onOffline(LogDirectoryOffline reason) {
         state = State.OFFLINE;
         env.probes().hit("log.directory.offline");
-        pointsTimer.stop();
-        startsTimer.stop();
-        highWatermarksTimer.stop();
+        periodicCheckpoints.stop();
         listener.onOffline(this, reason);
     }
 

@@ -1,0 +1,102 @@
+package dev.seedlog.log.directory;
+
+import dev.seedlog.env.DiskDone;
+import dev.seedlog.env.DiskException;
+import dev.seedlog.env.ShardEnv;
+import dev.seedlog.env.Timer;
+import dev.seedlog.log.config.CheckpointIntervals;
+import dev.seedlog.log.file.DirectoryHealth;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Writes the checkpoints of an open log directory at intervals: recovery points, log start offsets and high watermarks.
+ * An interval begins when the last write is durable.
+ */
+final class PeriodicCheckpoints {
+
+    /** The rare path {@code log.checkpoint} divides an interval by this. */
+    private static final int SPEEDUP = 500;
+    private static final long HIGH_WATERMARKS_INTERVAL_NANOS = 5_000_000_000L;
+
+    private final ShardEnv env;
+    private final DirectoryHealth health;
+    private final BooleanSupplier isOpen;
+    private final Checkpoint recoveryPoints;
+    private final Checkpoint logStarts;
+    private final Checkpoint highWatermarks;
+
+    PeriodicCheckpoints(ShardEnv env, DirectoryOffsets offsets, DirectoryHealth health, CheckpointIntervals intervals,
+            BooleanSupplier isOpen) {
+        this.env = env;
+        this.health = health;
+        this.isOpen = isOpen;
+        // log.flush.offset.checkpoint.interval.ms
+        this.recoveryPoints = new Checkpoint("recovery point checkpoint", intervals.recoveryPointsNanos(),
+                offsets::writeRecoveryPoints);
+        // log.flush.start.offset.checkpoint.interval.ms
+        this.logStarts = new Checkpoint("log start checkpoint", intervals.logStartsNanos(), offsets::writeLogStarts);
+        this.highWatermarks = new Checkpoint("high watermark checkpoint", HIGH_WATERMARKS_INTERVAL_NANOS, done -> {
+            if (offsets.haveWatermarksMoved()) {
+                offsets.writeHighWatermarks(done);
+            } else {
+                done.onDone(null);
+            }
+        });
+    }
+
+    void start() {
+        recoveryPoints.schedule(1);
+        logStarts.schedule(1);
+        highWatermarks.schedule(1);
+    }
+
+    /** Writes the recovery points and the log start offsets without waiting for their intervals. */
+    void writeSoon() {
+        recoveryPoints.timer.startIn(0);
+        logStarts.timer.startIn(0);
+    }
+
+    void stop() {
+        recoveryPoints.timer.stop();
+        logStarts.timer.stop();
+        highWatermarks.timer.stop();
+    }
+
+    /** One checkpoint file and its timer. An interval of 0 switches the timer off. */
+    private final class Checkpoint {
+        private final long intervalNanos;
+        private final Consumer<DiskDone> writer;
+        private final Timer timer;
+
+        Checkpoint(String name, long intervalNanos, Consumer<DiskDone> writer) {
+            this.intervalNanos = intervalNanos;
+            this.writer = writer;
+            this.timer = env.timers().create(name, this::write);
+        }
+
+        void schedule(int speedup) {
+            long delayNanos = intervalNanos / speedup;
+            if (delayNanos > 0) {
+                timer.startIn(delayNanos);
+            }
+        }
+
+        private void write() {
+            try {
+                writer.accept(this::onWritten);
+            } catch (DiskException e) {
+                onWritten(e);
+            }
+        }
+
+        private void onWritten(@Nullable DiskException failure) {
+            if (failure != null) {
+                health.fail("writing a checkpoint", failure);
+            } else if (isOpen.getAsBoolean()) {
+                schedule(env.faults().at("log.checkpoint") ? SPEEDUP : 1);
+            }
+        }
+    }
+}
