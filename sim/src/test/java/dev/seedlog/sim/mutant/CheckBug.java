@@ -35,7 +35,7 @@ enum CheckBug {
     EXPIRED_AT_HALF_TIME("deleted-too-early", VerdictOfSeed.NONE,
             Bug.in("log.config.LogConfig", "retentionMs/0", PlantedBugs.Half.class)),
     /** After a clean shutdown, the log end offset is one too low. */
-    LAST_RECORD_FORGOTTEN("node-failed", "clean-restart", SingleFaultBug.LAST_RECORD_FORGOTTEN.bug()),
+    LAST_RECORD_FORGOTTEN("node-exit", "clean-restart", SingleFaultBug.LAST_RECORD_FORGOTTEN.bug()),
     /** The response with a new token cannot be encoded in old versions. The node fails only that request. */
     OLD_TOKEN_VERSION_FORGOTTEN("node-failed", VerdictOfSeed.NONE,
             Bug.in("controller.CreateDelegationTokenHandler", "decide/4",
