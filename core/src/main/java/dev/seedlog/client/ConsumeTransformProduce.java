@@ -115,7 +115,7 @@ public final class ConsumeTransformProduce {
     }
 
     /** The state of the producer. */
-    public TransactionState state() {
+    public TransactionalProducerState state() {
         return producer.state();
     }
 
@@ -133,7 +133,8 @@ public final class ConsumeTransformProduce {
     }
 
     private void advance() {
-        if (stopped || producer.state() != TransactionState.READY || !consumer.generation().known() || !hasInput()) {
+        if (stopped || producer.state() != TransactionalProducerState.READY || !consumer.generation().known()
+                || !hasInput()) {
             return;
         }
         SortedMap<TopicPartition, Consumed> consumed = new TreeMap<>();

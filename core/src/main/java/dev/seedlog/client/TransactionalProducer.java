@@ -48,7 +48,7 @@ public final class TransactionalProducer {
     private final Timer step;
     private final TreeSet<TopicPartition> missing = new TreeSet<>();
     private final TreeSet<TopicPartition> added = new TreeSet<>();
-    private TransactionState state = TransactionState.INITIALIZING;
+    private TransactionalProducerState state = TransactionalProducerState.INITIALIZING;
     private TransactionVersion protocol = TransactionVersion.V1;
     private ProducerSession session = ProducerSession.NONE;
     private @Nullable String addedGroup;
@@ -85,13 +85,13 @@ public final class TransactionalProducer {
     }
 
     /** The present state. */
-    public TransactionState state() {
+    public TransactionalProducerState state() {
         return state;
     }
 
-    /** Begins a transaction. The state must be {@link TransactionState#READY}. */
+    /** Begins a transaction. The state must be {@link TransactionalProducerState#READY}. */
     public void begin() {
-        become(TransactionState.IN_TRANSACTION);
+        become(TransactionalProducerState.IN_TRANSACTION);
         protocol = TransactionVersion.of(cluster);
     }
 
@@ -115,19 +115,19 @@ public final class TransactionalProducer {
 
     /** Commits the transaction when all batches and offsets are acknowledged. */
     public void commit() {
-        become(TransactionState.COMMITTING);
+        become(TransactionalProducerState.COMMITTING);
         step.startIn(0);
     }
 
     /** Aborts the transaction. */
     public void abort() {
-        become(TransactionState.ABORTING);
+        become(TransactionalProducerState.ABORTING);
         step.startIn(0);
     }
 
     /** Stops the producer without a callback. An open transaction is aborted when it times out. */
     public void stop() {
-        state = TransactionState.STOPPED;
+        state = TransactionalProducerState.STOPPED;
         step.stop();
         coordinator.stop();
         offsets.stop();
@@ -136,7 +136,7 @@ public final class TransactionalProducer {
 
     /** Sends all requests that can be sent. */
     public void advance() {
-        if (state == TransactionState.IN_TRANSACTION || state == TransactionState.COMMITTING) {
+        if (state == TransactionalProducerState.IN_TRANSACTION || state == TransactionalProducerState.COMMITTING) {
             producer.advance();
             if (offsets.pendingGroup() != null && isGroupAdded()) {
                 offsets.advance(session, protocol);
@@ -166,12 +166,12 @@ public final class TransactionalProducer {
     }
 
     private void requireOpen() {
-        if (state != TransactionState.IN_TRANSACTION) {
+        if (state != TransactionalProducerState.IN_TRANSACTION) {
             throw new IllegalStateException("no transaction takes anything in state " + state);
         }
     }
 
-    private void become(TransactionState next) {
+    private void become(TransactionalProducerState next) {
         Invariant.check(state.next().contains(next), "client-transaction-state",
                 "a transactional producer went from " + state + " to " + next);
         state = next;
@@ -213,14 +213,14 @@ public final class TransactionalProducer {
         short version = protocol.version(api, channel);
         asking = channel.send(api, version, request.build(version), response);
         if (asking) {
-            opened |= state != TransactionState.INITIALIZING;
+            opened |= state != TransactionalProducerState.INITIALIZING;
         } else {
             step.startIn(settings.retryBackoffNanos());
         }
     }
 
     private void completed(ProducerSession next) {
-        boolean committed = state == TransactionState.COMMITTING;
+        boolean committed = state == TransactionalProducerState.COMMITTING;
         missing.clear();
         added.clear();
         addedGroup = null;
@@ -230,13 +230,13 @@ public final class TransactionalProducer {
         if (!next.equals(session)) {
             beginSession(next);
         }
-        become(needsNewEpoch ? TransactionState.INITIALIZING : TransactionState.READY);
+        become(needsNewEpoch ? TransactionalProducerState.INITIALIZING : TransactionalProducerState.READY);
         if (committed) {
             listener.onCommitted();
         } else {
             listener.onAborted();
         }
-        if (state == TransactionState.READY) {
+        if (state == TransactionalProducerState.READY) {
             listener.onReady();
         }
     }
@@ -249,15 +249,15 @@ public final class TransactionalProducer {
 
     /** Fails the transaction, unless it failed before. */
     private void fail(ErrorCode why) {
-        if (state == TransactionState.IN_TRANSACTION || state == TransactionState.COMMITTING) {
-            become(TransactionState.ABORTABLE_ERROR);
+        if (state == TransactionalProducerState.IN_TRANSACTION || state == TransactionalProducerState.COMMITTING) {
+            become(TransactionalProducerState.ABORTABLE_ERROR);
             listener.onAbortable(why);
         }
     }
 
     /** Stops after a fatal error. If an EndTxn response was lost before it, the transaction may be committed. */
     private void stop(ErrorCode why) {
-        boolean mayBeCommitted = state == TransactionState.COMMITTING
+        boolean mayBeCommitted = state == TransactionalProducerState.COMMITTING
                 && (endAttempts > 1 || endAttempts == 1 && why == ErrorCode.UNKNOWN_SERVER_ERROR);
         stop();
         listener.onStopped(why, mayBeCommitted);
@@ -316,7 +316,7 @@ public final class TransactionalProducer {
         @Override
         public void onAcked(ProducerBatch batch, ClientChannel channel, long baseOffset) {
             application.onAcked(batch, channel, baseOffset);
-            if (state == TransactionState.COMMITTING && producer.pending() == 0) {
+            if (state == TransactionalProducerState.COMMITTING && producer.pending() == 0) {
                 advance();
             }
         }
@@ -355,7 +355,8 @@ public final class TransactionalProducer {
 
         @Override
         public boolean admits(TopicPartition partition) {
-            boolean open = state == TransactionState.IN_TRANSACTION || state == TransactionState.COMMITTING;
+            boolean open = state == TransactionalProducerState.IN_TRANSACTION
+                    || state == TransactionalProducerState.COMMITTING;
             return open && (protocol == TransactionVersion.V2 || added.contains(partition));
         }
 
@@ -388,7 +389,7 @@ public final class TransactionalProducer {
         public final void onResponse(WireReader body, short version) {
             asking = false;
             ErrorCode error = read(body, version);
-            if (state == TransactionState.STOPPED) {
+            if (state == TransactionalProducerState.STOPPED) {
                 return;
             }
             if (error == ErrorCode.NONE) {
@@ -407,7 +408,7 @@ public final class TransactionalProducer {
         @Override
         public final void onLost(CloseReason why) {
             asking = false;
-            if (state != TransactionState.STOPPED) {
+            if (state != TransactionalProducerState.STOPPED) {
                 coordinator.invalidate();
                 step.startIn(settings.retryBackoffNanos());
             }
@@ -429,7 +430,7 @@ public final class TransactionalProducer {
         @Override
         void done() {
             beginSession(next);
-            become(TransactionState.READY);
+            become(TransactionalProducerState.READY);
             listener.onReady();
         }
     }
@@ -515,9 +516,10 @@ public final class TransactionalProducer {
         @Override
         void rejected(ErrorCode error) {
             boolean neverOpened = protocol == TransactionVersion.V1 && added.isEmpty() && addedGroup == null;
-            if (state == TransactionState.COMMITTING && error == ErrorCode.TRANSACTION_ABORTABLE) {
+            if (state == TransactionalProducerState.COMMITTING && error == ErrorCode.TRANSACTION_ABORTABLE) {
                 fail(error);
-            } else if (state == TransactionState.ABORTING && error == ErrorCode.INVALID_TXN_STATE && neverOpened) {
+            } else if (state == TransactionalProducerState.ABORTING && error == ErrorCode.INVALID_TXN_STATE
+                    && neverOpened) {
                 // No AddPartitionsToTxn or AddOffsetsToTxn response arrived, and the request had no effect.
                 needsNewEpoch = true;
                 completed(session);

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import dev.seedlog.base.Nanos;
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.client.ProducerSession;
-import dev.seedlog.client.TransactionState;
+import dev.seedlog.client.TransactionalProducerState;
 import dev.seedlog.sim.client.TransactionFixture.Reader;
 import dev.seedlog.sim.client.TransactionFixture.Writer;
 import dev.seedlog.wire.ErrorCode;
@@ -285,7 +285,7 @@ class KnownTransactionBugsTest {
             writer.send(2);
             writer.end(true);
             t.cluster.stepUntil(() -> committed.values.equals(List.of(2, 2)));
-            assertEquals(TransactionState.READY, writer.producer.state());
+            assertEquals(TransactionalProducerState.READY, writer.producer.state());
         }
     }
 

@@ -18,8 +18,8 @@ import dev.seedlog.client.ProducerSettings;
 import dev.seedlog.client.TopicCalls;
 import dev.seedlog.client.TransactionListener;
 import dev.seedlog.client.TransactionSettings;
-import dev.seedlog.client.TransactionState;
 import dev.seedlog.client.TransactionalProducer;
+import dev.seedlog.client.TransactionalProducerState;
 import dev.seedlog.env.Clock;
 import dev.seedlog.record.BatchBuilder;
 import dev.seedlog.record.CodecInstances;
@@ -84,7 +84,7 @@ final class TransactionFixture implements AutoCloseable {
                     new TransactionSettings(transactionalId, timeoutMs, BACKOFF_NANOS),
                     new BatchBuilder(codecs, CompressionLevels.DEFAULT), writer, writer);
         });
-        writer.await(TransactionState.READY);
+        writer.await(TransactionalProducerState.READY);
         return writer;
     }
 
@@ -116,7 +116,7 @@ final class TransactionFixture implements AutoCloseable {
             this.transactionalId = transactionalId;
         }
 
-        void await(TransactionState state) {
+        void await(TransactionalProducerState state) {
             cluster.stepUntil(() -> producer != null && producer.state() == state);
         }
 
@@ -142,7 +142,7 @@ final class TransactionFixture implements AutoCloseable {
             } else {
                 producer.abort();
             }
-            await(TransactionState.READY);
+            await(TransactionalProducerState.READY);
         }
 
         @Override

@@ -14,8 +14,8 @@ import dev.seedlog.client.ProducerSession;
 import dev.seedlog.client.ProducerSettings;
 import dev.seedlog.client.TransactionListener;
 import dev.seedlog.client.TransactionSettings;
-import dev.seedlog.client.TransactionState;
 import dev.seedlog.client.TransactionalProducer;
+import dev.seedlog.client.TransactionalProducerState;
 import dev.seedlog.record.BatchBuilder;
 import dev.seedlog.record.CodecInstances;
 import dev.seedlog.record.Codecs;
@@ -61,12 +61,12 @@ class TransactionalProducerTest {
                     new TransactionSettings("payments", 10_000, BACKOFF_NANOS),
                     new BatchBuilder(codecs, CompressionLevels.DEFAULT), new Batches(), new Transactions());
         }));
-        await(TransactionState.READY);
+        await(TransactionalProducerState.READY);
         coordinator.requests.clear();
         events.clear();
     }
 
-    private void await(TransactionState state) {
+    private void await(TransactionalProducerState state) {
         assertTrue(world.runUntil(() -> producer != null && producer.state() == state, Nanos.ofSeconds(30)),
                 () -> producer.state() + " after " + coordinator.requests);
     }
@@ -81,7 +81,7 @@ class TransactionalProducerTest {
         producer.begin();
         send();
         producer.commit();
-        await(TransactionState.READY);
+        await(TransactionalProducerState.READY);
     }
 
     @Test
@@ -110,7 +110,7 @@ class TransactionalProducerTest {
         producer.begin();
         producer.sendOffsets(GROUP, new TreeMap<>(Map.of(FakeCoordinator.PARTITION, 5L)));
         producer.commit();
-        await(TransactionState.READY);
+        await(TransactionalProducerState.READY);
         assertEquals(List.of("AddOffsetsToTxn 4: group readers", "TxnOffsetCommit 4: orders at 5",
                 "EndTxn 4: commit in epoch 0"), coordinator.requests);
     }
@@ -122,9 +122,9 @@ class TransactionalProducerTest {
         producer.begin();
         producer.sendOffsets(GROUP, new TreeMap<>(Map.of(FakeCoordinator.PARTITION, 5L)));
         producer.commit();
-        await(TransactionState.ABORTABLE_ERROR);
+        await(TransactionalProducerState.ABORTABLE_ERROR);
         producer.abort();
-        await(TransactionState.READY);
+        await(TransactionalProducerState.READY);
         assertEquals(List.of("TxnOffsetCommit 5: orders at 5 -> ILLEGAL_GENERATION", "EndTxn 5: abort in epoch 0"),
                 coordinator.requests);
         assertEquals(List.of("abortable ILLEGAL_GENERATION", "aborted", "ready"), events);
@@ -135,7 +135,7 @@ class TransactionalProducerTest {
         start(1);
         producer.begin();
         producer.commit();
-        await(TransactionState.READY);
+        await(TransactionalProducerState.READY);
         assertEquals(List.of(), coordinator.requests);
     }
 
@@ -157,7 +157,7 @@ class TransactionalProducerTest {
         producer.begin();
         send();
         producer.commit();
-        await(TransactionState.STOPPED);
+        await(TransactionalProducerState.STOPPED);
         assertEquals(List.of("stopped by PRODUCER_FENCED"), events);
     }
 
@@ -168,7 +168,7 @@ class TransactionalProducerTest {
         producer.begin();
         send();
         producer.commit();
-        await(TransactionState.STOPPED);
+        await(TransactionalProducerState.STOPPED);
         assertEquals(List.of("stopped by PRODUCER_FENCED, perhaps committed"), events);
     }
 
@@ -178,9 +178,9 @@ class TransactionalProducerTest {
         coordinator.fails(Api.PRODUCE, ErrorCode.OUT_OF_ORDER_SEQUENCE_NUMBER);
         producer.begin();
         send();
-        await(TransactionState.ABORTABLE_ERROR);
+        await(TransactionalProducerState.ABORTABLE_ERROR);
         producer.abort();
-        await(TransactionState.READY);
+        await(TransactionalProducerState.READY);
         commit();
         assertEquals(List.of("AddPartitionsToTxn 3: orders",
                 "Produce 11: payments in epoch 0 from 0 -> OUT_OF_ORDER_SEQUENCE_NUMBER",
@@ -198,7 +198,7 @@ class TransactionalProducerTest {
         send();
         world.runFor(Nanos.ofSeconds(1));
         producer.abort();
-        await(TransactionState.READY);
+        await(TransactionalProducerState.READY);
         assertEquals(List.of("Produce 13: payments in epoch 0 from 0 -> NETWORK_EXCEPTION",
                 "EndTxn 5: abort in epoch 0"), coordinator.requests);
         assertEquals(List.of("aborted", "ready"), events);

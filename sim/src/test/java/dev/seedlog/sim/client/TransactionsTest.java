@@ -8,7 +8,7 @@ import dev.seedlog.base.TopicPartition;
 import dev.seedlog.client.GroupCalls;
 import dev.seedlog.client.ProducerSession;
 import dev.seedlog.client.TopicCalls;
-import dev.seedlog.client.TransactionState;
+import dev.seedlog.client.TransactionalProducerState;
 import dev.seedlog.sim.client.TransactionFixture.Reader;
 import dev.seedlog.sim.client.TransactionFixture.Writer;
 import dev.seedlog.wire.ErrorCode;
@@ -58,7 +58,7 @@ class TransactionsTest {
         second.send(2);
         second.end(true);
         first.producer.commit();
-        first.await(TransactionState.STOPPED);
+        first.await(TransactionalProducerState.STOPPED);
         t.cluster.stepUntil(() -> committed.values.size() == 2);
         assertEquals(List.of(2, 2), committed.values);
     }
@@ -75,7 +75,7 @@ class TransactionsTest {
         t.cluster.stepUntil(() -> committed.values.size() == 2);
         assertEquals(List.of(2, 2), committed.values);
         slow.producer.commit();
-        slow.await(TransactionState.STOPPED);
+        slow.await(TransactionalProducerState.STOPPED);
     }
 
     /** The coordinator is replaced by a restart. Its late markers have the first epoch of its partition. */

@@ -8,8 +8,8 @@ import dev.seedlog.base.TopicPartition;
 import dev.seedlog.client.Fetcher;
 import dev.seedlog.client.ProducerBatch;
 import dev.seedlog.client.TransactionListener;
-import dev.seedlog.client.TransactionState;
 import dev.seedlog.client.TransactionalProducer;
+import dev.seedlog.client.TransactionalProducerState;
 import dev.seedlog.env.NodeControl;
 import dev.seedlog.env.RandomSource;
 import dev.seedlog.env.ShardEnv;
@@ -147,7 +147,7 @@ public final class ListProgram implements KillableProgram {
                 next.startIn(WAIT_FOR_TOPICS_NANOS);
             } else if (producer == null) {
                 startClients();
-            } else if (producer.state() == TransactionState.READY) {
+            } else if (producer.state() == TransactionalProducerState.READY) {
                 write();
             }
         }
@@ -211,7 +211,7 @@ public final class ListProgram implements KillableProgram {
         }
 
         private void finish() {
-            if (producer == null || producer.state() != TransactionState.IN_TRANSACTION) {
+            if (producer == null || producer.state() != TransactionalProducerState.IN_TRANSACTION) {
                 return;
             }
             boolean hasRead = batches.stream().allMatch(batch -> transactions.offset(batch) >= 0

@@ -13,7 +13,7 @@ import dev.seedlog.client.GroupGeneration;
 import dev.seedlog.client.MemberState;
 import dev.seedlog.client.ProducerBatch;
 import dev.seedlog.client.ProducerSession;
-import dev.seedlog.client.TransactionState;
+import dev.seedlog.client.TransactionalProducerState;
 import dev.seedlog.env.NodeControl;
 import dev.seedlog.env.RandomSource;
 import dev.seedlog.env.ShardEnv;
@@ -155,7 +155,7 @@ public final class PipelineProgram implements KillableProgram {
             // A new partition is only consumed after the next refresh of the metadata.
             recorder().partitions().stream().filter(partition -> partition.topic().equals(plan.input())
                     && partition.partition() >= cluster().view().partitionCount(plan.input())).forEach(behind::add);
-            boolean done = pipeline.state() == TransactionState.READY && !pipeline.hasInput()
+            boolean done = pipeline.state() == TransactionalProducerState.READY && !pipeline.hasInput()
                     && pipeline.consumer().state() == MemberState.STABLE && behind.isEmpty();
             return done ? null : plan.client().clientId() + " is a member in state " + pipeline.consumer().state()
                     + " and a producer in state " + pipeline.state() + ", and has not consumed " + behind;

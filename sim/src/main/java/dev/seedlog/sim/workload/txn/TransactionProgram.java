@@ -6,8 +6,8 @@ import dev.seedlog.base.BufferSlice;
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.client.ProducerBatch;
 import dev.seedlog.client.TransactionListener;
-import dev.seedlog.client.TransactionState;
 import dev.seedlog.client.TransactionalProducer;
+import dev.seedlog.client.TransactionalProducerState;
 import dev.seedlog.env.NodeControl;
 import dev.seedlog.env.RandomSource;
 import dev.seedlog.env.ShardEnv;
@@ -129,7 +129,7 @@ public final class TransactionProgram implements KillableProgram {
                 counter = 0;
                 producer = new TransactionalProducer(env(), cluster(), plan.sending(), plan.transaction(),
                         new BatchBuilder(workload().codecs(), CompressionLevels.DEFAULT), transactions, this);
-            } else if (producer.state() == TransactionState.READY) {
+            } else if (producer.state() == TransactionalProducerState.READY) {
                 write();
             }
         }
@@ -163,12 +163,12 @@ public final class TransactionProgram implements KillableProgram {
         }
 
         private void finish() {
-            if (requireProducer().state() == TransactionState.COMMITTING) {
+            if (requireProducer().state() == TransactionalProducerState.COMMITTING) {
                 requireProducer().stop();
                 beginAgain(true);
                 return;
             }
-            if (requireProducer().state() != TransactionState.IN_TRANSACTION) {
+            if (requireProducer().state() != TransactionalProducerState.IN_TRANSACTION) {
                 return;
             }
             if (random.nextInt(100) < plan.abortPercent()) {

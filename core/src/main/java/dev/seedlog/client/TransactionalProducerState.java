@@ -4,7 +4,7 @@ import java.util.EnumSet;
 import java.util.Set;
 
 /** The states of a transactional producer. */
-public enum TransactionState {
+public enum TransactionalProducerState {
     /** The producer waits for its producer id and epoch. */
     INITIALIZING,
     /** A transaction can begin. */
@@ -21,7 +21,7 @@ public enum TransactionState {
     STOPPED;
 
     /** The states that may follow. */
-    Set<TransactionState> next() {
+    Set<TransactionalProducerState> next() {
         return switch (this) {
             case INITIALIZING -> EnumSet.of(READY, STOPPED);
             case READY -> EnumSet.of(IN_TRANSACTION, STOPPED);
@@ -29,7 +29,7 @@ public enum TransactionState {
             case COMMITTING -> EnumSet.of(READY, ABORTABLE_ERROR, STOPPED);
             case ABORTABLE_ERROR -> EnumSet.of(ABORTING, STOPPED);
             case ABORTING -> EnumSet.of(READY, INITIALIZING, STOPPED);
-            case STOPPED -> EnumSet.noneOf(TransactionState.class);
+            case STOPPED -> EnumSet.noneOf(TransactionalProducerState.class);
         };
     }
 }
