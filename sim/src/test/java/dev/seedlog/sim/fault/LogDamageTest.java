@@ -12,6 +12,7 @@ import dev.seedlog.env.OpenMode;
 import dev.seedlog.env.RandomSource;
 import dev.seedlog.env.ShardEnv;
 import dev.seedlog.histories.Extras;
+import dev.seedlog.histories.KeyProfile;
 import dev.seedlog.log.file.LogFileNames;
 import dev.seedlog.sim.cluster.IdleProgram;
 import dev.seedlog.sim.cluster.ServerCluster;
@@ -51,6 +52,7 @@ class LogDamageTest {
         FaultBudget budget = new FaultBudget(cluster, plan);
         damage = NodeFaults.of(server, new FaultSite(world, cluster.machines(), List.of(), episodes),
                 new MachineFaults(cluster, episodes, budget, totals), recorder).damage();
+        recorder.cleanup(PARTITION.topic(), KeyProfile.Cleanup.NONE);
         recorder.key(PARTITION, new Uuid(1, 1));
         server.start();
     }
