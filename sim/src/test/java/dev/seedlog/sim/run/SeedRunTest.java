@@ -122,6 +122,7 @@ class SeedRunTest {
     }
 
     @Test
+    @Tag("slow")
     void aSmallRangeOfSeedsHasNoViolation() {
         SeedRange range = new SeedRange(1, SEEDS, 1, false);
         range.run(SeedRun::run, result -> assertEquals(List.of(), result.violations(), "seed " + result.seed()));
@@ -133,6 +134,7 @@ class SeedRunTest {
     }
 
     @Test
+    @Tag("slow")
     void aDiskWithoutFlushesLosesAcknowledgedRecords() {
         assertFound("lost-write", LyingFlushes::new);
     }
