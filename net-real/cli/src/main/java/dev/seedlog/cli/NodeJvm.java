@@ -4,6 +4,7 @@ import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 
 /**
  * The JVM settings for the processes of a local cluster.
@@ -14,15 +15,25 @@ import java.util.List;
  */
 public record NodeJvm(Class<?> main, List<String> options, String classPath) {
 
+    private static final Pattern HEAP_SIZE = Pattern.compile("^-Xm[sx]|RAMPercentage=|HeapSize=");
+
     /** Copies the options. */
     public NodeJvm {
         options = List.copyOf(options);
     }
 
-    /** The settings of this process, with another main class. */
+    /**
+     * The settings of this process, with another main class. The nodes share one machine, so each gets a small heap
+     * unless the options have a size.
+     */
     public static NodeJvm ofThisProcess(Class<?> main) {
-        return new NodeJvm(main, ManagementFactory.getRuntimeMXBean().getInputArguments(),
-                System.getProperty("java.class.path"));
+        List<String> inherited = ManagementFactory.getRuntimeMXBean().getInputArguments();
+        List<String> options = new ArrayList<>(List.of("-XX:+ExitOnOutOfMemoryError"));
+        if (inherited.stream().noneMatch(HEAP_SIZE.asPredicate())) {
+            options.addAll(List.of("-Xms64m", "-Xmx512m"));
+        }
+        options.addAll(inherited);
+        return new NodeJvm(main, options, System.getProperty("java.class.path"));
     }
 
     /** The command that runs the main class. */

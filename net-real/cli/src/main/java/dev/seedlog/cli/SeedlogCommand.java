@@ -1,6 +1,8 @@
 package dev.seedlog.cli;
 
 import dev.seedlog.base.LateInit;
+import java.util.Map;
+import java.util.function.Supplier;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -23,12 +25,20 @@ public final class SeedlogCommand implements Runnable {
     @LateInit
     private CommandSpec spec;
 
-    /** A command line with these commands and {@code help}. */
-    public static CommandLine commandLine(Object... commands) {
+    /**
+     * A command line for some arguments. If they name a command, it has only that one, because reading the options of
+     * all commands takes longer than most of them run.
+     *
+     * @param commands creates each command, by name
+     */
+    public static CommandLine commandLine(Map<String, Supplier<Object>> commands, String... arguments) {
         CommandLine line = new CommandLine(new SeedlogCommand());
-        for (Object command : commands) {
-            line.addSubcommand(command);
-        }
+        boolean isNamed = arguments.length > 0 && commands.containsKey(arguments[0]);
+        commands.forEach((name, command) -> {
+            if (!isNamed || name.equals(arguments[0])) {
+                line.addSubcommand(name, command.get());
+            }
+        });
         line.addSubcommand(new CommandLine.HelpCommand());
         line.setUsageHelpWidth(HELP_WIDTH);
         return line;
@@ -45,7 +55,13 @@ public final class SeedlogCommand implements Runnable {
             failure.printStackTrace(command.getErr());
             return ExitStatus.FAILURE;
         });
-        return line.execute(arguments);
+        try {
+            return line.execute(arguments);
+        } catch (Error e) {
+            // After an error such as OutOfMemoryError, the JVM would exit with the status for a violation.
+            e.printStackTrace(line.getErr());
+            return ExitStatus.FAILURE;
+        }
     }
 
     @Override

@@ -40,13 +40,9 @@ public final class StartCommand implements Callable<Integer> {
     @Option(names = "--stop-when-ready", hidden = true, description = "Stops once the node has served a client.")
     private boolean stopWhenReady;
 
-    /**
-     * Uses the environment of this process.
-     *
-     * @param runner runs the node
-     */
-    public StartCommand(NodeRunner runner) {
-        this(runner, System.getenv());
+    /** Uses the environment and the standard streams of this process. */
+    public StartCommand() {
+        this(new RealNodeRunner(System.out, System.err), System.getenv());
     }
 
     StartCommand(NodeRunner runner, Map<String, String> environment) {

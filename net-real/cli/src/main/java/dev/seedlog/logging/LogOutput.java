@@ -46,6 +46,14 @@ public final class LogOutput {
         current = new LogOutput(before.out, before.clock, before.levels, before.format, Integer.toString(nodeId));
     }
 
+    /** Turns the log off, unless the property or the environment variable names a level. */
+    public static synchronized void offByDefault() {
+        if (configured(LEVEL_PROPERTY, LEVEL_VARIABLE) == null) {
+            LogOutput before = current;
+            current = new LogOutput(before.out, before.clock, new LevelTable(null), before.format, before.nodeId);
+        }
+    }
+
     /** Sets the level of a logger or package; null for that of its parent. */
     static synchronized void level(String logger, @Nullable Level level) {
         LogOutput before = current;

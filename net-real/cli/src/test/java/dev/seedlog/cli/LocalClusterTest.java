@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.base.config.ConfigException;
+import dev.seedlog.cli.main.Main;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -34,7 +35,7 @@ class LocalClusterTest {
 
     private LocalCluster cluster(int nodes, int basePort) {
         return new LocalCluster(new LocalCluster.Ports(nodes, basePort, 0), folder,
-                NodeJvm.ofThisProcess(StartMain.class),
+                NodeJvm.ofThisProcess(Main.class),
                 List.of(), new LocalCluster.Listener() {
                     @Override
                     public void ready(int node, String address, long pid) {
@@ -122,7 +123,7 @@ class LocalClusterTest {
     @Test
     void withProxiesClientsUseTheProxyPorts() throws Exception {
         LocalCluster.Ports ports = new LocalCluster.Ports(2, 21_000, 2_000);
-        try (LocalCluster cluster = new LocalCluster(ports, folder, NodeJvm.ofThisProcess(StartMain.class), List.of(),
+        try (LocalCluster cluster = new LocalCluster(ports, folder, NodeJvm.ofThisProcess(Main.class), List.of(),
                 null)) {
             assertEquals("localhost:23001", cluster.address(2));
         }

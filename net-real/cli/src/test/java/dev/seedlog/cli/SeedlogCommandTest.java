@@ -3,6 +3,7 @@ package dev.seedlog.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.seedlog.cli.main.Main;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import org.junit.jupiter.api.Test;
@@ -39,7 +40,7 @@ class SeedlogCommandTest {
     }
 
     private int execute(String... arguments) {
-        CommandLine line = StartMain.commandLine();
+        CommandLine line = SeedlogCommand.commandLine(Main.commands(), arguments);
         line.setErr(new PrintWriter(err, true));
         line.setOut(new PrintWriter(out, true));
         return SeedlogCommand.execute(line, arguments);

@@ -1,38 +1,37 @@
 package dev.seedlog.sim.cli;
 
-import dev.seedlog.cli.ExitStatus;
 import dev.seedlog.cli.SeedlogCommand;
-import dev.seedlog.cli.StartMain;
+import dev.seedlog.cli.main.Main;
+import dev.seedlog.logging.LogOutput;
+import java.util.Map;
+import java.util.function.Supplier;
 import picocli.CommandLine;
 
-/** The main class of all commands except those about nodes. */
+/** The main class that adds the commands of the simulator to those of {@link Main}. */
 public final class SimMain {
+
+    private static final String SIM = "sim";
 
     private SimMain() {
     }
 
     /** Runs the command and exits with its status. */
     public static void main(String[] arguments) {
-        System.exit(execute(commandLine(), arguments));
-    }
-
-    /** Runs a command. With an error such as OutOfMemoryError, the JVM would exit with the status for a violation. */
-    static int execute(CommandLine line, String... arguments) {
-        try {
-            return SeedlogCommand.execute(line, arguments);
-        } catch (Error e) {
-            e.printStackTrace(line.getErr());
-            return ExitStatus.FAILURE;
+        if (arguments.length > 0 && arguments[0].equals(SIM)) {
+            // Simulated nodes log each injected fault as an error, which would hide the results.
+            LogOutput.offByDefault();
         }
+        System.exit(SeedlogCommand.execute(commandLine(arguments), arguments));
     }
 
-    /** All commands. */
-    static CommandLine commandLine() {
-        CommandLine line = StartMain.commandLine();
-        line.addSubcommand(new SimCommand());
-        line.addSubcommand(new CheckCommand());
-        line.addSubcommand(new WorkloadCommand());
-        line.addSubcommand(new StormCommand());
-        return line;
+    /** The command line for these arguments; without any, it has all commands. */
+    public static CommandLine commandLine(String... arguments) {
+        Map<String, Supplier<Object>> commands = Main.commands();
+        // A method reference would load the class of its command at once.
+        commands.put(SIM, () -> new SimCommand());
+        commands.put("storm", () -> new StormCommand());
+        commands.put("workload", () -> new WorkloadCommand());
+        commands.put("check", () -> new CheckCommand());
+        return SeedlogCommand.commandLine(commands, arguments);
     }
 }

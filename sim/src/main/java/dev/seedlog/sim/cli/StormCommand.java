@@ -8,7 +8,7 @@ import dev.seedlog.base.config.ConfigException;
 import dev.seedlog.cli.BuildVersion;
 import dev.seedlog.cli.ExitStatus;
 import dev.seedlog.cli.NodeJvm;
-import dev.seedlog.cli.StartMain;
+import dev.seedlog.cli.main.Main;
 import dev.seedlog.sim.live.LiveRun;
 import dev.seedlog.sim.storm.Storm;
 import dev.seedlog.sim.storm.StormCluster;
@@ -142,7 +142,8 @@ final class StormCommand implements Callable<Integer> {
         out.println("seed " + choice.first() + ", " + nodes + " nodes with " + String.join(" ", all));
         out.println("the nodes' logs and data are in " + folder);
         out.flush();
-        try (StormCluster cluster = new StormCluster(nodes, requireNonNull(folder), jvm(), all)) {
+        NodeJvm jvm = NodeJvm.ofThisProcess(Main.class);
+        try (StormCluster cluster = new StormCluster(nodes, requireNonNull(folder), jvm, all)) {
             Thread interrupted = new Thread(cluster::close, "interrupted");
             Runtime.getRuntime().addShutdownHook(interrupted);
             StormPlan plan = withDisk(cluster, choice, kinds, settings);
@@ -183,14 +184,6 @@ final class StormCommand implements Callable<Integer> {
             parts.add(kind.id() + (kinds.contains(kind) ? " " + storm.hits().getOrDefault(kind, 0) : " left out"));
         }
         spec.commandLine().getOut().println("faults: " + String.join(", ", parts));
-    }
-
-    /** The JVM settings from the launcher; in tests, those of this process. */
-    private static NodeJvm jvm() {
-        String classPath = System.getProperty("seedlog.node.classpath");
-        return classPath == null ? NodeJvm.ofThisProcess(StartMain.class)
-                : new NodeJvm(StartMain.class,
-                        List.of(System.getProperty("seedlog.node.options").strip().split(" +")), classPath);
     }
 
     private static boolean isEmpty(Path directory) throws IOException {

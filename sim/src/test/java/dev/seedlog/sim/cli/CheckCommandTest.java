@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.cli.ExitStatus;
+import dev.seedlog.cli.SeedlogCommand;
 import dev.seedlog.histories.F;
 import dev.seedlog.histories.HistoryRecorder;
 import dev.seedlog.histories.Lane;
@@ -48,7 +49,7 @@ class CheckCommandTest {
         String[] arguments = new String[files.length + 1];
         arguments[0] = "check";
         System.arraycopy(files, 0, arguments, 1, files.length);
-        return SimMain.execute(line, arguments);
+        return SeedlogCommand.execute(line, arguments);
     }
 
     private String file(String name, String text) throws IOException {
@@ -125,7 +126,7 @@ class CheckCommandTest {
         };
         CommandLine line = new CommandLine(CommandSpec.wrapWithoutInspection(command));
         line.setErr(new PrintWriter(err, true));
-        assertEquals(ExitStatus.FAILURE, SimMain.execute(line));
+        assertEquals(ExitStatus.FAILURE, SeedlogCommand.execute(line));
         assertTrue(err.toString().contains("Java heap space"), err.toString());
     }
 

@@ -1,7 +1,7 @@
 package dev.seedlog.specs.interop;
 
-import dev.seedlog.cli.FormatCommand;
 import dev.seedlog.cli.SeedlogCommand;
+import dev.seedlog.cli.main.Main;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -123,7 +123,7 @@ public final class DataDirectory {
             arguments.add("--standalone");
         }
         PrintWriter nowhere = new PrintWriter(Writer.nullWriter());
-        SeedlogCommand.execute(SeedlogCommand.commandLine(new FormatCommand()).setOut(nowhere).setErr(nowhere),
+        SeedlogCommand.execute(SeedlogCommand.commandLine(Main.commands()).setOut(nowhere).setErr(nowhere),
                 arguments.toArray(String[]::new));
     }
 
@@ -132,7 +132,7 @@ public final class DataDirectory {
         if (Files.notExists(path().resolve("meta.properties"))) {
             format();
         }
-        return ForkedJvm.start(output("seedlog"), Map.of(), "dev.seedlog.cli.StartMain",
+        return ForkedJvm.start(output("seedlog"), Map.of(), "dev.seedlog.cli.main.Main",
                 List.of("start", "--config", configFile().toString()));
     }
 

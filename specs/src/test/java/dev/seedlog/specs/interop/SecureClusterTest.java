@@ -34,7 +34,7 @@ class SecureClusterTest {
     @Test
     void nodesLogInToEachOtherOverTls() throws Exception {
         int port = NodePorts.free().client();
-        ForkedJvm cluster = ForkedJvm.start(folder.resolve("out"), Map.of(), "dev.seedlog.cli.StartMain",
+        ForkedJvm cluster = ForkedJvm.start(folder.resolve("out"), Map.of(), "dev.seedlog.cli.main.Main",
                 List.of("cluster", "--secure", "--nodes", "2", "--base-port", String.valueOf(port), "--dir",
                         folder.resolve("cluster").toString(), "--override", "min.insync.replicas=2"));
         try {

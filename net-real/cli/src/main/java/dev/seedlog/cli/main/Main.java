@@ -1,0 +1,32 @@
+package dev.seedlog.cli.main;
+
+import dev.seedlog.cli.ClusterCommand;
+import dev.seedlog.cli.FormatCommand;
+import dev.seedlog.cli.RecoverCommand;
+import dev.seedlog.cli.SeedlogCommand;
+import dev.seedlog.cli.StartCommand;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.function.Supplier;
+
+/** The main class of all commands except those of the simulator, which a node never loads. */
+public final class Main {
+
+    private Main() {
+    }
+
+    /** Runs the command and exits with its status. */
+    public static void main(String[] arguments) {
+        System.exit(SeedlogCommand.execute(SeedlogCommand.commandLine(commands(), arguments), arguments));
+    }
+
+    /** A new table of the commands by name, in the order of the help. */
+    public static Map<String, Supplier<Object>> commands() {
+        Map<String, Supplier<Object>> commands = new LinkedHashMap<>();
+        commands.put("start", StartCommand::new);
+        commands.put("cluster", () -> new ClusterCommand(Main.class));
+        commands.put("format", FormatCommand::new);
+        commands.put("recover", RecoverCommand::new);
+        return commands;
+    }
+}
