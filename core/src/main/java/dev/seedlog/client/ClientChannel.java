@@ -38,6 +38,10 @@ public final class ClientChannel {
         default void onConnected(ClientChannel channel) {
         }
 
+        /** The TLS handshake or the login failed for this reason. {@link #onLost} follows. */
+        default void onRejected(ClientChannel channel, String reason) {
+        }
+
         /** Requests may be sent. */
         void onReady(ClientChannel channel);
 
@@ -224,6 +228,11 @@ public final class ClientChannel {
             if (state == ChannelState.CONNECTING) {
                 askVersions();
             }
+        }
+
+        @Override
+        public void onRejected(String reason) {
+            observer.onRejected(ClientChannel.this, reason);
         }
 
         @Override

@@ -12,8 +12,6 @@ import dev.seedlog.wire.Api;
 import dev.seedlog.wire.WireReader;
 import dev.seedlog.wire.frame.FrameBuffers;
 import dev.seedlog.wire.frame.ResponseHandler;
-import dev.seedlog.wire.message.MetadataRequest;
-import dev.seedlog.wire.message.MetadataRequest.MetadataRequestTopic;
 import dev.seedlog.wire.message.MetadataResponse;
 import java.util.ArrayList;
 import java.util.List;
@@ -204,10 +202,7 @@ public final class ClusterClient {
         if (asking || channel == null) {
             return;
         }
-        List<MetadataRequestTopic> asked = new ArrayList<>();
-        topics.forEach(topic -> asked.add(MetadataRequestTopic.builder().name(topic).build()));
-        MetadataRequest request = MetadataRequest.builder().topics(asked).allowAutoTopicCreation(false).build();
-        asking = channel.send(Api.METADATA, request, new Receiver());
+        asking = channel.send(Api.METADATA, MetadataCalls.request(topics), new Receiver());
     }
 
     private void learn(MetadataResponse response) {
@@ -258,6 +253,11 @@ public final class ClusterClient {
         @Override
         public void onConnected(ClientChannel channel) {
             observer.onConnected(channel);
+        }
+
+        @Override
+        public void onRejected(ClientChannel channel, String reason) {
+            observer.onRejected(channel, reason);
         }
 
         @Override

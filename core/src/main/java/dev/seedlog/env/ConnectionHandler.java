@@ -20,6 +20,14 @@ public interface ConnectionHandler {
     default void onWritable() {
     }
 
+    /**
+     * The TLS handshake or the login failed. {@link #onClosed} follows.
+     *
+     * @param reason the cause in words
+     */
+    default void onRejected(String reason) {
+    }
+
     /** The peer or the network closed the connection. Called at most once, and not after this side has closed it. */
     void onClosed(CloseReason why);
 }

@@ -213,6 +213,11 @@ public final class RealNode implements AutoCloseable {
         return true;
     }
 
+    /** Runs a task in the next turn of the first shard; from any thread. An exception of the task ends the node. */
+    public void execute(Runnable task) {
+        loops[0].execute(task);
+    }
+
     /** Requests a clean shutdown of every shard, without waiting; from any thread. */
     public void stop() {
         for (ShardLoop loop : loops) {

@@ -96,6 +96,11 @@ final class ShardLoop {
         parking.wake();
     }
 
+    /** Runs a task at the start of the next turn; from any thread. */
+    void execute(Runnable task) {
+        questions.post(task);
+    }
+
     /** Asks for the metrics of this shard; from any thread. */
     CompletableFuture<MetricReport> report() {
         return ask(this::ownReport);

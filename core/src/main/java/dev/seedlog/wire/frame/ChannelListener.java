@@ -9,6 +9,10 @@ public interface ChannelListener {
     /** The connection is established. Requests that were sent earlier have waited for it. */
     void onConnected();
 
+    /** The TLS handshake or the login failed for this reason. {@link #onClosed} follows. */
+    default void onRejected(String reason) {
+    }
+
     /** The connection was closed or could not be established. The handlers of pending requests were called before. */
     void onClosed(CloseReason why);
 

@@ -209,6 +209,11 @@ public final class RequestChannel {
         }
 
         @Override
+        public void onRejected(String reason) {
+            listener.onRejected(reason);
+        }
+
+        @Override
         public void onBytes(DirectBuffer buffer, int offset, int length) {
             traffic.read(length);
             frames.onBytes(buffer, offset, length);

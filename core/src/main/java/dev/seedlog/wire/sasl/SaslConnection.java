@@ -193,6 +193,7 @@ final class SaslConnection implements Connection {
                     advance();
                 }
             } catch (SaslException e) {
+                owner.onRejected(String.valueOf(e.getMessage()));
                 fail(String.valueOf(e.getMessage()), CloseReason.AUTHENTICATION_FAILED);
             }
         }
@@ -202,6 +203,11 @@ final class SaslConnection implements Connection {
             if (loggedIn) {
                 owner.onWritable();
             }
+        }
+
+        @Override
+        public void onRejected(String reason) {
+            owner.onRejected(reason);
         }
 
         @Override

@@ -1,11 +1,15 @@
 package dev.seedlog.wire.sasl;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.base.HostPort;
 import dev.seedlog.base.RepeatedEvents;
+import dev.seedlog.base.config.NodeLogin;
 import dev.seedlog.env.Connection;
 import dev.seedlog.env.ConnectionHandler;
 import dev.seedlog.env.ForwardingNetwork;
 import dev.seedlog.env.ShardEnv;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -30,6 +34,16 @@ public final class SaslNetwork extends ForwardingNetwork {
     /** An environment with such a network. */
     public static ShardEnv of(ShardEnv env, SaslCredentials credentials) {
         return new SaslNetwork(env, credentials).in(env);
+    }
+
+    /** An environment whose connections use this login; {@code env} itself if there is none. */
+    public static ShardEnv of(ShardEnv env, @Nullable NodeLogin login) {
+        if (login == null) {
+            return env;
+        }
+        return of(env, login.tokens() != null ? new SaslCredentials(env, login.tokens())
+                : new SaslCredentials(login.mechanism(), requireNonNull(login.username()),
+                        requireNonNull(login.password()), env.random().fork("login")));
     }
 
     @Override

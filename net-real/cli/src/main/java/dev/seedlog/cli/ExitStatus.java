@@ -9,12 +9,14 @@ public final class ExitStatus {
     public static final int VIOLATION = 1;
     /** The command line or the configuration is invalid. */
     public static final int USAGE = 2;
-    /** The cluster did not recover. */
+    /** The cluster did not recover, or did not respond. */
     public static final int NO_PROGRESS = 3;
     /** Two runs of the same seed differed. */
     public static final int NONDETERMINISM = 4;
     /** The command or the node failed. */
     public static final int FAILURE = 5;
+    /** A signal ended the command. Shells have this status for SIGINT. */
+    public static final int INTERRUPTED = 130;
 
     private ExitStatus() {
     }

@@ -196,6 +196,7 @@ final class TlsConnection extends RealConnection {
             close(CloseReason.TLS_FAILED);
             return;
         }
+        handler().onRejected(String.valueOf(why.getMessage()));
         requireTls().reject();
         dropSends();
         closeAfterSends(CloseReason.TLS_FAILED);

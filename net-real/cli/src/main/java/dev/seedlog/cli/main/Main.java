@@ -5,6 +5,10 @@ import dev.seedlog.cli.FormatCommand;
 import dev.seedlog.cli.RecoverCommand;
 import dev.seedlog.cli.SeedlogCommand;
 import dev.seedlog.cli.StartCommand;
+import dev.seedlog.cli.client.ClientCommand;
+import dev.seedlog.cli.client.ProcessTerminal;
+import dev.seedlog.cli.client.Terminal;
+import dev.seedlog.cli.records.TopicCommand;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -22,9 +26,15 @@ public final class Main {
 
     /** A new table of the commands by name, in the order of the help. */
     public static Map<String, Supplier<Object>> commands() {
+        return commands(new ProcessTerminal());
+    }
+
+    /** The same table, whose client commands use another terminal. */
+    public static Map<String, Supplier<Object>> commands(Terminal terminal) {
         Map<String, Supplier<Object>> commands = new LinkedHashMap<>();
         commands.put("start", StartCommand::new);
         commands.put("cluster", () -> new ClusterCommand(Main.class));
+        commands.put("topic", () -> ClientCommand.commandLine(TopicCommand.class, terminal));
         commands.put("format", FormatCommand::new);
         commands.put("recover", RecoverCommand::new);
         return commands;

@@ -1,0 +1,170 @@
+package dev.seedlog.cli.client;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.seedlog.base.HostPort;
+import dev.seedlog.client.AdminCall;
+import dev.seedlog.client.MetadataCalls;
+import dev.seedlog.env.NetworkException;
+import dev.seedlog.env.NodeControl;
+import dev.seedlog.env.ShardEnv;
+import dev.seedlog.real.NodeListener;
+import dev.seedlog.real.RealNode;
+import dev.seedlog.real.RealNodeOptions;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+
+/**
+ * The connections of one command, with blocking calls. The clients run on an event loop in another thread. Each method
+ * that waits throws a {@link CommandFailure} if a login fails, and after Ctrl-C.
+ *
+ * <p>The parameter {@code action} is a verb with its object, such as "create topic 'orders'". An error begins with
+ * "cannot" and the action.
+ */
+public final class ClientSession implements AutoCloseable {
+
+    private final ConnectionSettings settings;
+    private final CompletableFuture<Void> interruption;
+    private final CompletableFuture<CommandFailure> fatal = new CompletableFuture<>();
+    private final CompletableFuture<SessionProgram> program = new CompletableFuture<>();
+    /** Gets a permit after each event that a waiting thread may wait for. */
+    private final Semaphore events = new Semaphore(0);
+    private final RealNode loop;
+
+    ClientSession(ConnectionSettings settings, CompletableFuture<Void> interruption) {
+        this.settings = settings;
+        this.interruption = interruption;
+        interruption.thenRun(events::release);
+        fatal.thenRun(events::release);
+        this.loop = RealNode.start(RealNodeOptions.named("client"), this::createProgram, new LoopEnd());
+    }
+
+    private SessionProgram createProgram(ShardEnv env, NodeControl control) {
+        try {
+            SessionProgram created = new SessionProgram(env, control, settings, fatal::complete);
+            program.complete(created);
+            return created;
+        } catch (NetworkException e) {
+            fatal.complete(
+                    CommandFailure.usage("cannot use the client's " + requireNonNull(e.getCause()).getMessage()));
+            throw e;
+        }
+    }
+
+    /** Waits for the first response of a bootstrap server. */
+    void connect() {
+        call("connect", MetadataCalls.describe(List.of()));
+        execute(clients -> clients.failures().onBootstrapped());
+    }
+
+    /** The value of {@code --timeout}. */
+    public Duration timeout() {
+        return settings.timeout();
+    }
+
+    /** Sends a call that may be repeated and has a result, and waits for the result. */
+    public <T> T call(String action, AdminCall<T> call) {
+        return start(action, call).get();
+    }
+
+    /** Sends a call that must not take effect twice, and waits until it has succeeded. */
+    public void change(String action, AdminCall<?> call) {
+        startChange(action, call).check();
+    }
+
+    /** Sends a call that may be repeated, without waiting. */
+    public <T> Pending<T> start(String action, AdminCall<T> call) {
+        Pending<T> pending = new Pending<>(this, action, false);
+        execute(clients -> clients.admin().call(call, pending.listener(clients)));
+        return pending;
+    }
+
+    /** Sends a call that must not take effect twice, without waiting. */
+    public <T> Pending<T> startChange(String action, AdminCall<T> call) {
+        Pending<T> pending = new Pending<>(this, action, true);
+        execute(clients -> clients.admin().callOnce(call, pending.listener(clients)));
+        return pending;
+    }
+
+    /** Runs a task on the event loop, without waiting. Tasks run in order. */
+    public void execute(Consumer<SessionProgram> task) {
+        loop.execute(() -> task.accept(program.join()));
+    }
+
+    /** Whether Ctrl-C or SIGTERM has arrived. */
+    public boolean isInterrupted() {
+        return interruption.isDone();
+    }
+
+    /**
+     * Lets time pass.
+     *
+     * @return false after Ctrl-C
+     */
+    public boolean sleep(long durationMs) {
+        return !awaitUntil(this::isInterrupted, Duration.ofMillis(durationMs));
+    }
+
+    /** Makes the waiting thread check its condition again; from any thread. */
+    public void signal() {
+        events.release();
+    }
+
+    /**
+     * Waits for a condition, which is checked after each {@link #signal} and after Ctrl-C. Ctrl-C does not end the wait
+     * by itself. Only the command's own thread may wait.
+     *
+     * @return false after the timeout
+     */
+    public boolean awaitUntil(BooleanSupplier condition, Duration timeout) {
+        long startNanos = System.nanoTime();
+        try {
+            for (events.drainPermits(); !condition.getAsBoolean(); events.drainPermits()) {
+                if (fatal.isDone()) {
+                    throw fatal.join();
+                }
+                if (!events.tryAcquire(timeout.toNanos() - (System.nanoTime() - startNanos), TimeUnit.NANOSECONDS)) {
+                    return false;
+                }
+            }
+            return true;
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new CommandFailure(CommandFailure.Kind.INTERRUPTED, "interrupted");
+        }
+    }
+
+    /** Waits for a condition or for Ctrl-C, without a time limit. */
+    public void awaitUntil(BooleanSupplier condition) {
+        awaitUntil(() -> condition.getAsBoolean() || isInterrupted(), Duration.ofNanos(Long.MAX_VALUE));
+    }
+
+    @Override
+    public void close() {
+        loop.close();
+    }
+
+    /** Fails the session if its event loop fails. */
+    private final class LoopEnd implements NodeListener {
+
+        @Override
+        public void ready(HostPort bootstrap) {
+            // A client does not listen.
+        }
+
+        @Override
+        public void fatal(int exitStatus, String why) {
+            fatal.complete(CommandFailure.failed(why));
+        }
+
+        @Override
+        public void stopped() {
+            // Only close() ends the loop.
+        }
+    }
+}

@@ -1,0 +1,79 @@
+package dev.seedlog.cli.client;
+
+import dev.seedlog.cli.ExitStatus;
+import java.io.IOException;
+import java.util.List;
+
+/** Ends a command. The sentences go to standard error. */
+public final class CommandFailure extends RuntimeException {
+
+    private static final long serialVersionUID = 1L;
+
+    /** The cause, which decides the exit status. */
+    public enum Kind {
+        /** The command line, the client's properties or the input is invalid. */
+        USAGE(ExitStatus.USAGE),
+        /** No broker could be reached, or a response did not arrive in time. */
+        UNAVAILABLE(ExitStatus.NO_PROGRESS),
+        /** The cluster rejected the request or the login, or the output failed. */
+        FAILED(ExitStatus.FAILURE),
+        /** Ctrl-C or SIGTERM. */
+        INTERRUPTED(ExitStatus.INTERRUPTED);
+
+        private final int exitStatus;
+
+        Kind(int exitStatus) {
+            this.exitStatus = exitStatus;
+        }
+    }
+
+    private final Kind kind;
+    private final transient List<String> sentences;
+
+    /** A failure with a sentence that begins in lower case and has no full stop. */
+    public CommandFailure(Kind kind, String sentence) {
+        this(kind, List.of(sentence));
+    }
+
+    /** A failure with a sentence for each object that failed. */
+    public CommandFailure(Kind kind, List<String> sentences) {
+        super(String.join("; ", sentences));
+        this.kind = kind;
+        this.sentences = List.copyOf(sentences);
+    }
+
+    /** The command line, the client's properties or the input is invalid. */
+    public static CommandFailure usage(String sentence) {
+        return new CommandFailure(Kind.USAGE, sentence);
+    }
+
+    /** The cluster rejected the request, or does not have the object. */
+    public static CommandFailure failed(String sentence) {
+        return new CommandFailure(Kind.FAILED, sentence);
+    }
+
+    /** Standard output is closed or full. */
+    public static CommandFailure ofOutput(IOException cause) {
+        return failed("cannot write to standard output: " + cause.getMessage());
+    }
+
+    /** Throws the sentences of all failures with the kind of the first one, unless there are none. */
+    public static void throwAll(List<CommandFailure> failures) {
+        if (!failures.isEmpty()) {
+            throw new CommandFailure(failures.get(0).kind,
+                    failures.stream().flatMap(failure -> failure.sentences.stream()).toList());
+        }
+    }
+
+    public Kind kind() {
+        return kind;
+    }
+
+    int exitStatus() {
+        return kind.exitStatus;
+    }
+
+    List<String> sentences() {
+        return sentences;
+    }
+}

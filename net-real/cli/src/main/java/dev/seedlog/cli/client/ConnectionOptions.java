@@ -1,0 +1,102 @@
+package dev.seedlog.cli.client;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.seedlog.base.HostPort;
+import dev.seedlog.base.config.ClientSecurity;
+import dev.seedlog.base.config.ConfigEntry;
+import dev.seedlog.base.config.ConfigException;
+import dev.seedlog.base.config.PropertiesParser;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** The options that say where the cluster is and how to log in. */
+final class ConnectionOptions {
+
+    private static final String SERVERS_VARIABLE = "SEEDLOG_BOOTSTRAP_SERVER";
+    private static final String FILE_VARIABLE = "SEEDLOG_COMMAND_CONFIG";
+    private static final String SERVERS_KEY = "bootstrap.servers";
+    private static final String DEFAULT_SERVER = "localhost:9092";
+    private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(30);
+
+    @Option(names = {"-b", "--bootstrap-server"}, order = ClientCommand.COMMON_OPTIONS + 1, paramLabel = "HOST:PORT",
+            description = "Brokers to connect to, separated by commas. Default: " + SERVERS_KEY + " of the client's"
+                    + " properties, else " + SERVERS_VARIABLE + ", else " + DEFAULT_SERVER + ".")
+    private @Nullable String servers;
+
+    @Option(names = "--command-config", order = ClientCommand.COMMON_OPTIONS + 2, paramLabel = "FILE",
+            description = "Kafka's client properties, for TLS and SASL. Default: " + FILE_VARIABLE + ".")
+    private @Nullable Path file;
+
+    @Option(names = {"-X", "--command-property"}, order = ClientCommand.COMMON_OPTIONS + 3, paramLabel = "KEY=VALUE",
+            description = "A client property that overrides the file; repeatable.")
+    private Map<String, String> overrides = new LinkedHashMap<>();
+
+    @Option(names = "--timeout", order = ClientCommand.COMMON_OPTIONS + 4, paramLabel = "DURATION",
+            converter = Times.DurationConverter.class, description = "The time limit of a request with its retries."
+                    + " Default: 30s. If it is set, the command also waits that long for a broker to start.")
+    private @Nullable Duration timeout;
+
+    /**
+     * Combines the options, the client's properties and the environment.
+     *
+     * @throws CommandFailure if they are invalid
+     */
+    ConnectionSettings resolve(Map<String, String> environment) {
+        if (timeout != null && timeout.isZero()) {
+            throw CommandFailure.usage("--timeout must be more than 0");
+        }
+        try {
+            Map<String, ConfigEntry> properties = properties(environment);
+            ConfigEntry clientId = properties.get("client.id");
+            return new ConnectionSettings(bootstrap(properties, environment),
+                    clientId == null ? "seedlog" : clientId.value(), ClientSecurity.of(properties),
+                    timeout == null ? DEFAULT_TIMEOUT : timeout, timeout != null);
+        } catch (ConfigException e) {
+            throw new CommandFailure(CommandFailure.Kind.USAGE, e.problems());
+        }
+    }
+
+    private Map<String, ConfigEntry> properties(Map<String, String> environment) {
+        Map<String, ConfigEntry> properties = new LinkedHashMap<>();
+        String named = file != null ? file.toString() : environment.getOrDefault(FILE_VARIABLE, "");
+        if (!named.isEmpty()) {
+            read(Path.of(named)).forEach(entry -> properties.put(entry.name(), entry));
+        }
+        overrides.forEach((key, value) -> properties.put(key, new ConfigEntry(key, value, "-X")));
+        return properties;
+    }
+
+    private static List<ConfigEntry> read(Path file) {
+        try {
+            return PropertiesParser.parse(new String(Files.readAllBytes(file), UTF_8), file.toString());
+        } catch (NoSuchFileException e) {
+            throw new ConfigException("cannot read the client properties " + file + ": there is no such file");
+        } catch (IOException e) {
+            throw new ConfigException("cannot read the client properties " + file + ": " + e);
+        }
+    }
+
+    private List<HostPort> bootstrap(Map<String, ConfigEntry> properties, Map<String, String> environment) {
+        String variable = environment.getOrDefault(SERVERS_VARIABLE, "");
+        ConfigEntry list = servers != null ? new ConfigEntry(SERVERS_KEY, servers, "--bootstrap-server")
+                : properties.getOrDefault(SERVERS_KEY,
+                        new ConfigEntry(SERVERS_KEY, variable.isBlank() ? DEFAULT_SERVER : variable, SERVERS_VARIABLE));
+        try {
+            // Kafka's clients ignore a listener name in front of an address.
+            return Arrays.stream(list.value().strip().split("\\s*,\\s*", -1))
+                    .map(address -> HostPort.parse(address.replaceFirst("^[\\w-]+://", ""))).distinct().toList();
+        } catch (IllegalArgumentException e) {
+            throw new ConfigException(list.source() + ": " + e.getMessage());
+        }
+    }
+}

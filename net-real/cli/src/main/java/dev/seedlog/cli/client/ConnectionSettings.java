@@ -1,0 +1,19 @@
+package dev.seedlog.cli.client;
+
+import dev.seedlog.base.HostPort;
+import dev.seedlog.base.config.ClientSecurity;
+import java.time.Duration;
+import java.util.List;
+
+/**
+ * The settings of a {@link ClientSession}.
+ *
+ * @param bootstrap the bootstrap servers
+ * @param clientId the client id in request headers
+ * @param security TLS and the login
+ * @param timeout the time limit of a call with all its retries
+ * @param awaitsBroker whether the first connection is retried until the timeout
+ */
+record ConnectionSettings(List<HostPort> bootstrap, String clientId, ClientSecurity security, Duration timeout,
+        boolean awaitsBroker) {
+}

@@ -1,0 +1,55 @@
+package dev.seedlog.cli.client;
+
+import dev.seedlog.base.json.JsonObject;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** The description of one object: named values, then tables with titles. In JSON it is one object. */
+public final class Report implements Printable {
+
+    private final Map<String, @Nullable Object> fields = new LinkedHashMap<>();
+    private final Map<String, Table> tables = new LinkedHashMap<>();
+
+    /** An empty report. */
+    public Report() {
+    }
+
+    /** Adds a value, see {@link Cell}. The name is written as the heading of a {@link Table} is. */
+    public Report field(String name, @Nullable Object value) {
+        fields.put(name, value);
+        return this;
+    }
+
+    /** Adds a table. If it is empty, only JSON has it. */
+    public Report table(String title, Table table) {
+        tables.put(title, table);
+        return this;
+    }
+
+    @Override
+    public String text(boolean styled) {
+        List<String> sections = new ArrayList<>();
+        if (!fields.isEmpty()) {
+            List<List<String>> lines = new ArrayList<>();
+            fields.forEach((name, value) -> lines.add(List.of(Cell.bold(name, styled), Cell.textOf(value))));
+            sections.add(String.join("\n", Table.align(lines)) + "\n");
+        }
+        tables.forEach((title, table) -> {
+            if (!table.isEmpty()) {
+                sections.add(Cell.bold(title, styled) + "\n" + table.text(styled));
+            }
+        });
+        return String.join("\n", sections);
+    }
+
+    @Override
+    public String json() {
+        JsonObject object = new JsonObject();
+        fields.forEach((name, value) -> object.put(Cell.keyOf(name), Cell.jsonOf(value)));
+        tables.forEach((title, table) -> object.put(Cell.keyOf(title), table.objects()));
+        return object.toString();
+    }
+}

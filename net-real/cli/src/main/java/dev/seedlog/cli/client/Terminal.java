@@ -1,0 +1,47 @@
+package dev.seedlog.cli.client;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.util.Map;
+
+/** The streams, variables and signals of a command. Tests run commands with one of their own. */
+public interface Terminal {
+
+    /** Standard input. */
+    InputStream in();
+
+    /** Standard output, without a buffer. Unlike {@link System#out}, it throws if a pipe is closed. */
+    OutputStream out();
+
+    /** The environment variables. */
+    Map<String, String> environment();
+
+    /** Whether standard output is a terminal that shows colours. */
+    boolean isInteractive();
+
+    /**
+     * A command begins.
+     *
+     * @param interrupt is called on another thread after Ctrl-C or SIGTERM
+     */
+    void begin(Runnable interrupt);
+
+    /** The command has printed its last line. */
+    void end();
+
+    /**
+     * Writes text to standard output.
+     *
+     * @throws CommandFailure if the output is closed or full
+     */
+    default void print(String text) {
+        try {
+            out().write(text.getBytes(UTF_8));
+        } catch (IOException e) {
+            throw CommandFailure.ofOutput(e);
+        }
+    }
+}

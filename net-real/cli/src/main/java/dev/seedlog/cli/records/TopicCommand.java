@@ -1,0 +1,13 @@
+package dev.seedlog.cli.records;
+
+import dev.seedlog.cli.client.CommandGroup;
+import picocli.CommandLine.Command;
+
+/** The commands for topics. */
+@Command(name = "topic", description = "Creates, lists, describes and deletes topics.",
+        subcommands = {TopicList.class})
+public final class TopicCommand extends CommandGroup {
+
+    TopicCommand() {
+    }
+}
