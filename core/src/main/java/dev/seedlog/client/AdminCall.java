@@ -1,5 +1,6 @@
 package dev.seedlog.client;
 
+import dev.seedlog.base.HostPort;
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.ErrorCode;
@@ -8,19 +9,26 @@ import dev.seedlog.wire.WireReader;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A request of the admin client about one resource. {@link TopicCalls}, {@link ConfigCalls}, {@link RecordCalls} and
- * {@link GroupCalls} create them.
+ * A request of the admin client about one resource. The classes {@code …Calls} of this package create them, for example
+ * {@link TopicCalls}.
  *
  * @param <T> the type of the result
  */
 public interface AdminCall<T> {
 
     /** The kind of broker that the request is sent to. */
-    sealed interface Target permits AnyBroker, LeaderOf, CoordinatorOf {
+    sealed interface Target permits AnyBroker, BrokerAt, LeaderOf, CoordinatorOf {
     }
 
     /** Any broker. It forwards the request to the controller if necessary. */
     record AnyBroker() implements Target {
+    }
+
+    /**
+     * One broker. No other can respond in its place, so the call fails with BROKER_NOT_AVAILABLE as soon as a
+     * connection to it has failed.
+     */
+    record BrokerAt(HostPort address) implements Target {
     }
 
     /** The leader of a partition. */
@@ -56,6 +64,11 @@ public interface AdminCall<T> {
 
     /** The broker to send the request to. */
     Target target();
+
+    /** The highest version that can express the request. */
+    default short highestVersion() {
+        return api().highestVersion();
+    }
 
     /** Creates the request in an API version. */
     WireMessage request(short version);

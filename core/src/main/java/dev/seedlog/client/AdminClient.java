@@ -112,21 +112,29 @@ public final class AdminClient {
 
         private void advance() {
             ClientChannel channel = over || asking || retry.armed() ? null : channel();
-            if (channel == null) {
+            if (channel != null && channel.isDisconnected()) {
+                end(() -> listener.onFailed(ErrorCode.BROKER_NOT_AVAILABLE, null, certain));
                 return;
             }
-            short version = channel.version(call.api());
+            if (channel == null || !channel.ready()) {
+                return;
+            }
+            short version = (short) Math.min(channel.version(call.api()), call.highestVersion());
             if (version < 0) {
                 end(() -> listener.onFailed(ErrorCode.UNSUPPORTED_VERSION, null, certain));
                 return;
             }
-            asking = channel.send(call.api(), call.request(version), this);
+            asking = channel.send(call.api(), version, call.request(version), this);
             if (!asking) {
                 retry.startIn(backoff.next());
             }
         }
 
+        /** The channel to the target; null while it is unknown. Only that of a named broker may not be ready. */
         private @Nullable ClientChannel channel() {
+            if (call.target() instanceof AdminCall.BrokerAt broker) {
+                return cluster.channel(broker.address());
+            }
             if (call.target() instanceof AdminCall.LeaderOf leader) {
                 return cluster.leaderChannel(leader.partition());
             }

@@ -93,6 +93,11 @@ public final class ClientChannel {
         return state == ChannelState.READY;
     }
 
+    /** Whether a connection has failed, and no later one is ready yet. */
+    boolean isDisconnected() {
+        return !ready() && (state == ChannelState.WAITING || connections > 1);
+    }
+
     /** The number of connection attempts so far. It identifies the current connection. */
     public long connections() {
         return connections;

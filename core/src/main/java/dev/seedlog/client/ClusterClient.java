@@ -188,7 +188,8 @@ public final class ClusterClient {
         coordinators.values().forEach(ClientChannel::stop);
     }
 
-    private ClientChannel channel(HostPort address) {
+    /** The channel to an address, ready or not. */
+    ClientChannel channel(HostPort address) {
         ClientChannel channel = channels.get(address);
         if (channel == null) {
             channel = new ClientChannel(env, buffers, address, settings, new Watch());

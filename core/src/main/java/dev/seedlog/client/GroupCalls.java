@@ -1,10 +1,16 @@
 package dev.seedlog.client;
 
+import static java.util.Objects.requireNonNull;
+
+import dev.seedlog.base.BufferSlice;
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.base.Uuid;
 import dev.seedlog.wire.Api;
+import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.IntList;
 import dev.seedlog.wire.WireFormatException;
+import dev.seedlog.wire.message.ConsumerGroupDescribeRequest;
+import dev.seedlog.wire.message.ConsumerGroupDescribeResponse;
 import dev.seedlog.wire.message.DeleteGroupsRequest;
 import dev.seedlog.wire.message.DeleteGroupsResponse;
 import dev.seedlog.wire.message.DeleteGroupsResponse.DeletableGroupResult;
@@ -33,9 +39,19 @@ import dev.seedlog.wire.message.OffsetFetchResponse.OffsetFetchResponseTopics;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /** Admin calls about consumer groups. */
 public final class GroupCalls {
+
+    /** The last version of OffsetCommit and OffsetFetch that names topics. Later ones have topic ids. */
+    private static final short LAST_VERSION_OF_NAMES = 9;
+    private static final short FIRST_FETCH_OF_LISTS = 8;
 
     private GroupCalls() {
     }
@@ -44,10 +60,13 @@ public final class GroupCalls {
      * A member of a described group.
      *
      * @param memberId the member id
+     * @param instanceId the id of a static member (KIP-345), or null
      * @param clientId the member's client id
+     * @param host the address that it connected from
      * @param assignment its partitions
      */
-    public record Member(String memberId, String clientId, List<TopicPartition> assignment) {
+    public record Member(String memberId, @Nullable String instanceId, String clientId, String host,
+            List<TopicPartition> assignment) {
     }
 
     /**
@@ -60,6 +79,17 @@ public final class GroupCalls {
     public record Group(String groupId, String state, String protocol, List<Member> members) {
     }
 
+    /**
+     * A group in a listing. Old brokers leave state and type empty.
+     *
+     * @param state the state's name, for example Stable
+     * @param type the group protocol, for example classic or consumer
+     * @param protocolType what the members do, for example consumer or connect; empty if the group never had any
+     */
+    public record Listed(String groupId, String state, String type, String protocolType) {
+    }
+
+    /** Describes a group of the classic protocol. */
     public static AdminCall<Group> describe(String groupId) {
         return new SimpleCall<>(Api.DESCRIBE_GROUPS, new AdminCall.CoordinatorOf(groupId),
                 version -> DescribeGroupsRequest.builder().groups(List.of(groupId)).build(), (body, version) -> {
@@ -75,21 +105,59 @@ public final class GroupCalls {
         List<Member> members = new ArrayList<>();
         boolean consumers = ConsumerProtocol.TYPE.equals(described.protocolType());
         for (DescribeGroupsResponse.DescribedGroupMember member : described.members()) {
-            members.add(new Member(member.memberId(), member.clientId(), consumers
-                    ? List.copyOf(ConsumerProtocol.assignment(member.memberAssignment())) : List.of()));
+            members.add(new Member(member.memberId(), member.groupInstanceId(), member.clientId(), member.clientHost(),
+                    consumers ? assignment(member.memberAssignment()) : List.of()));
         }
         members.sort(Comparator.comparing(Member::memberId));
         return new Group(described.groupId(), described.groupState(), described.protocolData(), members);
     }
 
-    /** The ids of the groups that a broker coordinates, sorted. */
-    public static AdminCall<List<String>> list() {
-        return new SimpleCall<>(Api.LIST_GROUPS, SimpleCall.ANY, version -> ListGroupsRequest.builder().build(),
+    /** The coordinator stores any bytes that the group's leader sends. Malformed ones count as no partitions. */
+    private static List<TopicPartition> assignment(BufferSlice bytes) {
+        try {
+            return List.copyOf(ConsumerProtocol.assignment(bytes));
+        } catch (WireFormatException e) {
+            return List.of();
+        }
+    }
+
+    /** Describes a group of the consumer protocol (KIP-848). Apache Kafka has them, Seedlog does not. */
+    public static AdminCall<Group> describeConsumerGroup(String groupId) {
+        return new SimpleCall<>(Api.CONSUMER_GROUP_DESCRIBE, new AdminCall.CoordinatorOf(groupId),
+                version -> ConsumerGroupDescribeRequest.builder().groupIds(List.of(groupId)).build(),
+                (body, version) -> {
+                    for (var group : ConsumerGroupDescribeResponse.read(body, version).groups()) {
+                        return group.errorCode() == 0 ? AdminCall.Response.of(group(group))
+                                : AdminCall.Response.failed(group.errorCode(), group.errorMessage());
+                    }
+                    throw nothing("ConsumerGroupDescribe", groupId);
+                });
+    }
+
+    private static Group group(ConsumerGroupDescribeResponse.DescribedGroup described) {
+        List<Member> members = new ArrayList<>();
+        for (ConsumerGroupDescribeResponse.Member member : described.members()) {
+            SortedSet<TopicPartition> assigned = new TreeSet<>();
+            for (var topic : member.assignment().topicPartitions()) {
+                topic.partitions().forEach(index -> assigned.add(new TopicPartition(topic.topicName(), index)));
+            }
+            members.add(new Member(member.memberId(), member.instanceId(), member.clientId(), member.clientHost(),
+                    List.copyOf(assigned)));
+        }
+        members.sort(Comparator.comparing(Member::memberId));
+        return new Group(described.groupId(), described.groupState(), described.assignorName(), members);
+    }
+
+    /** The groups that one broker coordinates, sorted by id. */
+    public static AdminCall<List<Listed>> list(AdminCall.Target broker) {
+        return new SimpleCall<>(Api.LIST_GROUPS, broker, version -> ListGroupsRequest.builder().build(),
                 (body, version) -> {
                     ListGroupsResponse response = ListGroupsResponse.read(body, version);
                     return response.errorCode() != 0 ? AdminCall.Response.failed(response.errorCode(), null)
                             : AdminCall.Response.of(response.groups().stream()
-                                    .map(ListGroupsResponse.ListedGroup::groupId).sorted().toList());
+                                    .map(group -> new Listed(group.groupId(), group.groupState(), group.groupType(),
+                                            group.protocolType()))
+                                    .sorted(Comparator.comparing(Listed::groupId)).toList());
                 });
     }
 
@@ -124,22 +192,64 @@ public final class GroupCalls {
                 });
     }
 
-    /** Commits an offset for a group without members. It uses at most version 9, which has topic names. */
+    /** Commits an offset for a group without members. */
     public static AdminCall<Void> commitOffset(String groupId, TopicPartition partition, long offset) {
-        OffsetCommitRequestTopic topic = OffsetCommitRequestTopic.builder().name(partition.topic()).partitions(List.of(
-                OffsetCommitRequestPartition.builder().partitionIndex(partition.partition()).committedOffset(offset)
-                        .build()))
-                .build();
-        return new SimpleCall<>(Api.OFFSET_COMMIT, new AdminCall.CoordinatorOf(groupId),
-                version -> OffsetCommitRequest.builder().groupId(groupId).topics(List.of(topic)).build(),
-                (body, version) -> {
-                    for (OffsetCommitResponseTopic about : OffsetCommitResponse.read(body, version).topics()) {
-                        for (OffsetCommitResponsePartition result : about.partitions()) {
-                            return AdminCall.Response.failed(result.errorCode(), null);
-                        }
-                    }
-                    throw nothing("OffsetCommit", groupId);
-                });
+        return commitOffsets(groupId, Map.of(partition, offset));
+    }
+
+    /**
+     * Commits offsets for a group without members. The coordinator decides on each partition by itself, so some offsets
+     * may be committed although the call fails. The message of a failure names the first rejected partition.
+     */
+    public static AdminCall<Void> commitOffsets(String groupId, Map<TopicPartition, Long> offsets) {
+        List<OffsetCommitRequestTopic> topics = new ArrayList<>();
+        ConsumerProtocol.byTopic(offsets.keySet()).forEach((topic, indexes) -> topics.add(OffsetCommitRequestTopic
+                .builder().name(topic).partitions(indexes.stream().map(index -> OffsetCommitRequestPartition.builder()
+                        .partitionIndex(index)
+                        .committedOffset(requireNonNull(offsets.get(new TopicPartition(topic, index)))).build())
+                        .toList())
+                .build()));
+        return new SimpleCall<Void>(Api.OFFSET_COMMIT, new AdminCall.CoordinatorOf(groupId),
+                version -> OffsetCommitRequest.builder().groupId(groupId).topics(topics).build(),
+                (body, version) -> firstError(OffsetCommitResponse.read(body, version)))
+                .upToVersion(LAST_VERSION_OF_NAMES);
+    }
+
+    private static AdminCall.Response<Void> firstError(OffsetCommitResponse response) {
+        for (OffsetCommitResponseTopic topic : response.topics()) {
+            for (OffsetCommitResponsePartition result : topic.partitions()) {
+                if (result.errorCode() != 0) {
+                    return AdminCall.Response.failed(result.errorCode(), new TopicPartition(topic.name(),
+                            result.partitionIndex()) + ": " + ErrorCode.forCode(result.errorCode()).message());
+                }
+            }
+        }
+        return AdminCall.Response.failed(ErrorCode.NONE.code(), null);
+    }
+
+    /** All committed offsets of a group, in the topics that the client may describe. */
+    public static AdminCall<SortedMap<TopicPartition, Long>> committedOffsets(String groupId) {
+        OffsetFetchRequestGroup all = OffsetFetchRequestGroup.builder().groupId(groupId).topics(null).build();
+        return new SimpleCall<SortedMap<TopicPartition, Long>>(Api.OFFSET_FETCH, new AdminCall.CoordinatorOf(groupId),
+                version -> version >= FIRST_FETCH_OF_LISTS ? OffsetFetchRequest.builder().groups(List.of(all)).build()
+                        : OffsetFetchRequest.builder().groupId(groupId).topics(null).build(),
+                (body, version) -> offsets(OffsetFetchResponse.read(body, version)))
+                .upToVersion(LAST_VERSION_OF_NAMES);
+    }
+
+    /** Reads both forms of the response: only one of them has content. */
+    private static AdminCall.Response<SortedMap<TopicPartition, Long>> offsets(OffsetFetchResponse response) {
+        SortedMap<TopicPartition, Long> offsets = new TreeMap<>();
+        short errorCode = response.errorCode();
+        response.topics().forEach(topic -> topic.partitions().forEach(result -> offsets
+                .put(new TopicPartition(topic.name(), result.partitionIndex()), result.committedOffset())));
+        for (OffsetFetchResponseGroup group : response.groups()) {
+            errorCode = group.errorCode();
+            group.topics().forEach(topic -> topic.partitions().forEach(result -> offsets
+                    .put(new TopicPartition(topic.name(), result.partitionIndex()), result.committedOffset())));
+        }
+        offsets.values().removeIf(offset -> offset < 0);
+        return errorCode == 0 ? AdminCall.Response.of(offsets) : AdminCall.Response.failed(errorCode, null);
     }
 
     /**

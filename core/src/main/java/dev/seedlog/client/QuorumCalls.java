@@ -12,6 +12,7 @@ import dev.seedlog.wire.message.RemoveRaftVoterRequest;
 import dev.seedlog.wire.message.RemoveRaftVoterResponse;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Admin calls about the metadata quorum (KIP-595, KIP-853). */
 public final class QuorumCalls {
@@ -27,10 +28,12 @@ public final class QuorumCalls {
      *
      * @param leaderId the leader, or -1
      * @param leaderEpoch its epoch
+     * @param highWatermark the end of the committed metadata
      * @param voters the voters
      * @param observers other nodes that fetched recently
      */
-    public record Quorum(int leaderId, int leaderEpoch, List<Replica> voters, List<Replica> observers) {
+    public record Quorum(int leaderId, int leaderEpoch, long highWatermark, List<Replica> voters,
+            List<Replica> observers) {
 
         /** Copies the lists. */
         public Quorum {
@@ -45,8 +48,10 @@ public final class QuorumCalls {
      * @param id the node id
      * @param directoryId the id of its log directory; zero if unknown
      * @param logEndOffset the end offset that the leader knows, or -1
+     * @param lastFetchMs the time of its last fetch by the leader's clock, or -1; for the leader, the current time
+     * @param address the address of a voter; null if the leader did not return one
      */
-    public record Replica(int id, Uuid directoryId, long logEndOffset) {
+    public record Replica(int id, Uuid directoryId, long logEndOffset, long lastFetchMs, @Nullable HostPort address) {
     }
 
     public static AdminCall<Quorum> describe() {
@@ -64,15 +69,20 @@ public final class QuorumCalls {
             }
             DescribeQuorumResponse.PartitionData quorum = response.topics().get(0).partitions().get(0);
             return quorum.errorCode() != 0 ? AdminCall.Response.failed(quorum.errorCode(), quorum.errorMessage())
-                    : AdminCall.Response.of(new Quorum(quorum.leaderId(), quorum.leaderEpoch(),
-                            replicas(quorum.currentVoters()), replicas(quorum.observers())));
+                    : AdminCall.Response.of(new Quorum(quorum.leaderId(), quorum.leaderEpoch(), quorum.highWatermark(),
+                            replicas(quorum.currentVoters(), response), replicas(quorum.observers(), response)));
         });
     }
 
-    private static List<Replica> replicas(List<DescribeQuorumResponse.ReplicaState> states) {
+    private static List<Replica> replicas(List<DescribeQuorumResponse.ReplicaState> states,
+            DescribeQuorumResponse response) {
         List<Replica> replicas = new ArrayList<>();
         for (DescribeQuorumResponse.ReplicaState state : states) {
-            replicas.add(new Replica(state.replicaId(), state.replicaDirectoryId(), state.logEndOffset()));
+            HostPort address = response.nodes().stream().filter(node -> node.nodeId() == state.replicaId())
+                    .flatMap(node -> node.listeners().stream()).findFirst()
+                    .map(listener -> new HostPort(listener.host(), listener.port())).orElse(null);
+            replicas.add(new Replica(state.replicaId(), state.replicaDirectoryId(), state.logEndOffset(),
+                    state.lastFetchTimestamp(), address));
         }
         return replicas;
     }

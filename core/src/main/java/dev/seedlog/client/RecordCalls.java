@@ -1,5 +1,6 @@
 package dev.seedlog.client;
 
+import dev.seedlog.base.HostPort;
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.log.EpochEnd;
 import dev.seedlog.wire.Api;
@@ -21,8 +22,11 @@ import dev.seedlog.wire.message.OffsetForLeaderEpochRequest;
 import dev.seedlog.wire.message.OffsetForLeaderEpochRequest.OffsetForLeaderPartition;
 import dev.seedlog.wire.message.OffsetForLeaderEpochRequest.OffsetForLeaderTopic;
 import dev.seedlog.wire.message.OffsetForLeaderEpochResponse;
+import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /** Admin calls about the records of a partition. */
 public final class RecordCalls {
@@ -83,6 +87,34 @@ public final class RecordCalls {
                     }
                     throw nothing("ListOffsets", partition);
                 }, EnumSet.of(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION));
+    }
+
+    /**
+     * Does the same as {@link #offset} for many partitions of one leader. The result lacks the partitions for which the
+     * broker returned an error.
+     */
+    public static AdminCall<SortedMap<TopicPartition, Long>> offsets(HostPort leader, List<TopicPartition> partitions,
+            long timestampMs) {
+        List<ListOffsetsTopic> topics = new ArrayList<>();
+        ConsumerProtocol.byTopic(partitions).forEach((topic, indexes) -> topics.add(ListOffsetsTopic.builder()
+                .name(topic).partitions(indexes.stream().map(index -> ListOffsetsPartition.builder()
+                        .partitionIndex(index).currentLeaderEpoch(NO_EPOCH).timestamp(timestampMs).build()).toList())
+                .build()));
+        return new SimpleCall<>(Api.LIST_OFFSETS, new AdminCall.BrokerAt(leader),
+                version -> ListOffsetsRequest.builder().replicaId(ANY_CONSUMER).topics(topics).build(),
+                (body, version) -> AdminCall.Response.of(found(ListOffsetsResponse.read(body, version))));
+    }
+
+    private static SortedMap<TopicPartition, Long> found(ListOffsetsResponse response) {
+        SortedMap<TopicPartition, Long> offsets = new TreeMap<>();
+        for (ListOffsetsTopicResponse topic : response.topics()) {
+            for (ListOffsetsPartitionResponse result : topic.partitions()) {
+                if (result.errorCode() == 0) {
+                    offsets.put(new TopicPartition(topic.name(), result.partitionIndex()), result.offset());
+                }
+            }
+        }
+        return offsets;
     }
 
     /**

@@ -38,7 +38,7 @@ public enum AclOperation {
     }
 
     /** The name of a code in an ACL, which may also be that of all operations. */
-    static String nameOf(byte code) {
+    public static String nameOf(byte code) {
         return Arrays.stream(values()).filter(each -> each.code == code).findFirst().map(Enum::name).orElse("ALL");
     }
 

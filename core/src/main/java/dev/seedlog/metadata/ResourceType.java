@@ -27,7 +27,7 @@ public enum ResourceType {
     }
 
     /** The name of a code in an ACL. */
-    static String nameOf(byte code) {
+    public static String nameOf(byte code) {
         return Arrays.stream(values()).filter(each -> each.code == code).findFirst().orElseThrow().name();
     }
 

@@ -12,7 +12,6 @@ final class SecurityChanges {
 
     /** The limit of lines for each kind of object, because one request can change thousands. */
     static final int MAX_LINES = 50;
-    private static final byte ALLOW = 3;
 
     private SecurityChanges() {
     }
@@ -51,7 +50,8 @@ final class SecurityChanges {
     }
 
     private static String describe(AccessControlEntryRecord acl) {
-        return (acl.permissionType() == ALLOW ? "allow " : "deny ") + AclOperation.nameOf(acl.operation()) + " on "
+        return (acl.permissionType() == AclBinding.ALLOW ? "allow " : "deny ") + AclOperation.nameOf(acl.operation())
+                + " on "
                 + ResourceType.nameOf(acl.resourceType()) + " " + acl.resourceName()
                 + (acl.patternType() == AclResource.PREFIXED ? " (prefixed)" : "") + " to " + acl.principal()
                 + " from host " + acl.host();

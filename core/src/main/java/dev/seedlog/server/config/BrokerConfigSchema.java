@@ -9,6 +9,7 @@ import dev.seedlog.base.config.TopicConfig;
 import dev.seedlog.controller.ConfigSchema;
 import dev.seedlog.machine.RejectedException;
 import dev.seedlog.metadata.ConfigResource;
+import dev.seedlog.metadata.ConfigSource;
 import dev.seedlog.metadata.ConfigsImage;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.message.CreateTopicsResponse.CreatableTopicConfigs;

@@ -10,6 +10,7 @@ import dev.seedlog.base.config.ConfigUpdateMode;
 import dev.seedlog.base.config.NodeConfig;
 import dev.seedlog.base.config.TopicConfig;
 import dev.seedlog.metadata.ConfigResource;
+import dev.seedlog.metadata.ConfigSource;
 import dev.seedlog.metadata.ConfigsImage;
 import java.util.ArrayList;
 import java.util.List;

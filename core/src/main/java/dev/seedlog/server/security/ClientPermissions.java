@@ -2,6 +2,7 @@ package dev.seedlog.server.security;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.seedlog.metadata.AclBinding;
 import dev.seedlog.metadata.AclOperation;
 import dev.seedlog.metadata.AclResource;
 import dev.seedlog.metadata.AclsImage;
@@ -18,10 +19,7 @@ import java.util.TreeSet;
 /** The operations that a client may perform, by an unchanging list of ACLs. Decisions are kept. */
 final class ClientPermissions {
 
-    private static final int ALL = 2;
-    private static final byte DENY = 2;
     private static final String ANY_PRINCIPAL = "User:*";
-    private static final String ANY_HOST = "*";
     /** Kafka also checks a name that usually has no ACL. So super users are allowed. */
     private static final String SAMPLE_NAME = "hardcode";
     private static final int IMPLY_DESCRIBE = AclOperation.READ.bit() | AclOperation.WRITE.bit()
@@ -85,8 +83,9 @@ final class ClientPermissions {
             if (!isAboutClient(acl)) {
                 return;
             }
-            int operations = acl.operation() == ALL ? Authorizer.ALL_OPERATIONS : 1 << acl.operation();
-            if (acl.permissionType() == DENY) {
+            int operations =
+                    acl.operation() == AclBinding.ALL_OPERATIONS ? Authorizer.ALL_OPERATIONS : 1 << acl.operation();
+            if (acl.permissionType() == AclBinding.DENY) {
                 denied |= operations;
             } else {
                 allowed |= operations | implied(operations);
@@ -102,7 +101,7 @@ final class ClientPermissions {
 
     private boolean isAboutClient(AccessControlEntryRecord acl) {
         return (acl.principal().equals(principal) || acl.principal().equals(ANY_PRINCIPAL))
-                && (acl.host().equals(host) || acl.host().equals(ANY_HOST));
+                && (acl.host().equals(host) || acl.host().equals(AclBinding.ALL_HOSTS));
     }
 
     /** Whether the operation is allowed on at least one name: some ALLOW is not covered by a DENY. */
@@ -139,7 +138,7 @@ final class ClientPermissions {
 
     private boolean has(AclResource resource, AclOperation operation, boolean deny) {
         return requireNonNull(acls.byResource().get(resource)).values().stream()
-                .anyMatch(acl -> acl.permissionType() == DENY == deny && isAboutClient(acl)
-                        && (acl.operation() == ALL || acl.operation() == operation.code()));
+                .anyMatch(acl -> acl.permissionType() == AclBinding.DENY == deny && isAboutClient(acl)
+                        && (acl.operation() == AclBinding.ALL_OPERATIONS || acl.operation() == operation.code()));
     }
 }

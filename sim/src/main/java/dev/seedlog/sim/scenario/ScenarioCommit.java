@@ -4,7 +4,6 @@ import dev.seedlog.client.AdminListener;
 import dev.seedlog.client.ClientSettings;
 import dev.seedlog.client.GroupCalls;
 import dev.seedlog.sim.workload.admin.CommandedAdmin;
-import dev.seedlog.wire.Api;
 import dev.seedlog.wire.ErrorCode;
 import java.time.Duration;
 import java.util.Map;
@@ -15,7 +14,7 @@ public final class ScenarioCommit {
 
     /** The timeout is longer than a coordinator's. The version is one with topic names. */
     private static final ClientSettings PATIENT = new ClientSettings("committer", 100 * Story.SECOND, 50 * Story.MILLI,
-            Story.SECOND, Map.of(Api.OFFSET_COMMIT, (short) 9));
+            Story.SECOND, Map.of());
 
     private final Story story;
     private String outcome = "no response";

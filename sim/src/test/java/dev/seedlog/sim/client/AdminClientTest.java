@@ -14,6 +14,7 @@ import dev.seedlog.client.AdminListener;
 import dev.seedlog.client.ConfigCalls;
 import dev.seedlog.client.GroupCalls;
 import dev.seedlog.client.RecordCalls;
+import dev.seedlog.client.SimpleCall;
 import dev.seedlog.client.TopicCalls;
 import dev.seedlog.testkit.AdminResult;
 import dev.seedlog.testkit.SimulatedCluster;
@@ -89,7 +90,7 @@ class AdminClientTest {
         create("orders");
         assertEquals("GROUP_ID_NOT_FOUND", String.valueOf(cluster.call(GroupCalls.describe("nobody")).error()));
         assertEquals(ErrorCode.GROUP_ID_NOT_FOUND, cluster.call(GroupCalls.delete("nobody")).error());
-        assertEquals(List.of(), cluster.call(GroupCalls.list()).value());
+        assertEquals(List.of(), cluster.call(GroupCalls.list(SimpleCall.ANY)).value());
     }
 
     @Test

@@ -21,6 +21,7 @@ import dev.seedlog.client.ProducerBatch;
 import dev.seedlog.client.ProducerListener;
 import dev.seedlog.client.ProducerSession;
 import dev.seedlog.client.ProducerSettings;
+import dev.seedlog.client.SimpleCall;
 import dev.seedlog.client.TopicCalls;
 import dev.seedlog.record.BatchBuilder;
 import dev.seedlog.record.CodecInstances;
@@ -123,7 +124,8 @@ class GroupConsumerTest {
         awaitShared(first, second);
         assertTrue(first.told.contains("revoked 4"), first.told + " must revoke all partitions");
         assertEquals("Stable", cluster.call(GroupCalls.describe("readers")).value().state());
-        assertEquals(List.of("readers"), cluster.call(GroupCalls.list()).value());
+        assertEquals(List.of(new GroupCalls.Listed("readers", "Stable", "classic", "consumer")),
+                cluster.call(GroupCalls.list(SimpleCall.ANY)).value());
     }
 
     @Test

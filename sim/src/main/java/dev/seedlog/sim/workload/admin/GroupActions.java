@@ -4,6 +4,7 @@ import dev.seedlog.base.TopicPartition;
 import dev.seedlog.client.AdminClient;
 import dev.seedlog.client.ClusterView;
 import dev.seedlog.client.GroupCalls;
+import dev.seedlog.client.SimpleCall;
 import dev.seedlog.env.RandomSource;
 import dev.seedlog.histories.Extras;
 import dev.seedlog.histories.F;
@@ -38,8 +39,9 @@ final class GroupActions {
 
     /** Lists the groups and describes one. */
     void describe() {
-        admin.call(GroupCalls.list(), new Expected<>(workload.recorder(), "listing groups", Set.of(), found -> {},
-                (error, certain) -> {}));
+        admin.call(GroupCalls.list(SimpleCall.ANY),
+                new Expected<>(workload.recorder(), "listing groups", Set.of(), found -> {},
+                        (error, certain) -> {}));
         if (!groups.isEmpty()) {
             String group = groups.get(random.nextInt(groups.size()));
             admin.call(GroupCalls.describe(group), new Expected<>(workload.recorder(), "describing " + group,

@@ -5,6 +5,7 @@ import dev.seedlog.base.HostPort;
 import dev.seedlog.base.Nanos;
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.base.Uuid;
+import dev.seedlog.client.AclCalls;
 import dev.seedlog.client.AdminCall;
 import dev.seedlog.client.AdminClient;
 import dev.seedlog.client.AdminListener;
@@ -13,17 +14,17 @@ import dev.seedlog.client.ClusterView;
 import dev.seedlog.client.SimpleCall;
 import dev.seedlog.client.TopicCalls;
 import dev.seedlog.env.ShardEnv;
+import dev.seedlog.metadata.AclBinding;
 import dev.seedlog.metadata.AclOperation;
 import dev.seedlog.metadata.ResourceType;
 import dev.seedlog.record.BatchBuilder;
 import dev.seedlog.record.Compression;
 import dev.seedlog.record.CompressionLevels;
-import dev.seedlog.sim.workload.acl.AclCalls;
+import dev.seedlog.sim.workload.acl.WorkloadAcls;
 import dev.seedlog.sim.workload.client.Workload;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.Payload;
-import dev.seedlog.wire.message.CreateAclsRequest.AclCreation;
 import dev.seedlog.wire.message.ProduceRequest;
 import dev.seedlog.wire.message.ProduceResponse;
 import java.nio.charset.StandardCharsets;
@@ -74,13 +75,13 @@ final class HostileTopics {
                         })));
     }
 
-    private static List<AclCreation> acls() {
-        List<AclCreation> acls = new ArrayList<>();
+    private static List<AclBinding> acls() {
+        List<AclBinding> acls = new ArrayList<>();
         for (AclOperation operation : List.of(AclOperation.READ, AclOperation.WRITE)) {
-            acls.add(AclCalls.allow(HostileUser.NAME, operation, ResourceType.TOPIC, ALLOWED));
+            acls.add(WorkloadAcls.allow(HostileUser.NAME, operation, ResourceType.TOPIC, ALLOWED));
         }
-        acls.add(AclCalls.allowPrefix(HostileUser.NAME, AclOperation.READ, ResourceType.GROUP, HostileUser.NAME));
-        acls.add(AclCalls.allowPrefix(HostileUser.NAME, AclOperation.WRITE, ResourceType.TRANSACTIONAL_ID,
+        acls.add(WorkloadAcls.allowPrefix(HostileUser.NAME, AclOperation.READ, ResourceType.GROUP, HostileUser.NAME));
+        acls.add(WorkloadAcls.allowPrefix(HostileUser.NAME, AclOperation.WRITE, ResourceType.TRANSACTIONAL_ID,
                 HostileUser.NAME));
         return acls;
     }

@@ -1,13 +1,14 @@
 package dev.seedlog.sim.workload.hostile;
 
 import dev.seedlog.base.TopicPartition;
+import dev.seedlog.client.AclCalls;
+import dev.seedlog.metadata.AclBinding;
 import dev.seedlog.metadata.AclOperation;
 import dev.seedlog.metadata.ResourceType;
-import dev.seedlog.sim.workload.acl.AclCalls;
+import dev.seedlog.sim.workload.acl.WorkloadAcls;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.Payload;
 import dev.seedlog.wire.WireMessage;
-import dev.seedlog.wire.message.CreateAclsRequest.AclCreation;
 import dev.seedlog.wire.message.DescribeAclsRequest;
 import dev.seedlog.wire.message.DescribeAclsResponse;
 import dev.seedlog.wire.message.FetchResponse;
@@ -26,8 +27,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class RevokedFetch implements HostileAction {
 
-    private static final AclCreation READ =
-            AclCalls.allow(HostileUser.FORMER_READER, AclOperation.READ, ResourceType.TOPIC, HostileTopics.ALLOWED);
+    private static final AclBinding READ =
+            WorkloadAcls.allow(HostileUser.FORMER_READER, AclOperation.READ, ResourceType.TOPIC, HostileTopics.ALLOWED);
     private static final byte ANY = 1;
     private static final short VERSION_BY_NAME = 12;
     private static final short ACLS_VERSION = 3;
@@ -75,7 +76,7 @@ final class RevokedFetch implements HostileAction {
         }
 
         private void revoke() {
-            admin.send(Api.DELETE_ACLS, ACLS_VERSION, AclCalls.delete(READ).request(ACLS_VERSION),
+            admin.send(Api.DELETE_ACLS, ACLS_VERSION, AclCalls.delete(List.of(READ)).request(ACLS_VERSION),
                     revoked -> client.after(STEP_MS, () -> ifRevoked(() -> append(value, appended -> {}))));
         }
 

@@ -1,18 +1,18 @@
 package dev.seedlog.sim.workload.security;
 
 import static java.util.Objects.requireNonNull;
+import static java.util.Objects.requireNonNullElse;
 
 import dev.seedlog.base.HostPort;
 import dev.seedlog.client.AdminCall;
 import dev.seedlog.env.ShardEnv;
+import dev.seedlog.metadata.AclBinding;
 import dev.seedlog.metadata.ResourceType;
-import dev.seedlog.sim.workload.acl.AclCalls;
 import dev.seedlog.sim.workload.acl.GuestOperation;
+import dev.seedlog.sim.workload.acl.WorkloadAcls;
 import dev.seedlog.sim.workload.history.Recorder;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.frame.FrameBuffers;
-import dev.seedlog.wire.message.CreateAclsRequest.AclCreation;
-import dev.seedlog.wire.message.DescribeAclsResponse.DescribeAclsResource;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -26,8 +26,8 @@ final class GuestAttempt {
     private final GuestOperation operation;
     private final long number;
     private final BrokerCalls calls;
-    private @Nullable List<DescribeAclsResource> before;
-    private @Nullable List<DescribeAclsResource> after;
+    private @Nullable List<AclBinding> before;
+    private @Nullable List<AclBinding> after;
     /** Null without a response. */
     private @Nullable ErrorCode result;
     private boolean sent;
@@ -45,8 +45,8 @@ final class GuestAttempt {
         this.operation = operation;
         this.number = number;
         this.calls = new BrokerCalls(env, buffers, broker, why -> over = true);
-        calls.call(AclCalls.describe(), response -> {
-            before = response.value();
+        calls.call(WorkloadAcls.describe(), response -> {
+            before = aclsIn(response);
             sent = true;
             calls.call(requests.attempt(operation, number), this::onResult);
         });
@@ -54,8 +54,8 @@ final class GuestAttempt {
 
     private void onResult(AdminCall.Response<Void> response) {
         result = response.error();
-        calls.call(AclCalls.describe(), second -> {
-            after = second.value();
+        calls.call(WorkloadAcls.describe(), second -> {
+            after = aclsIn(second);
             AdminCall<Long> resultCall = GuestCalls.resultOf(operation);
             if (resultCall == null) {
                 calls.close();
@@ -95,7 +95,7 @@ final class GuestAttempt {
         if (result == null || after == null || !after.equals(before)) {
             return;
         }
-        boolean allowed = operation.needed().stream().allMatch(this::isGranted);
+        boolean allowed = operation.needed().stream().allMatch(requireNonNull(before)::contains);
         recorder.counts().guestTried(operation, allowed);
         if (allowed && isDenied()) {
             recorder.broken("denied-wrongly", operation + " was denied although the broker had the ACLs that allow it");
@@ -104,9 +104,8 @@ final class GuestAttempt {
         }
     }
 
-    private boolean isGranted(AclCreation needed) {
-        return requireNonNull(before).stream().filter(resource -> resource.resourceType() == needed.resourceType())
-                .flatMap(resource -> resource.acls().stream())
-                .anyMatch(acl -> acl.operation() == needed.operation() && acl.principal().equals(needed.principal()));
+    /** A broker that does not let the guest read ACLs yet has none of its later permissions either. */
+    private static List<AclBinding> aclsIn(AdminCall.Response<List<AclBinding>> response) {
+        return requireNonNullElse(response.value(), List.of());
     }
 }

@@ -5,6 +5,7 @@ import dev.seedlog.base.LateInit;
 import dev.seedlog.base.Nanos;
 import dev.seedlog.base.Uuid;
 import dev.seedlog.base.config.SaslMechanism;
+import dev.seedlog.client.AclCalls;
 import dev.seedlog.client.AdminCall;
 import dev.seedlog.client.AdminClient;
 import dev.seedlog.client.AdminListener;
@@ -17,18 +18,18 @@ import dev.seedlog.env.RandomSource;
 import dev.seedlog.env.ShardEnv;
 import dev.seedlog.env.ShardProgram;
 import dev.seedlog.env.Timer;
+import dev.seedlog.metadata.AclBinding;
 import dev.seedlog.metadata.AclOperation;
 import dev.seedlog.metadata.ResourceType;
 import dev.seedlog.record.BatchBuilder;
 import dev.seedlog.record.CompressionLevels;
-import dev.seedlog.sim.workload.acl.AclCalls;
 import dev.seedlog.sim.workload.acl.GuestOperation;
 import dev.seedlog.sim.workload.acl.GuestUser;
+import dev.seedlog.sim.workload.acl.WorkloadAcls;
 import dev.seedlog.sim.workload.client.ClientShard;
 import dev.seedlog.sim.workload.client.Workload;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.frame.FrameBuffers;
-import dev.seedlog.wire.message.CreateAclsRequest.AclCreation;
 import dev.seedlog.wire.sasl.SaslCredentials;
 import dev.seedlog.wire.sasl.SaslNetwork;
 import java.util.ArrayList;
@@ -72,7 +73,7 @@ public final class GuestProgram implements NodeProgram {
         private final GuestCalls calls;
         /** Its connections log in as the guest. */
         private final ShardEnv guest;
-        private final List<AclCreation> granted = new ArrayList<>();
+        private final List<AclBinding> granted = new ArrayList<>();
         /** The highest number that each operation may have left. */
         private final Map<GuestOperation, Long> highest = new EnumMap<>(GuestOperation.class);
         @LateInit
@@ -114,10 +115,10 @@ public final class GuestProgram implements NodeProgram {
             admin.call(TopicCalls.create(GuestUser.NAME, 1, replicas, GuestCalls.configs()), new AdminListener<Uuid>() {
                 @Override
                 public void onDone(@Nullable Uuid id) {
-                    change(AclCalls.create(List.of(AclCalls.mayReadAcls(),
-                            AclCalls.guest(AclOperation.DESCRIBE, ResourceType.TOPIC),
-                            AclCalls.guest(AclOperation.DESCRIBE, ResourceType.GROUP),
-                            AclCalls.guest(AclOperation.DESCRIBE_CONFIGS, ResourceType.TOPIC))));
+                    change(AclCalls.create(List.of(WorkloadAcls.mayReadAcls(),
+                            WorkloadAcls.guest(AclOperation.DESCRIBE, ResourceType.TOPIC),
+                            WorkloadAcls.guest(AclOperation.DESCRIBE, ResourceType.GROUP),
+                            WorkloadAcls.guest(AclOperation.DESCRIBE_CONFIGS, ResourceType.TOPIC))));
                 }
 
                 @Override
@@ -132,11 +133,11 @@ public final class GuestProgram implements NodeProgram {
         }
 
         /** Changes ACLs. */
-        private void change(AdminCall<Void> call) {
+        private <T> void change(AdminCall<T> call) {
             changing = true;
-            admin.call(call, new AdminListener<Void>() {
+            admin.call(call, new AdminListener<T>() {
                 @Override
-                public void onDone(@Nullable Void nothing) {
+                public void onDone(@Nullable T result) {
                     changing = false;
                     cluster().want(List.of(GuestUser.NAME));
                     next.startIn(Nanos.ofMillis(random.nextInt(LONGEST_PAUSE_MS)));
@@ -171,13 +172,13 @@ public final class GuestProgram implements NodeProgram {
         /** Grants or revokes one of the permissions that operations need. */
         private void changePermission() {
             GuestOperation operation = GuestOperation.values()[random.nextInt(GuestOperation.values().length)];
-            AclCreation acl = operation.needed().get(random.nextInt(operation.needed().size()));
+            AclBinding acl = operation.needed().get(random.nextInt(operation.needed().size()));
             if (!granted.contains(acl)) {
                 granted.add(acl);
-                change(AclCalls.create(List.of(acl, AclCalls.mark(++grants))));
+                change(AclCalls.create(List.of(acl, WorkloadAcls.mark(++grants))));
             } else if (!operation.isForwarded()) {
                 granted.remove(acl);
-                change(AclCalls.delete(acl));
+                change(AclCalls.delete(List.of(acl)));
             }
         }
     }

@@ -3,18 +3,12 @@ package dev.seedlog.sim.workload.security;
 import dev.seedlog.base.BufferSlice;
 import dev.seedlog.client.AdminCall;
 import dev.seedlog.client.SimpleCall;
+import dev.seedlog.client.UserCalls;
 import dev.seedlog.wire.Api;
-import dev.seedlog.wire.ErrorCode;
-import dev.seedlog.wire.message.AlterUserScramCredentialsRequest;
-import dev.seedlog.wire.message.AlterUserScramCredentialsResponse;
-import dev.seedlog.wire.message.DescribeUserScramCredentialsRequest;
-import dev.seedlog.wire.message.DescribeUserScramCredentialsResponse;
-import dev.seedlog.wire.message.DescribeUserScramCredentialsResponse.DescribeUserScramCredentialsResult;
 import dev.seedlog.wire.message.SaslAuthenticateRequest;
 import dev.seedlog.wire.message.SaslAuthenticateResponse;
 import dev.seedlog.wire.message.SaslHandshakeRequest;
 import dev.seedlog.wire.message.SaslHandshakeResponse;
-import dev.seedlog.wire.sasl.SaltedPassword;
 import dev.seedlog.wire.sasl.ScramHash;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -41,35 +35,14 @@ final class PasswordCalls {
     }
 
     static AdminCall<Void> set(int number) {
-        byte[] salt = USER.getBytes(StandardCharsets.UTF_8);
-        int iterations = ScramHash.MIN_ITERATIONS + number;
-        byte[] salted = SaltedPassword.compute(HASH, password(number), salt, iterations);
-        AlterUserScramCredentialsRequest request = AlterUserScramCredentialsRequest.builder().upsertions(List.of(
-                AlterUserScramCredentialsRequest.ScramCredentialUpsertion.builder().name(USER).mechanism(HASH.id())
-                        .iterations(iterations).salt(BufferSlice.of(salt)).saltedPassword(BufferSlice.of(salted))
-                        .build()))
-                .build();
-        return new SimpleCall<>(Api.ALTER_USER_SCRAM_CREDENTIALS, SimpleCall.ANY, version -> request,
-                (body, version) -> AdminCall.Response.failed(AlterUserScramCredentialsResponse.read(body, version)
-                        .results().get(0).errorCode(), null));
+        return UserCalls.upsert(new UserCalls.Credential(USER, HASH, ScramHash.MIN_ITERATIONS + number),
+                password(number), USER.getBytes(StandardCharsets.UTF_8));
     }
 
     /** Requests the number of the password that a broker has. */
     static AdminCall<Integer> current() {
-        DescribeUserScramCredentialsRequest request = DescribeUserScramCredentialsRequest.builder().users(List.of(
-                DescribeUserScramCredentialsRequest.UserName.builder().name(USER).build())).build();
-        return new SimpleCall<>(Api.DESCRIBE_USER_SCRAM_CREDENTIALS, SimpleCall.ANY, version -> request,
-                (body, version) -> {
-                    DescribeUserScramCredentialsResponse response =
-                            DescribeUserScramCredentialsResponse.read(body, version);
-                    if (response.errorCode() != 0) {
-                        return AdminCall.Response.failed(response.errorCode(), null);
-                    }
-                    DescribeUserScramCredentialsResult result = response.results().get(0);
-                    return result.errorCode() == ErrorCode.RESOURCE_NOT_FOUND.code() ? AdminCall.Response.of(NONE)
-                            : AdminCall.Response.of(result.credentialInfos().get(0).iterations()
-                                    - ScramHash.MIN_ITERATIONS);
-                });
+        return UserCalls.describe(List.of(USER)).map(credentials -> credentials.isEmpty() ? NONE
+                : credentials.get(0).iterations() - ScramHash.MIN_ITERATIONS);
     }
 
     /** Selects the mechanism of a login. */

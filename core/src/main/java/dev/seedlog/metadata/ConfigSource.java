@@ -1,4 +1,7 @@
-package dev.seedlog.server.config;
+package dev.seedlog.metadata;
+
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 
 /** The source of a configuration's value, with its number in DescribeConfigs responses (KIP-226). */
 public enum ConfigSource {
@@ -23,6 +26,11 @@ public enum ConfigSource {
 
     ConfigSource(int id) {
         this.id = (byte) id;
+    }
+
+    /** The source with this number; null if there is none. */
+    public static @Nullable ConfigSource forId(byte id) {
+        return Arrays.stream(values()).filter(source -> source.id == id).findFirst().orElse(null);
     }
 
     /** The number in responses. */

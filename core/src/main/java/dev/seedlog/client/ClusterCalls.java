@@ -1,0 +1,43 @@
+package dev.seedlog.client;
+
+import dev.seedlog.base.HostPort;
+import dev.seedlog.wire.Api;
+import dev.seedlog.wire.message.DescribeClusterRequest;
+import dev.seedlog.wire.message.DescribeClusterResponse;
+import java.util.Comparator;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The admin call that describes the brokers of a cluster (KIP-700). */
+public final class ClusterCalls {
+
+    /** The first version that can include fenced brokers (KIP-1073). */
+    private static final short FIRST_VERSION_OF_FENCED = 2;
+
+    private ClusterCalls() {
+    }
+
+    /**
+     * A registered broker.
+     *
+     * @param address its address for the listener that the client uses
+     * @param isFenced whether it has shut down, or missed its heartbeats
+     */
+    public record Broker(int id, HostPort address, @Nullable String rack, boolean isFenced) {
+    }
+
+    /** The brokers, sorted by id. Apache Kafka before 4.0 leaves out the fenced ones. */
+    public static AdminCall<List<Broker>> brokers(AdminCall.Target target) {
+        return new SimpleCall<>(Api.DESCRIBE_CLUSTER, target, version -> DescribeClusterRequest.builder()
+                .includeFencedBrokers(version >= FIRST_VERSION_OF_FENCED).build(), (body, version) -> {
+                    DescribeClusterResponse response = DescribeClusterResponse.read(body, version);
+                    if (response.errorCode() != 0) {
+                        return AdminCall.Response.failed(response.errorCode(), response.errorMessage());
+                    }
+                    return AdminCall.Response.of(response.brokers().stream()
+                            .map(broker -> new Broker(broker.brokerId(), new HostPort(broker.host(), broker.port()),
+                                    broker.rack(), broker.isFenced()))
+                            .sorted(Comparator.comparing(Broker::id)).toList());
+                });
+    }
+}

@@ -1,0 +1,53 @@
+package dev.seedlog.sim.workload.acl;
+
+import dev.seedlog.client.AclCalls;
+import dev.seedlog.client.AdminCall;
+import dev.seedlog.metadata.AclBinding;
+import dev.seedlog.metadata.AclFilter;
+import dev.seedlog.metadata.AclOperation;
+import dev.seedlog.metadata.AclResource;
+import dev.seedlog.metadata.ResourceType;
+import java.util.List;
+
+/** The ACLs of the workloads. The guest's topic and group have the same name. */
+public final class WorkloadAcls {
+
+    private WorkloadAcls() {
+    }
+
+    /** Lets the guest read ACLs. */
+    public static AclBinding mayReadAcls() {
+        return allow(GuestUser.NAME, AclOperation.DESCRIBE, ResourceType.CLUSTER, AclResource.CLUSTER_NAME);
+    }
+
+    /** Lets the guest perform an operation on its topic or group. */
+    public static AclBinding guest(AclOperation operation, ResourceType type) {
+        return allow(GuestUser.NAME, operation, type, GuestUser.NAME);
+    }
+
+    /** Shows that there was another grant, because it is never deleted. */
+    public static AclBinding mark(int number) {
+        return allow("grant-" + number, AclOperation.DESCRIBE, ResourceType.TOPIC, GuestUser.NAME);
+    }
+
+    /** Lets a user perform an operation on all resources whose names begin with a prefix. */
+    public static AclBinding allowPrefix(String user, AclOperation operation, ResourceType type, String prefix) {
+        return allow(user, operation, new AclResource(type.code(), AclResource.PREFIXED, prefix));
+    }
+
+    /** Lets a user perform an operation on a resource. */
+    public static AclBinding allow(String user, AclOperation operation, ResourceType type, String name) {
+        return allow(user, operation, new AclResource(type.code(), AclResource.LITERAL, name));
+    }
+
+    private static AclBinding allow(String user, AclOperation operation, AclResource resource) {
+        return new AclBinding(resource, "User:" + user, AclBinding.ALL_HOSTS, (byte) operation.code(),
+                AclBinding.ALLOW);
+    }
+
+    /** Requests the ACLs of the guest's topic and group. */
+    public static AdminCall<List<AclBinding>> describe() {
+        return AclCalls.describe(new AclFilter(AclFilter.ANY, GuestUser.NAME, AclResource.LITERAL, null, null,
+                AclFilter.ANY, AclFilter.ANY));
+    }
+}
