@@ -69,9 +69,10 @@ final class NodeDirectories implements LogDirectory.Listener {
     }
 
     /**
-     * Reads the cluster ids of all directories, before any of them is changed.
+     * Reads the cluster ids of all directories, before any of them is changed. They must equal the configured one.
      *
-     * @return true if the cluster id is known; otherwise {@link #found} or {@link #join} must follow
+     * @return true if a directory has the cluster id; otherwise {@link #found} or {@link #join} must follow, unless it
+     *     is configured
      * @throws IllegalStateException if a directory belongs to another node, two belong to different clusters, or the
      *     metadata log is not in the configured directory
      * @throws CorruptFileException if the file with the id is corrupt
@@ -100,8 +101,10 @@ final class NodeDirectories implements LogDirectory.Listener {
                 throw unreadable;
             }
         }
+        boolean isFormatted = clusterId != null;
+        clusterId = config.clusterId().orElse(clusterId);
         found.forEach((path, identity) -> owner(identity.directoryId()).resolve(path, identity));
-        return clusterId != null;
+        return isFormatted;
     }
 
     /** With empty metadata, a node could found its cluster again, and would set all partitions aside. */

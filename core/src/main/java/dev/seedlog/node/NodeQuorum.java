@@ -13,7 +13,6 @@ import dev.seedlog.metadata.BootstrapRecords;
 import dev.seedlog.metadata.ClusterFeatures;
 import dev.seedlog.metric.MetricReport;
 import dev.seedlog.quorum.ControllerHost;
-import dev.seedlog.quorum.Formatting;
 import dev.seedlog.quorum.MetadataBootstrap;
 import dev.seedlog.quorum.MetadataListener;
 import dev.seedlog.quorum.MetadataMetrics;
@@ -72,15 +71,14 @@ final class NodeQuorum {
      * @throws IllegalStateException if this node would found its cluster again, without the existing partitions
      */
     void start(ControllerRole role) {
-        boolean soleVoter = MetadataBootstrap.isSoleVoter(config);
-        if (soleVoter && node.directories().haveLostMetadata()) {
+        if (MetadataBootstrap.isSoleVoter(config) && node.directories().haveLostMetadata()) {
             throw new IllegalStateException("the metadata directory " + config.metadataLogDir()
                     + " has no metadata log, but there are partitions in " + String.join(", ", config.logDirs())
                     + ": restore the metadata log, or remove the partitions to start an empty cluster");
         }
         QuorumSettings settings = QuorumSettings.of(config, node.directories().requireClusterId(), role.endpoints());
         MetadataBootstrap.prepare(env, node.directories().metadata(), settings, node.codecs(),
-                soleVoter ? Formatting.VOTER : Formatting.NONE,
+                MetadataBootstrap.formattingAtStart(config),
                 BootstrapRecords.checkpoint(ClusterFeatures.LATEST), first -> {
                     create(settings);
                     ControllerHost controller = requireQuorum().addController(role.controller(first), lingerNanos());

@@ -95,7 +95,7 @@ final class NodeShard implements ShardProgram, NodeDirectories.Listener {
             tls.start();
             boolean belongs = directories.identify();
             metadata.check();
-            if (belongs) {
+            if (belongs || config.clusterId().isPresent()) {
                 openDirectories();
             } else if (QuorumSettings.isStandalone(config)) {
                 directories.found();
@@ -186,7 +186,8 @@ final class NodeShard implements ShardProgram, NodeDirectories.Listener {
         }
         if (state == BootState.UNFENCING && image.cluster().isActive(config.nodeId())) {
             become(BootState.SERVING);
-            LOG.info("Serves clients at {}", listeners.advertised());
+            // Testcontainers waits for these words of Kafka's broker.
+            LOG.info("Serves clients at {} (Transitioning from RECOVERY to RUNNING)", listeners.advertised());
             role.serve();
             control.ready(listeners.bootstrap());
         }

@@ -2,6 +2,7 @@ package dev.seedlog.quorum;
 
 import dev.seedlog.base.HostPort;
 import dev.seedlog.base.LateInit;
+import dev.seedlog.base.config.BrokerConfigKeys;
 import dev.seedlog.base.config.ConfigException;
 import dev.seedlog.base.config.NodeConfig;
 import dev.seedlog.base.config.ProcessRole;
@@ -29,6 +30,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Reads the first records of a cluster from {@code bootstrap.checkpoint}. Also formats an empty directory if this node
@@ -42,6 +45,8 @@ public final class MetadataBootstrap {
 
     /** The name of the file in the metadata log directory. */
     static final String FILE = "bootstrap.checkpoint";
+
+    private static final Logger LOG = LoggerFactory.getLogger(MetadataBootstrap.class);
 
     private final ShardEnv env;
     private final LogDirectory directory;
@@ -80,16 +85,30 @@ public final class MetadataBootstrap {
     public static void requireFormatted(Disk disk, NodeConfig node) {
         String path = node.metadataLogDir();
         boolean isStaticVoter = node.voters().stream().anyMatch(voter -> voter.id() == node.nodeId());
-        if (QuorumSettings.isStandalone(node) || !isStaticVoter && !isSoleVoter(node)
+        if (QuorumSettings.isStandalone(node) || (isStaticVoter ? node.clusterId().isPresent() : !isSoleVoter(node))
                 || disk.exists(path) && DirectoryIdentity.read(disk, path) != null) {
             return;
         }
         throw new ConfigException("the metadata directory " + path + " is not formatted. For a new cluster, "
                 + (isStaticVoter ? "format the directories of all controllers with the same cluster id before the first"
-                        + " start (seedlog format --cluster-id ID)"
+                        + " start (seedlog format --cluster-id ID), or set seedlog.cluster.id"
                         : "run 'seedlog format --standalone --cluster-id"
                                 + " ID'; to join one, add its controllers to controller.quorum.bootstrap.servers")
                 + ". If this node has lost its disk, see specs/OPERATION.md, \"A lost disk\"");
+    }
+
+    /** How a controller formats an empty metadata directory when it starts. */
+    public static Formatting formattingAtStart(NodeConfig node) {
+        if (node.clusterId().isPresent() && !node.voters().isEmpty() && !isWholeCluster(node)) {
+            return Formatting.PROVISIONAL_VOTER;
+        }
+        return isSoleVoter(node) ? Formatting.VOTER : Formatting.NONE;
+    }
+
+    /** Whether a voter is configured as a cluster of one node, so that waiting for other nodes would be in vain. */
+    private static boolean isWholeCluster(NodeConfig node) {
+        return isSoleVoter(node) && node.has(ProcessRole.BROKER)
+                && node.config().getInt(BrokerConfigKeys.OFFSETS_TOPIC_REPLICATION_FACTOR) == 1;
     }
 
     /** Whether this node is a controller, and its configuration names no other one. */
@@ -133,7 +152,7 @@ public final class MetadataBootstrap {
      *
      * @param directory the metadata log directory, which is open
      * @param formatting how an empty directory may be formatted; without a user's decision, see {@link
-     *     #isSoleVoter}
+     *     #formattingAtStart}
      * @param first the first records of a new cluster, see {@link
      *     dev.seedlog.metadata.BootstrapRecords#checkpoint(dev.seedlog.metadata.ClusterFeatures)}
      * @param onReady receives the records, in this turn or a later one, when everything is durable
@@ -172,7 +191,8 @@ public final class MetadataBootstrap {
     }
 
     /**
-     * Whether the metadata log has no records. An interrupted format command may have left the snapshot at offset 0.
+     * Whether the metadata log has no records. An interrupted format command may have left the snapshot at offset 0,
+     * or the marker of a provisional voter.
      */
     private boolean isUnused() {
         String partition = QuorumOpening.path(directory);
@@ -180,7 +200,8 @@ public final class MetadataBootstrap {
             return true;
         }
         for (DirectoryEntry entry : env.disk().list(partition)) {
-            if (!entry.name().startsWith(SnapshotId.BOOTSTRAP.fileName())) {
+            if (!entry.name().startsWith(SnapshotId.BOOTSTRAP.fileName())
+                    && !entry.name().startsWith(MetadataRepair.MARKER)) {
                 return false;
             }
         }
@@ -202,18 +223,26 @@ public final class MetadataBootstrap {
      * Writes the voters first, because the existence of {@code bootstrap.checkpoint} marks the directory as formatted.
      */
     private void format() {
-        if (!writesVoters()) {
+        if (formatting == Formatting.PROVISIONAL_VOTER) {
+            LOG.info("The metadata directory {} is empty. This node does not vote until it knows whether the cluster is"
+                    + " new, or has fetched its metadata", directory.path());
+            writeVoters(MetadataRepair.MARKER, 0, VoterSet.EMPTY);
+        } else if (writesVoters()) {
+            ReplicaKey self = new ReplicaKey(settings.nodeId(), directory.requireDirectoryId());
+            writeVoters(SnapshotId.BOOTSTRAP.fileName(), ControlHistory.DYNAMIC_VOTERS_VERSION,
+                    new VoterSet(List.of(Voter.of(self, settings.endpoints()))));
+        } else {
             writeRecords();
-            return;
         }
-        Voter self = Voter.of(new ReplicaKey(settings.nodeId(), directory.requireDirectoryId()), settings.endpoints());
-        byte[] voters = SnapshotEncoder.encode(builder, SnapshotId.BOOTSTRAP.epoch(),
-                env.clock().epochMillis(), env.clock().epochMillis(), ControlHistory.DYNAMIC_VOTERS_VERSION,
-                new VoterSet(List.of(self)), List.of());
+    }
+
+    private void writeVoters(String fileName, int kraftVersion, VoterSet voterSet) {
+        byte[] voters = SnapshotEncoder.encode(builder, SnapshotId.BOOTSTRAP.epoch(), env.clock().epochMillis(),
+                env.clock().epochMillis(), kraftVersion, voterSet, List.of());
         String partition = QuorumOpening.path(directory);
         env.disk().createDirectories(partition);
         writing = 2;
-        FileReplacement.start(env.disk(), partition, SnapshotId.BOOTSTRAP.fileName(), voters, this::onVoters);
+        FileReplacement.start(env.disk(), partition, fileName, voters, this::onVoters);
         env.disk().flushDirectory(directory.path(), this::onVoters);
     }
 

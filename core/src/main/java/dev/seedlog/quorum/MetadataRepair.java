@@ -32,6 +32,8 @@ import org.slf4j.LoggerFactory;
  * for Consensus-Based Storage", FAST 2018). A start that finds the marker begins the repair again.
  *
  * <p>The marker has the format of a snapshot. It contains the last known voters, so that the replica finds the leader.
+ *
+ * <p>A voter that formats itself also begins with the marker, because its empty disk may replace a lost one.
  */
 final class MetadataRepair {
 
@@ -144,7 +146,11 @@ final class MetadataRepair {
 
     /** Deletes the marker from a log's directory. If a power failure undoes that, the repair is repeated. */
     static void complete(ShardEnv env, PartitionLog log, DiskDone done) {
-        LOG.info("The metadata log is repaired up to offset {}", log.logEndOffset());
+        if (log.logEndOffset() == 0) {
+            LOG.info("No other node has metadata of this cluster, so it is new");
+        } else {
+            LOG.info("The metadata log is repaired up to offset {}", log.logEndOffset());
+        }
         env.probes().hit("quorum.repair.completed");
         env.disk().delete(log.directory() + "/" + MARKER);
         env.disk().flushDirectory(log.directory(), done);

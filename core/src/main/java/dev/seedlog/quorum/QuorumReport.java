@@ -20,10 +20,14 @@ final class QuorumReport {
         if (driver.state() != RaftDriver.State.RUNNING) {
             return "the metadata log to be opened, which reads all of it that was not flushed";
         }
+        if (driver.isSurveying()) {
+            return "all other voters, because its metadata directory was empty and only they know whether the cluster"
+                    + " is new: " + voters() + unreached();
+        }
         if (driver.isUnderRepair()) {
-            return "the leader's metadata log, which replaces the damaged one; " + leader() + "; this node has it up to"
-                    + " offset " + driver.endOffset() + " and does not vote; if the other voters are no majority, see"
-                    + " 'seedlog recover'" + unreached();
+            return "the leader's metadata log, which replaces the damaged or lost one; " + leader() + "; this node has"
+                    + " it up to offset " + driver.endOffset() + " and does not vote; if the other voters are no"
+                    + " majority, see 'seedlog recover'" + unreached();
         }
         if (driver.quorumState().hasLeader()) {
             return "what the metadata quorum has committed; " + leader() + "; this node has the log up to offset "

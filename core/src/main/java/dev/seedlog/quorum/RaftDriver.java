@@ -475,6 +475,11 @@ public final class RaftDriver implements PartitionLog.Listener, RaftEffects.Driv
         return hasCurrentKernel() ? requireKernel().isUnderRepair() : damage != null;
     }
 
+    /** Whether this voter has no state, and has not heard from all others yet. */
+    boolean isSurveying() {
+        return hasCurrentKernel() && requireKernel().isSurveying();
+    }
+
     private boolean hasCurrentKernel() {
         return kernel != null && state != State.DAMAGED && state != State.OPENING;
     }

@@ -36,7 +36,7 @@ final class Fencing {
         if (senderId < 0 || senderId == state.localId()) {
             return ErrorCode.INVALID_REQUEST;
         }
-        return state.stopped ? ErrorCode.BROKER_NOT_AVAILABLE : ErrorCode.NONE;
+        return state.stopped || state.isSurveying() ? ErrorCode.BROKER_NOT_AVAILABLE : ErrorCode.NONE;
     }
 
     /** Validates a request to the leader: Fetch, FetchSnapshot. */

@@ -94,8 +94,7 @@ final class Following {
         }
         if (state.underRepair && batches.isEmpty() && state.caughtUp) {
             // The durable log equals that of a current leader, which has each record that can still be committed.
-            state.underRepair = false;
-            state.out.add(new RaftEffect.RepairCompleted());
+            state.completeRepair();
         }
         return true;
     }

@@ -77,6 +77,17 @@ final class KernelState {
         return identity.local().isPresent() && !underRepair;
     }
 
+    /** Whether this replica is a voter that knows nothing of its past, and has to run the {@link EpochSurvey}. */
+    boolean isSurveying() {
+        return underRepair && epoch() == 0 && voters().isVoter(identity.local());
+    }
+
+    /** Lets this replica take part in elections. */
+    void completeRepair() {
+        underRepair = false;
+        out.add(new RaftEffect.RepairCompleted());
+    }
+
     /** The correct entry of the voter set for this replica. */
     Voter localVoter() {
         return Voter.of(identity.local(), identity.endpoints());

@@ -41,6 +41,11 @@ final class QuorumStateTracker {
         }
     }
 
+    /** Writes the unchanged state. Messages wait for this write as for a new epoch. */
+    void persistAgain() {
+        neededGeneration = ++askedGeneration;
+    }
+
     /** Requests one write for all changes of a step. */
     void flush() {
         if (writtenGeneration < askedGeneration) {

@@ -68,6 +68,7 @@ public final class RaftKernel {
     private final Leading leading;
     private final Following following;
     private final VoterChanges voterChanges;
+    private final EpochSurvey survey;
 
     /**
      * Creates a kernel, which starts with {@link RaftInput.Start}.
@@ -85,6 +86,7 @@ public final class RaftKernel {
         voterChanges = new VoterChanges(state, changes, fencing);
         leading = new Leading(state, changes, fencing, announcements, voterChanges);
         following = new Following(state, changes, fencing);
+        survey = new EpochSurvey(state, changes);
     }
 
     /**
@@ -136,6 +138,11 @@ public final class RaftKernel {
     /** Whether the log may lack records that this replica has acknowledged, so that it takes no part in elections. */
     public boolean isUnderRepair() {
         return state.underRepair;
+    }
+
+    /** Whether this voter is still asking the others if the cluster is new, see {@link EpochSurvey}. */
+    public boolean isSurveying() {
+        return state.isSurveying();
     }
 
     /** The log end offset and the last epoch, after all effects so far. */
@@ -232,10 +239,12 @@ public final class RaftKernel {
             state.commit(committed);
         }
         changes.initialize();
+        survey.start();
     }
 
     private void request(long requestId, RaftRequest request) {
         if (request instanceof RaftRequest.Fetch fetch) {
+            survey.onFetch(fetch);
             leading.fetch(requestId, fetch);
         } else if (request instanceof RaftRequest.Vote vote) {
             elections.vote(requestId, vote);
@@ -261,7 +270,9 @@ public final class RaftKernel {
         }
         int peerId = responded.peerId();
         RaftRequest request = responded.request();
-        if (response instanceof RaftResponse.Fetch fetch && request instanceof RaftRequest.Fetch asked) {
+        if (state.isSurveying()) {
+            survey.onResponse(peerId, response);
+        } else if (response instanceof RaftResponse.Fetch fetch && request instanceof RaftRequest.Fetch asked) {
             following.onFetchResponse(peerId, asked, fetch);
         } else if (response instanceof RaftResponse.Vote vote && request instanceof RaftRequest.Vote asked) {
             elections.onVoteResponse(peerId, asked, vote);
@@ -312,7 +323,9 @@ public final class RaftKernel {
 
     private long pollRole() {
         RoleState role = state.role;
-        if (role instanceof LeaderState leader) {
+        if (state.isSurveying()) {
+            return survey.poll();
+        } else if (role instanceof LeaderState leader) {
             return leading.poll(leader);
         } else if (role instanceof FollowerState follower) {
             return following.poll(follower);

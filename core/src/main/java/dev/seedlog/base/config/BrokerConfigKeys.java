@@ -165,6 +165,7 @@ public final class BrokerConfigKeys {
     public static final ConfigKey SASL_SERVER_MAX_RECEIVE_SIZE = key("sasl.server.max.receive.size");
     public static final ConfigKey SECURITY_INTER_BROKER_PROTOCOL = key("security.inter.broker.protocol");
     public static final ConfigKey SEEDLOG_BROKER_MAX_REPLICAS = key("seedlog.broker.max.replicas");
+    public static final ConfigKey SEEDLOG_CLUSTER_ID = key("seedlog.cluster.id");
     public static final ConfigKey SEEDLOG_DIRECTORY_EPOCH_INTERVAL_MS = key("seedlog.directory.epoch.interval.ms");
     public static final ConfigKey SEEDLOG_FILE_ACCESS = key("seedlog.file.access");
     public static final ConfigKey SEEDLOG_FSYNC_ACKS = key("seedlog.fsync.acks");

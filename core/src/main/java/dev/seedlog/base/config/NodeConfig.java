@@ -219,6 +219,11 @@ public final class NodeConfig {
         }).toList();
     }
 
+    /** {@code seedlog.cluster.id}: the id with which the node formats its empty directories. */
+    public Optional<String> clusterId() {
+        return Optional.of(config.getRequiredString(BrokerConfigKeys.SEEDLOG_CLUSTER_ID)).filter(id -> !id.isEmpty());
+    }
+
     /** {@code log.dirs}; at least one. */
     public List<String> logDirs() {
         return logDirs;
@@ -335,6 +340,9 @@ public final class NodeConfig {
     }
 
     private void checkQuorum() {
+        if (clusterId().filter(id -> id.chars().anyMatch(Character::isWhitespace)).isPresent()) {
+            throw config.invalid(BrokerConfigKeys.SEEDLOG_CLUSTER_ID, "a cluster id contains no blanks");
+        }
         boolean votes = voters.stream().anyMatch(voter -> voter.id() == nodeId);
         if (!voters.isEmpty() && votes != has(ProcessRole.CONTROLLER)) {
             throw config.invalid(BrokerConfigKeys.CONTROLLER_QUORUM_VOTERS, "node " + nodeId

@@ -1,0 +1,90 @@
+package dev.seedlog.raft;
+
+import dev.seedlog.wire.ErrorCode;
+import java.util.TreeSet;
+
+/**
+ * Finds out whether a voter without any durable state is new, or has lost its disk.
+ *
+ * <p>The voter asks all other voters for their epochs. A majority would not do: only the candidate may remember an
+ * election in which this voter took part. If no replica has ever left epoch 0, the cluster is new and the voter may
+ * vote. Otherwise it continues in the highest epoch, and stays under repair until it has the log of a leader of that
+ * epoch or a later one. So it never votes twice in an epoch, nor for a candidate that lacks committed records.
+ *
+ * <p>Before it finds the cluster new, the voter listens until observers have had time to give up a lost request and to
+ * fetch again. Their epochs are the only evidence if all voters have lost their disks.
+ *
+ * <p>The voter stays in epoch 0 until the survey ends, so a restart repeats the survey.
+ */
+final class EpochSurvey {
+
+    private final KernelState state;
+    private final RoleChanges changes;
+    private final TreeSet<Integer> responded = new TreeSet<>();
+    private long listenDeadline;
+    private int maxEpoch;
+
+    EpochSurvey(KernelState state, RoleChanges changes) {
+        this.state = state;
+        this.changes = changes;
+    }
+
+    void start() {
+        listenDeadline = state.now + state.timeouts.requestNanos() + state.timeouts.fetchNanos();
+    }
+
+    /** Notes the epoch of a replica that fetches from this one. */
+    void onFetch(RaftRequest.Fetch request) {
+        if (state.identity.clusterId().equals(request.clusterId())) {
+            maxEpoch = Math.max(maxEpoch, request.currentLeaderEpoch());
+        }
+    }
+
+    /** Notes the epoch of a voter. No replica leads epoch 0, so a running voter rejects the fetch with its epoch. */
+    void onResponse(int peerId, RaftResponse response) {
+        if (response instanceof RaftResponse.Fetch fetch && (fetch.error() == ErrorCode.FENCED_LEADER_EPOCH
+                || fetch.error() == ErrorCode.NOT_LEADER_OR_FOLLOWER)) {
+            responded.add(peerId);
+            maxEpoch = Math.max(maxEpoch, fetch.leader().epoch());
+        } else {
+            state.peers.backOff(peerId, state.now);
+        }
+    }
+
+    /**
+     * Asks the voters that have not responded, or ends the survey.
+     *
+     * @return the next deadline
+     */
+    long poll() {
+        long next = RaftOutput.NO_DEADLINE;
+        for (Voter voter : state.voters().voters()) {
+            int id = voter.key().id();
+            if (id != state.localId() && !responded.contains(id)) {
+                if (state.peers.isReady(id, state.timerNow)) {
+                    state.peers.send(id, voter.endpoints(), new RaftRequest.Fetch(state.identity.clusterId(),
+                            state.identity.local(), 0, 0, 0, -1, state.timeouts.fetchMaxBytes(), 0), state.now);
+                }
+                next = Math.min(next, state.peers.readyAt(id, state.timerNow));
+            }
+        }
+        if (next != RaftOutput.NO_DEADLINE) {
+            return next;
+        }
+        if (maxEpoch == 0 && !state.isDue(listenDeadline)) {
+            return listenDeadline;
+        }
+        end();
+        return state.now;
+    }
+
+    private void end() {
+        if (maxEpoch == 0) {
+            state.completeRepair();
+            // This write also flushes the end of the repair. Without it, a power failure after a pre-vote would bring
+            // the survey back, which would then find epoch 1 and wait for a leader that cannot be elected.
+            state.quorum.persistAgain();
+        }
+        changes.toUnattached(maxEpoch, -1, state.isOnlyVoter() ? state.timerNow : state.newElectionDeadline());
+    }
+}
