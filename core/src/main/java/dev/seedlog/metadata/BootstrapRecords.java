@@ -51,10 +51,10 @@ public final class BootstrapRecords {
      * @param checkpoint the records of {@code bootstrap.checkpoint}
      * @param minInSyncReplicas this node's {@code min.insync.replicas}. With eligible leader replicas it becomes the
      *     cluster's value, because all brokers need the same (KIP-966)
+     * @throws UnsupportedFeatureException if the checkpoint has features that are not supported
      */
     public static List<MetadataRecord> firstRecords(List<MetadataRecord> checkpoint, int minInSyncReplicas) {
-        FeaturesImage features =
-                ImageSnapshot.read(checkpoint, new RecordApplier(SupportedFeatures.CURRENT), 0).features();
+        FeaturesImage features = ImageSnapshot.image(checkpoint, SupportedFeatures.CURRENT).features();
         List<MetadataRecord> records = new ArrayList<>();
         boolean transaction = features.metadataVersionOrLowest().hasTransactions();
         if (transaction) {

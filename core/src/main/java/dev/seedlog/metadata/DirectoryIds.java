@@ -1,6 +1,7 @@
 package dev.seedlog.metadata;
 
 import dev.seedlog.base.Uuid;
+import dev.seedlog.env.RandomSource;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -49,5 +50,14 @@ public final class DirectoryIds {
             ids.add(MIGRATING);
         }
         return List.copyOf(ids);
+    }
+
+    /** A random id for a directory or a cluster. It is not reserved, and has no leading dash, as an option has. */
+    public static Uuid random(RandomSource random) {
+        Uuid id;
+        do {
+            id = new Uuid(random.nextLong(), random.nextLong());
+        } while (isReserved(id) || id.toString().startsWith("-"));
+        return id;
     }
 }

@@ -87,14 +87,16 @@ public enum MetadataVersion {
 
     /**
      * Parses a version as in {@code --release-version}: "4.3" is the last version of that release, "3.7-IV2" a specific
-     * one.
+     * one. A patch release, such as "4.3.1", has the version of its release.
      *
      * @throws IllegalArgumentException if it does not exist
      */
     public static MetadataVersion parse(String text) {
+        int patch = text.indexOf('.', text.indexOf('.') + 1);
+        String release = patch < 0 ? text : text.substring(0, patch);
         MetadataVersion found = null;
         for (MetadataVersion version : values()) {
-            if (version.text.equals(text) || version.text.startsWith(text + "-IV")) {
+            if (version.text.equals(release) || version.text.startsWith(release + "-IV")) {
                 found = version;
             }
         }

@@ -7,13 +7,13 @@ import dev.seedlog.env.NodeControl;
 import dev.seedlog.env.NodeProgram;
 import dev.seedlog.env.ShardEnv;
 import dev.seedlog.env.ShardProgram;
-import dev.seedlog.quorum.Formatting;
+import dev.seedlog.quorum.QuorumSettings;
 import dev.seedlog.record.CodecInstances;
 import dev.seedlog.server.shard.ApiRouting;
 
 /**
  * Formats the directories of a node before its first start. This is only necessary for static voters, and for the first
- * controller with dynamic voters.
+ * dynamic voters.
  */
 public final class FormatProgram implements NodeProgram {
 
@@ -30,28 +30,30 @@ public final class FormatProgram implements NodeProgram {
         this.config = config;
         this.codecs = codecs;
         this.options = options;
-        if (options.clusterId().isBlank() || options.clusterId().chars().anyMatch(Character::isWhitespace)) {
-            throw new ConfigException("--cluster-id '" + options.clusterId() + "' is empty or contains blanks");
+        if (!options.voters().equals(InitialVoters.NONE)) {
+            checkVoters(config, options.voters());
         }
-        if (options.standalone() && !config.has(ProcessRole.CONTROLLER)) {
-            throw new ConfigException("--standalone: the node needs the controller role");
+    }
+
+    private static void checkVoters(NodeConfig config, InitialVoters voters) {
+        String option = voters.isStandalone() ? "--standalone" : "--initial-controllers";
+        boolean isVoter = voters.isStandalone() || voters.directoryId(config.nodeId()) != null;
+        if (isVoter && !config.has(ProcessRole.CONTROLLER)) {
+            throw new ConfigException(option + ": node " + config.nodeId() + " needs the controller role");
         }
-        if (options.standalone() && !config.voters().isEmpty()) {
-            throw new ConfigException("--standalone and controller.quorum.voters exclude each other");
+        if (!config.voters().isEmpty()) {
+            throw new ConfigException(option + " and controller.quorum.voters exclude each other; for dynamic voters,"
+                    + " set controller.quorum.bootstrap.servers instead");
+        }
+        if (!voters.isStandalone() && QuorumSettings.isStandalone(config)) {
+            throw new ConfigException(option + ": set controller.quorum.bootstrap.servers to these controllers");
         }
     }
 
     @Override
     public ShardProgram createShard(ShardEnv env, NodeControl control) {
         return env.shards().self() == ApiRouting.FIRST_SHARD
-                ? new FormatShard(config, codecs, options, formatting(), env, control)
+                ? new FormatShard(config, codecs, options, env, control)
                 : new ToolShard(control::stopped);
-    }
-
-    private Formatting formatting() {
-        if (!config.has(ProcessRole.CONTROLLER)) {
-            return Formatting.NONE;
-        }
-        return options.standalone() || !config.voters().isEmpty() ? Formatting.VOTER : Formatting.OBSERVER;
     }
 }

@@ -1,10 +1,8 @@
 package dev.seedlog.node;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.seedlog.base.config.ConfigException;
-import dev.seedlog.base.config.ListenerConfig;
 import dev.seedlog.base.config.NodeConfig;
+import dev.seedlog.base.config.ProcessRole;
 import dev.seedlog.env.DiskException;
 import dev.seedlog.env.NodeControl;
 import dev.seedlog.env.ShardEnv;
@@ -13,7 +11,7 @@ import dev.seedlog.env.ShardProgram;
 import dev.seedlog.log.directory.LogDirectory;
 import dev.seedlog.log.file.CorruptFileException;
 import dev.seedlog.log.file.LogDirectoryOffline;
-import dev.seedlog.quorum.Formatting;
+import dev.seedlog.quorum.InitialMetadata;
 import dev.seedlog.quorum.MetadataBootstrap;
 import dev.seedlog.quorum.QuorumSettings;
 import dev.seedlog.raft.Endpoints;
@@ -22,7 +20,10 @@ import dev.seedlog.record.Codecs;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Formats the directories of a node: writes the cluster id and the first metadata records, then stops. */
+/**
+ * Formats the directories of a node: writes the cluster id and the first metadata records, then stops. Scripts run this
+ * before each start, so a directory that is in use is not even opened: that would drop its clean shutdown marker.
+ */
 final class FormatShard implements ShardProgram, NodeDirectories.Listener {
 
     private static final int CONFIGURATION = 2;
@@ -31,18 +32,15 @@ final class FormatShard implements ShardProgram, NodeDirectories.Listener {
 
     private final NodeConfig config;
     private final FormatOptions options;
-    private final Formatting formatting;
     private final ShardEnv env;
     private final NodeControl control;
     private final Codecs codecs;
     private final NodeDirectories directories;
     private boolean failed;
 
-    FormatShard(NodeConfig config, CodecInstances instances, FormatOptions options,
-            Formatting formatting, ShardEnv env, NodeControl control) {
+    FormatShard(NodeConfig config, CodecInstances instances, FormatOptions options, ShardEnv env, NodeControl control) {
         this.config = config;
         this.options = options;
-        this.formatting = formatting;
         this.env = env;
         this.control = control;
         this.codecs = new Codecs(instances);
@@ -57,8 +55,39 @@ final class FormatShard implements ShardProgram, NodeDirectories.Listener {
             } else {
                 directories.join(options.clusterId());
             }
-            directories.open();
+            List<String> chosen = new ArrayList<>(directories.unformatted());
+            if (needsMetadata()) {
+                checkFounding();
+                if (!chosen.contains(config.metadataLogDir())) {
+                    chosen.add(config.metadataLogDir());
+                }
+            }
+            if (chosen.isEmpty()) {
+                finish();
+            } else {
+                directories.open(chosen, options.voters().directoryId(config.nodeId()));
+            }
         });
+    }
+
+    /** Whether this node is a controller without a metadata log. An earlier format may have been interrupted. */
+    private boolean needsMetadata() {
+        return config.has(ProcessRole.CONTROLLER) && MetadataBootstrap.isUnused(env.disk(), config.metadataLogDir());
+    }
+
+    /** Checks that the node will found a cluster by itself only if it is meant to, and has no partitions of another. */
+    private void checkFounding() {
+        InitialVoters voters = options.voters();
+        boolean isSole = MetadataBootstrap.isSoleVoter(config);
+        if (isSole && voters.equals(InitialVoters.NONE) && config.voters().isEmpty()
+                && !QuorumSettings.isStandalone(config)) {
+            throw new ConfigException("controller.quorum.bootstrap.servers names only this node: use --standalone to"
+                    + " found a cluster, or add the controllers of the cluster that this node joins");
+        }
+        if (isSole || voters.isStandalone() || voters.controllers().size() == 1
+                && voters.directoryId(config.nodeId()) != null) {
+            directories.requireNoLostMetadata();
+        }
     }
 
     /** Validates that directories which are formatted already belong to the same cluster, and may be skipped. */
@@ -78,35 +107,24 @@ final class FormatShard implements ShardProgram, NodeDirectories.Listener {
         if (failed) {
             return;
         }
-        if (formatting == Formatting.NONE) {
-            close();
-            return;
-        }
-        guarded(() -> MetadataBootstrap.prepare(env, directories.metadata(),
-                QuorumSettings.of(config, options.clusterId(),
-                        endpoints(config, formatting == Formatting.VOTER && config.voters().isEmpty())),
-                codecs, formatting, options.firstRecords(), records -> close(),
-                this::fail));
+        guarded(() -> {
+            if (needsMetadata()) {
+                MetadataBootstrap.prepare(env, directories.metadata(), codecs, initialMetadata(), records -> close(),
+                        this::fail);
+            } else {
+                close();
+            }
+        });
     }
 
-    /**
-     * The addresses of a controller.
-     *
-     * @param isOnlyVoter whether they are written to the log, so that host and port must be fixed
-     */
-    static Endpoints endpoints(NodeConfig config, boolean isOnlyVoter) {
-        List<Endpoints.Endpoint> endpoints = new ArrayList<>();
-        for (ListenerConfig listener : config.listeners()) {
-            if (listener.controller()) {
-                if (isOnlyVoter && (requireNonNull(listener.advertised()).port() == 0
-                        || listener.advertised().host().isEmpty())) {
-                    throw new ConfigException("listeners: the listener " + listener.name() + " of the only voter needs"
-                            + " a host and a port, so that others find it");
-                }
-                endpoints.add(new Endpoints.Endpoint(listener.name(), requireNonNull(listener.advertised())));
-            }
+    private InitialMetadata initialMetadata() {
+        if (!options.voters().isStandalone()) {
+            return new InitialMetadata(options.voters().voterSet(config.controllerListenerNames().get(0)), false,
+                    options.firstRecords());
         }
-        return new Endpoints(endpoints);
+        Endpoints endpoints = NodeListeners.voterEndpoints(config, env.network(), true);
+        return InitialMetadata.ofSoleVoter(QuorumSettings.of(config, options.clusterId(), endpoints),
+                directories.metadata().requireDirectoryId(), options.firstRecords());
     }
 
     private void close() {
@@ -114,11 +132,15 @@ final class FormatShard implements ShardProgram, NodeDirectories.Listener {
         for (LogDirectory directory : directories.all()) {
             guarded(() -> directory.closeCleanly(NO_EPOCH, () -> {
                 if (--open[0] == 0) {
-                    codecs.close();
-                    control.stopped();
+                    finish();
                 }
             }));
         }
+    }
+
+    private void finish() {
+        codecs.close();
+        control.stopped();
     }
 
     @Override

@@ -18,6 +18,7 @@ import dev.seedlog.log.directory.LogDirectory;
 import dev.seedlog.log.directory.MetaProperties;
 import dev.seedlog.log.file.CorruptFileException;
 import dev.seedlog.log.file.LogDirectoryOffline;
+import dev.seedlog.log.file.LogFileNames;
 import dev.seedlog.metadata.DirectoryIds;
 import dev.seedlog.raft.message.MetadataPartition;
 import java.util.ArrayList;
@@ -54,6 +55,7 @@ final class NodeDirectories implements LogDirectory.Listener {
     private final RandomSource random;
     private final Set<String> paths = new LinkedHashSet<>();
     private final List<LogDirectory> all = new ArrayList<>();
+    private final Map<String, MetaProperties> found = new LinkedHashMap<>();
     private @Nullable String clusterId;
     private int opening;
 
@@ -80,7 +82,6 @@ final class NodeDirectories implements LogDirectory.Listener {
      */
     boolean identify() {
         config.logDirs().forEach(this::requireNoOtherMetadata);
-        Map<String, MetaProperties> found = new LinkedHashMap<>();
         DiskException unreadable = null;
         for (String path : paths) {
             try {
@@ -116,9 +117,14 @@ final class NodeDirectories implements LogDirectory.Listener {
         }
     }
 
+    /** The directories that exist and had no identity when they were identified. */
+    List<String> unformatted() {
+        return paths.stream().filter(path -> !found.containsKey(path) && env.disk().exists(path)).toList();
+    }
+
     /** Creates a cluster id, because this node founds a cluster. */
     void found() {
-        clusterId = newId(random).toString();
+        clusterId = DirectoryIds.random(random).toString();
     }
 
     /** Sets the id of the cluster that the node joins. */
@@ -132,15 +138,25 @@ final class NodeDirectories implements LogDirectory.Listener {
      * @throws IllegalStateException if a directory is in use by another process
      */
     void open() {
-        opening = paths.size();
-        for (String path : paths) {
+        open(List.copyOf(paths), null);
+    }
+
+    /**
+     * Opens some of the directories, which formats those that are new.
+     *
+     * @param metadataDirectoryId the id for a new metadata directory; null for a random one
+     */
+    void open(List<String> chosen, @Nullable Uuid metadataDirectoryId) {
+        opening = chosen.size();
+        for (String path : chosen) {
             int maxOpenFiles = NodeLimits.of(env, config).openLogFiles(env.shards().count());
             all.add(new LogDirectory(env, path, maxOpenFiles, intervals(config.config()),
                     this));
         }
         for (LogDirectory directory : all) {
             try {
-                directory.open(owner(newId(random)));
+                boolean isGiven = metadataDirectoryId != null && directory.path().equals(config.metadataLogDir());
+                directory.open(owner(isGiven ? metadataDirectoryId : DirectoryIds.random(random)));
             } catch (LogDirectoryOffline e) {
                 // The listener was notified; the node can use the others.
                 opened();
@@ -196,10 +212,32 @@ final class NodeDirectories implements LogDirectory.Listener {
         return data;
     }
 
-    /** Whether partitions have survived the loss of the metadata log. Ask after the directories were opened. */
-    boolean haveLostMetadata() {
-        return !metadata().partitions().contains(METADATA_LOG)
-                && data().stream().anyMatch(each -> !each.partitions().isEmpty());
+    /**
+     * Checks that this node may found a cluster, which would set all existing partitions aside.
+     *
+     * @throws IllegalStateException if partitions have survived the loss of the metadata log
+     */
+    void requireNoLostMetadata() {
+        if (env.disk().exists(config.metadataLogDir() + "/" + METADATA_LOG)) {
+            return;
+        }
+        List<String> used = paths.stream().filter(this::hasPartitions).toList();
+        if (!used.isEmpty()) {
+            throw new IllegalStateException("the metadata directory " + config.metadataLogDir()
+                    + " has no metadata log, but there are partitions in " + String.join(", ", used)
+                    + ": restore the metadata log, or remove the partitions to start an empty cluster");
+        }
+    }
+
+    private boolean hasPartitions(String path) {
+        try {
+            return env.disk().exists(path) && env.disk().list(path).stream().anyMatch(entry -> entry.directory()
+                    && (LogFileNames.partitionOf(entry.name()) != null
+                            || LogFileNames.copiedPartitionOf(entry.name()) != null));
+        } catch (DiskException e) {
+            // The directory will go offline when it is opened, so none of its partitions is set aside.
+            return false;
+        }
     }
 
     /** All directories. */
@@ -242,15 +280,5 @@ final class NodeDirectories implements LogDirectory.Listener {
             }
         }
         throw new IllegalArgumentException(path + " is not a directory of this node");
-    }
-
-    /** A random id for a cluster or a directory. */
-    static Uuid newId(RandomSource random) {
-        Uuid id;
-        do {
-            id = new Uuid(random.nextLong(), random.nextLong());
-            // A leading dash would look like an option on a command line.
-        } while (DirectoryIds.isReserved(id) || id.toString().startsWith("-"));
-        return id;
     }
 }

@@ -3,16 +3,20 @@ package dev.seedlog.node;
 import dev.seedlog.base.HostPort;
 import dev.seedlog.base.config.BrokerConfigKeys;
 import dev.seedlog.base.config.Config;
+import dev.seedlog.base.config.ConfigException;
 import dev.seedlog.base.config.HostLimits;
 import dev.seedlog.base.config.ListenerConfig;
 import dev.seedlog.base.config.NodeConfig;
 import dev.seedlog.base.config.ProcessRole;
 import dev.seedlog.env.Network;
+import dev.seedlog.raft.Endpoints;
 import dev.seedlog.server.admission.ConnectionLimits;
 import dev.seedlog.server.admission.ConnectionTimeouts;
 import dev.seedlog.server.admission.ListenerLimits;
 import dev.seedlog.server.connection.ConnectionManager;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 
 /** The listeners of a node with their bound and advertised addresses. */
@@ -52,6 +56,27 @@ final class NodeListeners {
     }
 
     /**
+     * The addresses of a controller that does not run.
+     *
+     * @param isOnlyVoter whether they are written to the log, so that the ports must be fixed
+     * @throws ConfigException if they are not
+     */
+    static Endpoints voterEndpoints(NodeConfig config, Network network, boolean isOnlyVoter) {
+        List<Endpoints.Endpoint> endpoints = new ArrayList<>();
+        for (ListenerConfig listener : config.listeners()) {
+            if (listener.controller()) {
+                HostPort address = advertised(listener, listener.bind(), network);
+                if (isOnlyVoter && address.port() == 0) {
+                    throw new ConfigException("listeners: the listener " + listener.name() + " of the only voter needs"
+                            + " a port, so that others find it");
+                }
+                endpoints.add(new Endpoints.Endpoint(listener.name(), address));
+            }
+        }
+        return new Endpoints(endpoints);
+    }
+
+    /**
      * Opens either the controller listeners or the others.
      *
      * @throws dev.seedlog.env.NetworkException if an address cannot be bound
@@ -66,7 +91,7 @@ final class NodeListeners {
                 if (!controller) {
                     ofClients.put(listener.name(), bound);
                 }
-                advertised.put(listener.name(), advertised(listener, bound));
+                advertised.put(listener.name(), advertised(listener, bound, network));
             }
         }
     }
@@ -92,7 +117,7 @@ final class NodeListeners {
         throw new IllegalStateException("no listener is open");
     }
 
-    private HostPort advertised(ListenerConfig listener, HostPort bound) {
+    private static HostPort advertised(ListenerConfig listener, HostPort bound, Network network) {
         HostPort named = listener.advertised() == null ? listener.bind() : listener.advertised();
         String host = named.host().isEmpty() || named.host().equals(ANY_ADDRESS) ? network.hostName() : named.host();
         return new HostPort(host, named.port() == 0 ? bound.port() : named.port());

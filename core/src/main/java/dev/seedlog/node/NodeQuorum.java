@@ -8,11 +8,11 @@ import dev.seedlog.base.config.NodeConfig;
 import dev.seedlog.base.config.ProcessRole;
 import dev.seedlog.env.ShardEnv;
 import dev.seedlog.forwarding.ControllerChannels;
+import dev.seedlog.log.directory.LogDirectory;
 import dev.seedlog.log.file.LogDirectoryOffline;
-import dev.seedlog.metadata.BootstrapRecords;
-import dev.seedlog.metadata.ClusterFeatures;
 import dev.seedlog.metric.MetricReport;
 import dev.seedlog.quorum.ControllerHost;
+import dev.seedlog.quorum.InitialMetadata;
 import dev.seedlog.quorum.MetadataBootstrap;
 import dev.seedlog.quorum.MetadataListener;
 import dev.seedlog.quorum.MetadataMetrics;
@@ -54,8 +54,15 @@ final class NodeQuorum {
         this.onFatal = onFatal;
     }
 
-    /** Checks that the metadata on disk can be read, before anything is changed. */
+    /**
+     * Checks that the metadata on disk can be read, before anything is changed.
+     *
+     * @throws IllegalStateException if this node would found its cluster again, without the existing partitions
+     */
     void check() {
+        if (MetadataBootstrap.isSoleVoter(config)) {
+            node.directories().requireNoLostMetadata();
+        }
         MetadataPreflight.check(env.disk(), new RecordReader(node.codecs()), config);
     }
 
@@ -65,21 +72,12 @@ final class NodeQuorum {
         requireQuorum().start();
     }
 
-    /**
-     * Starts with the controller role, which serves requests from then on.
-     *
-     * @throws IllegalStateException if this node would found its cluster again, without the existing partitions
-     */
+    /** Starts with the controller role, which serves requests from then on. */
     void start(ControllerRole role) {
-        if (MetadataBootstrap.isSoleVoter(config) && node.directories().haveLostMetadata()) {
-            throw new IllegalStateException("the metadata directory " + config.metadataLogDir()
-                    + " has no metadata log, but there are partitions in " + String.join(", ", config.logDirs())
-                    + ": restore the metadata log, or remove the partitions to start an empty cluster");
-        }
         QuorumSettings settings = QuorumSettings.of(config, node.directories().requireClusterId(), role.endpoints());
-        MetadataBootstrap.prepare(env, node.directories().metadata(), settings, node.codecs(),
-                MetadataBootstrap.formattingAtStart(config),
-                BootstrapRecords.checkpoint(ClusterFeatures.LATEST), first -> {
+        LogDirectory directory = node.directories().metadata();
+        MetadataBootstrap.prepare(env, directory, node.codecs(),
+                InitialMetadata.atStart(config, settings, directory.requireDirectoryId()), first -> {
                     create(settings);
                     ControllerHost controller = requireQuorum().addController(role.controller(first), lingerNanos());
                     requireQuorum().start();

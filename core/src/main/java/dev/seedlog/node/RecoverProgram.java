@@ -11,6 +11,7 @@ import dev.seedlog.env.ShardEnv;
 import dev.seedlog.env.ShardProgram;
 import dev.seedlog.log.file.CorruptFileException;
 import dev.seedlog.log.file.LogFileNames;
+import dev.seedlog.metadata.DirectoryIds;
 import dev.seedlog.metadata.MetadataReplayException;
 import dev.seedlog.metadata.UnsupportedFeatureException;
 import dev.seedlog.quorum.QuorumRecovery;
@@ -77,14 +78,14 @@ public final class RecoverProgram implements NodeProgram {
         if (obstacle != null) {
             throw new ConfigException(obstacle);
         }
-        Endpoints endpoints = FormatShard.endpoints(config, recovery.needsEndpoints());
+        Endpoints endpoints = NodeListeners.voterEndpoints(config, env.network(), recovery.needsEndpoints());
         print(recovery.plan());
         if (lock == null) {
             out.accept("Nothing was changed. Stop all nodes of the cluster, then repeat this command with --execute.");
             control.stopped();
             return;
         }
-        recovery.execute(env, new BatchBuilder(codecs), endpoints, NodeDirectories.newId(env.random()), failure -> {
+        recovery.execute(env, new BatchBuilder(codecs), endpoints, DirectoryIds.random(env.random()), failure -> {
             lock.release();
             if (failure != null) {
                 control.fatal(FAILURE, failure.getMessage() + "; repeat the command before you start this node");

@@ -2,7 +2,6 @@ package dev.seedlog.quorum;
 
 import dev.seedlog.base.HostPort;
 import dev.seedlog.base.LateInit;
-import dev.seedlog.base.config.BrokerConfigKeys;
 import dev.seedlog.base.config.ConfigException;
 import dev.seedlog.base.config.NodeConfig;
 import dev.seedlog.base.config.ProcessRole;
@@ -15,13 +14,9 @@ import dev.seedlog.log.directory.DirectoryIdentity;
 import dev.seedlog.log.directory.LogDirectory;
 import dev.seedlog.log.file.FileReplacement;
 import dev.seedlog.metadata.BootstrapRecords;
-import dev.seedlog.metadata.ImageSnapshot;
 import dev.seedlog.metadata.MetadataRecord;
-import dev.seedlog.metadata.SupportedFeatures;
 import dev.seedlog.raft.ControlHistory;
-import dev.seedlog.raft.ReplicaKey;
 import dev.seedlog.raft.SnapshotId;
-import dev.seedlog.raft.Voter;
 import dev.seedlog.raft.VoterSet;
 import dev.seedlog.record.BatchBuilder;
 import dev.seedlog.record.Codecs;
@@ -37,9 +32,8 @@ import org.slf4j.LoggerFactory;
  * Reads the first records of a cluster from {@code bootstrap.checkpoint}. Also formats an empty directory if this node
  * has no quorum settings, so that a single node starts without a format command.
  *
- * <p>With {@code controller.quorum.voters}, voters are static and kraft.version is 0. Otherwise this node is the only
- * voter, kraft.version is 1, and a snapshot at offset 0 contains both, as after Kafka's format command with {@code
- * --standalone}.
+ * <p>With {@code controller.quorum.voters}, voters are static and kraft.version is 0. Otherwise kraft.version is 1, and
+ * a snapshot at offset 0 contains it and the first voters, as after Kafka's format command.
  */
 public final class MetadataBootstrap {
 
@@ -50,27 +44,22 @@ public final class MetadataBootstrap {
 
     private final ShardEnv env;
     private final LogDirectory directory;
-    private final QuorumSettings settings;
     private final BatchBuilder builder;
     private final RecordReader recordReader;
-    private final Formatting formatting;
-    private final List<MetadataRecord> first;
+    private final @Nullable InitialMetadata initial;
     private final Consumer<List<MetadataRecord>> onReady;
     private final Consumer<String> onFailure;
     @LateInit
     private List<MetadataRecord> records;
     private int writing;
 
-    private MetadataBootstrap(ShardEnv env, LogDirectory directory, QuorumSettings settings, Codecs codecs,
-            Formatting formatting, List<MetadataRecord> first,
+    private MetadataBootstrap(ShardEnv env, LogDirectory directory, Codecs codecs, @Nullable InitialMetadata initial,
             Consumer<List<MetadataRecord>> onReady, Consumer<String> onFailure) {
         this.env = env;
         this.directory = directory;
-        this.settings = settings;
         this.builder = new BatchBuilder(codecs);
         this.recordReader = new RecordReader(codecs);
-        this.formatting = formatting;
-        this.first = first;
+        this.initial = initial;
         this.onReady = onReady;
         this.onFailure = onFailure;
     }
@@ -95,20 +84,6 @@ public final class MetadataBootstrap {
                         : "run 'seedlog format --standalone --cluster-id"
                                 + " ID'; to join one, add its controllers to controller.quorum.bootstrap.servers")
                 + ". If this node has lost its disk, see specs/OPERATION.md, \"A lost disk\"");
-    }
-
-    /** How a controller formats an empty metadata directory when it starts. */
-    public static Formatting formattingAtStart(NodeConfig node) {
-        if (node.clusterId().isPresent() && !node.voters().isEmpty() && !isWholeCluster(node)) {
-            return Formatting.PROVISIONAL_VOTER;
-        }
-        return isSoleVoter(node) ? Formatting.VOTER : Formatting.NONE;
-    }
-
-    /** Whether a voter is configured as a cluster of one node, so that waiting for other nodes would be in vain. */
-    private static boolean isWholeCluster(NodeConfig node) {
-        return isSoleVoter(node) && node.has(ProcessRole.BROKER)
-                && node.config().getInt(BrokerConfigKeys.OFFSETS_TOPIC_REPLICATION_FACTOR) == 1;
     }
 
     /** Whether this node is a controller, and its configuration names no other one. */
@@ -151,17 +126,13 @@ public final class MetadataBootstrap {
      * Reads the first records, and formats the directory before that if necessary.
      *
      * @param directory the metadata log directory, which is open
-     * @param formatting how an empty directory may be formatted; without a user's decision, see {@link
-     *     #formattingAtStart}
-     * @param first the first records of a new cluster, see {@link
-     *     dev.seedlog.metadata.BootstrapRecords#checkpoint(dev.seedlog.metadata.ClusterFeatures)}
+     * @param initial the content for an empty directory; null if it must not be formatted
      * @param onReady receives the records, in this turn or a later one, when everything is durable
      * @param onFailure receives the reason why the node cannot start
      */
-    public static void prepare(ShardEnv env, LogDirectory directory, QuorumSettings settings, Codecs codecs,
-            Formatting formatting, List<MetadataRecord> first,
+    public static void prepare(ShardEnv env, LogDirectory directory, Codecs codecs, @Nullable InitialMetadata initial,
             Consumer<List<MetadataRecord>> onReady, Consumer<String> onFailure) {
-        new MetadataBootstrap(env, directory, settings, codecs, formatting, first, onReady, onFailure).run();
+        new MetadataBootstrap(env, directory, codecs, initial, onReady, onFailure).run();
     }
 
     private void run() {
@@ -169,16 +140,14 @@ public final class MetadataBootstrap {
             String path = directory.path() + "/" + FILE;
             if (env.disk().exists(path)) {
                 records = new SnapshotReader(env.disk(), recordReader).read(path, 0).records();
-                // Validates the records, so that unsupported features are never written to the log.
-                ImageSnapshot.image(records, SupportedFeatures.CURRENT);
-                if (lacksVoters()) {
-                    format();
+                if (initial != null && initial.voters().size() > 0 && lacksVoters()) {
+                    format(initial);
                 } else {
                     onReady.accept(records);
                 }
-            } else if (formatting != Formatting.NONE && isUnused()) {
-                records = first;
-                format();
+            } else if (initial != null && isUnused(env.disk(), directory.path())) {
+                records = initial.records();
+                format(initial);
             } else {
                 // As in Kafka if the file is missing. The records are only used if the log is empty.
                 onReady.accept(BootstrapRecords.withoutCheckpoint());
@@ -194,43 +163,28 @@ public final class MetadataBootstrap {
      * Whether the metadata log has no records. An interrupted format command may have left the snapshot at offset 0,
      * or the marker of a provisional voter.
      */
-    private boolean isUnused() {
-        String partition = QuorumOpening.path(directory);
-        if (!env.disk().exists(partition)) {
-            return true;
-        }
-        for (DirectoryEntry entry : env.disk().list(partition)) {
-            if (!entry.name().startsWith(SnapshotId.BOOTSTRAP.fileName())
-                    && !entry.name().startsWith(MetadataRepair.MARKER)) {
-                return false;
-            }
-        }
-        return true;
+    public static boolean isUnused(Disk disk, String directory) {
+        String partition = directory + "/" + QuorumOpening.PARTITION;
+        return !disk.exists(partition) || disk.list(partition).stream().map(DirectoryEntry::name).allMatch(
+                name -> name.startsWith(SnapshotId.BOOTSTRAP.fileName()) || name.startsWith(MetadataRepair.MARKER));
     }
 
-    /** Whether the directory was formatted as an observer's, but this node is the only voter. */
+    /** Whether the directory was formatted as an observer's, and the node has not joined a quorum yet. */
     private boolean lacksVoters() {
-        return writesVoters() && isUnused()
+        return isUnused(env.disk(), directory.path())
                 && !env.disk().exists(QuorumOpening.path(directory) + "/" + SnapshotId.BOOTSTRAP.fileName());
-    }
-
-    /** Static voters are in the configuration instead. */
-    private boolean writesVoters() {
-        return formatting == Formatting.VOTER && settings.staticVoters().size() == 0;
     }
 
     /**
      * Writes the voters first, because the existence of {@code bootstrap.checkpoint} marks the directory as formatted.
      */
-    private void format() {
-        if (formatting == Formatting.PROVISIONAL_VOTER) {
+    private void format(InitialMetadata content) {
+        if (content.isProvisional()) {
             LOG.info("The metadata directory {} is empty. This node does not vote until it knows whether the cluster is"
                     + " new, or has fetched its metadata", directory.path());
             writeVoters(MetadataRepair.MARKER, 0, VoterSet.EMPTY);
-        } else if (writesVoters()) {
-            ReplicaKey self = new ReplicaKey(settings.nodeId(), directory.requireDirectoryId());
-            writeVoters(SnapshotId.BOOTSTRAP.fileName(), ControlHistory.DYNAMIC_VOTERS_VERSION,
-                    new VoterSet(List.of(Voter.of(self, settings.endpoints()))));
+        } else if (content.voters().size() > 0) {
+            writeVoters(SnapshotId.BOOTSTRAP.fileName(), ControlHistory.DYNAMIC_VOTERS_VERSION, content.voters());
         } else {
             writeRecords();
         }

@@ -1,6 +1,7 @@
 package dev.seedlog.quorum;
 
 import dev.seedlog.base.config.NodeConfig;
+import dev.seedlog.base.config.ProcessRole;
 import dev.seedlog.env.DirectoryEntry;
 import dev.seedlog.env.Disk;
 import dev.seedlog.log.file.CorruptFileException;
@@ -20,8 +21,8 @@ import org.jspecify.annotations.Nullable;
  * Validates the metadata on disk before anything is changed. If another version has written records or features that
  * this one does not support, the node rejects to start, and the other version can still use the directory.
  *
- * <p>Records after the latest snapshot are only read if this node is the only voter. Otherwise they may be truncated,
- * and the node validates them when they are committed.
+ * <p>Only the final feature levels count: those after the latest snapshot and the log that follows it. The levels of
+ * {@code bootstrap.checkpoint} count only if this node may yet append them to an empty log.
  */
 public final class MetadataPreflight {
 
@@ -48,11 +49,12 @@ public final class MetadataPreflight {
      */
     public static void check(Disk disk, RecordReader reader, NodeConfig node) {
         MetadataPreflight preflight = new MetadataPreflight(disk, reader);
-        preflight.read(node.metadataLogDir(), MetadataBootstrap.isSoleVoter(node));
+        preflight.read(node);
         preflight.features.checkSupported(SupportedFeatures.CURRENT);
     }
 
-    private void read(String directory, boolean soleVoter) {
+    private void read(NodeConfig node) {
+        String directory = node.metadataLogDir();
         SnapshotId snapshot = SnapshotId.NONE;
         List<String> segments = new ArrayList<>();
         String partition = directory + "/" + QuorumOpening.PARTITION;
@@ -64,7 +66,6 @@ public final class MetadataPreflight {
                 segments.add(partition + "/" + entry.name());
             }
         }
-        String bootstrap = directory + "/" + MetadataBootstrap.FILE;
         if (snapshot.isPresent() && snapshot.endOffset() > 0) {
             try {
                 take(files.read(partition + "/" + snapshot.fileName(), snapshot.endOffset() - 1).records());
@@ -72,12 +73,14 @@ public final class MetadataPreflight {
                 // The replica repairs or reports that when it opens the log.
                 return;
             }
-        } else if (disk.exists(bootstrap)) {
-            take(files.read(bootstrap, 0).records());
         }
-        if (soleVoter) {
-            segments.sort(null);
-            readLog(segments, snapshot.endOffset());
+        segments.sort(null);
+        readLog(segments, snapshot.endOffset());
+        String bootstrap = directory + "/" + MetadataBootstrap.FILE;
+        boolean mayFound = node.has(ProcessRole.CONTROLLER)
+                && (snapshot.isPresent() || !node.voters().isEmpty() || MetadataBootstrap.isSoleVoter(node));
+        if (mayFound && features.finalized().isEmpty() && disk.exists(bootstrap)) {
+            take(files.read(bootstrap, 0).records());
         }
     }
 

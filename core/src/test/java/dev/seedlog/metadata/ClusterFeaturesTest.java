@@ -24,29 +24,39 @@ class ClusterFeaturesTest {
 
         assertEquals(Map.of("transaction.version", (short) 2), before.levels());
         assertTrue(ClusterFeatures.byDefault(MetadataVersion.parse("3.9")).levels().isEmpty());
-        assertEquals((short) 1, before.with(List.of(ELR + "=1")).levels().get(ELR));
+        assertEquals((short) 1, ClusterFeatures.of("4.0", List.of(ELR + "=1"), false).levels().get(ELR));
+    }
+
+    @Test
+    void aPatchReleaseOrALevelNamesTheMetadataVersion() {
+        ClusterFeatures expected = ClusterFeatures.byDefault(MetadataVersion.V3_9_IV0);
+
+        assertEquals(expected, ClusterFeatures.of("3.9.1", List.of("kraft.version=0"), false));
+        assertEquals(expected, ClusterFeatures.of(null, List.of("metadata.version=21", "kraft.version=1"), true));
     }
 
     @Test
     void aLevelOfZeroDisablesAFeature() {
-        assertTrue(ClusterFeatures.LATEST.with(List.of(ELR + "=0", "transaction.version=0")).levels().isEmpty());
+        List<String> settings = List.of(ELR + "=0", "transaction.version=0", "share.version=0");
+
+        assertTrue(ClusterFeatures.of(null, settings, false).levels().isEmpty());
     }
 
     @Test
     void rejectsInvalidFeatureLevels() {
-        assertRejected(ClusterFeatures.LATEST, ELR, "is not a feature and its level");
-        assertRejected(ClusterFeatures.LATEST, ELR + "=x", "is not a level");
-        assertRejected(ClusterFeatures.LATEST, ELR + "=2", "supported are levels 0 to 1");
-        assertRejected(ClusterFeatures.LATEST, "group.version=1", "supported are levels 0 to 0");
-        assertRejected(ClusterFeatures.LATEST, "metadata.version=7", "the release version decides that");
-        assertRejected(ClusterFeatures.LATEST, "kraft.version=1", "how the voters are given decides that");
-        assertRejected(ClusterFeatures.byDefault(MetadataVersion.V3_9_IV0), ELR + "=1",
-                "it needs metadata.version 4.0-IV1 or later, and this is 3.9-IV0");
+        assertRejected("4.3", ELR, "is not a feature and its level");
+        assertRejected("4.3", ELR + "=x", "is not a level");
+        assertRejected("4.3", ELR + "=2", "supported are levels 0 to 1");
+        assertRejected("4.3", "group.version=1", "leave it out, or write group.version=0");
+        assertRejected("4.3", "transactions.version=0", "the features are");
+        assertRejected("4.3", "metadata.version=7", "give either a release version or metadata.version");
+        assertRejected("4.3", "kraft.version=1", "the level is 0 with controller.quorum.voters");
+        assertRejected("3.9", ELR + "=1", "it needs metadata.version 4.0-IV1 or later, and this is 3.9-IV0");
     }
 
-    private static void assertRejected(ClusterFeatures features, String setting, String why) {
-        String message = assertThrows(IllegalArgumentException.class, () -> features.with(List.of(setting)))
-                .getMessage();
+    private static void assertRejected(String release, String setting, String why) {
+        String message = assertThrows(IllegalArgumentException.class,
+                () -> ClusterFeatures.of(release, List.of(setting), false)).getMessage();
         assertTrue(message.contains(why), message);
     }
 }

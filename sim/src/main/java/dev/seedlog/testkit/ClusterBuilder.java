@@ -147,7 +147,7 @@ public abstract class ClusterBuilder<B extends ClusterBuilder<B>> {
     }
 
     ClusterFeatures features() {
-        return ClusterFeatures.byDefault(metadataVersion).with(featureLevels);
+        return ClusterFeatures.of(metadataVersion.toString(), featureLevels, hasDynamicVoters);
     }
 
     List<TopicSpec> topics() {

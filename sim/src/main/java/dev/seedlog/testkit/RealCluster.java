@@ -7,6 +7,7 @@ import dev.seedlog.env.NodeProgram;
 import dev.seedlog.metadata.ClusterFeatures;
 import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.node.FormatOptions;
+import dev.seedlog.node.InitialVoters;
 import dev.seedlog.node.Topology;
 import dev.seedlog.quorum.QuorumObserver;
 import dev.seedlog.real.NodeStatus;
@@ -118,7 +119,9 @@ public final class RealCluster extends AbstractCluster<RealClusterNode> {
             builder.overrides(member).forEach(node::config);
             nodes.add(node);
         }
-        FormatOptions format = new FormatOptions(clusterId, topology.hasDynamicVoters(), false, features, List.of());
+        FormatOptions format = new FormatOptions(clusterId,
+                topology.hasDynamicVoters() ? InitialVoters.STANDALONE : InitialVoters.NONE, false, features,
+                List.of());
         for (Topology.Member member : topology.members()) {
             if (topology.needsFormat(member)) {
                 node(member.id()).format(format);

@@ -12,7 +12,8 @@ import java.util.List;
 
 /**
  * Prepares the log directories of a node. The default one and that of {@code --dir} are created. Directories in a
- * configuration must exist: if a disk is not mounted, an empty directory in its place would look like a new node.
+ * configuration must exist unless a new node is formatted: if a disk is not mounted, an empty directory in its place
+ * would look like a new node.
  */
 final class DataDirectories {
 
@@ -25,8 +26,8 @@ final class DataDirectories {
      * @return a warning for each directory that cannot be used
      * @throws ConfigException if no log directory can be used, or that of the metadata log cannot
      */
-    static List<String> prepare(NodeConfig config, boolean namedByOption) {
-        boolean mayCreate = namedByOption || !config.namesLogDirs();
+    static List<String> prepare(NodeConfig config, boolean namedByOption, boolean isNewNode) {
+        boolean mayCreate = isNewNode || namedByOption || !config.namesLogDirs();
         FileAccess access = FileAccess.of(config.config());
         List<String> problems = new ArrayList<>();
         for (String directory : config.logDirs()) {
@@ -43,7 +44,7 @@ final class DataDirectories {
             throw new ConfigException(problems);
         }
         if (!config.logDirs().contains(config.metadataLogDir())) {
-            prepare(Path.of(config.metadataLogDir()), false, BrokerConfigKeys.METADATA_LOG_DIR.name(), access);
+            prepare(Path.of(config.metadataLogDir()), isNewNode, BrokerConfigKeys.METADATA_LOG_DIR.name(), access);
         }
         return problems;
     }
@@ -52,7 +53,7 @@ final class DataDirectories {
         if (!Files.exists(directory)) {
             if (!mayCreate) {
                 throw new ConfigException("The directory '" + directory + "' of " + key
-                        + " does not exist. If its disk is mounted and the node is new, create it");
+                        + " does not exist. If its disk is mounted and it is new, create it");
             }
             try {
                 access.createDirectories(directory);

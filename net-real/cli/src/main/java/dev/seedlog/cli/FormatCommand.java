@@ -1,13 +1,14 @@
 package dev.seedlog.cli;
 
 import dev.seedlog.base.LateInit;
+import dev.seedlog.base.config.ConfigException;
 import dev.seedlog.base.config.NodeConfig;
 import dev.seedlog.metadata.ClusterFeatures;
 import dev.seedlog.metadata.MetadataRecord;
-import dev.seedlog.metadata.MetadataVersion;
 import dev.seedlog.metadata.ScramCredentialText;
 import dev.seedlog.node.FormatOptions;
 import dev.seedlog.node.FormatProgram;
+import dev.seedlog.node.InitialVoters;
 import dev.seedlog.real.SystemRandom;
 import dev.seedlog.record.CodecInstances;
 import java.io.PrintWriter;
@@ -15,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -25,9 +27,10 @@ import picocli.CommandLine.Spec;
 /** Formats the directories of a node before its first start. */
 @Command(name = "format", mixinStandardHelpOptions = true, versionProvider = BuildVersion.class, sortOptions = false,
         description = {"Formats the directories of a node before its first start.", "",
-            "Controllers with controller.quorum.voters need it, with the same cluster id on each. With",
-            "controller.quorum.bootstrap.servers, only the first controller needs it, with --standalone. All other",
-            "nodes format their directories themselves.", ""},
+            "The controllers that found a cluster need it, with the same cluster id on each: all those of"
+                    + " controller.quorum.voters or --initial-controllers, or the one with --standalone. All other"
+                    + " nodes can also format their directories themselves. The options are those of kafka-storage.",
+            "", "Missing directories are created, unless another directory of the node is formatted already.", ""},
         footer = {"", "Exit status: 0 formatted, 2 usage or configuration, 5 formatting failed."})
 public final class FormatCommand implements Callable<Integer> {
 
@@ -49,6 +52,15 @@ public final class FormatCommand implements Callable<Integer> {
             description = "Makes this controller the only voter of a new quorum; others can be added later.")
     private boolean standalone;
 
+    @Option(names = {"-I", "--initial-controllers"}, paramLabel = "LIST",
+            description = "The first voters of a new quorum, the same for all controllers: ID@HOST:PORT:DIRECTORY_ID"
+                    + " for each, separated by commas.")
+    private @Nullable String initialControllers;
+
+    @Option(names = {"-N", "--no-initial-controllers"},
+            description = "Names no voters (default): they are static, or this node joins a running quorum.")
+    private boolean noInitialControllers;
+
     @Option(names = {"-g", "--ignore-formatted"},
             description = "Skips directories that are formatted already.")
     private boolean ignoreFormatted;
@@ -62,8 +74,8 @@ public final class FormatCommand implements Callable<Integer> {
     private List<String> levels = new ArrayList<>();
 
     @Option(names = {"-S", "--add-scram"}, paramLabel = "CREDENTIAL",
-            description = {"Adds a user, so that brokers can log in to each other from the first start:",
-                "SCRAM-SHA-256=[name=NAME,password=PASSWORD]; repeatable, and the same for all controllers."})
+            description = "Adds a user, so that brokers can log in to each other from the first start:"
+                    + " SCRAM-SHA-256=[name=NAME,password=PASSWORD]; repeatable, and the same for all controllers.")
     private List<String> credentials = new ArrayList<>();
 
     /** Uses the environment of this process. */
@@ -79,21 +91,34 @@ public final class FormatCommand implements Callable<Integer> {
     public Integer call() {
         PrintWriter err = spec.commandLine().getErr();
         return OfflineTool.exitStatusOf(spec, () -> {
-            NodeConfig config = options.configure(environment, err);
-            Formatter.format(config, new FormatProgram(config, CodecInstances.fastest(),
-                    new FormatOptions(clusterId, standalone, ignoreFormatted, features(), credentials())));
-            spec.commandLine().getOut().println("formatted " + String.join(", ", config.logDirs()) + " for node "
-                    + config.nodeId() + " of cluster " + clusterId);
+            NodeConfig config = options.read(environment, err);
+            ClusterFeatures features = ClusterFeatures.of(release, levels, config.voters().isEmpty());
+            FormatProgram program = new FormatProgram(config, CodecInstances.fastest(),
+                    new FormatOptions(clusterId, voters(), ignoreFormatted, features, credentials()));
+            List<String> before = Formatter.formatted(config);
+            // Beside a formatted directory, a missing one may be on a disk that is not mounted.
+            options.prepare(config, before.isEmpty(), err);
+            Formatter.format(config, program);
+            List<String> added = Formatter.formatted(config).stream().filter(path -> !before.contains(path)).toList();
+            spec.commandLine().getOut().println((added.isEmpty() ? "already formatted: " + String.join(", ", before)
+                    : "formatted " + String.join(", ", added)) + " for node " + config.nodeId() + " of cluster "
+                    + clusterId);
         });
+    }
+
+    private InitialVoters voters() {
+        if (Stream.of(standalone, initialControllers != null, noInitialControllers).filter(set -> set).count() > 1) {
+            throw new ConfigException("--standalone, --initial-controllers and --no-initial-controllers exclude each"
+                    + " other");
+        }
+        if (initialControllers != null) {
+            return InitialVoters.parse(initialControllers);
+        }
+        return standalone ? InitialVoters.STANDALONE : InitialVoters.NONE;
     }
 
     private List<MetadataRecord> credentials() {
         SystemRandom random = new SystemRandom();
         return credentials.stream().map(text -> ScramCredentialText.parse(text, random)).toList();
-    }
-
-    private ClusterFeatures features() {
-        return ClusterFeatures.byDefault(release == null ? MetadataVersion.LATEST : MetadataVersion.parse(release))
-                .with(levels);
     }
 }

@@ -1,16 +1,18 @@
 package dev.seedlog.cli;
 
-import dev.seedlog.base.Uuid;
 import dev.seedlog.base.config.ConfigException;
 import dev.seedlog.base.config.NodeConfig;
 import dev.seedlog.log.directory.MetaProperties;
 import dev.seedlog.log.file.CorruptFileException;
+import dev.seedlog.log.file.LogFileNames;
+import dev.seedlog.metadata.DirectoryIds;
 import dev.seedlog.node.FormatProgram;
+import dev.seedlog.real.SystemRandom;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.SecureRandom;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Formats log directories on this machine. */
@@ -34,8 +36,14 @@ final class Formatter {
         return Files.exists(identityOf(node));
     }
 
+    /** The directories of a node that are formatted. */
+    static List<String> formatted(NodeConfig node) {
+        return Stream.concat(node.logDirs().stream(), Stream.of(node.metadataLogDir())).distinct()
+                .filter(directory -> Files.exists(Path.of(directory, LogFileNames.META_PROPERTIES))).toList();
+    }
+
     private static Path identityOf(NodeConfig node) {
-        return Path.of(node.metadataLogDir(), "meta.properties");
+        return Path.of(node.metadataLogDir(), LogFileNames.META_PROPERTIES);
     }
 
     /** The cluster id of these nodes, or a new one. */
@@ -50,12 +58,6 @@ final class Formatter {
                 }
             }
         }
-        SecureRandom random = new SecureRandom();
-        String id;
-        do {
-            id = new Uuid(random.nextLong(), random.nextLong()).toString();
-            // A leading dash would look like an option.
-        } while (id.startsWith("-"));
-        return id;
+        return DirectoryIds.random(new SystemRandom()).toString();
     }
 }

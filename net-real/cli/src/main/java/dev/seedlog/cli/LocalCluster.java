@@ -13,6 +13,7 @@ import dev.seedlog.metadata.MetadataRecord;
 import dev.seedlog.metadata.ScramCredentialText;
 import dev.seedlog.node.FormatOptions;
 import dev.seedlog.node.FormatProgram;
+import dev.seedlog.node.InitialVoters;
 import dev.seedlog.node.Topology;
 import dev.seedlog.real.SystemRandom;
 import dev.seedlog.real.disk.FileAccess;
@@ -158,7 +159,8 @@ public final class LocalCluster implements AutoCloseable {
             configs.add(prepare(node));
         }
         FormatOptions options =
-                new FormatOptions(requireNonNull(Formatter.clusterIdOf(configs)), false, true, ClusterFeatures.LATEST,
+                new FormatOptions(requireNonNull(Formatter.clusterIdOf(configs)), InitialVoters.NONE, true,
+                        ClusterFeatures.LATEST,
                         credentials(configs.get(0)));
         for (NodeConfig config : configs) {
             Formatter.format(config, new FormatProgram(config, CodecInstances.fastest(), options));

@@ -32,14 +32,30 @@ public final class NodeOptions {
      * @throws IllegalStateException if a JVM option for Agrona is missing
      */
     NodeConfig configure(Map<String, String> environment, PrintWriter err) {
+        NodeConfig node = read(environment, err);
+        prepare(node, false, err);
+        return node;
+    }
+
+    /** Like {@link #configure}, but does not touch the directories. */
+    NodeConfig read(Map<String, String> environment, PrintWriter err) {
         AgronaAccess.verify();
         ConfigSources sources = ConfigSources.read(configFile, environment, overrides, dataDirectory);
         NodeConfig node = NodeConfig.of(Config.of(sources.entries()));
         sources.warnings().forEach(warning -> err.println("warning: " + warning));
         node.warnings().forEach(warning -> err.println("warning: " + warning));
         err.flush();
-        DataDirectories.prepare(node, dataDirectory != null).forEach(problem -> err.println("warning: " + problem));
-        err.flush();
         return node;
+    }
+
+    /**
+     * Prepares the directories, and prints warnings to {@code err}.
+     *
+     * @param isNewNode whether the user has declared the node as new, so that missing directories are created
+     */
+    void prepare(NodeConfig node, boolean isNewNode, PrintWriter err) {
+        DataDirectories.prepare(node, dataDirectory != null, isNewNode)
+                .forEach(problem -> err.println("warning: " + problem));
+        err.flush();
     }
 }

@@ -2,8 +2,10 @@ package dev.seedlog.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertLinesMatch;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.seedlog.base.Uuid;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -12,6 +14,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -36,16 +39,17 @@ class FormatCommandTest {
     }
 
     private int format(String... arguments) {
-        CommandLine line = new CommandLine(new SeedlogCommand());
-        line.addSubcommand(new FormatCommand(Map.of()));
+        return run(Stream.concat(Stream.of("format", "--config", file.toString()), Stream.of(arguments))
+                .toArray(String[]::new));
+    }
+
+    private int run(String... arguments) {
+        out.getBuffer().setLength(0);
+        CommandLine line = new CommandLine(new SeedlogCommand()).addSubcommand(new FormatCommand(Map.of()))
+                .addSubcommand(new InfoCommand(Map.of())).addSubcommand(new RandomUuidCommand());
         line.setErr(new PrintWriter(err, true));
         line.setOut(new PrintWriter(out, true));
-        String[] all = new String[arguments.length + 3];
-        all[0] = "format";
-        all[1] = "--config";
-        all[2] = file.toString();
-        System.arraycopy(arguments, 0, all, 3, arguments.length);
-        return SeedlogCommand.execute(line, all);
+        return SeedlogCommand.execute(line, arguments);
     }
 
     @Test
@@ -90,9 +94,7 @@ class FormatCommandTest {
 
     @Test
     void standaloneAddsTheVoterToADirectoryWithoutVoters() throws IOException {
-        file = Files.write(folder.resolve("dynamic.properties"), List.of("process.roles=controller", "node.id=2",
-                "listeners=CONTROLLER://localhost:9093", "controller.listener.names=CONTROLLER",
-                "controller.quorum.bootstrap.servers=localhost:19093,localhost:9093"));
+        useBootstrapServers("localhost:19093,localhost:9093");
         Path data = folder.resolve("data");
         Path voters = data.resolve("__cluster_metadata-0/00000000000000000000-0000000000.checkpoint");
         assertEquals(ExitStatus.OK, format("--cluster-id", "mine", "--dir", data.toString()), err.toString());
@@ -110,5 +112,69 @@ class FormatCommandTest {
         assertEquals(ExitStatus.USAGE, format(all[0].isEmpty() ? new String[0] : all));
         assertEquals(1, err.toString().lines().count(), err.toString());
         assertTrue(err.toString().startsWith("seedlog format: "), err.toString());
+    }
+
+    @Test
+    void initialControllersGiveTheMetadataDirectoryItsId() throws IOException {
+        useBootstrapServers("localhost:19093,localhost:9093");
+        assertEquals(ExitStatus.OK, format("-t", "mine", "-d", folder.resolve("data").toString(), "-I",
+                "1@[::1]:19093:MvDxzVmcRsaTz33bUuRU6A, 2@localhost:9093:JEXY6aqzQY-32P5TStzaFg,", "-f",
+                "kraft.version=1"), err.toString());
+        assertTrue(Files.readString(folder.resolve("data/meta.properties")).contains("id=JEXY6aqzQY-32P5TStzaFg"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"-I|", "-I|,", "-I|2@localhost:9093", "-I|2@localhost:9093:AAAAAAAAAAAAAAAAAAAAAA",
+        "-I|2@a:1:MvDxzVmcRsaTz33bUuRU6A,2@b:1:JEXY6aqzQY-32P5TStzaFg", "-s|-N",
+        "-s|-r|3.4|-S|SCRAM-SHA-256=[name=a,password=b]"})
+    void invalidOptionsCreateNothing(String arguments) throws IOException {
+        useBootstrapServers("localhost:19093,localhost:9093");
+        assertEquals(ExitStatus.USAGE, format((arguments + "|-t|mine|-d|" + folder.resolve("data")).split("\\|")));
+        assertEquals(1, err.toString().lines().count(), err.toString());
+        assertFalse(Files.exists(folder.resolve("data")));
+    }
+
+    @Test
+    void aControllerThatKnowsNoOtherFoundsAClusterOnlyWithStandalone() throws IOException {
+        useBootstrapServers("localhost:9093");
+        String data = folder.resolve("data").toString();
+        assertEquals(ExitStatus.USAGE, format("-t", "mine", "-d", data, "-N"));
+        assertTrue(err.toString().contains("use --standalone"), err.toString());
+        assertEquals(ExitStatus.OK, format("-t", "mine", "-d", data, "-s", "-o", "listeners=CONTROLLER://:9093"));
+    }
+
+    @Test
+    void missingDirectoriesAreCreatedOnlyForANewNode() {
+        String metadata = "metadata.log.dir=" + folder.resolve("new/metadata");
+        String logs = "log.dirs=" + folder.resolve("new/logs");
+        assertEquals(ExitStatus.OK, format("-t", "mine", "-N", "-o", metadata, "-o", logs), err.toString());
+
+        assertEquals(ExitStatus.OK, format("-t", "mine", "-g", "-o", metadata, "-o", logs + "," + folder + "/lost"));
+        assertTrue(err.toString().contains("lost' of log.dirs does not exist"), err.toString());
+        assertFalse(Files.exists(folder.resolve("lost")));
+    }
+
+    @Test
+    void infoReportsWhetherTheDirectoriesAreFormatted() {
+        String data = folder.resolve("data").toString();
+        assertEquals(ExitStatus.VIOLATION, run("info", "-c", file.toString(), "-d", data));
+        assertEquals("Found problem:\n  " + data + " does not exist\n\n", out.toString());
+
+        assertEquals(ExitStatus.OK, run("random-uuid"));
+        String id = Uuid.parse(out.toString().strip()).toString();
+        format("-t", id, "-d", data);
+        assertEquals(ExitStatus.OK, run("info", "-c", file.toString(), "-d", data));
+        assertLinesMatch(List.of("Found log directory:", "  " + data, "",
+                "Found metadata: \\{cluster.id=" + id + ", directory.id=.{22}, node.id=2, version=1}", ""),
+                out.toString().lines().toList());
+
+        assertEquals(ExitStatus.VIOLATION, run("info", "-c", file.toString(), "-d", data, "-o", "node.id=1"));
+        assertTrue(out.toString().contains("belongs to node 2"), out.toString());
+    }
+
+    private void useBootstrapServers(String servers) throws IOException {
+        file = Files.write(folder.resolve("dynamic.properties"), List.of("process.roles=controller", "node.id=2",
+                "listeners=CONTROLLER://localhost:9093", "controller.listener.names=CONTROLLER",
+                "controller.quorum.bootstrap.servers=" + servers));
     }
 }

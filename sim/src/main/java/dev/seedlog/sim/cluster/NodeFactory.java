@@ -4,6 +4,7 @@ import dev.seedlog.env.NodeProgram;
 import dev.seedlog.metadata.ClusterFeatures;
 import dev.seedlog.node.FormatOptions;
 import dev.seedlog.node.FormatProgram;
+import dev.seedlog.node.InitialVoters;
 import dev.seedlog.node.Topology;
 import dev.seedlog.quorum.QuorumObserver;
 import dev.seedlog.record.CodecInstances;
@@ -34,6 +35,7 @@ public interface NodeFactory {
     default NodeProgram format(Map<String, String> settings, ClusterFeatures features) {
         return new FormatProgram(SeedlogNodes.config(settings), CodecInstances.pureJava(),
                 new FormatOptions(CLUSTER_ID,
-                        !settings.containsKey(Topology.STATIC_VOTERS), false, features, List.of()));
+                        settings.containsKey(Topology.STATIC_VOTERS) ? InitialVoters.NONE : InitialVoters.STANDALONE,
+                        false, features, List.of()));
     }
 }

@@ -3,7 +3,6 @@ package dev.seedlog.sim.draw;
 import dev.seedlog.env.RandomSource;
 import dev.seedlog.metadata.ClusterFeatures;
 import dev.seedlog.metadata.SupportedFeatures;
-import java.util.List;
 import java.util.Map;
 
 /**
@@ -28,7 +27,7 @@ final class BudgetDraw {
         if (plan.topology().replicas() > 1 && isEligibleKept(ClusterFeatures.byDefault(features.version()))
                 && (!settings.flushedAcks() || losesDisks)) {
             ClusterFeatures eligible = isEligibleKept(features) ? features
-                    : features.with(List.of(SupportedFeatures.ELIGIBLE_LEADER_REPLICAS + "=1"));
+                    : features.with(SupportedFeatures.ELIGIBLE_LEADER_REPLICAS, 1);
             return new Plan(plan.topology().withReplication(MIN_ISR, "2"), settings.withFeatures(eligible),
                     plan.workload(), plan.faults(), plan.noiseSeed());
         }

@@ -6,7 +6,6 @@ import dev.seedlog.env.RandomSource;
 import dev.seedlog.metadata.ClusterFeatures;
 import dev.seedlog.metadata.MetadataVersion;
 import dev.seedlog.metadata.SupportedFeatures;
-import java.util.List;
 
 /**
  * Draws the initial features of a cluster. Most have the defaults, some have no eligible leader replicas, and some an
@@ -30,7 +29,7 @@ final class FeatureDraw {
             RunSettings settings) {
         ClusterFeatures features = ClusterFeatures.byDefault(version(versions, lowest(topology, settings)));
         return eligible.nextInt(100) < WITHOUT_ELIGIBLE_PERCENT
-                ? features.with(List.of(SupportedFeatures.ELIGIBLE_LEADER_REPLICAS + "=0")) : features;
+                ? features.with(SupportedFeatures.ELIGIBLE_LEADER_REPLICAS, 0) : features;
     }
 
     private static MetadataVersion version(RandomSource random, MetadataVersion lowest) {

@@ -9,6 +9,7 @@ import dev.seedlog.metadata.ClusterFeatures;
 import dev.seedlog.metadata.MetadataRecord;
 import dev.seedlog.metadata.ScramCredentialText;
 import dev.seedlog.node.FormatOptions;
+import dev.seedlog.node.InitialVoters;
 import dev.seedlog.testkit.SeedlogCluster;
 import dev.seedlog.testkit.SimulatedCluster;
 import dev.seedlog.testkit.SimulatedNode;
@@ -62,7 +63,7 @@ class NodesLogInTest {
                 ScramCredentialText.parse("SCRAM-SHA-512=[name=node,password=first]", random),
                 ScramCredentialText.parse("SCRAM-SHA-256=[name=app,password=app]", random));
         FormatOptions options =
-                new FormatOptions(cluster.clusterId(), false, false, ClusterFeatures.LATEST, credentials);
+                new FormatOptions(cluster.clusterId(), InitialVoters.NONE, false, ClusterFeatures.LATEST, credentials);
         cluster.controllers().forEach(controller -> controller.format(options));
         cluster.nodes().forEach(SimulatedNode::start);
         cluster.awaitServing();

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 
 import dev.seedlog.node.FormatOptions;
+import dev.seedlog.node.InitialVoters;
 import dev.seedlog.testkit.SeedlogCluster;
 import dev.seedlog.testkit.SimulatedCluster;
 import dev.seedlog.testkit.SimulatedNode;
@@ -116,7 +117,7 @@ class SeveralNodesTest {
     void aNodeOfAnotherClusterStopsWithAnError() {
         try (SimulatedCluster cluster = threeControllersTwoBrokers(8).build()) {
             SimulatedNode stranger = cluster.node(5);
-            stranger.format(new FormatOptions("another-cluster", false, false));
+            stranger.format(new FormatOptions("another-cluster", InitialVoters.NONE));
             cluster.controllers().forEach(SimulatedNode::format);
             cluster.nodes().forEach(SimulatedNode::start);
             stranger.awaitExit().retire();
@@ -193,7 +194,7 @@ class SeveralNodesTest {
     void aSingleNodeStartsAfterFormattingWithoutStandalone() {
         try (SimulatedCluster cluster =
                 SeedlogCluster.simulated(1).config("controller.quorum.bootstrap.servers", "broker:9093").build()) {
-            cluster.node(1).format(new FormatOptions(cluster.clusterId(), false, false)).start().awaitServing();
+            cluster.node(1).format(new FormatOptions(cluster.clusterId(), InitialVoters.NONE)).start().awaitServing();
         }
     }
 }

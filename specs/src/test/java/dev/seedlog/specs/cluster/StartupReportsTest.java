@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.seedlog.base.Nanos;
 import dev.seedlog.env.OpenMode;
 import dev.seedlog.node.FormatOptions;
+import dev.seedlog.node.InitialVoters;
 import dev.seedlog.node.ToolShard;
 import dev.seedlog.quorum.QuorumObserver;
 import dev.seedlog.simworld.SimOptions;
@@ -132,7 +133,7 @@ class StartupReportsTest {
     void theOnlyVoterStartsWithoutItsVotersSetting() {
         try (SimulatedCluster cluster =
                 SeedlogCluster.simulated(6).config("controller.quorum.voters", "1@broker:9093").build()) {
-            cluster.node(1).format(new FormatOptions(cluster.clusterId(), false, false)).start().awaitServing();
+            cluster.node(1).format(new FormatOptions(cluster.clusterId(), InitialVoters.NONE)).start().awaitServing();
             createTopicThrough(cluster.node(1), "orders");
             cluster.node(1).kill();
             cluster.config("controller.quorum.voters", null);

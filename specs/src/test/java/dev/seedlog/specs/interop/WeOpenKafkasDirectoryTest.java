@@ -6,6 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.FeatureUpdate;
+import org.apache.kafka.clients.admin.UpdateFeaturesOptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -72,6 +76,23 @@ class WeOpenKafkasDirectoryTest {
             }
         }
         assertEquals(before, directory.contents());
+    }
+
+    @Test
+    void onlyTheFinalFeatureLevelsCount() throws Exception {
+        DataDirectory directory = new DataDirectory(folder);
+        directory.formatByKafka(List.of("--standalone"));
+        try (ForkedJvm kafka = directory.startKafka()) {
+            try (Admin admin = Admin.create(Map.of("bootstrap.servers", directory.bootstrap()))) {
+                FeatureUpdate disable = new FeatureUpdate((short) 0, FeatureUpdate.UpgradeType.SAFE_DOWNGRADE);
+                admin.updateFeatures(Map.of("group.version", disable, "share.version", disable, "streams.version",
+                        disable), new UpdateFeaturesOptions()).all().get();
+            }
+            kafka.terminate();
+        }
+        try (ForkedJvm seedlog = directory.startSeedlog()) {
+            assertEquals(0, seedlog.terminate(), seedlog.output());
+        }
     }
 
     private static void end(ForkedJvm process, boolean cleanly) {

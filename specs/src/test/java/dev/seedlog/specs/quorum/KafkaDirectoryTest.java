@@ -81,9 +81,9 @@ class KafkaDirectoryTest {
         return formatter;
     }
 
-    /** Starts the node on a copy of the directory that Kafka has formatted. */
-    private void startOnCopy() {
-        node.run((env, control) -> new ToolShard(() -> {
+    /** Starts a node on a copy of the directory that Kafka has formatted. */
+    private void startOnCopy(SimulatedNode target) {
+        target.run((env, control) -> new ToolShard(() -> {
             copyIn(env.disk());
             control.stopped();
         })).start();
@@ -102,7 +102,7 @@ class KafkaDirectoryTest {
     void aStaticVoterStartsOnAFormattedDirectory() throws Exception {
         withoutOtherFeatures(formatter()).run();
         node.config("controller.quorum.voters", STATIC_VOTERS);
-        startOnCopy();
+        startOnCopy(node);
         assertIsActiveWithDirectory(Uuid.ZERO);
         assertEquals(MetadataVersion.LATEST, node.awaitServing().metadata().metadataVersion());
     }
@@ -112,7 +112,7 @@ class KafkaDirectoryTest {
         withoutOtherFeatures(formatter()).setHasDynamicQuorum(true)
                 .setInitialControllers(DynamicVoters.parse("1@broker:9093:" + DIRECTORY_ID)).run();
         node.config("controller.quorum.bootstrap.servers", "broker:9093");
-        startOnCopy();
+        startOnCopy(node);
         assertIsActiveWithDirectory(Uuid.parse(DIRECTORY_ID));
     }
 
@@ -120,10 +120,20 @@ class KafkaDirectoryTest {
     void featuresThatAreNotImplementedAreRejectedByName() throws Exception {
         formatter().run();
         node.config("controller.quorum.voters", STATIC_VOTERS);
-        startOnCopy();
+        startOnCopy(node);
         node.awaitExit().retire();
         assertEquals(2, node.exitStatus());
         assertTrue(node.exitReason().contains("group.version"), node.exitReason());
+    }
+
+    @Test
+    void theFeaturesOfABrokersDirectoryAreThoseOfTheClusterThatItJoins() throws Exception {
+        try (SimulatedCluster joined = SeedlogCluster.simulated(2).controllers(1).brokers(1).build()) {
+            joined.node(1).format().start();
+            formatter().setNodeId(2).setClusterId(joined.clusterId()).run();
+            startOnCopy(joined.node(2));
+            assertEquals(0, joined.node(2).awaitServing().metadata().features().level("group.version"));
+        }
     }
 
     @Test

@@ -2,6 +2,8 @@ package dev.seedlog.cli.main;
 
 import dev.seedlog.cli.ClusterCommand;
 import dev.seedlog.cli.FormatCommand;
+import dev.seedlog.cli.InfoCommand;
+import dev.seedlog.cli.RandomUuidCommand;
 import dev.seedlog.cli.RecoverCommand;
 import dev.seedlog.cli.SeedlogCommand;
 import dev.seedlog.cli.StartCommand;
@@ -36,6 +38,8 @@ public final class Main {
         commands.put("cluster", () -> new ClusterCommand(Main.class));
         commands.put("topic", () -> ClientCommand.commandLine(TopicCommand.class, terminal));
         commands.put("format", FormatCommand::new);
+        commands.put("info", InfoCommand::new);
+        commands.put("random-uuid", RandomUuidCommand::new);
         commands.put("recover", RecoverCommand::new);
         return commands;
     }
