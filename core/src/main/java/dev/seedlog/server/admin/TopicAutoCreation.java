@@ -3,6 +3,7 @@ package dev.seedlog.server.admin;
 import dev.seedlog.base.Nanos;
 import dev.seedlog.controller.ClientCall;
 import dev.seedlog.controller.CreateTopicsHandler;
+import dev.seedlog.coordinator.InternalTopics;
 import dev.seedlog.env.Timer;
 import dev.seedlog.env.Timers;
 import dev.seedlog.forwarding.ControllerGateway;
@@ -71,7 +72,8 @@ final class TopicAutoCreation {
      */
     void create(RequestContext client, List<String> topics, Runnable then) {
         List<String> ofNode = topics.stream().filter(internal::containsKey).toList();
-        List<String> ofClient = topics.stream().filter(topic -> !internal.containsKey(topic)).toList();
+        // An internal topic whose coordinator is not served has no settings, and is not created.
+        List<String> ofClient = topics.stream().filter(topic -> !InternalTopics.contains(topic)).toList();
         submit(null, ofNode, client.guardTask(() -> submit(client, ofClient, then)));
     }
 

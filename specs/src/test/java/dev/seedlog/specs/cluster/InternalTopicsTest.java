@@ -28,6 +28,8 @@ import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.Payload;
 import dev.seedlog.wire.message.IncrementalAlterConfigsRequest;
 import dev.seedlog.wire.message.IncrementalAlterConfigsResponse;
+import dev.seedlog.wire.message.MetadataRequest;
+import dev.seedlog.wire.message.MetadataResponse;
 import dev.seedlog.wire.message.ProduceRequest;
 import dev.seedlog.wire.message.ProduceResponse;
 import java.util.ArrayList;
@@ -69,6 +71,17 @@ class InternalTopicsTest {
             assertEquals(ErrorCode.TOPIC_ALREADY_EXISTS, create(cluster, OFFSETS));
             assertEquals(INVALID_TOPIC_EXCEPTION, cluster.call(TopicCalls.addPartitions(OFFSETS, 3)).error());
             assertEquals(2, cluster.metadata().topics().topic(OFFSETS).partitionCount());
+        }
+    }
+
+    @Test
+    void aMetadataRequestDoesNotCreateTheTopicOfAMissingCoordinator() {
+        try (SimulatedCluster cluster = cluster().start()) {
+            var request = MetadataRequest.builder().allowAutoTopicCreation(true).topics(List.of(
+                    MetadataRequest.MetadataRequestTopic.builder().name("__share_group_state").build())).build();
+            assertEquals(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION.code(), cluster.node(2)
+                    .call(Api.METADATA, 12, request, MetadataResponse::read).topics().get(0).errorCode());
+            assertNull(cluster.metadata().topics().topic("__share_group_state"));
         }
     }
 
