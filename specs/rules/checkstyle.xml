@@ -48,11 +48,6 @@
     above, for one check and one file ("files" is Name\.java$), after a comment with the reason. SourceRulesTest fails
     for an exception without a reason, and for one that is not needed any more.
   -->
-  <!-- RealConnection is one state machine, from connecting a socket to closing it. -->
-  <module name="SuppressionSingleFilter">
-    <property name="checks" value="FileLength"/>
-    <property name="files" value="RealConnection\.java$"/>
-  </module>
   <!-- It carries out each kind of effect of the kernel, and each kind has a collaborator of its own. -->
   <module name="SuppressionSingleFilter">
     <property name="checks" value="ParameterNumber"/>

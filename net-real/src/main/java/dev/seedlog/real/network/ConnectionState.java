@@ -27,7 +27,7 @@ enum ConnectionState {
     /** Whether {@code next} may follow this state. */
     boolean mayBecome(ConnectionState next) {
         return switch (this) {
-            case NEW -> EnumSet.of(RESOLVING, CONNECTING, OPEN, FAILED, CLOSED).contains(next);
+            case NEW -> EnumSet.of(RESOLVING, OPEN, FAILED, CLOSED).contains(next);
             case RESOLVING -> EnumSet.of(CONNECTING, FAILED, CLOSED).contains(next);
             case CONNECTING -> EnumSet.of(CONNECTING, OPEN, DRAINING, FAILED, CLOSED).contains(next);
             case OPEN -> EnumSet.of(DRAINING, FAILED, CLOSED).contains(next);

@@ -11,8 +11,6 @@ import dev.seedlog.env.Connection;
 import dev.seedlog.env.ConnectionHandler;
 import dev.seedlog.env.Timer;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.SocketChannel;
 import java.util.concurrent.TimeUnit;
@@ -47,8 +45,8 @@ class RealConnection implements Connection, SelectableConnection {
     private SocketOutput output;
     private @Nullable SelectionKey key;
     private int interest;
-    private InetAddress @Nullable [] addresses;
-    private int nextAddress;
+    /** Null unless the connection is being opened. */
+    private @Nullable ConnectAttempts attempts;
 
     /** No more callbacks. */
     private boolean silent;
@@ -322,7 +320,7 @@ class RealConnection implements Connection, SelectableConnection {
             return;
         }
         become(silent ? ConnectionState.DRAINING : ConnectionState.OPEN);
-        addresses = null;
+        attempts = null;
         output = outputTo(channel);
         onEstablished();
         updateInterest();
@@ -414,51 +412,39 @@ class RealConnection implements Connection, SelectableConnection {
     }
 
     private void beginConnect() {
-        addresses = HostNames.withoutLookup(remote.host());
-        if (addresses == null) {
-            become(ConnectionState.RESOLVING);
-            sockets.lookUp(remote.host(), this::found);
-        } else {
-            connectNext();
-        }
-    }
-
-    private void found(InetAddress[] found) {
-        if (state == ConnectionState.RESOLVING) {
-            addresses = found;
-            connectNext();
-        }
+        become(ConnectionState.RESOLVING);
+        attempts = new ConnectAttempts(sockets, remote);
+        attempts.resolve(() -> {
+            if (state == ConnectionState.RESOLVING) {
+                connectNext();
+            }
+        });
     }
 
     private void connectNext() {
-        if (nextAddress == requireNonNull(addresses).length) {
-            fail(CloseReason.UNREACHABLE);
+        SocketChannel next = requireNonNull(attempts).next();
+        key = null;
+        if (next == null) {
+            fail(attempts.failure());
             return;
         }
         become(ConnectionState.CONNECTING);
-        key = null;
-        InetAddress address = addresses[nextAddress++];
+        channel = next;
+        interest = channel.isConnected() ? 0 : SelectionKey.OP_CONNECT;
         try {
-            channel = SocketChannel.open();
-            sockets.settings().apply(channel);
-            boolean connected = channel.connect(new InetSocketAddress(address, remote.port()));
-            interest = connected ? 0 : SelectionKey.OP_CONNECT;
             key = sockets.register(channel, interest, this);
-            if (connected) {
-                connectedNotice = true;
-                noticeLater();
-            }
         } catch (IOException | RuntimeException e) {
             connectFailed(e);
+            return;
+        }
+        if (channel.isConnected()) {
+            connectedNotice = true;
+            noticeLater();
         }
     }
 
-    private void connectFailed(Exception failed) {
-        if (nextAddress >= requireNonNull(addresses).length) {
-            fail(NetworkErrors.ofConnect(failed));
-            return;
-        }
-        CloseHelper.quietClose(channel);
+    private void connectFailed(Exception cause) {
+        requireNonNull(attempts).onFailed(channel, cause);
         connectNext();
     }
 
