@@ -36,9 +36,6 @@ abstract class AbstractCluster<N extends ClusterNode> implements SeedlogCluster 
     /** The time limit of every method that waits. */
     static final Duration TIMEOUT = Duration.ofSeconds(60);
 
-    /** The metric that is 1 on the active controller. */
-    static final String IS_ACTIVE = "kafka.controller:type=KafkaController,name=ActiveControllerCount";
-
     private static final String OFFSETS_TOPIC = "__consumer_offsets";
     private static final long CALL_TIMEOUT_NANOS = Duration.ofSeconds(45).toNanos();
     private static final ClientSettings ADMIN = new ClientSettings(

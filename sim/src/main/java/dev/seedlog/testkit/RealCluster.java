@@ -13,6 +13,8 @@ import dev.seedlog.quorum.QuorumObserver;
 import dev.seedlog.real.NodeStatus;
 import dev.seedlog.real.RealNode;
 import dev.seedlog.real.RealNodeOptions;
+import dev.seedlog.sim.cluster.ServerNode;
+import dev.seedlog.sim.live.ReservedPorts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -151,7 +153,8 @@ public final class RealCluster extends AbstractCluster<RealClusterNode> {
     public RealClusterNode activeController() {
         awaitUntil("a controller is active", () -> {
             int elected = quorum.lastElectedId();
-            return elected >= 0 && node(elected).isResponsive() && node(elected).metric(IS_ACTIVE) == 1;
+            return elected >= 0 && node(elected).isResponsive()
+                    && node(elected).metric(ServerNode.IS_ACTIVE_CONTROLLER) == 1;
         });
         return node(quorum.lastElectedId());
     }

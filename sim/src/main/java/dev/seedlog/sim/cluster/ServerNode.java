@@ -38,7 +38,8 @@ import org.jspecify.annotations.Nullable;
 /** A node under test: how it is started, and started again. */
 public final class ServerNode {
 
-    private static final String IS_ACTIVE_CONTROLLER =
+    /** The metric that is 1 on the active controller. */
+    public static final String IS_ACTIVE_CONTROLLER =
             "kafka.controller:type=KafkaController,name=ActiveControllerCount";
 
     private static final long SECTOR_BYTES = 512;

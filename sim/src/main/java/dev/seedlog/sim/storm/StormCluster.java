@@ -6,11 +6,9 @@ import dev.seedlog.base.HostPort;
 import dev.seedlog.cli.LocalCluster;
 import dev.seedlog.cli.NodeJvm;
 import dev.seedlog.node.Topology;
+import dev.seedlog.sim.live.ReservedPorts;
 import java.io.Closeable;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -22,9 +20,9 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,9 +33,6 @@ public final class StormCluster implements Closeable {
 
     /** The difference between the ports of a node and those of its proxies. */
     private static final int DETOUR = 2_000;
-    private static final int LOWEST_PORT = 20_000;
-    private static final int PORTS = 6_000;
-    private static final int TRIES = 1_000;
     private static final long READY_SECONDS = 90;
 
     /**
@@ -56,6 +51,7 @@ public final class StormCluster implements Closeable {
     }
 
     private final Parties parties;
+    private final ReservedPorts reserved = new ReservedPorts();
     private final LocalCluster.Ports ports;
     private final LocalCluster processes;
     private final Proxy proxy;
@@ -78,7 +74,8 @@ public final class StormCluster implements Closeable {
      */
     public StormCluster(int nodes, Path folder, NodeJvm jvm, List<String> overrides) throws IOException {
         this.parties = new Parties(nodes);
-        this.ports = freePorts(nodes);
+        this.ports = new LocalCluster.Ports(nodes,
+                reserved.reserve(first -> numbersOf(new LocalCluster.Ports(nodes, first, DETOUR))), DETOUR);
         this.firstReady = new CountDownLatch(nodes);
         this.processes = new LocalCluster(ports, folder, jvm, overrides, new Ears());
         this.proxy = new Proxy(parties);
@@ -89,28 +86,11 @@ public final class StormCluster implements Closeable {
         }
     }
 
-    /**
-     * Free ports outside of the system's range for outgoing connections, which could take one while its node is down.
-     */
-    private static LocalCluster.Ports freePorts(int nodes) throws IOException {
-        for (int i = 0; i < TRIES; i++) {
-            LocalCluster.Ports ports = new LocalCluster.Ports(nodes,
-                    LOWEST_PORT + ThreadLocalRandom.current().nextInt(PORTS), DETOUR);
-            if (ports.topology().members().stream().flatMap(node -> ports.listeners(node).stream())
-                    .allMatch(listener -> isFree(listener.bound().port()) && isFree(listener.advertised().port()))) {
-                return ports;
-            }
-        }
-        throw new IOException("there are no free ports");
-    }
-
-    private static boolean isFree(int port) {
-        try (ServerSocket socket = new ServerSocket()) {
-            socket.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
-            return true;
-        } catch (IOException e) {
-            return false;
-        }
+    /** The ports of all nodes and of their proxies. */
+    private static List<Integer> numbersOf(LocalCluster.Ports ports) {
+        return ports.topology().members().stream().flatMap(node -> ports.listeners(node).stream())
+                .flatMap(listener -> Stream.of(listener.bound().port(), listener.advertised().port())).distinct()
+                .toList();
     }
 
     /**
@@ -265,6 +245,7 @@ public final class StormCluster implements Closeable {
             processes.kill(node);
         }
         proxy.close();
+        reserved.close();
         if (disk != null) {
             try {
                 disk.close();

@@ -1,4 +1,4 @@
-package dev.seedlog.testkit;
+package dev.seedlog.sim.live;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -10,6 +10,7 @@ import java.net.ServerSocket;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.IntFunction;
 
 /**
  * The loopback ports of one cluster. A node keeps its ports while it is down, so that it restarts at the same address.
@@ -17,10 +18,9 @@ import java.util.concurrent.ThreadLocalRandom;
  * <p>The ports are below the range that operating systems use for outgoing connections. A bound UDP socket of the same
  * number marks each TCP port as taken. Clusters in this and in other JVMs see the mark, and it ends with its process.
  */
-final class ReservedPorts implements AutoCloseable {
+public final class ReservedPorts implements AutoCloseable {
 
     private static final int MIN_PORT = 10_000;
-    /** {@code seedlog storm} takes the ports from here on. */
     private static final int END_PORT = 20_000;
 
     private static final int MAX_ATTEMPTS = 1_000;
@@ -32,14 +32,28 @@ final class ReservedPorts implements AutoCloseable {
      *
      * @throws UncheckedIOException if there is none
      */
-    int next() {
+    public int next() {
+        return reserve(List::of);
+    }
+
+    /**
+     * Reserves a group of ports that follow from the first one, and returns that one.
+     *
+     * @param ports the ports that belong to a first port, at most 10,000 above it
+     * @throws UncheckedIOException if no such group is free
+     */
+    public int reserve(IntFunction<List<Integer>> ports) {
         IOException failure = new BindException();
+        int marked = marks.size();
         for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
-            int port = ThreadLocalRandom.current().nextInt(MIN_PORT, END_PORT);
+            int first = ThreadLocalRandom.current().nextInt(MIN_PORT, END_PORT);
             try {
-                marks.add(mark(new InetSocketAddress(InetAddress.getLoopbackAddress(), port)));
-                return port;
+                for (int port : ports.apply(first)) {
+                    marks.add(mark(new InetSocketAddress(InetAddress.getLoopbackAddress(), port)));
+                }
+                return first;
             } catch (IOException e) {
+                release(marks.subList(marked, marks.size()));
                 failure = e;
             }
         }
@@ -60,6 +74,11 @@ final class ReservedPorts implements AutoCloseable {
 
     @Override
     public void close() {
+        release(marks);
+    }
+
+    private static void release(List<DatagramSocket> marks) {
         marks.forEach(DatagramSocket::close);
+        marks.clear();
     }
 }
