@@ -73,7 +73,7 @@ final class DataPlane {
                 new ProducerBudget(NodeLimits.of(env, config).producerBytes() / owners.count(), env.clock());
         turns = new TurnBudget(config.config().getLong(BrokerConfigKeys.SEEDLOG_TURN_MAX_WORK),
                 env.timers(), env.faults(), env.probes());
-        LeaderAppender appender = new LeaderAppender(env.clock(), codecs, turns, producers);
+        LeaderAppender appender = new LeaderAppender(env.clock(), env.probes(), codecs, turns, producers);
         Replication replication =
                 Replication.of(toBrokers, config, metadata, controller, throttles, appender.topicMetrics());
         moves = new DirectoryMoves(all, replication.directories(), config.config(), env.clock(), env.timers());

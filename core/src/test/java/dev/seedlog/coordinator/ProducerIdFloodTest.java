@@ -58,7 +58,7 @@ class ProducerIdFloodTest {
         TransactionVerification verification = partition.leader().verificationOf(firstBatch(0), true);
         verification.decide(ErrorCode.NONE, false);
         abortAtTheLimitAndExpireAll();
-        assertEquals(ErrorCode.THROTTLING_QUOTA_EXCEEDED, append(firstBatch(0), verification));
+        assertEquals(ErrorCode.INVALID_PRODUCER_EPOCH, append(firstBatch(0), verification));
 
         TransactionVerification next = partition.leader().verificationOf(firstBatch(1), true);
         next.decide(ErrorCode.NONE, false);
@@ -72,7 +72,17 @@ class ProducerIdFloodTest {
         verification.await(outcomes::add);
         abortAtTheLimitAndExpireAll();
         verification.decide(ErrorCode.NONE, false);
-        assertEquals(List.of(ErrorCode.THROTTLING_QUOTA_EXCEEDED), outcomes);
+        assertEquals(List.of(ErrorCode.INVALID_PRODUCER_EPOCH), outcomes);
+    }
+
+    @Test
+    void theMarkerOfAnotherProducerDoesNotVoidAVerification() {
+        TransactionVerification verification = partition.leader().verificationOf(6, (short) 0, true);
+        List<ErrorCode> outcomes = new ArrayList<>();
+        verification.await(outcomes::add);
+        abortAtTheLimitAndExpireAll();
+        verification.decide(ErrorCode.NONE, false);
+        assertEquals(List.of(ErrorCode.NONE), outcomes);
     }
 
     /** Aborts the transaction of producer 5 in epoch 0. */

@@ -51,7 +51,8 @@ public final class LoneBroker {
                 ReplicaFetcherManager.NONE, new ReplicationThrottle(clock, 1, 1, () -> {}));
         return new Replicas(brokerId, directories, configs(minInsyncReplicas, () -> false),
                 clock,
-                new LeaderAppender(clock, codecs, new TurnBudget(Integer.MAX_VALUE, timers, Faults.NONE, Probes.NONE),
+                new LeaderAppender(clock, Probes.NONE, codecs,
+                        new TurnBudget(Integer.MAX_VALUE, timers, Faults.NONE, Probes.NONE),
                         new ProducerBudget(producerBytes, clock)),
                 PartitionOwners.ONLY, replication,
                 new DirectoryMoves(directories, DirectoryReports.NONE, Config.of(List.of()), clock, timers));

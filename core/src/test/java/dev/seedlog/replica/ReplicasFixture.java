@@ -63,7 +63,7 @@ final class ReplicasFixture {
     int minInsyncReplicas = 1;
     boolean flushedAcks;
     private final TopicConfigs configs = LoneBroker.configs(() -> minInsyncReplicas, () -> flushedAcks);
-    final LeaderAppender appender = new LeaderAppender(clock, new Codecs(CodecInstances.pureJava()),
+    final LeaderAppender appender = new LeaderAppender(clock, Probes.NONE, new Codecs(CodecInstances.pureJava()),
             new TurnBudget(Integer.MAX_VALUE, timers, Faults.NONE, Probes.NONE),
             new ProducerBudget(Integer.MAX_VALUE, clock));
     final ReplicationThrottle sending = new ReplicationThrottle(clock, 10, 1, () -> {});

@@ -6,6 +6,7 @@ import dev.seedlog.base.BufferSlice;
 import dev.seedlog.base.Invariant;
 import dev.seedlog.base.InvariantViolation;
 import dev.seedlog.env.Clock;
+import dev.seedlog.env.Probes;
 import dev.seedlog.log.append.AppendOrigin;
 import dev.seedlog.log.append.AppendResult;
 import dev.seedlog.log.append.AppendStatus;
@@ -29,6 +30,7 @@ import org.jspecify.annotations.Nullable;
 public final class LeaderAppender {
 
     private final Clock clock;
+    private final Probes probes;
     private final TurnBudget budget;
     private final ProducerBudget producers;
     private final BrokerTopicMetrics topicMetrics;
@@ -40,8 +42,9 @@ public final class LeaderAppender {
     private final BatchBuilder builder;
 
     /** Creates the appender with a shard's codecs and budgets. */
-    public LeaderAppender(Clock clock, Codecs codecs, TurnBudget budget, ProducerBudget producers) {
+    public LeaderAppender(Clock clock, Probes probes, Codecs codecs, TurnBudget budget, ProducerBudget producers) {
         this.clock = clock;
+        this.probes = probes;
         this.budget = budget;
         this.producers = producers;
         this.topicMetrics = new BrokerTopicMetrics(clock);
@@ -111,11 +114,7 @@ public final class LeaderAppender {
         if (overLimit != null) {
             return overLimit;
         }
-        AppendOutcome outcome = queue(leader, stored, AppendOrigin.CLIENT, prepared.isLogAppendTime());
-        if (verification != null && outcome.accepted()) {
-            verification.finish();
-        }
-        return outcome;
+        return queue(leader, stored, AppendOrigin.CLIENT, prepared.isLogAppendTime());
     }
 
     @Nullable AppendOutcome admitProducer(PartitionLeader leader, long producerId) {
@@ -176,16 +175,25 @@ public final class LeaderAppender {
                 return AppendOutcome.rejected(ErrorCode.forCode(status.errorCode()), null);
             }
         }
-        // An unknown producer has no transaction here, so the log need not remember it. A batch is appended all the
-        // same: only its commit proves that no other replica can still bring records of that transaction.
-        TransactionMarker written =
-                admitProducer(leader, marker.producerId()) == null ? marker : marker.withoutProducer();
-        AppendOutcome outcome = queue(leader, written.toBatch(builder, clock.epochMillis()),
+        AppendOutcome outcome = queue(leader, withinLimit(leader, marker).toBatch(builder, clock.epochMillis()),
                 AppendOrigin.COORDINATOR, false);
         if (outcome.accepted()) {
-            leader.verifications().onMarker(marker.producerId());
+            leader.verifications().onMarker(marker);
         }
         return outcome;
+    }
+
+    /**
+     * The marker as the log gets it. A producer that the log does not know has no transaction here, so at the limit of
+     * producers its id is left out. A batch is appended all the same: only its commit proves that no other replica can
+     * still bring records of that transaction.
+     */
+    private TransactionMarker withinLimit(PartitionLeader leader, TransactionMarker marker) {
+        if (admitProducer(leader, marker.producerId()) == null) {
+            return marker;
+        }
+        probes.hit("replica.marker.without-producer");
+        return marker.withoutProducer();
     }
 
     AppendOutcome appendInternal(PartitionLeader leader, BufferSlice batch) {

@@ -5,7 +5,6 @@ import dev.seedlog.record.Sequences;
 import dev.seedlog.wire.ErrorCode;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -13,33 +12,30 @@ import org.jspecify.annotations.Nullable;
  * The question whether a partition belongs to a producer's open transaction (KIP-890). The transaction coordinator is
  * asked before the first batch of a transaction in a partition. This batch and those after it wait here, in order.
  *
- * <p>A marker that is written meanwhile makes the response void, because it may have ended this transaction
- * (KAFKA-14884). With an epoch for each transaction, a marker of the previous one does not invalidate the verification
- * (KAFKA-18575). The log then fences a late batch by the marker's epoch, which a marker without its producer lacks.
+ * <p>A verification lasts until the marker of its transaction, which voids it: a batch that still waits would otherwise
+ * open a transaction that no marker ends (KAFKA-14884). With an epoch for each transaction, the marker of the previous
+ * one does not void it (KAFKA-18575).
  */
 public final class TransactionVerification {
 
     private final long producerId;
     private final short producerEpoch;
     private final boolean hasOwnEpoch;
-    private final BooleanSupplier mayHaveMissedMarker;
-    private final Consumer<TransactionVerification> onFinished;
+    private final Consumer<TransactionVerification> onVoid;
     private final List<Consumer<ErrorCode>> waiting = new ArrayList<>(1);
     private int firstSequence;
     private boolean isAsked;
-    private boolean isVoid;
-    private boolean isFinished;
+    /** The error for all batches that still have this verification; NONE until it is void. */
+    private ErrorCode voidedWith = ErrorCode.NONE;
 
     /**
      * A verification that was not sent yet.
      *
-     * @param mayHaveMissedMarker whether a marker without its producer may have ended the transaction since now
-     * @param onFinished runs when the producer will not request it again
+     * @param onVoid runs when it admits no more batches
      */
     TransactionVerification(long producerId, short producerEpoch, int baseSequence, boolean hasOwnEpoch,
-            BooleanSupplier mayHaveMissedMarker, Consumer<TransactionVerification> onFinished) {
-        this.mayHaveMissedMarker = mayHaveMissedMarker;
-        this.onFinished = onFinished;
+            Consumer<TransactionVerification> onVoid) {
+        this.onVoid = onVoid;
         this.producerId = producerId;
         this.producerEpoch = producerEpoch;
         this.firstSequence = baseSequence;
@@ -74,27 +70,19 @@ public final class TransactionVerification {
      */
     public void decide(ErrorCode error, boolean isRetriable) {
         isAsked = false;
-        if (hasOwnEpoch || error != ErrorCode.NONE && !isRetriable) {
-            finish();
+        // Without an epoch for each transaction, the first sequence number has to outlast a retry.
+        if (error != ErrorCode.NONE && (hasOwnEpoch || !isRetriable)) {
+            voidWith(error);
         }
         List<Consumer<ErrorCode>> decided = List.copyOf(waiting);
         waiting.clear();
-        ErrorCode outcome = error == ErrorCode.NONE ? errorByMarkers() : error;
+        ErrorCode outcome = error == ErrorCode.NONE ? voidedWith : error;
         decided.forEach(waiter -> waiter.accept(outcome));
     }
 
-    /** The missed marker may be another producer's, so that error is retriable. The retry is verified again. */
-    private ErrorCode errorByMarkers() {
-        if (isVoid) {
-            return ErrorCode.INVALID_TXN_STATE;
-        }
-        return hasOwnEpoch && mayHaveMissedMarker.getAsBoolean() ? ErrorCode.THROTTLING_QUOTA_EXCEEDED : ErrorCode.NONE;
-    }
-
-    /** The transaction has begun in the partition, or will not. */
-    void finish() {
-        isFinished = true;
-        onFinished.accept(this);
+    private void voidWith(ErrorCode error) {
+        voidedWith = error;
+        onVoid.accept(this);
     }
 
     void saw(int baseSequence) {
@@ -103,14 +91,13 @@ public final class TransactionVerification {
         }
     }
 
-    /** A marker of the producer was written. */
-    void onMarker() {
-        isVoid = !hasOwnEpoch;
-    }
-
-    /** Whether the response counts no more. */
-    boolean isVoid() {
-        return isVoid;
+    /** A marker of the producer was written, or the producer has begun a later epoch. */
+    void onTransactionEnded(short nextEpoch) {
+        if (!hasOwnEpoch) {
+            voidWith(ErrorCode.INVALID_TXN_STATE);
+        } else if (nextEpoch > producerEpoch) {
+            voidWith(ErrorCode.INVALID_PRODUCER_EPOCH);
+        }
     }
 
     /**
@@ -119,10 +106,8 @@ public final class TransactionVerification {
      * (KAFKA-18202). The log checks the sequences of a known producer, whose lowest one may be a delayed duplicate.
      */
     @Nullable ErrorCode rejectionOf(RecordBatch batch, boolean isProducerKnown) {
-        // A deferred batch may come after the verification has finished. No marker has voided it since.
-        ErrorCode error = isFinished && !hasOwnEpoch ? ErrorCode.INVALID_TXN_STATE : errorByMarkers();
-        if (error != ErrorCode.NONE) {
-            return error;
+        if (voidedWith != ErrorCode.NONE) {
+            return voidedWith;
         }
         boolean isFirst = hasOwnEpoch ? batch.baseSequence() == 0
                 : !Sequences.isBefore(firstSequence, batch.baseSequence());

@@ -4,16 +4,16 @@ import static java.util.Objects.requireNonNull;
 
 import dev.seedlog.log.producer.ProducerStates;
 import java.util.TreeMap;
-import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** The producers whose next transaction in a partition has to be verified first, or is being verified. */
+/**
+ * The verifications of a partition, one for each producer, each from the first batch of a transaction to its marker.
+ */
 final class TransactionVerifications {
 
     private final ProducerStates producers;
     /** Null until the first transaction: most partitions have none. */
     private @Nullable TreeMap<Long, TransactionVerification> byProducer;
-    private long markersWithoutProducer;
 
     TransactionVerifications(ProducerStates producers) {
         this.producers = producers;
@@ -30,48 +30,28 @@ final class TransactionVerifications {
         TransactionVerification known = byProducer.get(producerId);
         if (known != null && known.producerEpoch() > producerEpoch) {
             // A late batch of a fenced epoch. The coordinator rejects it.
-            return new TransactionVerification(producerId, producerEpoch, baseSequence, hasOwnEpoch,
-                    watchMarkers(producerId), any -> {});
+            return new TransactionVerification(producerId, producerEpoch, baseSequence, hasOwnEpoch, any -> {});
         }
         if (known == null || known.producerEpoch() < producerEpoch) {
             if (known != null) {
-                known.onMarker();
+                known.onTransactionEnded(producerEpoch);
             }
-            known = new TransactionVerification(producerId, producerEpoch, baseSequence, hasOwnEpoch,
-                    watchMarkers(producerId), this::remove);
+            known = new TransactionVerification(producerId, producerEpoch, baseSequence, hasOwnEpoch, this::remove);
             byProducer.put(producerId, known);
         }
         known.saw(baseSequence);
         return known;
     }
 
-    /**
-     * Whether a marker of this producer may have been written without its id since this call. That only happens to
-     * unknown producers. The markers are counted, because the verification of a deferred batch is no longer in the map.
-     */
-    private BooleanSupplier watchMarkers(long producerId) {
-        long before = markersWithoutProducer;
-        boolean wasKnown = producers.isKnown(producerId);
-        return () -> markersWithoutProducer != before && !(wasKnown && producers.isKnown(producerId));
+    private void remove(TransactionVerification voided) {
+        requireNonNull(byProducer).remove(voided.producerId(), voided);
     }
 
-    private void remove(TransactionVerification finished) {
-        if (requireNonNull(byProducer).get(finished.producerId()) == finished) {
-            byProducer.remove(finished.producerId());
-        }
-    }
-
-    /** A marker of a producer was written. It lacks the id if the log still does not know the producer. */
-    void onMarker(long producerId) {
-        if (!producers.isKnown(producerId)) {
-            markersWithoutProducer++;
-        }
-        TransactionVerification known = byProducer == null ? null : byProducer.get(producerId);
+    /** The transaction of a marker has ended in this partition, whether or not the log knows its producer. */
+    void onMarker(TransactionMarker marker) {
+        TransactionVerification known = byProducer == null ? null : byProducer.get(marker.producerId());
         if (known != null) {
-            known.onMarker();
-            if (known.isVoid()) {
-                requireNonNull(byProducer).remove(producerId);
-            }
+            known.onTransactionEnded(marker.producerEpoch());
         }
     }
 }

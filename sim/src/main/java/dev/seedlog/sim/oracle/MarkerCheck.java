@@ -16,7 +16,10 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Checks that each partition has the transaction markers that the coordinator has decided, in the same order. */
+/**
+ * Checks that each partition has the transaction markers that the coordinator has decided, in the same order. At the
+ * limit of producer ids, a marker lacks its producer. It then stands for one decided marker with the same outcome.
+ */
 final class MarkerCheck {
 
     static final String DECISIONS_TOPIC = "__transaction_state";
@@ -26,6 +29,9 @@ final class MarkerCheck {
     private final Map<Writer, List<Marker>> decided = new LinkedHashMap<>();
     /** The decided transactions whose markers may still be missing, by transactional id. */
     private final Map<String, Transaction> prepared = new LinkedHashMap<>();
+
+    /** The outcomes of the markers without a producer: true for a commit. */
+    private final Map<TopicPartition, List<Boolean>> withoutProducer = new LinkedHashMap<>();
 
     private record Writer(TopicPartition partition, long producerId) {
     }
@@ -38,8 +44,13 @@ final class MarkerCheck {
         if (partition.topic().equals(DECISIONS_TOPIC)) {
             readDecision(codec.read(requireNonNull(record.key()), record.hasValue() ? record.value() : null));
         } else if (record.batch().isControl()) {
-            add(written, new Writer(partition, record.batch().producerId()), new Marker(record.batch().producerEpoch(),
-                    ControlRecordType.of(record) == ControlRecordType.COMMIT));
+            boolean isCommit = ControlRecordType.of(record) == ControlRecordType.COMMIT;
+            if (record.batch().hasProducerId()) {
+                add(written, new Writer(partition, record.batch().producerId()),
+                        new Marker(record.batch().producerEpoch(), isCommit));
+            } else {
+                withoutProducer.computeIfAbsent(partition, unseen -> new ArrayList<>()).add(isCommit);
+            }
         }
     }
 
@@ -73,10 +84,24 @@ final class MarkerCheck {
         Stream.concat(written.keySet().stream(), decided.keySet().stream()).distinct().forEach(writer -> {
             List<Marker> found = written.getOrDefault(writer, List.of());
             List<Marker> expected = decided.getOrDefault(writer, List.of());
-            if (recorder.isTransactional(writer.partition.topic()) && !found.equals(expected)) {
+            if (recorder.isTransactional(writer.partition.topic()) && !accountsFor(writer.partition, found, expected)) {
                 recorder.broken("wrong-marker", writer.partition + " has these markers of producer "
                         + writer.producerId + ": " + found + ", and its coordinator decided " + expected);
             }
         });
+    }
+
+    /** Whether the found markers are the expected ones. Each that is missing uses up a marker without a producer. */
+    private boolean accountsFor(TopicPartition partition, List<Marker> found, List<Marker> expected) {
+        List<Boolean> unused = withoutProducer.getOrDefault(partition, new ArrayList<>());
+        int matched = 0;
+        for (Marker marker : expected) {
+            if (matched < found.size() && found.get(matched).equals(marker)) {
+                matched++;
+            } else if (!unused.remove(Boolean.valueOf(marker.isCommit))) {
+                return false;
+            }
+        }
+        return matched == found.size();
     }
 }

@@ -37,13 +37,16 @@ final class TestClients {
     /** Starts a client that uses at most these versions of some APIs. */
     static SimNode start(SimulatedCluster cluster, String name, Map<Api, Short> maxVersions,
             BiConsumer<ShardEnv, ClusterClient> onStart) {
-        return cluster.startClient(name + "-" + cluster.world().nodes().size(), program(name, maxVersions, onStart));
+        return cluster.startClient(name + "-" + cluster.world().nodes().size(),
+                new ClientProgram(cluster.brokerAddresses(), settings(name, maxVersions), onStart));
     }
 
     /** A client of whatever listens at {@code broker:9092}. */
     static NodeProgram program(String name, Map<Api, Short> maxVersions, BiConsumer<ShardEnv, ClusterClient> onStart) {
-        ClientSettings settings = new ClientSettings(name, Nanos.ofSeconds(10), Nanos.ofMillis(10),
-                Nanos.ofMillis(500), maxVersions);
-        return new ClientProgram(BROKER, settings, onStart);
+        return new ClientProgram(BROKER, settings(name, maxVersions), onStart);
+    }
+
+    private static ClientSettings settings(String name, Map<Api, Short> maxVersions) {
+        return new ClientSettings(name, Nanos.ofSeconds(10), Nanos.ofMillis(10), Nanos.ofMillis(500), maxVersions);
     }
 }

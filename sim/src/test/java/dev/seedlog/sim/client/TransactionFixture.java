@@ -15,7 +15,6 @@ import dev.seedlog.client.ProducerBatch;
 import dev.seedlog.client.ProducerListener;
 import dev.seedlog.client.ProducerSession;
 import dev.seedlog.client.ProducerSettings;
-import dev.seedlog.client.TopicCalls;
 import dev.seedlog.client.TransactionListener;
 import dev.seedlog.client.TransactionSettings;
 import dev.seedlog.client.TransactionalProducer;
@@ -43,9 +42,8 @@ final class TransactionFixture implements AutoCloseable {
     static final FetcherSettings FETCHING = new FetcherSettings(500, 1, 1 << 20, 1 << 20, true, 20_000_000);
     private static final long BACKOFF_NANOS = 20_000_000;
 
-    final SimulatedCluster cluster = TestClients.singleBroker().config("transaction.state.log.num.partitions", "1")
-            .config("producer.id.expiration.ms", "20000").config("log.retention.check.interval.ms", "1000").start();
-    final SimulatedNode broker = cluster.node(1);
+    final SimulatedCluster cluster;
+    final SimulatedNode broker;
     /** Sends the requests of a client or a coordinator that arrive too late, too early or twice. */
     final SingleRequests late;
     private final Codecs codecs = new Codecs(CodecInstances.pureJava());
@@ -57,11 +55,18 @@ final class TransactionFixture implements AutoCloseable {
 
     /** Uses a level of {@code transaction.version}: 0 for the first protocol, 2 for the second. */
     TransactionFixture(int transactionVersion) {
+        this(TestClients.singleBroker(), 1, transactionVersion);
+    }
+
+    /** Uses another cluster, in which {@code orders} has this many replicas. */
+    TransactionFixture(SimulatedCluster.Builder builder, int replicas, int transactionVersion) {
+        cluster = builder.topic("orders", 2, replicas).config("transaction.state.log.num.partitions", "1")
+                .config("producer.id.expiration.ms", "20000").config("log.retention.check.interval.ms", "1000").start();
+        broker = cluster.node(1);
         if (transactionVersion < 2) {
             assertEquals(ErrorCode.NONE, cluster.call(FeatureCalls.update("transaction.version",
                     (short) transactionVersion, FeatureCalls.Change.SAFE_DOWNGRADE)).error());
         }
-        assertEquals(ErrorCode.NONE, cluster.call(TopicCalls.create("orders", 2, (short) 1, Map.of())).error());
         late = new SingleRequests(cluster, codecs, transactionVersion);
     }
 

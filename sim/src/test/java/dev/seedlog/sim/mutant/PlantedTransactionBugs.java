@@ -38,9 +38,9 @@ final class PlantedTransactionBugs {
         private AlwaysVoid() {
         }
 
-        @Advice.OnMethodExit
-        static void exit(@Advice.FieldValue(value = "isVoid", readOnly = false) boolean isVoid) {
-            isVoid = true;
+        @Advice.OnMethodEnter
+        static void enter(@Advice.Argument(value = 0, readOnly = false) short nextEpoch) {
+            nextEpoch = Short.MAX_VALUE;
         }
     }
 

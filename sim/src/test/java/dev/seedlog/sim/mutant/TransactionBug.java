@@ -8,13 +8,14 @@ enum TransactionBug {
     DELAYED_END_OBEYED(Bug.in("machine.ProducerIdAndEpoch", "require/1", PlantedBugs.Nothing.class),
             "aDelayedEndOfATransactionDoesNotEndTheNextOne"),
     /** A marker does not void a verification that is on its way (KAFKA-14884). */
-    VERIFIED_FOREVER(Bug.in("replica.leader.TransactionVerification", "onMarker/0", PlantedBugs.Nothing.class),
+    VERIFIED_FOREVER(Bug.in("replica.leader.TransactionVerification", "onTransactionEnded/1",
+            PlantedBugs.Nothing.class),
             "aVerifiedBatchIsNotAppendedAfterTheMarkerOfItsTransaction"),
     /** A marker that is written already is rejected because of its epoch (KAFKA-19999). */
     REPEATED_MARKER_REJECTED(Bug.in("log.producer.ProducerStates", "checkRaisedEpoch/2",
             PlantedTransactionBugs.RepeatedRejected.class), "aMarkerWhoseResponseWasLostIsAcceptedAgain"),
     /** The marker of a transaction voids the verification of the next one (KAFKA-18575). */
-    VOID_BY_EARLIER_MARKER(Bug.in("replica.leader.TransactionVerification", "onMarker/0",
+    VOID_BY_EARLIER_MARKER(Bug.in("replica.leader.TransactionVerification", "onTransactionEnded/1",
             PlantedTransactionBugs.AlwaysVoid.class), "aTransactionBeginsWhileTheMarkersOfTheLastOneAreWritten"),
     /** A group coordinator acknowledges a marker without applying the offsets of the transaction (KAFKA-17507). */
     OFFSETS_STAY_PENDING(Bug.in("group.machine.GroupMachine", "transactionEnded/2", PlantedBugs.Nothing.class),
