@@ -2,6 +2,7 @@ package dev.seedlog.client;
 
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.record.RecordReader;
+import dev.seedlog.wire.ErrorCode;
 
 /** Callbacks of a {@link Fetcher}. */
 public interface FetchListener {
@@ -35,6 +36,10 @@ public interface FetchListener {
      * assigned with.
      */
     default void onTopicReplaced(TopicPartition partition) {
+    }
+
+    /** A broker returned an error for the partition. The fetcher retries, whatever the error is. */
+    default void onError(TopicPartition partition, ErrorCode error) {
     }
 
     /** A batch in the response is corrupt: its checksum or a length is wrong. */

@@ -49,13 +49,13 @@ final class FetchRequests {
                 .topicId(view.topicId(topic)).partitions(partitions).build()));
         return FetchRequest.builder().replicaId(CONSUMER).maxWaitMs(settings.maxWaitMs())
                 .minBytes(settings.minBytes()).maxBytes(settings.maxBytes()).sessionId(session.id())
-                .sessionEpoch(session.epoch()).isolationLevel(isolation())
+                .sessionEpoch(session.epoch()).isolationLevel(isolation(settings.readCommitted()))
                 .rackId(settings.rack()).topics(topics)
                 .forgottenTopicsData(forgotten(session, fetched)).build();
     }
 
-    private byte isolation() {
-        return settings.readCommitted() ? READ_COMMITTED : 0;
+    static byte isolation(boolean readCommitted) {
+        return readCommitted ? READ_COMMITTED : 0;
     }
 
     private static List<ForgottenTopic> forgotten(FetchSessionHandler session, List<FetchState> fetched) {
@@ -79,6 +79,7 @@ final class FetchRequests {
         List<ListOffsetsTopic> topics = new ArrayList<>();
         byTopic.forEach((topic, partitions) -> topics.add(
                 ListOffsetsTopic.builder().name(topic).partitions(partitions).build()));
-        return ListOffsetsRequest.builder().replicaId(CONSUMER).isolationLevel(isolation()).topics(topics).build();
+        return ListOffsetsRequest.builder().replicaId(CONSUMER).isolationLevel(isolation(settings.readCommitted()))
+                .topics(topics).build();
     }
 }

@@ -18,6 +18,7 @@ final class FetchState {
     private final FetchedEpochs epochs = new FetchedEpochs();
     private long position;
     private boolean paused;
+    private boolean finished;
     private int preferred = LEADER;
     private long preferredUntilNanos;
     private Uuid topicId = Uuid.ZERO;
@@ -98,6 +99,15 @@ final class FetchState {
             topicId = id;
         }
         return replaced;
+    }
+
+    /** Whether the partition only keeps its position, and is not fetched any more. */
+    boolean finished() {
+        return finished;
+    }
+
+    void finish() {
+        finished = true;
     }
 
     /** Whether fetching is paused after an error. */

@@ -1,5 +1,7 @@
 package dev.seedlog.client;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.base.HostPort;
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.base.Uuid;
@@ -94,6 +96,11 @@ public final class Fetcher {
         }
     }
 
+    /** Stops fetching an assigned partition, but keeps its position for commits. */
+    void finish(TopicPartition partition) {
+        requireNonNull(states.get(partition)).finish();
+    }
+
     /** Stops fetching for good. */
     public void stop() {
         states.clear();
@@ -109,7 +116,7 @@ public final class Fetcher {
     public void advance() {
         noticeReplacedTopics();
         for (FetchState state : states.values()) {
-            if (!state.paused()) {
+            if (!state.paused() && !state.finished()) {
                 int follower = follower(state);
                 ClientChannel channel = follower == FetchState.LEADER
                         ? cluster.leaderChannel(state.partition()) : cluster.brokerChannel(follower);
@@ -286,6 +293,7 @@ public final class Fetcher {
                 state.moveTo(FetchState.UNKNOWN);
                 listener.onOutOfRange(partition, channel, asked);
             } else {
+                listener.onError(partition, error);
                 state.preferLeader();
                 cluster.requestMetadata();
                 if (!learnsLeader(partition, data.currentLeader(), endpoints)) {

@@ -26,14 +26,16 @@ final class IdempotentSessions implements ProducerSessions {
     private final ClusterClient cluster;
     private final long retryBackoffNanos;
     private final Consumer<ProducerSession> onSession;
+    private final Consumer<ErrorCode> onRejected;
     private final Timer retry;
     private boolean asking;
 
     IdempotentSessions(ShardEnv env, ClusterClient cluster, long retryBackoffNanos,
-            Consumer<ProducerSession> onSession) {
+            Consumer<ProducerSession> onSession, Consumer<ErrorCode> onRejected) {
         this.cluster = cluster;
         this.retryBackoffNanos = retryBackoffNanos;
         this.onSession = onSession;
+        this.onRejected = onRejected;
         this.retry = env.timers().create("producer id", this::request);
     }
 
@@ -69,11 +71,15 @@ final class IdempotentSessions implements ProducerSessions {
         public void onResponse(WireReader body, short version) {
             InitProducerIdResponse response = InitProducerIdResponse.read(body, version);
             asking = false;
-            if (ErrorCode.forCode(response.errorCode()) == ErrorCode.NONE) {
+            ErrorCode error = ErrorCode.forCode(response.errorCode());
+            if (error == ErrorCode.NONE) {
                 onSession.accept(new ProducerSession(response.producerId(), response.producerEpoch()));
             } else {
                 cluster.requestMetadata();
                 retry.startIn(retryBackoffNanos);
+                if (!error.isRetriable()) {
+                    onRejected.accept(error);
+                }
             }
         }
 

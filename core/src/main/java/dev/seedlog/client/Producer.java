@@ -60,7 +60,7 @@ public final class Producer {
                 producer -> new IdempotentSessions(env, cluster, settings.retryBackoffNanos(), session -> {
                     producer.begin(session);
                     producer.advance();
-                }));
+                }, listener::onSessionRejected));
     }
 
     /** A producer with another source of sessions. */
@@ -204,7 +204,8 @@ public final class Producer {
                     queue.takeSequences(batch.values().size()));
         }
         for (int i = 0; i < batch.values().size(); i++) {
-            builder.append(batch.timestampMs(), batch.key(i), batch.values().get(i));
+            ProducerRecord record = batch.records().get(i);
+            builder.append(record.timestampMs(), record.key(), batch.values().get(i), record.headers());
         }
         batch.built(session, BufferSlice.of(builder.build().toByteArray()));
     }
@@ -222,6 +223,7 @@ public final class Producer {
             queue.acknowledged(batch);
             listener.onAcked(batch, channel, error == ErrorCode.NONE ? response.baseOffset() : -1);
         } else {
+            batch.setLastError(error);
             queue.failed();
             rejected(queue, batch, error, response.currentLeader(), endpoints);
         }

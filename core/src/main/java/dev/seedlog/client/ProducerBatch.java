@@ -6,6 +6,7 @@ import dev.seedlog.base.BufferSlice;
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.base.Uuid;
 import dev.seedlog.record.Compression;
+import dev.seedlog.wire.ErrorCode;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -16,13 +17,13 @@ public final class ProducerBatch {
 
     private final TopicPartition partition;
     private final Compression compression;
-    private final long timestampMs;
-    private final List<BufferSlice> keys;
+    private final List<ProducerRecord> records;
     private final List<@Nullable BufferSlice> values;
     private @Nullable ProducerSession session;
     private Uuid topicId = Uuid.ZERO;
     private ClusterView.@Nullable Leader sentTo;
     private @Nullable BufferSlice bytes;
+    private ErrorCode lastError = ErrorCode.NONE;
     private int attempts;
     private boolean inFlight;
     private boolean mayBeAppended;
@@ -43,14 +44,30 @@ public final class ProducerBatch {
      */
     public ProducerBatch(TopicPartition partition, Compression compression, long timestampMs, List<BufferSlice> keys,
             List<@Nullable BufferSlice> values) {
+        this(partition, compression, recordsOf(partition, timestampMs, keys, values));
+    }
+
+    /** A batch of records, whatever partition they name. */
+    public ProducerBatch(TopicPartition partition, Compression compression, List<ProducerRecord> records) {
+        this.partition = partition;
+        this.compression = compression;
+        this.records = List.copyOf(records);
+        List<@Nullable BufferSlice> all = new ArrayList<>(records.size());
+        records.forEach(record -> all.add(record.value()));
+        this.values = Collections.unmodifiableList(all);
+    }
+
+    private static List<ProducerRecord> recordsOf(TopicPartition partition, long timestampMs, List<BufferSlice> keys,
+            List<@Nullable BufferSlice> values) {
         if (!keys.isEmpty() && keys.size() != values.size()) {
             throw new IllegalArgumentException(keys.size() + " keys for " + values.size() + " values");
         }
-        this.partition = partition;
-        this.compression = compression;
-        this.timestampMs = timestampMs;
-        this.keys = Collections.unmodifiableList(new ArrayList<>(keys));
-        this.values = Collections.unmodifiableList(new ArrayList<>(values));
+        List<ProducerRecord> records = new ArrayList<>(values.size());
+        for (int i = 0; i < values.size(); i++) {
+            records.add(new ProducerRecord(i, partition.partition(), timestampMs, keys.isEmpty() ? null : keys.get(i),
+                    values.get(i), List.of()));
+        }
+        return records;
     }
 
     public TopicPartition partition() {
@@ -62,9 +79,9 @@ public final class ProducerBatch {
         return compression;
     }
 
-    /** The timestamp of the records. */
-    public long timestampMs() {
-        return timestampMs;
+    /** The records in order. */
+    public List<ProducerRecord> records() {
+        return records;
     }
 
     /** The values of the records. */
@@ -74,7 +91,7 @@ public final class ProducerBatch {
 
     /** The key of a record. */
     public @Nullable BufferSlice key(int index) {
-        return keys.isEmpty() ? null : keys.get(index);
+        return records.get(index).key();
     }
 
     /**
@@ -98,6 +115,15 @@ public final class ProducerBatch {
     /** The number of attempts. */
     public int attempts() {
         return attempts;
+    }
+
+    /** The error in the last response that had one; {@code NONE} if there was none. */
+    public ErrorCode lastError() {
+        return lastError;
+    }
+
+    void setLastError(ErrorCode error) {
+        lastError = error;
     }
 
     /** The leader of the last attempt; null before the first one. */

@@ -8,6 +8,10 @@ public interface ProducerListener {
     /** The producer has a new id or epoch, so its sequence numbers begin at 0 again. */
     void onSession(ProducerSession session);
 
+    /** A broker rejected the request for a producer id with an error that is not retriable. The producer asks again. */
+    default void onSessionRejected(ErrorCode why) {
+    }
+
     /** An attempt is sent. {@link ProducerBatch#attempts()} includes it. */
     void onSending(ProducerBatch batch, ClientChannel channel);
 

@@ -72,12 +72,22 @@ public final class RecordCalls {
      * @param timestampMs a timestamp, {@link #LATEST}, {@link #EARLIEST} or {@link #MAX_TIMESTAMP}
      */
     public static AdminCall<Long> offset(TopicPartition partition, long timestampMs) {
+        return offset(partition, timestampMs, false);
+    }
+
+    /**
+     * Does the same as {@link #offset(TopicPartition, long)} with an isolation level.
+     *
+     * @param readCommitted whether the log ends at the last stable offset
+     */
+    public static AdminCall<Long> offset(TopicPartition partition, long timestampMs, boolean readCommitted) {
         ListOffsetsTopic topic = ListOffsetsTopic.builder().name(partition.topic()).partitions(List.of(
                 ListOffsetsPartition.builder().partitionIndex(partition.partition()).currentLeaderEpoch(NO_EPOCH)
                         .timestamp(timestampMs).build()))
                 .build();
         return new SimpleCall<>(Api.LIST_OFFSETS, new AdminCall.LeaderOf(partition),
-                version -> ListOffsetsRequest.builder().replicaId(ANY_CONSUMER).topics(List.of(topic)).build(),
+                version -> ListOffsetsRequest.builder().replicaId(ANY_CONSUMER)
+                        .isolationLevel(FetchRequests.isolation(readCommitted)).topics(List.of(topic)).build(),
                 (body, version) -> {
                     for (ListOffsetsTopicResponse about : ListOffsetsResponse.read(body, version).topics()) {
                         for (ListOffsetsPartitionResponse result : about.partitions()) {

@@ -2,6 +2,7 @@ package dev.seedlog.cli.client;
 
 import dev.seedlog.base.LateInit;
 import dev.seedlog.cli.ExitStatus;
+import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import picocli.CommandLine;
@@ -102,6 +103,18 @@ public abstract class ClientCommand implements Callable<Integer> {
     /** Prints a result as text, or as one line of JSON. */
     protected final void print(Printable result) {
         terminal.print(json ? result.json() + "\n" : result.text(terminal.isInteractive()));
+    }
+
+    /**
+     * Prints the changes that succeeded, if there are any.
+     *
+     * @throws CommandFailure if some failed
+     */
+    protected final void printOutcome(Table succeeded, List<CommandFailure> failures) {
+        if (!succeeded.isEmpty()) {
+            print(succeeded);
+        }
+        CommandFailure.throwAll(failures);
     }
 
     /** Prints a sentence that is no result to standard error. */

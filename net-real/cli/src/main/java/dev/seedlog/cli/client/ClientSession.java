@@ -28,6 +28,9 @@ import java.util.function.Consumer;
  */
 public final class ClientSession implements AutoCloseable {
 
+    /** The time that a command has after Ctrl-C to receive its last responses. */
+    public static final Duration GRACE_AFTER_INTERRUPT = Duration.ofSeconds(3);
+
     private final ConnectionSettings settings;
     private final CompletableFuture<Void> interruption;
     private final CompletableFuture<CommandFailure> fatal = new CompletableFuture<>();
@@ -96,6 +99,11 @@ public final class ClientSession implements AutoCloseable {
         loop.execute(() -> task.accept(program.join()));
     }
 
+    /** Makes the current wait and all later ones throw; from any thread. */
+    public void fail(CommandFailure failure) {
+        fatal.complete(failure);
+    }
+
     /** Whether Ctrl-C or SIGTERM has arrived. */
     public boolean isInterrupted() {
         return interruption.isDone();
@@ -147,6 +155,7 @@ public final class ClientSession implements AutoCloseable {
     @Override
     public void close() {
         loop.close();
+        program.thenAccept(SessionProgram::releaseCodecs);
     }
 
     /** Fails the session if its event loop fails. */

@@ -16,6 +16,7 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -26,6 +27,8 @@ final class ConnectionOptions {
     private static final String FILE_VARIABLE = "SEEDLOG_COMMAND_CONFIG";
     private static final String SERVERS_KEY = "bootstrap.servers";
     private static final String DEFAULT_SERVER = "localhost:9092";
+    private static final Pattern USED_KEYS =
+            Pattern.compile("bootstrap\\.servers|client\\.id|security\\.protocol|(sasl|ssl)\\..+");
     private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(30);
 
     @Option(names = {"-b", "--bootstrap-server"}, order = ClientCommand.COMMON_OPTIONS + 1, paramLabel = "HOST:PORT",
@@ -72,7 +75,14 @@ final class ConnectionOptions {
         if (!named.isEmpty()) {
             read(Path.of(named)).forEach(entry -> properties.put(entry.name(), entry));
         }
-        overrides.forEach((key, value) -> properties.put(key, new ConfigEntry(key, value, "-X")));
+        overrides.forEach((key, value) -> {
+            // A file is shared with other clients, but a key on the command line is meant for this one.
+            if (!USED_KEYS.matcher(key).matches()) {
+                throw new ConfigException("-X " + key + " would have no effect; the keys are " + SERVERS_KEY
+                        + ", client.id, security.protocol, sasl.* and ssl.*");
+            }
+            properties.put(key, new ConfigEntry(key, value, "-X"));
+        });
         return properties;
     }
 

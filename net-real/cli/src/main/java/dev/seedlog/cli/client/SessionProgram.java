@@ -11,6 +11,8 @@ import dev.seedlog.env.ShardEnv;
 import dev.seedlog.env.ShardMessage;
 import dev.seedlog.env.ShardProgram;
 import dev.seedlog.env.TlsNetwork;
+import dev.seedlog.record.CodecInstances;
+import dev.seedlog.record.Codecs;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.sasl.SaslNetwork;
 import java.util.ArrayList;
@@ -32,6 +34,7 @@ public final class SessionProgram implements ShardProgram {
     private final ClusterClient cluster;
     private final AdminClient admin;
     private final List<Runnable> turnEnds = new ArrayList<>();
+    private @Nullable Codecs codecs;
 
     /**
      * Connects to the bootstrap servers.
@@ -60,6 +63,21 @@ public final class SessionProgram implements ShardProgram {
 
     public ClusterClient cluster() {
         return cluster;
+    }
+
+    /** The codecs for record batches. */
+    public Codecs codecs() {
+        if (codecs == null) {
+            codecs = new Codecs(CodecInstances.fastest());
+        }
+        return codecs;
+    }
+
+    /** Frees the native memory of the codecs, after the event loop has ended. */
+    void releaseCodecs() {
+        if (codecs != null) {
+            codecs.close();
+        }
     }
 
     AdminClient admin() {

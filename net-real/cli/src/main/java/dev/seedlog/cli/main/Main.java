@@ -10,6 +10,8 @@ import dev.seedlog.cli.StartCommand;
 import dev.seedlog.cli.client.ClientCommand;
 import dev.seedlog.cli.client.ProcessTerminal;
 import dev.seedlog.cli.client.Terminal;
+import dev.seedlog.cli.records.ConsumeCommand;
+import dev.seedlog.cli.records.ProduceCommand;
 import dev.seedlog.cli.records.TopicCommand;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -37,6 +39,8 @@ public final class Main {
         commands.put("start", StartCommand::new);
         commands.put("cluster", () -> new ClusterCommand(Main.class));
         commands.put("topic", () -> ClientCommand.commandLine(TopicCommand.class, terminal));
+        commands.put("produce", () -> ClientCommand.commandLine(ProduceCommand.class, terminal));
+        commands.put("consume", () -> ClientCommand.commandLine(ConsumeCommand.class, terminal));
         commands.put("format", FormatCommand::new);
         commands.put("info", InfoCommand::new);
         commands.put("random-uuid", RandomUuidCommand::new);

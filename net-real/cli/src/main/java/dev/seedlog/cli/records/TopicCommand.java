@@ -5,7 +5,8 @@ import picocli.CommandLine.Command;
 
 /** The commands for topics. */
 @Command(name = "topic", description = "Creates, lists, describes and deletes topics.",
-        subcommands = {TopicList.class})
+        subcommands = {TopicCreate.class, TopicList.class, TopicDescribe.class, TopicDelete.class,
+            TopicAddPartitions.class, TopicTrim.class})
 public final class TopicCommand extends CommandGroup {
 
     TopicCommand() {

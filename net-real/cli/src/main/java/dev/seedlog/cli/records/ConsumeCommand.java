@@ -1,0 +1,96 @@
+package dev.seedlog.cli.records;
+
+import dev.seedlog.base.LateInit;
+import dev.seedlog.base.TopicPartition;
+import dev.seedlog.cli.client.ClientCommand;
+import dev.seedlog.cli.client.ClientSession;
+import dev.seedlog.cli.client.CommandFailure;
+import dev.seedlog.cli.client.Position;
+import dev.seedlog.cli.client.Topics;
+import dev.seedlog.client.GroupProtocol;
+import dev.seedlog.client.GroupSettings;
+import dev.seedlog.client.RangeSettings;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Prints the records of topics. */
+@Command(name = "consume", description = {"Prints the records of topics.", "",
+    "Without --until or -n it waits for new records until Ctrl-C. With --group it shares the partitions with the other"
+            + " members, continues at the group's offsets, and commits the records that it has printed."})
+public final class ConsumeCommand extends ClientCommand {
+
+    /** The defaults of Kafka's consumer. */
+    private static final int SESSION_TIMEOUT_MS = 45_000;
+    private static final int REBALANCE_TIMEOUT_MS = 300_000;
+    private static final int HEARTBEAT_INTERVAL_MS = 3_000;
+    private static final int AUTO_COMMIT_INTERVAL_MS = 5_000;
+
+    @Parameters(arity = "1..*", paramLabel = "TOPIC", description = "The names of the topics.")
+    private List<String> topics = new ArrayList<>();
+
+    @Option(names = "--from", paramLabel = "POSITION", converter = Position.Converter.class, defaultValue = "start",
+            description = "The first record of each partition: " + Position.FORMS + ". Default: start. In a group, it"
+                    + " only applies to partitions without a committed offset.")
+    @LateInit
+    private Position from;
+
+    @Option(names = "--until", paramLabel = "POSITION", converter = Position.Converter.class,
+            description = "Ends before this position; 'end' is the end of each partition when the command starts.")
+    private @Nullable Position until;
+
+    @Option(names = {"-n", "--num"}, paramLabel = "N", description = "Ends after this many records.")
+    private long maxRecords = Long.MAX_VALUE;
+
+    @Option(names = {"-p", "--partitions"}, split = ",", paramLabel = "N", description = "Only these partitions.")
+    private List<Integer> partitions = new ArrayList<>();
+
+    @Option(names = {"-g", "--group"}, paramLabel = "GROUP", description = "Joins this consumer group.")
+    private @Nullable String group;
+
+    @Option(names = "--read-committed", description = "Leaves out the records of aborted and open transactions.")
+    private boolean readCommitted;
+
+    @Option(names = {"-f", "--format"}, paramLabel = "FORMAT",
+            description = "The output for a record. Default: '%%v\\n'. " + RecordPrinter.FIELDS)
+    private @Nullable String format;
+
+    @LateInit
+    private RecordPrinter printer;
+
+    ConsumeCommand() {
+    }
+
+    @Override
+    protected void validate() {
+        printer = new RecordPrinter(terminal(), RecordPrinter.format("--format", format, "%v\n", isJson()));
+        if (maxRecords < 1) {
+            throw CommandFailure.usage("--num must be at least 1");
+        }
+        if (group != null && !partitions.isEmpty()) {
+            throw CommandFailure.usage("--group and --partitions exclude each other: the group assigns the partitions");
+        }
+    }
+
+    @Override
+    protected void run(ClientSession session) {
+        List<TopicPartition> chosen = topics.stream().distinct()
+                .flatMap(topic -> Topics.partitions(Topics.find(session, topic), partitions).stream()).toList();
+        SortedMap<TopicPartition, Long> starts = new TreeMap<>();
+        SortedMap<TopicPartition, Long> ends = new TreeMap<>();
+        from.resolve(session, chosen, readCommitted).forEach((partition, at) -> starts.put(partition, at.inLog()));
+        if (until != null) {
+            until.resolve(session, chosen, readCommitted).forEach((partition, at) -> ends.put(partition, at.offset()));
+        }
+        GroupSettings membership = group == null ? null : new GroupSettings(group, null, SESSION_TIMEOUT_MS,
+                REBALANCE_TIMEOUT_MS, HEARTBEAT_INTERVAL_MS, GroupProtocol.RANGE, true, AUTO_COMMIT_INTERVAL_MS);
+        RangeSettings settings = new RangeSettings(starts, ends, maxRecords, partitions.isEmpty() && until == null,
+                membership, session.timeout().toNanos());
+        new ConsumeRun(session, settings, printer, this::warn).consume(readCommitted);
+    }
+}

@@ -1,0 +1,62 @@
+package dev.seedlog.cli.records;
+
+import dev.seedlog.base.LateInit;
+import dev.seedlog.base.TopicPartition;
+import dev.seedlog.cli.client.ClientCommand;
+import dev.seedlog.cli.client.ClientSession;
+import dev.seedlog.cli.client.CommandFailure;
+import dev.seedlog.cli.client.Position;
+import dev.seedlog.cli.client.Table;
+import dev.seedlog.cli.client.Topics;
+import dev.seedlog.client.RecordCalls;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedMap;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Deletes the oldest records of a topic. */
+@Command(name = "trim", description = "Deletes the records of a topic before an offset or a time.")
+final class TopicTrim extends ClientCommand {
+
+    @Parameters(paramLabel = "TOPIC", description = "The name of the topic.")
+    @LateInit
+    private String topic;
+
+    @Option(names = "--before", required = true, paramLabel = "POSITION", converter = Position.Converter.class,
+            description = "The first record to keep: " + Position.FORMS + ".")
+    @LateInit
+    private Position before;
+
+    @Option(names = {"-p", "--partitions"}, split = ",", paramLabel = "N", description = "Only these partitions.")
+    private List<Integer> partitions = new ArrayList<>();
+
+    @Option(names = "--dry-run", description = "Shows the new start offsets, and deletes nothing.")
+    private boolean dryRun;
+
+    @Override
+    protected void run(ClientSession session) {
+        SortedMap<TopicPartition, Position.Resolved> positions = before.resolve(session,
+                Topics.partitions(Topics.find(session, topic), partitions), false);
+        positions.forEach((partition, position) -> {
+            if (position.offset() > position.logEnd()) {
+                throw CommandFailure.usage("offset " + position.offset() + " is after the end of " + partition + " at "
+                        + position.logEnd() + "; nothing was deleted");
+            }
+        });
+        Table table = new Table("PARTITION", "OLD-START", "NEW-START", "END");
+        List<CommandFailure> failures = new ArrayList<>();
+        positions.forEach((partition, position) -> {
+            CommandFailure failure = dryRun || position.inLog() == position.logStart() ? null
+                    : session.startChange("trim " + partition, RecordCalls.deleteBefore(partition, position.inLog()))
+                            .failure();
+            if (failure == null) {
+                table.add(partition.partition(), position.logStart(), position.inLog(), position.logEnd());
+            } else {
+                failures.add(failure);
+            }
+        });
+        printOutcome(table, failures);
+    }
+}
