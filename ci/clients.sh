@@ -76,7 +76,7 @@ create_security() {
     local port SEEDLOG_CI_TARGET=seedlog folder=$work/secure
     mkdir "$folder"
     node_take_port
-    bin/seedlog cluster --secure --nodes 1 --base-port "$port" --dir "$folder" >"$folder/out" 2>"$folder/err" &
+    bin/seedlog cluster --secure --nodes 1 --port "$port" --dir "$folder" >"$folder/out" 2>"$folder/err" &
     echo $! >"$folder/pid"
     disown
     node_await_ready "$folder" 0

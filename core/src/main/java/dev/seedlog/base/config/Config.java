@@ -1,5 +1,6 @@
 package dev.seedlog.base.config;
 
+import dev.seedlog.base.Spelling;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -12,14 +13,20 @@ import org.jspecify.annotations.Nullable;
 /** The validated broker configuration, with the source of each value. Keys that are not set have their default. */
 public final class Config {
 
+    /** An administrator can send any number of unknown names, and each suggestion searches all keys. */
+    private static final int MAX_SUGGESTIONS = 10;
+
     private final Map<String, ConfigEntry> entries;
     private final Map<String, Object> values;
-    private final List<String> warnings;
+    private final List<ConfigEntry> unknown;
+    private final List<String> withoutEffect;
 
-    private Config(Map<String, ConfigEntry> entries, Map<String, Object> values, List<String> warnings) {
+    private Config(Map<String, ConfigEntry> entries, Map<String, Object> values, List<ConfigEntry> unknown,
+            List<String> withoutEffect) {
         this.entries = Collections.unmodifiableMap(entries);
         this.values = values;
-        this.warnings = List.copyOf(warnings);
+        this.unknown = unknown;
+        this.withoutEffect = withoutEffect;
     }
 
     /**
@@ -33,7 +40,7 @@ public final class Config {
         entriesByPrecedence.forEach(entry -> effective.put(entry.name(), entry));
         Map<String, Object> values = new LinkedHashMap<>();
         List<String> problems = new ArrayList<>();
-        List<String> unknown = new ArrayList<>();
+        List<ConfigEntry> unknown = new ArrayList<>();
         List<String> withoutEffect = new ArrayList<>();
         for (ConfigEntry entry : effective.values()) {
             Optional<ListenerKey> ofListener = ListenerKey.parse(entry.name());
@@ -41,7 +48,7 @@ public final class Config {
                     .or(() -> ConfigDefinition.BROKER.find(entry.name()));
             String shown = entry.name() + " (" + entry.source() + ")";
             if (key.isEmpty()) {
-                unknown.add(shown);
+                unknown.add(entry);
                 continue;
             }
             try {
@@ -58,7 +65,7 @@ public final class Config {
             throw new ConfigException(problems);
         }
         effective.keySet().retainAll(values.keySet());
-        return new Config(effective, values, warnings(unknown, withoutEffect));
+        return new Config(effective, values, unknown, withoutEffect);
     }
 
     private static Object parse(ConfigEntry entry, ConfigKey key, Optional<ListenerKey> ofListener) {
@@ -110,10 +117,11 @@ public final class Config {
         return of(all);
     }
 
-    private static List<String> warnings(List<String> unknown, List<String> withoutEffect) {
+    /** The warnings for the operator, one per line. */
+    public List<String> warnings() {
         List<String> warnings = new ArrayList<>();
         if (!unknown.isEmpty()) {
-            warnings.add("unknown configuration is ignored: " + String.join(", ", unknown));
+            warnings.add("unknown configuration is ignored: " + String.join(", ", describeUnknown()));
         }
         if (!withoutEffect.isEmpty()) {
             warnings.add("configuration that is not implemented yet has no effect: "
@@ -122,9 +130,14 @@ public final class Config {
         return warnings;
     }
 
-    /** The warnings for the operator, one per line. */
-    public List<String> warnings() {
-        return warnings;
+    private List<String> describeUnknown() {
+        List<String> described = new ArrayList<>();
+        for (ConfigEntry entry : unknown) {
+            String hint = described.size() < MAX_SUGGESTIONS
+                    ? Spelling.hint(entry.name(), ConfigDefinition.BROKER.names()) : "";
+            described.add(entry.name() + " (" + entry.source() + hint + ")");
+        }
+        return described;
     }
 
     /** Whether the key is set. */

@@ -78,6 +78,11 @@ public final class ConfigDefinition {
         return find(name).orElseThrow(() -> new IllegalArgumentException("no configuration is called " + name));
     }
 
+    /** The names of all keys, sorted. */
+    public Collection<String> names() {
+        return keys.keySet();
+    }
+
     /** All keys, sorted by name. */
     public Collection<ConfigKey> keys() {
         return keys.values();

@@ -1,5 +1,6 @@
 package dev.seedlog.base.config;
 
+import dev.seedlog.base.Spelling;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -57,6 +58,15 @@ public record EnvironmentEntries(List<ConfigEntry> entries, List<String> ignored
         return new EnvironmentEntries(
                 entries.values().stream().sorted(Comparator.comparing(ConfigEntry::name)).toList(),
                 List.copyOf(ignored));
+    }
+
+    /** The name of an ignored variable, followed by the name that was probably meant. */
+    public static String withHint(String variable) {
+        String prefix = variable.startsWith(LONG_PREFIX) ? LONG_PREFIX : PREFIX;
+        List<String> known = ConfigDefinition.BROKER.names().stream()
+                .map(name -> name.toUpperCase(Locale.ROOT).replace('.', '_')).toList();
+        return variable + Spelling.closest(variable.substring(prefix.length()), known)
+                .map(meant -> " (did you mean " + prefix + meant + "?)").orElse("");
     }
 
     /** The key of a variable, if there is one. */

@@ -73,7 +73,8 @@ class ConfigTest {
         Config config = Config.of(List.of(entry("num.partitons", "3"), entry("num.io.threads", "9"),
                 entry("listener.name.internal.num.partitions", "2"), entry("num.partitions", "3")));
         assertEquals(2, config.warnings().size());
-        assertEquals("unknown configuration is ignored: num.partitons (here:1)", config.warnings().get(0));
+        assertEquals("unknown configuration is ignored: num.partitons (here:1; did you mean 'num.partitions'?)",
+                config.warnings().get(0));
         assertTrue(config.warnings().get(1).contains("num.io.threads (here:1)"), config.warnings().get(1));
         assertTrue(config.warnings().get(1).contains("listener.name.internal"), config.warnings().get(1));
     }

@@ -15,7 +15,12 @@ public final class Spelling {
 
     /** The end of an error message: {@code ; did you mean 'NAME'?}, or nothing if no known name is close. */
     public static String hint(String typed, Iterable<String> known) {
-        return closest(typed, known).map(name -> "; did you mean '" + name + "'?").orElse("");
+        return closest(typed, known).map(Spelling::hint).orElse("");
+    }
+
+    /** The end of an error message that suggests this name. */
+    public static String hint(String meant) {
+        return "; did you mean '" + meant + "'?";
     }
 
     /** The known name that needs the fewest edits, if they are few. Case is ignored, and the first of equals wins. */

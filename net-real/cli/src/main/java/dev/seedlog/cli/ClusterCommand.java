@@ -1,14 +1,18 @@
 package dev.seedlog.cli;
 
+import static java.util.Objects.requireNonNullElse;
+
 import dev.seedlog.base.AgronaAccess;
 import dev.seedlog.base.LateInit;
 import dev.seedlog.base.config.ConfigException;
+import dev.seedlog.cli.ClusterPorts.Range;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -16,11 +20,13 @@ import picocli.CommandLine.Spec;
 
 /** Runs a cluster of local processes in the foreground. */
 @Command(name = "cluster", mixinStandardHelpOptions = true, versionProvider = BuildVersion.class, sortOptions = false,
-        description = {"Runs a cluster of local processes in the foreground, until SIGTERM or Ctrl-C.", "",
-            "Each node is broker and controller. DIR/node-N has its configuration, data and log, and another start",
-            "with the same DIR uses that data again. Topics have three replicas and min.insync.replicas=2 by default;",
-            "with fewer than three nodes, one replica for each node and min.insync.replicas=1.", ""},
-        footer = {"", "Exit status: 130 or 143 stopped by a signal, 2 usage or configuration, 5 all nodes failed."})
+        description = {"Runs a cluster of local processes, until SIGTERM or Ctrl-C.", "",
+            "Each node is broker and controller. DIR/node-N has its configuration, data and log, and another start"
+                    + " with the same DIR uses that data again. Topics have three replicas and min.insync.replicas=2 by"
+                    + " default; with fewer than three nodes, one replica for each node and min.insync.replicas=1.",
+            "",
+            "An option for a port sets that of the first node. The other nodes use the next ones."},
+        footer = {"Exit status: 130 or 143 stopped by a signal, 2 usage or configuration, 5 all nodes failed."})
 public final class ClusterCommand implements Callable<Integer> {
 
     private final Class<?> nodeMain;
@@ -33,14 +39,20 @@ public final class ClusterCommand implements Callable<Integer> {
             description = "The number of nodes (default: ${DEFAULT-VALUE}).")
     private int nodes;
 
-    @Option(names = {"-p", "--base-port"}, paramLabel = "PORT", defaultValue = "9092",
-            description = {"The first node's port for clients; the other nodes use the next ones. Controllers",
-                "use ports that are 1000 higher (default: ${DEFAULT-VALUE})."})
-    private int basePort;
+    @Option(names = {"-p", "--port", "--base-port"}, paramLabel = "PORT", defaultValue = "9092",
+            description = "The port for clients (default: ${DEFAULT-VALUE}).")
+    private int port;
 
-    @Option(names = "--metrics-port", paramLabel = "PORT",
-            description = {"The first node's port for metrics; the other nodes use the next ones. Without it, the",
-                "nodes have no such port."})
+    @Option(names = "--controller-port", paramLabel = "PORT",
+            description = "The port for controllers (default: " + ClusterPorts.CONTROLLER_OFFSET + " above --port).")
+    private @Nullable Integer controllerPort;
+
+    @Option(names = "--broker-port", paramLabel = "PORT",
+            description = "With --secure, the port for other brokers (default: " + ClusterPorts.BROKER_OFFSET
+                    + " above --port).")
+    private @Nullable Integer brokerPort;
+
+    @Option(names = "--metrics-port", paramLabel = "PORT", description = "The port for metrics (default: none).")
     private int metricsPort;
 
     @Option(names = {"-d", "--dir"}, paramLabel = "DIR", defaultValue = "data/cluster",
@@ -49,12 +61,12 @@ public final class ClusterCommand implements Callable<Integer> {
     private Path folder;
 
     @Option(names = "--secure",
-            description = {"Encrypts all connections. Nodes and clients log in with passwords. Clients need ACLs.",
-                "DIR/security has configurations for the clients 'admin', which may do everything,",
-                "and 'alice'. Brokers reach each other on ports that are 2000 higher."})
+            description = "Encrypts all connections. Nodes and clients log in with passwords. Clients need ACLs."
+                    + " DIR/security has configurations for the clients 'admin', which may do everything, and 'alice'.")
     private boolean secure;
 
     @Option(names = {"-o", "--override"}, paramLabel = "KEY=VALUE", arity = "1",
+            completionCandidates = SettingNames.class,
             description = "Sets a configuration of all nodes; repeatable.")
     private List<String> overrides = new ArrayList<>();
 
@@ -70,15 +82,7 @@ public final class ClusterCommand implements Callable<Integer> {
         PrintWriter err = spec.commandLine().getErr();
         try {
             AgronaAccess.verify();
-            LocalCluster cluster = new LocalCluster(new LocalCluster.Ports(nodes, basePort, 0), folder,
-                    NodeJvm.ofThisProcess(nodeMain), overrides, new Lines());
-            cluster.serveMetricsAt(metricsPort);
-            if (secure) {
-                ClusterSecurity security = ClusterSecurity.in(folder.resolve("security"));
-                cluster.secureBy(security);
-                spec.commandLine().getOut().println("clients need " + security.clientProperties("admin") + " or "
-                        + security.clientProperties("alice"));
-            }
+            LocalCluster cluster = prepare(spec.commandLine().getOut());
             Thread stop = new Thread(cluster::close, "stop");
             Runtime.getRuntime().addShutdownHook(stop);
             cluster.start();
@@ -93,23 +97,35 @@ public final class ClusterCommand implements Callable<Integer> {
         }
     }
 
-    /** Prints the events of the nodes. */
-    private final class Lines implements LocalCluster.Listener {
-        @Override
-        public void ready(int node, String address, long pid) {
-            say("node " + node + " is ready at " + address + " (pid " + pid + ")");
+    /** Checks and prints the ports, and creates the certificates of a secure cluster. */
+    private LocalCluster prepare(PrintWriter out) throws IOException {
+        if (brokerPort != null && !secure) {
+            throw new ConfigException("--broker-port needs --secure; without it, brokers use the ports for clients");
         }
-
-        @Override
-        public void ended(int node, int status) {
-            say("node " + node + " ended with status " + status + "; its log is "
-                    + folder.resolve("node-" + node).resolve("node.log"));
+        ClusterPorts ports = new ClusterPorts(nodes, port,
+                requireNonNullElse(controllerPort, port + ClusterPorts.CONTROLLER_OFFSET), 0);
+        int firstBrokerPort = requireNonNullElse(brokerPort, port + ClusterPorts.BROKER_OFFSET);
+        List<Range> ranges = new ArrayList<>(List.of(new Range("clients", "--port", port),
+                new Range("controllers", "--controller-port", ports.firstController())));
+        if (secure) {
+            ranges.add(new Range("brokers", "--broker-port", firstBrokerPort));
         }
-
-        private synchronized void say(String line) {
-            PrintWriter out = spec.commandLine().getOut();
-            out.println(line);
-            out.flush();
+        if (metricsPort != 0) {
+            ranges.add(new Range("metrics", "--metrics-port", metricsPort));
         }
+        ports.requireFree(ranges);
+        out.println("starting " + nodes + (nodes == 1 ? " node" : " nodes") + " in " + folder
+                + "; Ctrl-C stops the cluster");
+        out.println("ports for " + String.join(", ", ranges.stream().map(ports::describe).toList()));
+        out.flush();
+        ClusterSecurity security = secure ? ClusterSecurity.in(folder.resolve("security")) : null;
+        LocalCluster cluster = new LocalCluster(ports, folder, NodeJvm.ofThisProcess(nodeMain), overrides,
+                new ClusterGreeting(out, folder, nodes, security == null ? List.of() : List.of("clients need "
+                        + security.clientProperties("admin") + " or " + security.clientProperties("alice"))));
+        cluster.serveMetricsAt(metricsPort);
+        if (security != null) {
+            cluster.secureBy(security, firstBrokerPort);
+        }
+        return cluster;
     }
 }

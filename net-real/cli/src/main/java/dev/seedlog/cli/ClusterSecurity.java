@@ -16,9 +16,6 @@ import java.util.List;
  */
 final class ClusterSecurity {
 
-    /** The difference between the ports for clients and those between brokers. */
-    static final int BROKER_PORT_OFFSET = 2_000;
-
     private static final String PLAIN = "org.apache.kafka.common.security.plain.PlainLoginModule required";
     private static final String SCRAM = "org.apache.kafka.common.security.scram.ScramLoginModule required";
     private static final int SECRET_BYTES = 18;
@@ -117,10 +114,10 @@ final class ClusterSecurity {
     }
 
     /** The lines in the configuration of a node that replace others. */
-    List<String> lines(int brokerPort, int controllerPort) throws IOException {
+    List<String> lines(int clientPort, int brokerPort, int controllerPort) throws IOException {
         List<String> lines = new ArrayList<>();
-        lines.add("listeners=CLIENTS://localhost:" + brokerPort + ",BROKERS://localhost:"
-                + (brokerPort + BROKER_PORT_OFFSET) + ",CONTROLLER://localhost:" + controllerPort);
+        lines.add("listeners=CLIENTS://localhost:" + clientPort + ",BROKERS://localhost:" + brokerPort
+                + ",CONTROLLER://localhost:" + controllerPort);
         lines.addAll(Files.readAllLines(settings()));
         return lines;
     }

@@ -58,18 +58,18 @@ record ConfigSources(List<ConfigEntry> entries, List<String> warnings) {
         return new ConfigSources(ConfigProviders.resolve(List.copyOf(entries), environment),
                 ignored.isEmpty() ? List.of()
                         : List.of("environment variables that name no configuration are ignored: "
-                                + String.join(", ", ignored)));
+                                + String.join(", ", ignored.stream().map(EnvironmentEntries::withHint).toList())));
     }
 
     private static List<ConfigEntry> readFile(Path file) {
         try {
             return PropertiesParser.parse(Files.readString(file), file.toString());
         } catch (NoSuchFileException e) {
-            throw new ConfigException("--config " + file + ": there is no such file");
+            throw new ConfigException("the configuration " + file + ": there is no such file");
         } catch (MalformedInputException e) {
-            throw new ConfigException("--config " + file + ": it is not UTF-8 text");
+            throw new ConfigException("the configuration " + file + ": it is not UTF-8 text");
         } catch (IOException e) {
-            throw new ConfigException("--config " + file + ": it cannot be read (" + e + ")");
+            throw new ConfigException("the configuration " + file + ": it cannot be read (" + e + ")");
         }
     }
 

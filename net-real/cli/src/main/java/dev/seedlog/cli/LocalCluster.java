@@ -2,7 +2,6 @@ package dev.seedlog.cli;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.seedlog.base.HostPort;
 import dev.seedlog.base.config.Config;
 import dev.seedlog.base.config.ConfigException;
 import dev.seedlog.base.config.NodeConfig;
@@ -47,79 +46,25 @@ public final class LocalCluster implements AutoCloseable {
         void ended(int node, int status);
     }
 
-    /** The difference between the ports for clients and those of controllers. */
-    static final int CONTROLLER_PORT_OFFSET = 1_000;
-    private static final String HOST = "localhost";
     private static final String READY = "ready ";
     private static final long STOP_SECONDS = 60;
-    private static final int MAX_NODES = 100;
-    private static final int LARGEST_PORT = 65_535;
 
-    private final Ports ports;
+    private final ClusterPorts ports;
     private final Path folder;
     private final NodeJvm jvm;
     private final List<String> overrides;
     private final Listener listener;
     private final Map<Integer, Process> processes = new TreeMap<>();
     private @Nullable ClusterSecurity security;
+    private int brokerPort;
     private int metricsPort;
-
-    /**
-     * The ports of the nodes.
-     *
-     * @param nodes the number of nodes, which are numbered from 1
-     * @param base the first node's port for clients
-     * @param detour the difference between the bound and the advertised ports, for proxies; otherwise 0
-     */
-    public record Ports(int nodes, int base, int detour) {
-
-        /**
-         * Validates the numbers.
-         *
-         * @throws ConfigException if they are invalid
-         */
-        public Ports {
-            if (nodes < 1 || nodes > MAX_NODES) {
-                throw new ConfigException("--nodes " + nodes + ": it must be between 1 and " + MAX_NODES);
-            }
-            if (base < 1 || base + CONTROLLER_PORT_OFFSET + detour + nodes > LARGEST_PORT) {
-                throw new ConfigException("--base-port " + base + ": it must be at least 1, and leave room for those of"
-                        + " the controllers, " + CONTROLLER_PORT_OFFSET + " above");
-            }
-        }
-
-        /** The port for clients and brokers. */
-        public int broker(int node) {
-            return base + node - 1;
-        }
-
-        /** The port for controllers. */
-        public int controller(int node) {
-            return broker(node) + CONTROLLER_PORT_OFFSET;
-        }
-
-        /** The nodes, each with both roles. */
-        public Topology topology() {
-            return Topology.combined(nodes);
-        }
-
-        /** The listeners of a node. */
-        public List<Topology.Listener> listeners(Topology.Member node) {
-            return List.of(listener("PLAINTEXT", broker(node.id())),
-                    listener(Topology.CONTROLLER_LISTENER, controller(node.id())));
-        }
-
-        private Topology.Listener listener(String name, int port) {
-            return new Topology.Listener(name, new HostPort(HOST, port), new HostPort(HOST, port + detour));
-        }
-    }
 
     /**
      * Creates the cluster without starting it.
      *
      * @param overrides configurations of all nodes, KEY=VALUE
      */
-    public LocalCluster(Ports ports, Path folder, NodeJvm jvm, List<String> overrides, Listener listener) {
+    public LocalCluster(ClusterPorts ports, Path folder, NodeJvm jvm, List<String> overrides, Listener listener) {
         this.ports = ports;
         this.folder = folder.toAbsolutePath();
         this.jvm = jvm;
@@ -127,18 +72,18 @@ public final class LocalCluster implements AutoCloseable {
         this.listener = listener;
     }
 
-    /** The address for a node's clients. */
-    public String address(int node) {
-        return HOST + ":" + (ports.broker(node) + ports.detour());
-    }
-
     /** The folder of a node with its configuration, its log (node.log), and its data. */
     public Path folder(int node) {
         return folder.resolve("node-" + node);
     }
 
-    /** Protects the nodes that are started from now on. */
-    void secureBy(ClusterSecurity newSecurity) {
+    /**
+     * Protects the nodes that are started from now on.
+     *
+     * @param firstBrokerPort the port at which other brokers reach node 1; the other nodes use the next ones
+     */
+    void secureBy(ClusterSecurity newSecurity, int firstBrokerPort) {
+        brokerPort = firstBrokerPort;
         security = newSecurity;
     }
 
@@ -197,7 +142,7 @@ public final class LocalCluster implements AutoCloseable {
         if (security != null) {
             // The configuration has the passwords of all users.
             ClusterSecurity.makePrivate(folder(node));
-            lines.addAll(security.lines(ports.broker(node), ports.controller(node)));
+            lines.addAll(security.lines(ports.client(node), brokerPort + node - 1, ports.controller(node)));
         }
         lines.addAll(overrides);
         Path file = folder(node).resolve("server.properties");

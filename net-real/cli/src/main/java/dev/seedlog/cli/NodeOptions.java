@@ -2,6 +2,7 @@ package dev.seedlog.cli;
 
 import dev.seedlog.base.AgronaAccess;
 import dev.seedlog.base.config.Config;
+import dev.seedlog.base.config.ConfigEntry;
 import dev.seedlog.base.config.NodeConfig;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -12,18 +13,29 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** The command line options for a node's configuration. */
-public final class NodeOptions {
+public class NodeOptions {
 
     @Option(names = {"-c", "--config"}, paramLabel = "FILE", description = "The file server.properties.")
     private @Nullable Path configFile;
 
     @Option(names = {"-o", "--override"}, paramLabel = "KEY=VALUE", arity = "1",
+            completionCandidates = SettingNames.class,
             description = "Sets a configuration; repeatable.")
     private List<String> overrides = new ArrayList<>();
 
     @Option(names = {"-d", "--dir"}, paramLabel = "DIR",
             description = "The data directory, instead of log.dirs; created if it does not exist.")
     private @Nullable Path dataDirectory;
+
+    /** The file server.properties, if there is one. */
+    @Nullable Path file() {
+        return configFile;
+    }
+
+    /** Validates the entries of all sources. */
+    Config config(List<ConfigEntry> entries) {
+        return Config.of(entries);
+    }
 
     /**
      * Reads and validates the configuration, prints warnings to {@code err}, and prepares the directories.
@@ -40,8 +52,8 @@ public final class NodeOptions {
     /** Like {@link #configure}, but does not touch the directories. */
     NodeConfig read(Map<String, String> environment, PrintWriter err) {
         AgronaAccess.verify();
-        ConfigSources sources = ConfigSources.read(configFile, environment, overrides, dataDirectory);
-        NodeConfig node = NodeConfig.of(Config.of(sources.entries()));
+        ConfigSources sources = ConfigSources.read(file(), environment, overrides, dataDirectory);
+        NodeConfig node = NodeConfig.of(config(sources.entries()));
         sources.warnings().forEach(warning -> err.println("warning: " + warning));
         node.warnings().forEach(warning -> err.println("warning: " + warning));
         err.flush();

@@ -20,11 +20,12 @@ import picocli.CommandLine.Spec;
 
 /** Rebuilds a lost metadata quorum from the best surviving copy. */
 @Command(name = "recover", mixinStandardHelpOptions = true, versionProvider = BuildVersion.class, sortOptions = false,
-        description = {"Rebuilds the metadata quorum after a majority of the controllers has lost its disks.", "",
-            "Each controller and each broker has a copy of the metadata. This command compares the copy of this node",
-            "with those of --from, and shows how it would make the newest one the log of this controller. It changes",
-            "nothing without --execute, and keeps the files that it replaces. See specs/OPERATION.md.", ""},
-        footer = {"", "Exit status: 0 shown or done, 2 usage, configuration or no usable copy, 5 a disk has failed."})
+        description = {"Rebuilds a metadata quorum that has lost a majority of its disks.", "",
+            "Each controller and each broker has a copy of the metadata. This command compares the copy of this node"
+                    + " with those of --from, and shows how it would make the newest one the log of this controller. It"
+                    + " changes nothing without --execute, and keeps the files that it replaces."
+                    + " See specs/OPERATION.md."},
+        footer = {"Exit status: 0 shown or done, 2 usage, configuration or no usable copy, 5 a disk has failed."})
 public final class RecoverCommand implements Callable<Integer> {
 
     private final Map<String, String> environment;

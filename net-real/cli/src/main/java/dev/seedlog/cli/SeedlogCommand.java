@@ -1,6 +1,8 @@
 package dev.seedlog.cli;
 
 import dev.seedlog.base.LateInit;
+import dev.seedlog.cli.help.HelpPage;
+import dev.seedlog.cli.help.UsageError;
 import java.util.Map;
 import java.util.function.Supplier;
 import picocli.CommandLine;
@@ -8,18 +10,14 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
-import picocli.CommandLine.UnmatchedArgumentException;
 
 /** The root of all commands. It prints errors and sets the exit status. */
 @Command(name = "seedlog", mixinStandardHelpOptions = true, versionProvider = BuildVersion.class,
-        synopsisSubcommandLabel = "COMMAND",
         description = "An event streaming platform that speaks the Apache Kafka protocol.",
-        footer = {"", "Exit status: 0 success, 1 a check found a violation, 2 usage or configuration, 3 no progress,",
-            "4 not deterministic, 5 the command itself failed.", "",
-            "'seedlog COMMAND --help' describes a command."})
+        footer = {"'seedlog COMMAND --help' describes a command.", "",
+            "Exit status: 0 success, 1 a check found a violation, 2 usage or configuration, 3 no progress, 4 not"
+                    + " deterministic, 5 the command itself failed."})
 public final class SeedlogCommand implements Runnable {
-
-    private static final int HELP_WIDTH = 110;
 
     @Spec
     @LateInit
@@ -39,8 +37,10 @@ public final class SeedlogCommand implements Runnable {
                 line.addSubcommand(name, command.get());
             }
         });
-        line.addSubcommand(new CommandLine.HelpCommand());
-        line.setUsageHelpWidth(HELP_WIDTH);
+        if (!isNamed) {
+            line.addSubcommand(new CompletionCommand()).addSubcommand(new HelpCommand());
+        }
+        HelpPage.install(line);
         return line;
     }
 
@@ -50,7 +50,10 @@ public final class SeedlogCommand implements Runnable {
      * @return the exit status, see {@link ExitStatus}
      */
     public static int execute(CommandLine line, String... arguments) {
-        line.setParameterExceptionHandler(SeedlogCommand::printUsageError);
+        line.setParameterExceptionHandler((error, typed) -> {
+            error.getCommandLine().getErr().println(UsageError.describe(error));
+            return ExitStatus.USAGE;
+        });
         line.setExecutionExceptionHandler((failure, command, parsed) -> {
             failure.printStackTrace(command.getErr());
             return ExitStatus.FAILURE;
@@ -67,17 +70,5 @@ public final class SeedlogCommand implements Runnable {
     @Override
     public void run() {
         throw new ParameterException(spec.commandLine(), "which command?");
-    }
-
-    /** Prints the error in one line. */
-    private static int printUsageError(ParameterException error, String[] arguments) {
-        CommandLine command = error.getCommandLine();
-        String name = command.getCommandSpec().qualifiedName();
-        boolean noSuchCommand = command.getCommandSpec().parent() == null && arguments.length > 0
-                && error instanceof UnmatchedArgumentException && !arguments[0].startsWith("-");
-        String what = noSuchCommand ? "there is no command '" + arguments[0] + "'"
-                : String.valueOf(error.getMessage()).lines().findFirst().orElse("");
-        command.getErr().println(name + ": " + what + " ('" + name + " --help' shows the usage)");
-        return ExitStatus.USAGE;
     }
 }

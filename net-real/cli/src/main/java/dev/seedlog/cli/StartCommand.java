@@ -11,19 +11,21 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 /** Runs a node in the foreground. */
 @Command(name = "start", mixinStandardHelpOptions = true, versionProvider = BuildVersion.class,
         sortOptions = false,
-        description = {"Runs a node in the foreground, until SIGTERM or Ctrl-C.", "",
-            "Without options, it is a broker and controller on localhost:9092 with its data in ./data.", ""},
-        footer = {"",
-            "Configurations have Kafka's names. The command line has precedence over the environment, where",
-            "KAFKA_NUM_PARTITIONS=3 or KAFKA_CFG_NUM_PARTITIONS=3 sets num.partitions, and the environment over the",
-            "file. An invalid value is an error, an unknown name a warning.", "",
-            "Environment: SEEDLOG_OPTS and KAFKA_HEAP_OPTS are JVM options. SEEDLOG_LOG_LEVEL is trace, debug, info,",
-            "warn, error or off; SEEDLOG_LOG_FORMAT is text or json. JAVA_HOME selects the JDK.", "",
+        description = {"Runs a node, until SIGTERM or Ctrl-C.", "",
+            "Without a file or options, it is a broker and controller on localhost:9092 with its data in ./data."},
+        footer = {"Configurations have Kafka's names. The command line has precedence over the environment, where"
+                + " KAFKA_NUM_PARTITIONS=3 or KAFKA_CFG_NUM_PARTITIONS=3 sets num.partitions, and the environment over"
+                + " the file. An invalid value is an error, an unknown name a warning.",
+            "",
+            "Environment: SEEDLOG_OPTS and KAFKA_HEAP_OPTS are JVM options. SEEDLOG_LOG_LEVEL is trace, debug, info,"
+                    + " warn, error or off; SEEDLOG_LOG_FORMAT is text or json. JAVA_HOME selects the JDK.",
+            "",
             "Exit status: 0 stopped by a signal, 2 usage or configuration, 5 the node has failed."})
 public final class StartCommand implements Callable<Integer> {
 
@@ -35,7 +37,13 @@ public final class StartCommand implements Callable<Integer> {
     private CommandSpec spec;
 
     @Mixin
-    private NodeOptions options = new NodeOptions();
+    private StartOptions options = new StartOptions();
+
+    /** The launcher handles this option. Undeclared, it would mean {@code -d aemon}. */
+    @Option(names = "-daemon",
+            description = "As the first option: runs the node in the background, with its output in seedlog.out in the"
+                    + " directory $LOG_DIR, or else the current one.")
+    private boolean daemon;
 
     @Option(names = "--stop-when-ready", hidden = true, description = "Stops once the node has served a client.")
     private boolean stopWhenReady;
@@ -53,6 +61,9 @@ public final class StartCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         PrintWriter err = spec.commandLine().getErr();
+        if (daemon) {
+            throw new ParameterException(spec.commandLine(), "-daemon must be the first option");
+        }
         NodeConfig config;
         try {
             config = options.configure(environment, err);

@@ -1,14 +1,10 @@
 package dev.seedlog.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.seedlog.base.config.ConfigException;
 import dev.seedlog.cli.main.Main;
 import java.io.IOException;
-import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.net.URL;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,7 +30,7 @@ class LocalClusterTest {
     private final BlockingQueue<Integer> ended = new LinkedBlockingQueue<>();
 
     private LocalCluster cluster(int nodes, int basePort) {
-        return new LocalCluster(new LocalCluster.Ports(nodes, basePort, 0), folder,
+        return new LocalCluster(new ClusterPorts(nodes, basePort, 0), folder,
                 NodeJvm.ofThisProcess(Main.class),
                 List.of(), new LocalCluster.Listener() {
                     @Override
@@ -52,14 +48,14 @@ class LocalClusterTest {
     @Test
     void threeProcessesMakeAClusterAndStopCleanly() throws Exception {
         int port = freePorts();
-        int metricsPort = port + ClusterSecurity.BROKER_PORT_OFFSET;
+        int metricsPort = port + ClusterPorts.BROKER_OFFSET;
         try (LocalCluster cluster = cluster(NODES, port)) {
             cluster.serveMetricsAt(metricsPort);
             cluster.start();
             for (int i = 0; i < NODES; i++) {
                 String line = ready.poll(60, TimeUnit.SECONDS);
                 assertTrue(line != null, logs());
-                assertEquals(cluster.address(line.charAt(0) - '0'), line.substring(2));
+                assertEquals("localhost:" + (port + line.charAt(0) - '1'), line.substring(2));
             }
             for (int i = 0; i < NODES; i++) {
                 new URL("http://localhost:" + (metricsPort + i) + "/healthz").openStream().close();
@@ -106,7 +102,7 @@ class LocalClusterTest {
         Files.writeString(folder.resolve("security/authority.p12"), "left by a start that was interrupted");
         for (int start = 0; start < 2; start++) {
             try (LocalCluster cluster = cluster(1, port)) {
-                cluster.secureBy(ClusterSecurity.in(folder.resolve("security")));
+                cluster.secureBy(ClusterSecurity.in(folder.resolve("security")), port + ClusterPorts.BROKER_OFFSET);
                 cluster.start();
                 assertEquals("1 localhost:" + port, ready.poll(60, TimeUnit.SECONDS));
             }
@@ -120,45 +116,17 @@ class LocalClusterTest {
         }
     }
 
-    @Test
-    void withProxiesClientsUseTheProxyPorts() throws Exception {
-        LocalCluster.Ports ports = new LocalCluster.Ports(2, 21_000, 2_000);
-        try (LocalCluster cluster = new LocalCluster(ports, folder, NodeJvm.ofThisProcess(Main.class), List.of(),
-                null)) {
-            assertEquals("localhost:23001", cluster.address(2));
-        }
-        assertEquals(21_001, ports.broker(2));
-        assertEquals(22_001, ports.controller(2));
-        assertThrows(ConfigException.class, () -> new LocalCluster.Ports(2, 62_700, 2_000));
-    }
-
-    @Test
-    void rejectsInvalidClusterSettings() {
-        assertThrows(ConfigException.class, () -> cluster(0, 9092));
-        assertThrows(ConfigException.class, () -> cluster(3, 0));
-        assertThrows(ConfigException.class, () -> cluster(3, 65_000));
-    }
-
     private static int freePorts() throws IOException {
         while (true) {
             int port = 20_000 + ThreadLocalRandom.current().nextInt(8_000);
             boolean free = true;
             for (int i = 0; i < NODES; i++) {
-                free &= isFree(port + i) && isFree(port + LocalCluster.CONTROLLER_PORT_OFFSET + i)
-                        && isFree(port + ClusterSecurity.BROKER_PORT_OFFSET + i);
+                free &= ClusterPorts.isFree(port + i) && ClusterPorts.isFree(port + ClusterPorts.CONTROLLER_OFFSET + i)
+                        && ClusterPorts.isFree(port + ClusterPorts.BROKER_OFFSET + i);
             }
             if (free) {
                 return port;
             }
-        }
-    }
-
-    private static boolean isFree(int port) throws IOException {
-        try (ServerSocket socket = new ServerSocket()) {
-            socket.bind(new InetSocketAddress("localhost", port));
-            return true;
-        } catch (java.net.BindException e) {
-            return false;
         }
     }
 }

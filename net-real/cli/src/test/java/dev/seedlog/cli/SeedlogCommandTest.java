@@ -7,6 +7,8 @@ import dev.seedlog.cli.main.Main;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine;
 
 class SeedlogCommandTest {
@@ -24,6 +26,27 @@ class SeedlogCommandTest {
     void aCommandThatDoesNotExistIsNamed() {
         assertEquals(ExitStatus.USAGE, execute("frobnicate"));
         assertEquals("seedlog: there is no command 'frobnicate' ('seedlog --help' shows the usage)\n", err.toString());
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            strat                 | seedlog: there is no command 'strat'; did you mean 'start'? (
+            clus                  | seedlog: there is no command 'clus'; did you mean 'cluster'? (
+            topic lsit            | seedlog topic: there is no command 'lsit'; did you mean 'list'? (
+            help topic lsit       | seedlog topic: there is no command 'lsit'; did you mean 'list'? (
+            start --overide=a=b   | seedlog start: there is no option '--overide'; did you mean '--override'? (
+            start --stop-when     | seedlog start: there is no option '--stop-when' (
+            cluster 3             | seedlog cluster: the argument '3' is not expected (
+            """)
+    void suggestsWhatWasProbablyMeant(String arguments, String error) {
+        assertEquals(ExitStatus.USAGE, execute(arguments.split(" ")));
+        assertTrue(err.toString().startsWith(error), err.toString());
+    }
+
+    @Test
+    void helpDescribesACommandAtAnyDepth() {
+        assertEquals(ExitStatus.OK, execute("help", "topic", "list"));
+        assertTrue(out.toString().startsWith("Usage: seedlog topic list "), out.toString());
     }
 
     @Test

@@ -19,6 +19,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
@@ -56,6 +57,33 @@ class StartCommandTest {
     }
 
     @Test
+    void takesTheArgumentsOfKafkaServerStart() throws IOException {
+        Path file = config("log.dirs=" + folder, "num.partitions=2");
+        assertEquals(ExitStatus.OK, start(file.toString(), "--override", "message.max.bytes=4"), err.toString());
+        assertEquals(2, started.config().getInt(BrokerConfigKeys.NUM_PARTITIONS));
+        assertEquals(4, started.config().getInt(BrokerConfigKeys.MESSAGE_MAX_BYTES));
+    }
+
+    @Test
+    void aLoneNodeWithAPortNeedsNoOtherFixedPort() {
+        assertEquals(ExitStatus.OK, start("--port", "9093", "--dir", folder.toString()), err.toString());
+        assertEquals(List.of("PLAINTEXT://localhost:9093", "CONTROLLER://localhost:0"),
+                started.config().getList(BrokerConfigKeys.LISTENERS));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"9092, 7000", "443, 443"})
+    void thePortMovesTheFirstListenerForClients(int advertised, int expected) throws IOException {
+        Path file = config("listeners=CONTROLLER://:9093,PLAINTEXT://[::1]:9092",
+                "advertised.listeners=PLAINTEXT://host:" + advertised);
+        assertEquals(ExitStatus.OK, start(file.toString(), "--port", "7000", "--dir", folder.toString()));
+        assertEquals(List.of("CONTROLLER://:9093", "PLAINTEXT://[::1]:7000"),
+                started.config().getList(BrokerConfigKeys.LISTENERS));
+        assertEquals(List.of("PLAINTEXT://host:" + expected),
+                started.config().getList(BrokerConfigKeys.ADVERTISED_LISTENERS));
+    }
+
+    @Test
     void aNodeOfAClusterHasKafkasReplicationFactors() {
         environment.put("KAFKA_BROKER_ID", "2");
         environment.put("KAFKA_CONTROLLER_QUORUM_VOTERS", "1@a:9093,2@localhost:9093,3@c:9093");
@@ -89,11 +117,13 @@ class StartCommandTest {
     @Test
     void unknownNamesAreWarnings() {
         environment.put("KAFKA_PORT", "tcp://10.0.0.1:9092");
+        environment.put("KAFKA_CFG_LOG_DRIS", "/data");
         environment.put("KAFKA_HEAP_OPTS", "-Xmx1g");
         assertEquals(ExitStatus.OK, start("--dir", folder.toString(), "--override", "num.partitons=3", "--override",
                 "num.io.threads=3"));
-        assertEquals(List.of("warning: environment variables that name no configuration are ignored: KAFKA_PORT",
-                "warning: unknown configuration is ignored: num.partitons (--override)",
+        assertEquals(List.of("warning: environment variables that name no configuration are ignored: "
+                + "KAFKA_CFG_LOG_DRIS (did you mean KAFKA_CFG_LOG_DIRS?), KAFKA_PORT",
+                "warning: unknown configuration is ignored: num.partitons (--override; did you mean 'num.partitions'?)",
                 "warning: configuration that is not implemented yet has no effect: num.io.threads (--override)"),
                 err.toString().lines().toList());
     }
@@ -133,7 +163,7 @@ class StartCommandTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"--frobnicate", "--override|novalue", "--config|/does/not/exist", "--override", "stray",
-        "--dir|a|--override|log.dirs=b", "--dir|a,b"})
+        "--dir|a|--override|log.dirs=b", "--dir|a,b", "a|b", "a|--config|b", "--port|65536", "--port|1|-daemon"})
     void invalidUsageIsOneLine(String arguments) {
         assertEquals(ExitStatus.USAGE, start(arguments.split("\\|")));
         assertEquals(1, err.toString().lines().count(), err.toString());
@@ -143,7 +173,7 @@ class StartCommandTest {
     @Test
     void helpAndVersionGoToStandardOutput() {
         assertEquals(ExitStatus.OK, start("--help"));
-        assertTrue(out.toString().contains("--override=KEY=VALUE"), out.toString());
+        assertTrue(out.toString().contains("--override KEY=VALUE"), out.toString());
         assertEquals(ExitStatus.OK, start("--version"));
         assertTrue(out.toString().contains("seedlog 0."), out.toString());
         assertEquals("", err.toString());
@@ -178,8 +208,7 @@ class StartCommandTest {
     }
 
     private int execute(NodeRunner runner, String... arguments) {
-        CommandLine line = new CommandLine(new SeedlogCommand());
-        line.addSubcommand(new StartCommand(runner, environment));
+        CommandLine line = SeedlogCommand.commandLine(Map.of("start", () -> new StartCommand(runner, environment)));
         line.setErr(new PrintWriter(err, true));
         line.setOut(new PrintWriter(out, true));
         String[] all = new String[arguments.length + 1];

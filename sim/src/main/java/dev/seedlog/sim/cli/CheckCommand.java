@@ -41,16 +41,19 @@ import picocli.CommandLine.Spec;
 
 /** Checks recorded histories. */
 @Command(name = "check", mixinStandardHelpOptions = true, versionProvider = BuildVersion.class, sortOptions = false,
-        description = {"Checks histories: did the cluster keep its promises to the clients?", "",
-            "A history is a file of EDN with one operation a line, as written by 'sim --history', Jepsen's Kafka",
-            "workload, Elle and Knossos. The operations decide what is checked: sends and polls of partitions,",
-            "members and offsets of groups, registers, transactions on lists, sets, and queues.", ""},
-        footer = {"", "Standard output has one line for each file: its name, 'valid', 'invalid' or 'unknown', and what",
-            "was checked. Standard error has the violations: names, counts, the client operations that show the",
-            "first one, and the faults around it.", "",
-            "Exit status: 0 all histories are valid, 1 one is not, 2 usage, or a file is no history (the line is",
-            "named), 5 the checker failed, or could not decide ('unknown'). The worst file counts, in the order",
-            "2, 1, 5, 0."})
+        description = {"Checks that a cluster kept its promises in recorded histories.", "",
+            "A history is a file of EDN with one operation a line, as written by 'sim --history', Jepsen's Kafka"
+                    + " workload, Elle and Knossos. The operations decide what is checked: sends"
+                    + " and polls of partitions,"
+                    + " members and offsets of groups, registers, transactions on lists, sets, and queues."},
+        footer = {"Standard output has one line for each file: its name, 'valid', 'invalid' or 'unknown', and what"
+                + " was checked. Standard error has the violations: names, counts, the client operations that show the"
+                + " first one, and the faults around it.",
+            "",
+            "Exit status: 0 all histories are valid, 1 one is not, 2 usage, or a file is no history (the line is"
+                    + " named), 5 the checker failed, or could not decide ('unknown'). The worst"
+                    + " file counts, in the order"
+                    + " 2, 1, 5, 0."})
 final class CheckCommand implements Callable<Integer> {
 
     @Spec
@@ -58,12 +61,13 @@ final class CheckCommand implements Callable<Integer> {
     private CommandSpec spec;
 
     @Option(names = "--split", paramLabel = "DIR",
-            description = {"Writes the history to files in DIR as well, one for each checker of others:",
-                "partitions.edn for Jepsen, register-NAME.edn for Knossos, lists.edn for Elle. For one FILE."})
+            description = "Writes the history to files in DIR as well, one for each checker of others:"
+                    + " partitions.edn for Jepsen, register-NAME.edn for Knossos, lists.edn for Elle. For one FILE.")
     private @Nullable Path splitDirectory;
 
-    @Option(names = "--json", description = {"Prints one JSON object a line for each file, with all violations",
-        "and the faults that the history has."})
+    @Option(names = "--json",
+            description = "Prints one JSON object a line for each file, with all violations and the faults that the"
+                    + " history has.")
     private boolean json;
 
     @Parameters(paramLabel = "FILE", arity = "1..*", description = "The histories to check.")
@@ -138,13 +142,19 @@ final class CheckCommand implements Callable<Integer> {
     private int check(Path name, Path file) throws IOException {
         HistoryChecker checker = new HistoryChecker();
         RecordedTimeline timeline = new RecordedTimeline();
-        try (InputStream in = Files.newInputStream(file)) {
-            HistoryReader.read(in, op -> {
-                checker.accept(op);
-                timeline.accept(op);
-            });
+        CheckResult result;
+        try (MeasuredInput in = new MeasuredInput(file)) {
+            ProgressLine progress = ProgressLine.start(spec.commandLine().getErr(),
+                    () -> new ProgressLine.Status(in.partRead(),
+                            (in.partRead() < 1 ? "reading " : "checking ") + name));
+            try (progress) {
+                HistoryReader.read(in, op -> {
+                    checker.accept(op);
+                    timeline.accept(op);
+                });
+                result = checker.finish();
+            }
         }
-        CheckResult result = checker.finish();
         int status = print(name, result, violations(file, result.findings()), timeline);
         if (splitDirectory != null) {
             split(file);

@@ -64,7 +64,11 @@ final class LiveClients {
         Listener listener = new Listener(over);
         LiveRun live = new LiveRun(plan, troubles, over::countDown);
         RealNode node = RealNode.start(RealNodeOptions.named(spec.name()), live, listener);
-        try {
+        long beganNanos = System.nanoTime();
+        ProgressLine progress = ProgressLine.start(spec.commandLine().getErr(),
+                () -> new ProgressLine.Status((double) (System.nanoTime() - beganNanos) / plan.nanos(),
+                        live.activity()));
+        try (progress) {
             over.await();
             node.stop();
             if (!node.awaitEnd(STOP_MS)) {

@@ -74,6 +74,12 @@ record SeedChoice(long first, long last, @Nullable Duration limit) {
         throw new IllegalArgumentException("--for '" + text + "' is not a time such as 30s, 5m or 2h");
     }
 
+    /** The finished part of the seeds or of the time, whichever is larger. */
+    double partDone(long seeds, long elapsedNanos) {
+        double ofSeeds = seeds / ((double) last - first + 1);
+        return limit == null ? ofSeeds : Math.max(ofSeeds, (double) elapsedNanos / limit.toNanos());
+    }
+
     /** Whether there is a single seed, for which no totals are printed. */
     boolean single() {
         return first == last;

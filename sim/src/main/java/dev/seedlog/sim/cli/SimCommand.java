@@ -22,15 +22,15 @@ import java.io.PrintWriter;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import java.util.function.LongFunction;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -40,17 +40,22 @@ import picocli.CommandLine.Spec;
 
 /** Runs seeds in the simulator. */
 @Command(name = "sim", mixinStandardHelpOptions = true, versionProvider = BuildVersion.class, sortOptions = false,
-        description = {"Runs a cluster and its clients in a simulated world. The seed decides the nodes, their",
-            "settings, the clients' work and the faults: kills, power cuts, network partitions, failing disks. Then",
-            "it checks that no acknowledged record is lost and that the cluster serves again.", "",
-            "Each seed prints one line: seed, verdict, virtual time, events, and the hash of everything that",
-            "happened. The same seed gives the same hash.", ""},
-        footer = {"", "A violation is printed as a line with names and counts. Below it stands the timeline of that",
-            "partition, group or metadata quorum: leaders, ISR, restarts, truncations and faults, in virtual time.",
-            "For the nodes' logs of one seed, set SEEDLOG_LOG_LEVEL to info or debug.", "",
-            "Exit status: 0 no violation, 1 a violation (or, in a range of 100 seeds or more, a fault or a rare path",
-            "never occurred), 2 usage, 3 the cluster did not recover after all faults had ended, 4 the second run of",
-            "a seed differed, 5 the simulator itself failed."})
+        description = {"Runs a cluster and its clients in a simulated world with faults.", "",
+            "The seed decides the nodes, their settings, the clients' work and the faults: kills, power cuts, network"
+                    + " partitions, failing disks. Then the command checks that no acknowledged"
+                    + " record is lost and that the"
+                    + " cluster serves again.",
+            "",
+            "Each seed prints one line: seed, verdict, virtual time, events, and the hash of everything that"
+                    + " happened. The same seed gives the same hash."},
+        footer = {"A violation is printed as a line with names and counts. Below it stands the timeline of that"
+                + " partition, group or metadata quorum: leaders, ISR, restarts, truncations and faults, in virtual"
+                + " time. For the nodes' logs of one seed, set SEEDLOG_LOG_LEVEL to info or debug.",
+            "",
+            "Exit status: 0 no violation, 1 a violation (or, in a range of 100 seeds or more, a fault or a rare path"
+                    + " never occurred), 2 usage, 3 the cluster did not recover after all faults"
+                    + " had ended, 4 the second"
+                    + " run of a seed differed, 5 the simulator itself failed."})
 final class SimCommand implements Callable<Integer> {
 
     private static final int SEEDS_THAT_MUST_TRY_ALL = 100;
@@ -91,11 +96,12 @@ final class SimCommand implements Callable<Integer> {
     @Option(names = "--stop-at-first", description = "Ends the range at the first seed with a violation.")
     private boolean stopAtFirst;
 
-    @Option(names = "--json", description = {"Prints one JSON object a line for each seed, with its violations and",
-        "the timeline that explains them, and nothing else."})
+    @Option(names = "--json",
+            description = "Prints one JSON object a line for each seed, with its violations and the timeline that"
+                    + " explains them, and nothing else.")
     private boolean json;
 
-    @Option(names = "--without", paramLabel = "FAULT", split = ",",
+    @Option(names = "--without", paramLabel = "FAULT", split = ",", completionCandidates = FaultIds.OfSim.class,
             description = "Injects no faults of this kind; repeatable.")
     private List<String> withoutIds = List.of();
 
@@ -184,7 +190,7 @@ final class SimCommand implements Callable<Integer> {
             all.stopAtFirstBad();
         }
         List<SeedResult> first = new ArrayList<>();
-        all.run(run, result -> {
+        runWithProgress(choice, all, run, result -> {
             out.println(json ? ReportJson.of(result, settings(result)) : line(result));
             out.flush();
             if (twice) {
@@ -217,10 +223,33 @@ final class SimCommand implements Callable<Integer> {
         return status;
     }
 
+    /** Runs the seeds. A single one has no progress line. */
+    private void runWithProgress(SeedChoice choice, SeedRange range, LongFunction<SeedResult> run,
+            Consumer<SeedResult> print) {
+        if (choice.single()) {
+            range.run(run, print);
+            return;
+        }
+        long beganNanos = System.nanoTime();
+        AtomicInteger done = new AtomicInteger();
+        AtomicInteger bad = new AtomicInteger();
+        try (ProgressLine progress = ProgressLine.start(spec.commandLine().getErr(), () -> new ProgressLine.Status(
+                choice.partDone(done.get(), System.nanoTime() - beganNanos), "seeds: " + done + ", bad: " + bad))) {
+            range.run(run, result -> {
+                done.set(range.seeds());
+                bad.set(range.bad().size());
+                progress.printAbove(() -> print.accept(result));
+            });
+        }
+    }
+
     /** Runs the same seeds again in this JVM, and compares the hashes. */
     private int runAgain(SeedChoice choice, LongFunction<SeedResult> run, List<SeedResult> first) {
-        SeedRange again = new SeedRange(choice.first(), first.get(first.size() - 1).seed(), jobs, false);
-        again.run(seed -> SeedRange.compared(first.get((int) (seed - choice.first())), run.apply(seed)), result -> {
+        SeedChoice same = new SeedChoice(choice.first(), first.get(first.size() - 1).seed(), null);
+        SeedRange again = new SeedRange(same.first(), same.last(), jobs, false);
+        LongFunction<SeedResult> compare =
+                seed -> SeedRange.compared(first.get((int) (seed - choice.first())), run.apply(seed));
+        runWithProgress(same, again, compare, result -> {
             if (result.verdict() == Verdict.NONDETERMINISTIC) {
                 explain(spec.commandLine().getErr(), result);
             }
@@ -298,8 +327,7 @@ final class SimCommand implements Callable<Integer> {
         for (String id : withoutIds) {
             FaultKind kind = FaultKind.of(id);
             if (kind == null) {
-                throw usage("--without: there is no fault '" + id + "'; there are: "
-                        + Arrays.stream(FaultKind.values()).map(FaultKind::id).collect(Collectors.joining(", ")));
+                throw usage(new FaultIds.OfSim().describeUnknown(id));
             }
             kinds.add(kind);
         }

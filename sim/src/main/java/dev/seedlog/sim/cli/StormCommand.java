@@ -8,6 +8,7 @@ import dev.seedlog.base.config.ConfigException;
 import dev.seedlog.cli.BuildVersion;
 import dev.seedlog.cli.ExitStatus;
 import dev.seedlog.cli.NodeJvm;
+import dev.seedlog.cli.SettingNames;
 import dev.seedlog.cli.main.Main;
 import dev.seedlog.sim.live.LiveRun;
 import dev.seedlog.sim.storm.Storm;
@@ -34,16 +35,18 @@ import picocli.CommandLine.Spec;
 
 /** Injects faults into a real cluster of local processes, and checks the clients' history. */
 @Command(name = "storm", mixinStandardHelpOptions = true, versionProvider = BuildVersion.class, sortOptions = false,
-        description = {"Starts a cluster of local processes, runs the simulator's clients on it, and injects faults:",
-            "processes are killed, stopped and paused; connections are delayed, cut, reset and partitioned; a disk",
-            "is full. Then the faults end, the cluster must serve every partition again in bounded time, and the",
-            "clients' history is checked.", "",
-            "The seed decides the faults, their times and the clients' work. The processes are real, so the same",
-            "seed gives another run each time.", ""},
-        footer = {"", "A violation is printed as a line with names and counts, and a timeline of that partition from",
-            "the nodes' logs.", "",
-            "Exit status: 0 no violation, 1 a violation, 2 usage, 3 the cluster did not recover in time, 5 the storm",
-            "itself failed."})
+        description = {"Injects faults into a cluster of local processes, and checks it.", "",
+            "The simulator's clients work on the cluster while processes are killed, stopped and paused; connections"
+                    + " are delayed, cut, reset and partitioned; a disk is full. Then the faults end, the cluster must"
+                    + " serve every partition again in bounded time, and the clients' history is checked.",
+            "",
+            "The seed decides the faults, their times and the clients' work. The processes are real, so the same seed"
+                    + " gives another run each time."},
+        footer = {"A violation is printed as a line with names and counts, and a timeline of that partition from the"
+                + " nodes' logs.",
+            "",
+            "Exit status: 0 no violation, 1 a violation, 2 usage, 3 the cluster did not recover in time, 5 the storm"
+                    + " itself failed."})
 final class StormCommand implements Callable<Integer> {
 
     private static final int REPLICAS = 3;
@@ -73,15 +76,16 @@ final class StormCommand implements Callable<Integer> {
     private boolean json;
 
     @Option(names = {"-d", "--dir"}, paramLabel = "DIR",
-            description = {"The directory for the nodes' configurations, data and logs; new or empty (default: a",
-                "temporary one, deleted if there is no violation)."})
+            description = "The directory for the nodes' configurations, data and logs; new or empty (default: a"
+                    + " temporary one, deleted if there is no violation).")
     private @Nullable Path folder;
 
-    @Option(names = "--without", paramLabel = "FAULT", split = ",",
+    @Option(names = "--without", paramLabel = "FAULT", split = ",", completionCandidates = FaultIds.OfStorm.class,
             description = "Injects no faults of this kind; repeatable.")
     private List<String> withoutIds = List.of();
 
     @Option(names = {"-o", "--override"}, paramLabel = "KEY=VALUE", arity = "1",
+            completionCandidates = SettingNames.class,
             description = "Sets a configuration of all nodes; repeatable.")
     private List<String> overrides = new ArrayList<>();
 
@@ -124,8 +128,7 @@ final class StormCommand implements Callable<Integer> {
         for (String id : withoutIds) {
             if (!kinds.removeIf(kind -> kind.id().equals(id))
                     && Stream.of(StormFault.values()).noneMatch(kind -> kind.id().equals(id))) {
-                throw new IllegalArgumentException("--without: there is no fault '" + id + "'; there are: "
-                        + String.join(", ", Stream.of(StormFault.values()).map(StormFault::id).toList()));
+                throw new IllegalArgumentException(new FaultIds.OfStorm().describeUnknown(id));
             }
         }
         return kinds;

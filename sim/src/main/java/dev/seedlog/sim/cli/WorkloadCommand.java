@@ -22,11 +22,13 @@ import picocli.CommandLine.Spec;
 
 /** Runs the simulator's clients on a running cluster, and checks their history. */
 @Command(name = "workload", mixinStandardHelpOptions = true, versionProvider = BuildVersion.class, sortOptions = false,
-        description = {"Runs the simulator's clients on a running cluster: they create their own topics, produce,",
-            "consume alone and in groups, and administrate. You may kill and restart brokers meanwhile. At the end",
-            "every partition must be readable to its end, and the clients' history is checked.", ""},
-        footer = {"", "Exit status: 0 no violation, 1 a violation, 2 usage, 3 not every partition could be read in",
-            "time, 5 the clients themselves failed."})
+        description = {"Runs the simulator's clients on a running cluster, and checks it.", "",
+            "The clients create their own topics, produce, consume alone and in groups, and administrate. You may"
+                    + " kill and restart brokers meanwhile. At the end every partition must be"
+                    + " readable to its end, and the"
+                    + " clients' history is checked."},
+        footer = {"Exit status: 0 no violation, 1 a violation, 2 usage, 3 not every partition could be read in time,"
+                + " 5 the clients themselves failed."})
 final class WorkloadCommand implements Callable<Integer> {
 
     private static final String MANY_HOSTS = ",";

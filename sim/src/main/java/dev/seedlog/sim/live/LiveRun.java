@@ -25,6 +25,7 @@ import dev.seedlog.sim.workload.partition.AuditorProgram;
 import dev.seedlog.sim.workload.plan.WorkloadPlan;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -51,6 +52,7 @@ public final class LiveRun implements NodeProgram {
     private @Nullable Recorder recorder;
     private boolean converged;
     private long beganMillis;
+    private volatile String activity = "starting";
 
     /**
      * The parameters of a run.
@@ -98,6 +100,11 @@ public final class LiveRun implements NodeProgram {
     /** The counts of the workload. */
     public WorkCounts counts() {
         return requireRecorder().counts();
+    }
+
+    /** A few words about the current step. Any thread may call this. */
+    public String activity() {
+        return activity;
     }
 
     /** The seed of the workload. */
@@ -172,6 +179,7 @@ public final class LiveRun implements NodeProgram {
 
         private void look() {
             long now = env.clock().nanoTime();
+            activity = state.name().toLowerCase(Locale.ROOT) + ", " + counts().acked() + " records acknowledged";
             switch (state) {
                 case WORKING -> {
                     if (now - beganNanos >= plan.nanos) {

@@ -3,6 +3,7 @@ package dev.seedlog.sim.storm;
 import static java.util.Objects.requireNonNull;
 
 import dev.seedlog.base.HostPort;
+import dev.seedlog.cli.ClusterPorts;
 import dev.seedlog.cli.LocalCluster;
 import dev.seedlog.cli.NodeJvm;
 import dev.seedlog.node.Topology;
@@ -52,7 +53,7 @@ public final class StormCluster implements Closeable {
 
     private final Parties parties;
     private final ReservedPorts reserved = new ReservedPorts();
-    private final LocalCluster.Ports ports;
+    private final ClusterPorts ports;
     private final LocalCluster processes;
     private final Proxy proxy;
     private final CountDownLatch firstReady;
@@ -74,8 +75,8 @@ public final class StormCluster implements Closeable {
      */
     public StormCluster(int nodes, Path folder, NodeJvm jvm, List<String> overrides) throws IOException {
         this.parties = new Parties(nodes);
-        this.ports = new LocalCluster.Ports(nodes,
-                reserved.reserve(first -> numbersOf(new LocalCluster.Ports(nodes, first, DETOUR))), DETOUR);
+        this.ports = new ClusterPorts(nodes,
+                reserved.reserve(first -> numbersOf(new ClusterPorts(nodes, first, DETOUR))), DETOUR);
         this.firstReady = new CountDownLatch(nodes);
         this.processes = new LocalCluster(ports, folder, jvm, overrides, new Ears());
         this.proxy = new Proxy(parties);
@@ -87,7 +88,7 @@ public final class StormCluster implements Closeable {
     }
 
     /** The ports of all nodes and of their proxies. */
-    private static List<Integer> numbersOf(LocalCluster.Ports ports) {
+    private static List<Integer> numbersOf(ClusterPorts ports) {
         return ports.topology().members().stream().flatMap(node -> ports.listeners(node).stream())
                 .flatMap(listener -> Stream.of(listener.bound().port(), listener.advertised().port())).distinct()
                 .toList();
@@ -120,7 +121,7 @@ public final class StormCluster implements Closeable {
     public List<HostPort> bootstrap() {
         List<HostPort> all = new ArrayList<>();
         for (int node = 1; node <= parties.nodes(); node++) {
-            all.add(HostPort.parse(processes.address(node)));
+            all.add(HostPort.parse(ports.address(node)));
         }
         return all;
     }

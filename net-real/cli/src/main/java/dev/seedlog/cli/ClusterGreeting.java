@@ -1,0 +1,40 @@
+package dev.seedlog.cli;
+
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** Prints the events of the nodes of {@code seedlog cluster}, and the next commands to type once all nodes serve. */
+final class ClusterGreeting implements LocalCluster.Listener {
+
+    private final PrintWriter out;
+    private final Path folder;
+    private final int nodes;
+    private final List<String> nextSteps;
+    private final Set<Integer> ready = new TreeSet<>();
+
+    ClusterGreeting(PrintWriter out, Path folder, int nodes, List<String> nextSteps) {
+        this.out = out;
+        this.folder = folder;
+        this.nodes = nodes;
+        this.nextSteps = List.copyOf(nextSteps);
+    }
+
+    @Override
+    public synchronized void ready(int node, String address, long pid) {
+        out.println("node " + node + " is ready at " + address + " (pid " + pid + ")");
+        if (ready.add(node) && ready.size() == nodes) {
+            nextSteps.forEach(out::println);
+        }
+        out.flush();
+    }
+
+    @Override
+    public synchronized void ended(int node, int status) {
+        out.println("node " + node + " ended with status " + status + "; its log is "
+                + folder.resolve("node-" + node).resolve("node.log"));
+        out.flush();
+    }
+}

@@ -1,0 +1,37 @@
+package dev.seedlog.cli;
+
+import dev.seedlog.base.LateInit;
+import java.util.ArrayList;
+import java.util.List;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+import picocli.CommandLine.UnmatchedArgumentException;
+
+/** Prints the help of a command at any depth, which picocli's own help command cannot. */
+@Command(name = "help", mixinStandardHelpOptions = true, versionProvider = BuildVersion.class,
+        description = "Describes a command, as its option --help does.")
+final class HelpCommand implements Runnable {
+
+    @Spec
+    @LateInit
+    private CommandSpec spec;
+
+    @Parameters(paramLabel = "COMMAND", description = "The words of the command.")
+    private List<String> words = new ArrayList<>();
+
+    @Override
+    public void run() {
+        CommandLine command = spec.root().commandLine();
+        for (String word : words) {
+            CommandLine below = command.getSubcommands().get(word);
+            if (below == null) {
+                throw new UnmatchedArgumentException(command, List.of(word));
+            }
+            command = below;
+        }
+        command.usage(spec.commandLine().getOut());
+    }
+}

@@ -1,0 +1,37 @@
+package dev.seedlog.cli;
+
+import dev.seedlog.base.config.Config;
+import dev.seedlog.base.config.ConfigEntry;
+import dev.seedlog.base.config.ConfigException;
+import java.nio.file.Path;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The options for a node's configuration, with those that only {@code start} has. */
+final class StartOptions extends NodeOptions {
+
+    @Parameters(paramLabel = "FILE", arity = "0..1",
+            description = "The file server.properties, as kafka-server-start takes it.")
+    private @Nullable Path argument;
+
+    @Option(names = {"-p", "--port"}, paramLabel = "PORT",
+            description = "The port for clients, instead of that of the first listener; 0 for a free one.")
+    private @Nullable Integer port;
+
+    @Override
+    @Nullable Path file() {
+        Path option = super.file();
+        if (argument != null && option != null) {
+            throw new ConfigException("--config " + option + " and the argument " + argument + " exclude each other");
+        }
+        return argument != null ? argument : option;
+    }
+
+    @Override
+    Config config(List<ConfigEntry> entries) {
+        Config config = super.config(entries);
+        return port == null ? config : PortOverride.apply(config, port);
+    }
+}

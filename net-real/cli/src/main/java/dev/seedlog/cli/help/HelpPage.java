@@ -1,0 +1,129 @@
+package dev.seedlog.cli.help;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import picocli.CommandLine;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.Model.PositionalParamSpec;
+
+/**
+ * The help of a command, 80 columns wide. Lines break at blanks only; picocli would also break names such as
+ * {@code log.dirs} at their dots. Each string of a description is a paragraph, and one that begins with a blank is an
+ * example, which is printed as it is.
+ */
+public final class HelpPage {
+
+    private static final int WIDTH = 80;
+    private static final String INDENT = "  ";
+    /** A longer label gets a line of its own. */
+    private static final int MAX_LABEL_LENGTH = 26;
+    private static final Pattern STATUS = Pattern.compile("([,:] [0-9]+) ");
+
+    private final StringBuilder page = new StringBuilder();
+
+    private HelpPage() {
+    }
+
+    /** Uses these pages for a command and the subcommands that it has so far. */
+    public static void install(CommandLine line) {
+        line.setHelpSectionKeys(List.of("page"));
+        line.setHelpSectionMap(Map.of("page", help -> of(help.commandSpec())));
+    }
+
+    /** The page of a command. */
+    public static String of(CommandSpec command) {
+        HelpPage help = new HelpPage();
+        help.wrap("Usage: " + command.qualifiedName() + " ", synopsis(command));
+        help.paragraphs(command.usageMessage().description());
+        Map<String, String> rows = new LinkedHashMap<>();
+        Syntax.subcommands(command)
+                .forEach(each -> rows.put(each.name(), Syntax.summary(each.usageMessage().description())));
+        help.table("Commands:", rows);
+        rows.clear();
+        Syntax.arguments(command).forEach(each -> rows.put(each.paramLabel(), Syntax.text(each.description())));
+        help.table("Arguments:", rows);
+        rows.clear();
+        Syntax.options(command).forEach(each -> rows.put(label(each), Syntax.text(each.description())));
+        help.table("Options:", rows);
+        help.paragraphs(command.usageMessage().footer());
+        return help.page.toString();
+    }
+
+    private static String synopsis(CommandSpec command) {
+        if (!command.subcommands().isEmpty()) {
+            return "COMMAND";
+        }
+        List<String> words = new ArrayList<>();
+        Syntax.options(command).stream().filter(OptionSpec::required)
+                .forEach(option -> words.add(option.longestName() + value(option)));
+        words.add("[OPTIONS]");
+        for (PositionalParamSpec argument : Syntax.arguments(command)) {
+            String label = argument.paramLabel() + (argument.isMultiValue() ? "..." : "");
+            words.add(argument.arity().min() == 0 ? "[" + label + "]" : label);
+        }
+        return String.join(" ", words);
+    }
+
+    private static String label(OptionSpec option) {
+        boolean hasLetter = option.shortestName().length() == 2;
+        return (hasLetter ? "" : "    ") + String.join(", ", option.names()) + value(option);
+    }
+
+    private static String value(OptionSpec option) {
+        if (option.arity().max() == 0) {
+            return "";
+        }
+        return option.arity().min() == 0 ? " [" + option.paramLabel() + "]" : " " + option.paramLabel();
+    }
+
+    private void paragraphs(String[] paragraphs) {
+        String text = Syntax.text(paragraphs).strip();
+        if (!text.isEmpty()) {
+            page.append('\n');
+            wrap("", text);
+        }
+    }
+
+    private void table(String title, Map<String, String> rows) {
+        if (rows.isEmpty()) {
+            return;
+        }
+        page.append('\n').append(title).append('\n');
+        int width = rows.keySet().stream().mapToInt(String::length).filter(length -> length <= MAX_LABEL_LENGTH).max()
+                .orElse(MAX_LABEL_LENGTH);
+        rows.forEach((label, text) -> {
+            String shown = label.length() <= width ? label : "";
+            if (shown.isEmpty()) {
+                page.append(INDENT).append(label).append('\n');
+            }
+            wrap(INDENT + shown + " ".repeat(width - shown.length()) + INDENT, text);
+        });
+    }
+
+    /** Appends a text after a prefix, and indents its further lines by the length of the prefix. */
+    private void wrap(String prefix, String text) {
+        String start = prefix;
+        int room = WIDTH - prefix.length();
+        for (String paragraph : text.split("\n", -1)) {
+            String rest = paragraph;
+            do {
+                int end = paragraph.startsWith(" ") ? rest.length() : endOfLine(rest, room);
+                page.append((start + rest.substring(0, end)).stripTrailing()).append('\n');
+                rest = rest.substring(end).stripLeading();
+                start = " ".repeat(prefix.length());
+            } while (!rest.isEmpty());
+        }
+    }
+
+    /** The end of the last word that fits, or of the first word if none does. */
+    private static int endOfLine(String text, int room) {
+        String padded = text + " ";
+        // An exit status stays with its meaning.
+        int blank = STATUS.matcher(padded).replaceAll("$1_").lastIndexOf(' ', room);
+        return blank > 0 ? blank : padded.indexOf(' ');
+    }
+}

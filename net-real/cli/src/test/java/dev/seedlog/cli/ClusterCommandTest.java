@@ -1,0 +1,80 @@
+package dev.seedlog.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.seedlog.cli.main.Main;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class ClusterCommandTest {
+
+    @TempDir
+    Path folder;
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            --nodes 0                          | --nodes 0: it must be between 1 and 100
+            --port 0                           | clients (0-2) are not between 1 and 65535; choose others with --port
+            --port 65000                       | (66000-66002) are not between 1 and 65535; choose others with --contr
+            --port 7000 --controller-port 7002 | controllers (7002-7004) overlap those for clients (7000-7002); choose
+            --port 7000 --metrics-port 7999    | metrics (7999-8001) overlap those for controllers (8000-8002); choose
+            --secure --broker-port 9090        | brokers (9090-9092) overlap those for clients (9092-9094); choose
+            --broker-port 7000                 | --broker-port needs --secure
+            """)
+    void rejectsUnusablePorts(String arguments, String error) {
+        String printed = reject(arguments);
+        assertTrue(printed.contains(error), printed);
+    }
+
+    @Test
+    void aTakenPortIsNamedWithItsOption() throws IOException {
+        try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            int port = taken.getLocalPort();
+            assertEquals("seedlog cluster: the port " + port + " for clients is taken or not permitted; choose others"
+                    + " with --port\n", reject("--nodes 1 --controller-port 1 --port " + port));
+        }
+    }
+
+    @Test
+    void withProxiesClientsUseTheProxyPorts() {
+        ClusterPorts ports = new ClusterPorts(2, 21_000, 2_000);
+        assertEquals("localhost:23001", ports.address(2));
+        assertEquals(21_001, ports.client(2));
+        assertEquals(22_001, ports.controller(2));
+    }
+
+    @Test
+    void theNextStepsFollowTheLastNodeThatIsReady() {
+        StringWriter out = new StringWriter();
+        ClusterGreeting greeting = new ClusterGreeting(new PrintWriter(out), folder, 2, List.of("next"));
+        greeting.ready(2, "b", 12);
+        greeting.ready(1, "a", 11);
+        assertEquals("node 2 is ready at b (pid 12)\nnode 1 is ready at a (pid 11)\nnext\n", out.toString());
+    }
+
+    /** Returns the error of a command that is rejected before it writes anything. */
+    private String reject(String arguments) {
+        Path cluster = folder.resolve("cluster");
+        List<String> all = new ArrayList<>(List.of("cluster", "--dir", cluster.toString()));
+        all.addAll(List.of(arguments.split(" ")));
+        StringWriter err = new StringWriter();
+        assertEquals(ExitStatus.USAGE, SeedlogCommand.execute(
+                SeedlogCommand.commandLine(Main.commands(), "cluster").setErr(new PrintWriter(err, true)),
+                all.toArray(String[]::new)));
+        assertFalse(Files.exists(cluster));
+        return err.toString();
+    }
+}

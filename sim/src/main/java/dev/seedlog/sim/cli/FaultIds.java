@@ -1,0 +1,33 @@
+package dev.seedlog.sim.cli;
+
+import dev.seedlog.base.Spelling;
+import dev.seedlog.sim.draw.FaultKind;
+import dev.seedlog.sim.storm.StormFault;
+import java.util.Iterator;
+import java.util.stream.Stream;
+
+/** The values of {@code --without}, for completion and errors. */
+interface FaultIds extends Iterable<String> {
+
+    /** The error for a value that is none of these. It names the closest one, or else all. */
+    default String describeUnknown(String id) {
+        return "--without: there is no fault '" + id + "'"
+                + Spelling.closest(id, this).map(Spelling::hint).orElse("; there are: " + String.join(", ", this));
+    }
+
+    /** The faults of {@code sim}. */
+    final class OfSim implements FaultIds {
+        @Override
+        public Iterator<String> iterator() {
+            return Stream.of(FaultKind.values()).map(FaultKind::id).iterator();
+        }
+    }
+
+    /** The faults of {@code storm}. */
+    final class OfStorm implements FaultIds {
+        @Override
+        public Iterator<String> iterator() {
+            return Stream.of(StormFault.values()).map(StormFault::id).iterator();
+        }
+    }
+}
