@@ -17,11 +17,9 @@ import dev.seedlog.wire.message.IncrementalAlterConfigsRequest.AlterableConfig;
 import dev.seedlog.wire.message.IncrementalAlterConfigsResponse;
 import dev.seedlog.wire.metadata.ConfigRecord;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
@@ -206,33 +204,11 @@ public final class AlterConfigsHandler {
                     throw new RejectedException(ErrorCode.INVALID_CONFIG,
                             "Can't " + operation + " to " + config.name() + ": it is not a list.");
                 }
-                Set<String> parts = parts(resource, config.name());
-                for (String value : requireNonNull(config.value()).split(",")) {
-                    if (operation == ConfigOperation.SUBTRACT) {
-                        parts.remove(value);
-                    } else {
-                        parts.add(value);
-                    }
-                }
-                yield String.join(",", parts);
+                String list = image.configs().value(resource, config.name());
+                yield operation.applyToList(list != null ? list : schema.defaultValue(resource.type(), config.name()),
+                        requireNonNull(config.value()));
             }
         };
-    }
-
-    private Set<String> parts(ConfigResource resource, String key) {
-        String value = image.configs().value(resource, key);
-        if (value == null) {
-            value = schema.defaultValue(resource.type(), key);
-        }
-        Set<String> parts = new LinkedHashSet<>();
-        if (value != null) {
-            for (String part : value.split(",")) {
-                if (!part.isEmpty()) {
-                    parts.add(part);
-                }
-            }
-        }
-        return parts;
     }
 
     private Map<String, String> replacement(ConfigResource resource,

@@ -1,9 +1,12 @@
 package dev.seedlog.controller;
 
+import java.util.Arrays;
+import java.util.LinkedHashSet;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** The operations of IncrementalAlterConfigs (KIP-339). */
-enum ConfigOperation {
+public enum ConfigOperation {
     /** Sets the value. */
     SET,
     /** Deletes the value, which restores the default. */
@@ -14,7 +17,25 @@ enum ConfigOperation {
     SUBTRACT;
 
     /** The operation with this number. */
-    static @Nullable ConfigOperation ofCode(byte code) {
+    public static @Nullable ConfigOperation ofCode(byte code) {
         return code >= 0 && code < values().length ? values()[code] : null;
+    }
+
+    /**
+     * The result of APPEND or SUBTRACT.
+     *
+     * @param list the items before it, separated by commas; null for none
+     */
+    public String applyToList(@Nullable String list, String items) {
+        Set<String> parts = new LinkedHashSet<>(Arrays.asList((list == null ? "" : list).split(",")));
+        parts.remove("");
+        for (String item : items.split(",")) {
+            if (this == SUBTRACT) {
+                parts.remove(item);
+            } else {
+                parts.add(item);
+            }
+        }
+        return String.join(",", parts);
     }
 }

@@ -68,6 +68,8 @@ final class ControllerRole {
     @LateInit
     private ControllerHost controller;
     private @Nullable ControllerRegistration registration;
+    /** Has the credentials of SCRAM. */
+    private MetadataImage committed = MetadataImage.EMPTY;
 
     /**
      * Opens the controller listeners.
@@ -89,7 +91,7 @@ final class ControllerRole {
         this.turns = new TurnBudget(config.config().getLong(BrokerConfigKeys.SEEDLOG_TURN_MAX_WORK), env.timers(),
                 env.faults(), env.probes());
         this.connections = new ConnectionManager(env, limits, memory, new RequestPipeline(apis, failures), counts,
-                SaslListeners.of(config, env, () -> MetadataImage.EMPTY), CertificatePrincipals.of(config));
+                SaslListeners.of(config, env, () -> committed), CertificatePrincipals.of(config));
         connections.hold();
         listeners.open(connections, true);
     }
@@ -127,6 +129,7 @@ final class ControllerRole {
 
     /** Follows the committed metadata. */
     void onMetadata(MetadataImage image) {
+        committed = image;
         if (registration != null) {
             registration.onMetadata(image);
             watches.onMetadata(image.cluster());

@@ -54,6 +54,7 @@ final class DataPlane {
     private final LogCleaner cleaner;
     private final ReplicaRepairs repairs;
     private final EffectiveBrokerConfigs brokerConfigs;
+    private final BrokerLogins logins;
     private final ReplicationThrottles throttles;
     private final DirectoryMoves moves;
     private final BrokerConnections brokers;
@@ -67,7 +68,8 @@ final class DataPlane {
         LogDirectories all = new LogDirectories(directories, env.shards().self());
         ImageTopicConfigs configs = new ImageTopicConfigs(config, metadata);
         owners = new PartitionOwners(env.shards().self(), env.shards().count());
-        ShardEnv toBrokers = PeerNetwork.toBrokers(env, config);
+        logins = new BrokerLogins(env, config, metadata);
+        ShardEnv toBrokers = logins.toBrokers();
         throttles = ReplicationThrottles.of(env, config, owners);
         ProducerBudget producers =
                 new ProducerBudget(NodeLimits.of(env, config).producerBytes() / owners.count(), env.clock());
@@ -101,6 +103,10 @@ final class DataPlane {
         brokers = new BrokerConnections(toBrokers, config.nodeId(), config.interBrokerListenerName().orElseThrow(),
                 metadata);
         verifier = new TransactionVerifier(env, brokers, metadata, config.config());
+    }
+
+    BrokerLogins logins() {
+        return logins;
     }
 
     Codecs codecs() {
@@ -140,6 +146,7 @@ final class DataPlane {
     private void configure(MetadataImage image) {
         Config config = brokerConfigs.of(image.configs());
         cleaner.settings(CleanerConfig.of(config, owners.count()));
+        logins.configure(config);
         verifier.configure(config);
         throttles.configure(config);
         moves.configure(config, owners.count());

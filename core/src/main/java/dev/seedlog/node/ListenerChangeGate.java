@@ -1,10 +1,17 @@
 package dev.seedlog.node;
 
+import dev.seedlog.base.config.BrokerConfigKeys;
 import dev.seedlog.base.config.Config;
+import dev.seedlog.base.config.ConfigDefinition;
 import dev.seedlog.base.config.ConfigEntry;
 import dev.seedlog.base.config.ConfigException;
+import dev.seedlog.base.config.ConfigKey;
+import dev.seedlog.base.config.ConfigLimits;
+import dev.seedlog.base.config.ConfigType;
+import dev.seedlog.base.config.ListenerKey;
 import dev.seedlog.base.config.NodeConfig;
 import dev.seedlog.base.config.TlsConfig;
+import dev.seedlog.controller.ConfigOperation;
 import dev.seedlog.controller.ControllerCall;
 import dev.seedlog.env.Network;
 import dev.seedlog.env.NetworkException;
@@ -20,6 +27,9 @@ import dev.seedlog.wire.WireMessage;
 import dev.seedlog.wire.message.AlterConfigsRequest;
 import dev.seedlog.wire.message.IncrementalAlterConfigsRequest;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
 
 /**
@@ -28,8 +38,7 @@ import org.pcollections.TreePMap;
  */
 final class ListenerChangeGate implements ControllerGateway {
 
-    private static final byte SET = 0;
-    private static final byte DELETE = 1;
+    private static final ConfigKey PROVIDERS = ConfigDefinition.BROKER.key("config.providers");
 
     private final ControllerGateway controller;
     private final NodeConfig node;
@@ -70,11 +79,18 @@ final class ListenerChangeGate implements ControllerGateway {
     private TreePMap<String, String> changed(List<IncrementalAlterConfigsRequest.AlterableConfig> changes) {
         TreePMap<String, String> after = metadata.image().configs().of(thisBroker);
         for (IncrementalAlterConfigsRequest.AlterableConfig change : changes) {
-            if (change.configOperation() == DELETE) {
+            ConfigOperation operation = ConfigOperation.ofCode(change.configOperation());
+            if (operation == ConfigOperation.DELETE) {
                 after = after.minus(change.name());
-            } else if (change.value() != null) {
+            } else if (operation == ConfigOperation.SET && change.value() != null) {
                 requireEffect(change.name(), change.value());
-                after = change.configOperation() == SET ? after.plus(change.name(), change.value()) : after;
+                after = after.plus(change.name(), change.value());
+            } else if (operation != null && change.value() != null) {
+                // The controller rejects these operations for all other keys.
+                ConfigKey list = ConfigDefinition.BROKER.find(change.name())
+                        .filter(key -> key.type() == ConfigType.LIST).orElse(null);
+                after = list == null ? after : after.plus(list.name(),
+                        operation.applyToList(after.getOrDefault(list.name(), list.defaultText()), change.value()));
             }
         }
         return after;
@@ -93,6 +109,48 @@ final class ListenerChangeGate implements ControllerGateway {
 
     private void requireEffect(String name, String value) {
         node.requireEffect(new ConfigEntry(name, value, "this request"));
+        ListenerKey.parse(name).filter(override -> override.key().isOfLogins() && override.key().implemented())
+                .flatMap(this::whyNotFollowed).ifPresent(why -> {
+                    throw new ConfigException("Cannot update " + name + " dynamically: " + why);
+                });
+        if (node.config().getList(PROVIDERS).stream().anyMatch(provider -> value.contains("${" + provider + ":"))) {
+            throw new ConfigException("Cannot update " + name + " dynamically with a reference to " + PROVIDERS
+                    + ", which are only resolved at the start; write the value itself");
+        }
+    }
+
+    /** A change of logins must not be accepted without an effect, because a withdrawn password would stay valid. */
+    private Optional<String> whyNotFollowed(ListenerKey override) {
+        if (node.controllerListenerNames().stream().anyMatch(override.listener()::equalsIgnoreCase)) {
+            return Optional.of("nodes log in at controllers before they can read it; change it in the node's own"
+                    + " configuration and restart it");
+        }
+        return node.whyIgnored(override);
+    }
+
+    private void checkLogins(Config config) {
+        if (node.sasl(config).rejectsOwnLogin()) {
+            throw new ConfigException("Listener " + node.interBrokerListenerName().orElseThrow() + " would reject the"
+                    + " login of this broker, so that replication would stop; keep user_NAME=\"PASSWORD\" for its"
+                    + " username and password in " + BrokerConfigKeys.SASL_JAAS_CONFIG);
+        }
+    }
+
+    /** A problem that the configuration already has does not prevent other changes. */
+    private static void requireNoNewProblem(Config now, Config next, Consumer<Config> check) {
+        String problem = problemOf(next, check);
+        if (problem != null && !problem.equals(problemOf(now, check))) {
+            throw new ConfigException(problem);
+        }
+    }
+
+    private static @Nullable String problemOf(Config config, Consumer<Config> check) {
+        try {
+            check.accept(config);
+            return null;
+        } catch (ConfigException e) {
+            return e.getMessage();
+        }
     }
 
     private void check(TreePMap<String, String> after) {
@@ -100,6 +158,8 @@ final class ListenerChangeGate implements ControllerGateway {
         EffectiveBrokerConfigs effective = new EffectiveBrokerConfigs(node);
         Config now = effective.of(configs);
         Config next = effective.of(configs.of(ConfigResource.ALL_BROKERS), after);
+        requireNoNewProblem(now, next, ConfigLimits::check);
+        requireNoNewProblem(now, next, this::checkLogins);
         for (String listener : node.tlsListeners()) {
             TlsConfig changed = node.tls(next, listener);
             if (!changed.equals(node.tls(now, listener))) {

@@ -5,23 +5,17 @@ import dev.seedlog.env.ShardEnv;
 import dev.seedlog.env.TlsNetwork;
 import dev.seedlog.wire.sasl.SaslNetwork;
 
-/** Connects a node to others, with TLS and a login if their listener requires them. */
+/** Connects a node to controllers, with TLS and a login if their listener requires them. */
 final class PeerNetwork {
 
     private PeerNetwork() {
     }
 
-    /** The environment for connections to other brokers. */
-    static ShardEnv toBrokers(ShardEnv env, NodeConfig config) {
-        // The login uses sasl.mechanism.inter.broker.protocol.
-        return SaslNetwork.of(config.interBrokerProtocol().hasTls()
-                ? TlsNetwork.of(env, config.interBrokerListenerName().orElseThrow()) : env, config.brokerLogin());
-    }
-
     /** The environment for connections to controllers. */
     static ShardEnv toControllers(ShardEnv env, NodeConfig config) {
+        ShardEnv transport = config.controllerProtocol().hasTls()
+                ? TlsNetwork.of(env, config.controllerListenerNames().get(0)) : env;
         // The login uses sasl.mechanism.controller.protocol.
-        return SaslNetwork.of(config.controllerProtocol().hasTls()
-                ? TlsNetwork.of(env, config.controllerListenerNames().get(0)) : env, config.controllerLogin());
+        return SaslNetwork.of(transport, config.sasl().controllerLogin());
     }
 }

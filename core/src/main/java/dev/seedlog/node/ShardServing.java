@@ -46,6 +46,7 @@ import org.jspecify.annotations.Nullable;
 final class ShardServing {
 
     private final ServiceHost shard;
+    private final SaslListeners logins;
     private final List<BrokerService> services = new ArrayList<>();
     private final ApiTable localApis = new ApiTable();
     private final ApiTable forClients = new ApiTable();
@@ -56,6 +57,7 @@ final class ShardServing {
     ShardServing(ShardEnv env, NodeConfig config, DataPlane data, MetadataView metadata, FeatureFacts features,
             ShardMailbox mailbox) {
         shard = new ServiceHost(env, config, data, metadata, mailbox);
+        logins = data.logins().listeners();
         GroupService groups = new GroupService(shard);
         add(new PartitionService(shard));
         add(groups);
@@ -106,7 +108,7 @@ final class ShardServing {
         forClients.addAll(apis, localApis, RequestStages.inOrder(shard.quotas(), env.clock(), shard.authorizer(),
                 metadata, routed.resumingAfter(new ApiRouting(requests, ownership, pipeline)), metadataGate));
         clients = new ConnectionManager(env, NodeListeners.limits(config, config.config()), shard.memory(), pipeline,
-                admission, SaslListeners.of(config, env, metadata), CertificatePrincipals.of(config));
+                admission, logins, CertificatePrincipals.of(config));
         clients.hold();
         work = new ShardWork(shard.mailbox(), requests, clients);
     }

@@ -52,7 +52,7 @@ public final class Config {
                 continue;
             }
             try {
-                values.put(entry.name(), parse(entry, key.get(), ofListener));
+                values.put(entry.name(), key.get().parse(entry.value()));
                 if (key.get().implemented() ? !ofListener.map(ListenerKey::hasEffect).orElse(true)
                         : !key.get().isDefault(entry.value())) {
                     withoutEffect.add(shown);
@@ -66,14 +66,6 @@ public final class Config {
         }
         effective.keySet().retainAll(values.keySet());
         return new Config(effective, values, unknown, withoutEffect);
-    }
-
-    private static Object parse(ConfigEntry entry, ConfigKey key, Optional<ListenerKey> ofListener) {
-        if (ofListener.isPresent() && !ofListener.get().isLowerCase()) {
-            throw new ConfigException("Invalid configuration name " + entry.name()
-                    + ": the name of the listener must be in lower case");
-        }
-        return key.parse(entry.value());
     }
 
     /**
@@ -189,6 +181,12 @@ public final class Config {
     /** The value of a string key. */
     public @Nullable String getString(ConfigKey key) {
         return (String) value(key);
+    }
+
+    /** The value of a string key for which an empty text means the same as no value. */
+    @Nullable String getNonEmptyString(ConfigKey key) {
+        String value = getString(key);
+        return value == null || value.isEmpty() ? null : value;
     }
 
     /**

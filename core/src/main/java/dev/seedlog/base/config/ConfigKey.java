@@ -92,6 +92,11 @@ public final class ConfigKey {
         return updateMode;
     }
 
+    /** Whether the key configures logins with SASL. */
+    public boolean isOfLogins() {
+        return name.startsWith("sasl.") || name.equals("connections.max.reauth.ms");
+    }
+
     /** Whether the value must not be shown. */
     public boolean sensitive() {
         return type == ConfigType.PASSWORD || type == ConfigType.UNKNOWN;

@@ -83,7 +83,7 @@ public final class ConfigRange {
         }
         String all = String.join(", ", choices);
         if (type == ConfigType.LIST) {
-            return "a list without duplicates" + (mayBeEmpty ? "" : ", not empty")
+            return "a list without empty items" + (mayBeEmpty ? "" : ", not empty")
                     + (all.isEmpty() ? "" : ", of " + all);
         }
         if (!choices.isEmpty()) {

@@ -1,10 +1,9 @@
 package dev.seedlog.base.config;
 
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 
 /** The types of configuration values. Texts are parsed as in Kafka: trimmed, and lists separated by commas. */
 public enum ConfigType {
@@ -22,7 +21,7 @@ public enum ConfigType {
     LONG(5, "a long"),
     /** A floating point number, not NaN. */
     DOUBLE(6, "a number"),
-    /** Texts separated by commas, without empty or duplicate items. */
+    /** Texts separated by commas, without empty items. An item that occurs again is taken once. */
     LIST(7, "a list"),
     /** The name of a Java class. */
     CLASS(8, "the name of a class"),
@@ -73,6 +72,11 @@ public enum ConfigType {
                 return parseDouble(trimmed);
             case LIST:
                 return parseList(trimmed);
+            case CLASS:
+                if (trimmed.isEmpty()) {
+                    throw new IllegalArgumentException("no name");
+                }
+                return trimmed;
             case UNKNOWN:
                 return text;
             default:
@@ -97,15 +101,15 @@ public enum ConfigType {
     }
 
     private static List<String> parseList(String text) {
-        List<String> items = new ArrayList<>();
+        Set<String> items = new LinkedHashSet<>();
         if (!text.isEmpty()) {
             for (String item : text.split(",", -1)) {
                 items.add(item.strip());
             }
         }
-        if (items.contains("") || new LinkedHashSet<>(items).size() != items.size()) {
-            throw new IllegalArgumentException("an item is empty or duplicate");
+        if (items.contains("")) {
+            throw new IllegalArgumentException("an item is empty");
         }
-        return Collections.unmodifiableList(items);
+        return List.copyOf(items);
     }
 }

@@ -17,21 +17,25 @@ public record DocumentAddress(String url, @Nullable TlsConfig tls, int connectTi
     private static final int DEFAULT_TIMEOUT_MS = 10_000;
     private static final String TLS = "ssl.";
 
-    /** The options for TLS that have an effect. */
-    private static final List<String> STORES = List.of("ssl.keystore.", "ssl.truststore.", "ssl.key.password");
+    /** The options for TLS that restrict connections, but have no effect on those to an identity provider. */
+    private static final List<String> IGNORED_RESTRICTIONS = List.of("ssl.cipher.suites", "ssl.enabled.protocols");
 
     /**
      * An address for which options of {@code sasl.jaas.config} name the certificates, as in Kafka. Settings of the
      * node's listeners do not apply.
      *
      * @param config the configuration of OAUTHBEARER on a listener
-     * @throws ConfigException if a timeout is negative, or an option for TLS is invalid or has no effect
+     * @throws ConfigException if the address, a timeout or an option for TLS is invalid
      */
     static DocumentAddress of(Config config, String url, JaasEntry jaas) {
+        if (!url.matches("(?i)(file|https?):.+")) {
+            throw new ConfigException("Invalid address '" + url + "' in the configuration of OAUTHBEARER: it must"
+                    + " begin with https:, http: or file:");
+        }
         List<ConfigEntry> options = new ArrayList<>();
         jaas.options().forEach((name, value) -> {
             if (name.startsWith(TLS)) {
-                if (STORES.stream().noneMatch(name::startsWith)) {
+                if (IGNORED_RESTRICTIONS.contains(name)) {
                     throw new ConfigException("Invalid configuration " + BrokerConfigKeys.SASL_JAAS_CONFIG
                             + ": the option " + name + " is not supported; remove it");
                 }

@@ -19,7 +19,7 @@ public final class HostLimits {
     public static Map<String, Integer> parse(String text) {
         Map<String, Integer> limits = new LinkedHashMap<>();
         if (!text.isBlank()) {
-            for (String item : text.split(",", -1)) {
+            for (String item : text.strip().split(",")) {
                 // An IPv6 address contains colons.
                 int colon = item.lastIndexOf(':');
                 String host = colon < 0 ? "" : item.substring(0, colon).strip();

@@ -3,13 +3,14 @@ package dev.seedlog.base.config;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The parsed name of a configuration that overrides a broker key for one listener: {@code listener.name.NAME.KEY}, or
  * {@code listener.name.NAME.MECHANISM.KEY} for one SASL mechanism.
  *
- * @param listener the name of the listener as written, in lower case if it is valid
+ * @param listener the name of the listener as written; as in Kafka, only lower case has an effect
  * @param mechanism the SASL mechanism in lower case; null if the value is for all
  * @param key the overridden key
  */
@@ -39,9 +40,28 @@ public record ListenerKey(String listener, @Nullable String mechanism, ConfigKey
                         .map(key -> new ListenerKey(listener, rest.substring(0, rest.indexOf('.')), key)));
     }
 
-    /** Whether the listener's name has the only accepted case. Kafka ignores all others. */
-    boolean isLowerCase() {
-        return listener.equals(listener.toLowerCase(Locale.ROOT));
+    /** The reason why no listener of any node follows this override, and what to write instead. */
+    Optional<String> whyIgnored() {
+        String lowerCase = listener.toLowerCase(Locale.ROOT);
+        if (!listener.equals(lowerCase)) {
+            return Optional.of("the name of the listener must be in lower case");
+        }
+        if (mechanism != null && !hasEffect()) {
+            return Optional.of("SASL mechanism '" + mechanism + "' has no such setting; set " + PREFIX + listener + "."
+                    + key);
+        }
+        return Optional.empty();
+    }
+
+    /**
+     * The reason why this node does not follow this override.
+     *
+     * @param listeners the names of all listeners in upper case
+     */
+    Optional<String> whyIgnored(Set<String> listeners) {
+        String name = ListenerParser.upper(listener);
+        return listeners.contains(name) ? whyIgnored()
+                : Optional.of("there is no listener " + name + "; there are " + String.join(", ", listeners));
     }
 
     /** Whether the override has an effect if the key is implemented and the listener exists. */
@@ -56,7 +76,7 @@ public record ListenerKey(String listener, @Nullable String mechanism, ConfigKey
 
     /** Whether this overrides the key for the listener and the mechanism, which is null for the listener as such. */
     boolean isFor(String listenerName, @Nullable String mechanismName) {
-        return listener.equalsIgnoreCase(listenerName)
+        return listener.equals(listenerName.toLowerCase(Locale.ROOT))
                 && (mechanism == null ? mechanismName == null : mechanism.equalsIgnoreCase(mechanismName));
     }
 }

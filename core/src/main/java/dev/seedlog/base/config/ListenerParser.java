@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Parses {@code listeners}, {@code advertised.listeners}, {@code controller.listener.names} and {@code
@@ -44,21 +45,29 @@ final class ListenerParser {
         return names;
     }
 
-    /** The listeners in the order of their configuration. */
-    List<ListenerConfig> parse() {
+    /**
+     * The listeners in the order of their configuration.
+     *
+     * @param isBroker whether the node has that role; a controller ignores the advertised listeners of brokers
+     * @param asVoter the address of this node in {@code controller.quorum.voters}; null if it is not there
+     */
+    List<ListenerConfig> parse(boolean isBroker, @Nullable HostPort asVoter) {
         Map<String, HostPort> binds = endpoints(BrokerConfigKeys.LISTENERS, true);
-        boolean explicit = config.isSet(BrokerConfigKeys.ADVERTISED_LISTENERS);
-        Map<String, HostPort> advertised = explicit ? endpoints(BrokerConfigKeys.ADVERTISED_LISTENERS, false) : binds;
-        for (Map.Entry<String, HostPort> entry : advertised.entrySet()) {
-            if (!binds.containsKey(entry.getKey())) {
-                throw invalid(BrokerConfigKeys.ADVERTISED_LISTENERS, entry.getKey() + " is not one of "
+        Map<String, HostPort> advertised = endpoints(BrokerConfigKeys.ADVERTISED_LISTENERS, false);
+        if (advertised.isEmpty()) {
+            advertised.putAll(binds);
+            advertised.keySet().removeAll(controllerNames);
+        }
+        advertised.forEach((name, at) -> {
+            if (isBroker && !binds.containsKey(name) && !controllerNames.contains(name)) {
+                throw invalid(BrokerConfigKeys.ADVERTISED_LISTENERS, name + " is not one of "
                         + BrokerConfigKeys.LISTENERS + " (" + String.join(", ", binds.keySet()) + ")");
             }
-            if (entry.getValue().host().equals(WILDCARD)) {
+            if (at.host().equals(WILDCARD)) {
                 throw invalid(BrokerConfigKeys.ADVERTISED_LISTENERS, "clients cannot connect to " + WILDCARD
                         + "; name an address of this machine");
             }
-        }
+        });
         // early.start.listeners is only validated: controller listeners always start early, and no other can.
         for (String name : config.getList(BrokerConfigKeys.EARLY_START_LISTENERS)) {
             if (!binds.containsKey(upper(name)) && !controllerNames.contains(upper(name))) {
@@ -69,11 +78,19 @@ final class ListenerParser {
         List<ListenerConfig> listeners = new ArrayList<>();
         binds.forEach((name, bind) -> {
             boolean controller = controllerNames.contains(name);
-            // As in Kafka, a controller listener uses its own address if only others are advertised.
-            HostPort shown = advertised.getOrDefault(name, controller ? bind : null);
+            HostPort shown = advertised.getOrDefault(name, controller ? ofController(name, bind, asVoter) : null);
             listeners.add(new ListenerConfig(name, bind, shown, protocolOf(name), controller));
         });
         return List.copyOf(listeners);
+    }
+
+    /** The address of a controller listener that is not advertised, as Kafka chooses it. */
+    private HostPort ofController(String name, HostPort bind, @Nullable HostPort asVoter) {
+        if (!bind.host().isEmpty() && !bind.host().equals(WILDCARD)) {
+            return bind;
+        }
+        return asVoter != null && name.equals(controllerNames.iterator().next()) ? asVoter
+                : new HostPort("", bind.port());
     }
 
     private Map<String, HostPort> endpoints(ConfigKey key, boolean distinctAddresses) {
@@ -87,7 +104,7 @@ final class ListenerParser {
             String name = upper(item.substring(0, colon));
             HostPort at;
             try {
-                at = HostPort.parse(item.substring(colon + "://".length()));
+                at = EndpointText.parse(item);
             } catch (IllegalArgumentException e) {
                 throw invalid(key, "in '" + item + "', " + e.getMessage());
             }

@@ -1,16 +1,12 @@
 package dev.seedlog.base.config;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.seedlog.base.HostPort;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumSet;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -36,41 +32,61 @@ public final class NodeConfig {
     private final List<QuorumVoter> voters;
     private final List<String> logDirs;
     private final TopicConfig topicDefaults;
-    private final Map<String, SaslConfig> sasl = new LinkedHashMap<>();
+    private final JaasFile jaasFile;
 
-    private NodeConfig(Config config) {
+    private NodeConfig(Config config, JaasFile jaasFile) {
         this.config = config;
+        this.jaasFile = jaasFile;
         this.nodeId = readNodeId(config);
         this.roles = readRoles(config);
+        this.voters = readVoters();
         ListenerParser parser = new ListenerParser(config);
-        this.listeners = parser.parse();
+        this.listeners = parser.parse(has(ProcessRole.BROKER), voters.stream().filter(voter -> voter.id() == nodeId)
+                .map(QuorumVoter::endpoint).findFirst().orElse(null));
         this.listenerNames = parser.names();
         this.controllerListenerNames = List.copyOf(parser.controllerNames());
         this.controllerProtocol = controllerListenerNames.isEmpty() ? SecurityProtocol.PLAINTEXT
                 : parser.protocolOf(controllerListenerNames.get(0));
         this.interBrokerListenerName = readInterBrokerListener();
-        this.voters = readVoters();
         this.logDirs = config.getList(config.isSet(BrokerConfigKeys.LOG_DIRS) ? BrokerConfigKeys.LOG_DIRS
                 : BrokerConfigKeys.LOG_DIR);
         this.topicDefaults = TopicConfig.defaultsOf(config);
-        listeners.stream().filter(listener -> listener.protocol().hasSasl())
-                .forEach(listener -> sasl.put(listener.name(), SaslConfig.of(config, listener)));
     }
 
     /**
-     * Validates combinations of keys.
+     * Validates combinations of keys, for a node without a JAAS file.
      *
      * @throws ConfigException with the key, its value and its source
      */
     public static NodeConfig of(Config config) {
-        NodeConfig node = new NodeConfig(config);
+        return withoutLogins(config).withLogins(JaasFile.NONE);
+    }
+
+    /**
+     * Validates combinations of keys, except those for SASL. This suffices for tools that open no connection.
+     *
+     * @throws ConfigException with the key, its value and its source
+     */
+    public static NodeConfig withoutLogins(Config config) {
+        NodeConfig node = new NodeConfig(config, JaasFile.NONE);
         node.checkListeners();
         node.checkQuorum();
-        node.checkLimits();
+        ConfigLimits.check(config);
         node.checkAuthorizer();
-        node.checkProtection();
+        config.entries().forEach(node::requireEffect);
         node.checkTls();
         node.checkSelector();
+        return node;
+    }
+
+    /**
+     * This configuration with the login modules of a JAAS file.
+     *
+     * @throws ConfigException if clients or this node could not log in
+     */
+    public NodeConfig withLogins(JaasFile file) {
+        NodeConfig node = new NodeConfig(config, file);
+        node.sasl();
         return node;
     }
 
@@ -82,6 +98,11 @@ public final class NodeConfig {
     /** The warnings for the operator, one per line. */
     public List<String> warnings() {
         List<String> warnings = new ArrayList<>(config.warnings());
+        for (ConfigEntry entry : config.entries()) {
+            ListenerKey.parse(entry.name()).filter(ListenerKey::hasEffect).flatMap(this::whyIgnored)
+                    .ifPresent(why -> warnings.add(entry.name() + " (" + entry.source() + ") has no effect: " + why));
+        }
+        warnings.addAll(ConfigLimits.warnings(config));
         if (config.getRequiredString(BrokerConfigKeys.AUTHORIZER_CLASS_NAME).isEmpty()) {
             for (ConfigKey key : List.of(BrokerConfigKeys.SUPER_USERS,
                     BrokerConfigKeys.ALLOW_EVERYONE_IF_NO_ACL_FOUND)) {
@@ -98,8 +119,12 @@ public final class NodeConfig {
      * @throws ConfigException with the name of the setting
      */
     public void requireEffect(ConfigEntry entry) {
-        EnforcedSettings.requireEffect(entry);
-        EnforcedSettings.requireListener(entry, listenerNames);
+        EnforcedSettings.requireEffect(entry, listenerNames);
+    }
+
+    /** The reason why no listener follows an override, and what to write instead. */
+    public Optional<String> whyIgnored(ListenerKey override) {
+        return override.whyIgnored(listenerNames);
     }
 
     /** {@code node.id}. */
@@ -122,21 +147,18 @@ public final class NodeConfig {
         return listeners;
     }
 
-    /** The SASL configuration of a listener; null if its clients do not log in. */
-    public @Nullable SaslConfig sasl(String listenerName) {
-        return sasl.get(listenerName);
+    /** The static SASL configuration. Each call reads it again. */
+    public NodeSaslConfig sasl() {
+        return sasl(config);
     }
 
-    /** The login of this node to other brokers; null without SASL. */
-    public @Nullable NodeLogin brokerLogin() {
-        return interBrokerProtocol().hasSasl() ? NodeLogin.of(config, interBrokerListenerName.orElseThrow(),
-                BrokerConfigKeys.SASL_MECHANISM_INTER_BROKER_PROTOCOL, false) : null;
-    }
-
-    /** The login of this node to controllers; null without SASL. */
-    public @Nullable NodeLogin controllerLogin() {
-        return controllerProtocol.hasSasl() ? NodeLogin.of(config, controllerListenerNames.get(0),
-                BrokerConfigKeys.SASL_MECHANISM_CONTROLLER_PROTOCOL, true) : null;
+    /**
+     * The SASL configuration with dynamic changes.
+     *
+     * @throws ConfigException if clients or this node could not log in
+     */
+    public NodeSaslConfig sasl(Config current) {
+        return new NodeSaslConfig(this, current, jaasFile);
     }
 
     /** The names of the controller listeners. Brokers connect to controllers with the first. */
@@ -178,11 +200,19 @@ public final class NodeConfig {
         boolean common = own.entry(SslConfigKeys.CLIENT_AUTH).equals(current.entry(SslConfigKeys.CLIENT_AUTH));
         boolean hasSasl = listeners.stream().anyMatch(each -> each.name().equals(listener)
                 && each.protocol().hasSasl());
-        TlsConfig tls = TlsConfig.of(common && hasSasl ? own.with(List.of(new ConfigEntry(
-                SslConfigKeys.CLIENT_AUTH.name(), "none", "listener " + listener))) : own);
-        boolean connectsNodes = controllerListenerNames.contains(listener)
-                || interBrokerListenerName.equals(Optional.of(listener));
-        return connectsNodes ? tls.connectingNodes() : tls;
+        List<ConfigEntry> instead = new ArrayList<>();
+        if (common && hasSasl) {
+            instead.add(new ConfigEntry(SslConfigKeys.CLIENT_AUTH.name(), "none", "listener " + listener));
+        }
+        TlsConfig.Peers peers = controllerListenerNames.contains(listener) ? TlsConfig.Peers.CONTROLLERS
+                : interBrokerListenerName.equals(Optional.of(listener)) ? TlsConfig.Peers.BROKERS
+                        : TlsConfig.Peers.NONE;
+        if (peers == TlsConfig.Peers.NONE) {
+            // Only connections to other nodes verify a host, so Kafka accepts any value here.
+            instead.add(new ConfigEntry(SslConfigKeys.ENDPOINT_IDENTIFICATION_ALGORITHM.name(), "https",
+                    "listener " + listener));
+        }
+        return TlsConfig.of(own.with(instead)).connecting(peers);
     }
 
     /** The listener for connections between brokers. Only brokers know it. */
@@ -211,7 +241,7 @@ public final class NodeConfig {
     public List<HostPort> bootstrapControllers() {
         return config.getList(BrokerConfigKeys.CONTROLLER_QUORUM_BOOTSTRAP_SERVERS).stream().map(text -> {
             try {
-                return HostPort.parse(text);
+                return EndpointText.parse(text);
             } catch (IllegalArgumentException e) {
                 throw config.invalid(BrokerConfigKeys.CONTROLLER_QUORUM_BOOTSTRAP_SERVERS,
                         String.valueOf(e.getMessage()));
@@ -234,9 +264,9 @@ public final class NodeConfig {
         return config.isSet(BrokerConfigKeys.LOG_DIRS) || config.isSet(BrokerConfigKeys.LOG_DIR);
     }
 
-    /** {@code metadata.log.dir}. */
+    /** {@code metadata.log.dir}, or the first log directory if that is empty or not set. */
     public String metadataLogDir() {
-        String own = config.getString(BrokerConfigKeys.METADATA_LOG_DIR);
+        String own = config.getNonEmptyString(BrokerConfigKeys.METADATA_LOG_DIR);
         return own == null ? logDirs.get(0) : own;
     }
 
@@ -303,7 +333,7 @@ public final class NodeConfig {
             QuorumVoter voter = QuorumVoter.parse(item);
             if (read.stream().anyMatch(other -> other.id() == voter.id())) {
                 throw config.invalid(BrokerConfigKeys.CONTROLLER_QUORUM_VOTERS, "voter " + voter.id()
-                        + " is there twice");
+                        + " is there twice; give each controller its own id");
             }
             read.add(voter);
         }
@@ -355,20 +385,6 @@ public final class NodeConfig {
         }
     }
 
-    private void checkLimits() {
-        long queued = config.getLong(BrokerConfigKeys.QUEUED_MAX_REQUEST_BYTES);
-        int largest = config.getInt(BrokerConfigKeys.SOCKET_REQUEST_MAX_BYTES);
-        if (queued > 0 && queued < largest) {
-            throw config.invalid(BrokerConfigKeys.QUEUED_MAX_REQUEST_BYTES, "it must be at least "
-                    + BrokerConfigKeys.SOCKET_REQUEST_MAX_BYTES + "=" + largest);
-        }
-        if (config.getLong(BrokerConfigKeys.GROUP_MIN_SESSION_TIMEOUT_MS) > config
-                .getLong(BrokerConfigKeys.GROUP_MAX_SESSION_TIMEOUT_MS)) {
-            throw config.invalid(BrokerConfigKeys.GROUP_MIN_SESSION_TIMEOUT_MS, "it must not exceed "
-                    + BrokerConfigKeys.GROUP_MAX_SESSION_TIMEOUT_MS);
-        }
-    }
-
     /** {@code super.users}: principals that may do everything, such as {@code User:admin}. */
     public Set<String> superUsers() {
         Set<String> users = new LinkedHashSet<>();
@@ -391,26 +407,10 @@ public final class NodeConfig {
             return;
         }
         if (!authorizer.equals(STANDARD_AUTHORIZER)) {
-            throw config.invalid(BrokerConfigKeys.AUTHORIZER_CLASS_NAME, "only " + STANDARD_AUTHORIZER
-                    + " is available");
+            throw config.invalid(BrokerConfigKeys.AUTHORIZER_CLASS_NAME, "plugins are not loaded; write "
+                    + STANDARD_AUTHORIZER);
         }
         superUsers();
-    }
-
-    /** Checks the logins of this node at others, and that no security setting is ignored. */
-    private void checkProtection() {
-        config.entries().forEach(this::requireEffect);
-        controllerLogin();
-        NodeLogin login = brokerLogin();
-        if (login == null) {
-            return;
-        }
-        String listener = interBrokerListenerName.orElseThrow();
-        if (!requireNonNull(sasl(listener)).mechanisms().contains(login.mechanism())) {
-            throw config.invalid(BrokerConfigKeys.SASL_MECHANISM_INTER_BROKER_PROTOCOL, "listener " + listener
-                    + " does not enable " + login.mechanism().mechanismName() + " in "
-                    + BrokerConfigKeys.SASL_ENABLED_MECHANISMS);
-        }
     }
 
     /** Reads the TLS settings of each listener once, to find contradictions before the node starts. */
@@ -440,8 +440,8 @@ public final class NodeConfig {
     private void checkSelector() {
         String selector = config.getString(BrokerConfigKeys.REPLICA_SELECTOR_CLASS);
         if (selector != null && !selector.equals(RACK_AWARE_SELECTOR)) {
-            throw config.invalid(BrokerConfigKeys.REPLICA_SELECTOR_CLASS, "only " + RACK_AWARE_SELECTOR
-                    + " is available");
+            throw config.invalid(BrokerConfigKeys.REPLICA_SELECTOR_CLASS, "plugins are not loaded; write "
+                    + RACK_AWARE_SELECTOR + ", or remove the setting");
         }
     }
 }

@@ -3,7 +3,7 @@ package dev.seedlog.base.config;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The name and password with which a node logs in to other nodes, from {@code sasl.jaas.config}, or the source of its
+ * The name and password with which a node logs in to other nodes, from its {@link LoginModules}, or the source of its
  * token.
  *
  * @param mechanism the mechanism
@@ -18,22 +18,23 @@ public record NodeLogin(SaslMechanism mechanism, @Nullable String username, @Nul
      * Reads the login for a listener of other nodes.
      *
      * @param mechanismKey the key with the name of the mechanism
-     * @param ofControllers whether controllers have the listener
      * @throws ConfigException if this node could not log in
      */
-    static NodeLogin of(Config config, String listener, ConfigKey mechanismKey, boolean ofControllers) {
+    static NodeLogin of(Config config, JaasFile file, String listener, ConfigKey mechanismKey) {
         Config own = config.forListener(listener);
         String name = own.getRequiredString(mechanismKey);
-        SaslMechanism mechanism = SaslConfig.mechanism(own, mechanismKey, name, listener, ofControllers);
-        Config ofMechanism = config.forMechanism(listener, name);
-        JaasEntry entry = SaslConfig.login(config, ofMechanism, listener, mechanism);
+        SaslMechanism mechanism = SaslConfig.mechanism(own, mechanismKey, name, listener);
+        LoginModules modules = LoginModules.of(config, file, listener, mechanism);
         if (mechanism == SaslMechanism.OAUTHBEARER) {
-            return new NodeLogin(mechanism, null, null, TokenEndpoint.of(ofMechanism, entry, listener));
+            return new NodeLogin(mechanism, null, null,
+                    TokenEndpoint.of(config.forMechanism(listener, name), modules.merged(mechanism), listener));
         }
-        if (entry.username() == null || entry.password() == null) {
-            throw new ConfigException("The listener " + listener + " is for nodes, so "
-                    + BrokerConfigKeys.SASL_JAAS_CONFIG + " of " + name + " also needs username=\"NAME\" and"
-                    + " password=\"PASSWORD\", with which this node logs in to others");
+        JaasEntry entry = modules.ownLogin().orElseThrow(() -> new ConfigException("The listener " + listener
+                + " is for nodes, so " + modules.source() + " also needs username=\"NAME\" and"
+                + " password=\"PASSWORD\", with which this node logs in to others by " + name));
+        if (Boolean.parseBoolean(entry.options().get("tokenauth"))) {
+            throw new ConfigException("Unsupported option tokenauth in " + modules.source()
+                    + ": nodes do not log in with delegation tokens; write the name and password of a user");
         }
         return new NodeLogin(mechanism, entry.username(), entry.password(), null);
     }

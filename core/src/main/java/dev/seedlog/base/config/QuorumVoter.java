@@ -19,7 +19,7 @@ public record QuorumVoter(int id, HostPort endpoint) {
         int at = text.indexOf('@');
         try {
             return new QuorumVoter(Integer.parseInt(text.substring(0, Math.max(0, at))),
-                    HostPort.parse(text.substring(at + 1)));
+                    EndpointText.parse(text.substring(at + 1)));
         } catch (IllegalArgumentException e) {
             throw new ConfigException("Invalid value '" + text + "' for configuration "
                     + BrokerConfigKeys.CONTROLLER_QUORUM_VOTERS + ": each item must be ID@HOST:PORT");

@@ -10,13 +10,23 @@ package dev.seedlog.base.config;
  * @param verifiesHosts whether the certificate of another node must name its host
  * @param mayChangeDn whether a new certificate may have another distinguished name while the node runs
  * @param mayChangeSans whether a new certificate may lack alternative names of the old one while the node runs
- * @param connectsNodes whether nodes connect to each other with it, so that they must trust each other's certificates
+ * @param peers the nodes that connect to each other with it, and so must trust each other's certificates
  */
 public record TlsConfig(TlsStore keyStore, TlsStore trustStore, ClientAuthentication clientAuthentication,
         TlsAlgorithms algorithms, boolean verifiesHosts, boolean mayChangeDn, boolean mayChangeSans,
-        boolean connectsNodes) {
+        Peers peers) {
 
     private static final String VERIFY_HOSTS = "https";
+
+    /** The nodes that use a listener. */
+    public enum Peers {
+        /** Only clients use it. */
+        NONE,
+        /** It is a controller listener. */
+        CONTROLLERS,
+        /** It is the listener between brokers. */
+        BROKERS
+    }
 
     /**
      * Reads the configuration of a listener.
@@ -32,12 +42,12 @@ public record TlsConfig(TlsStore keyStore, TlsStore trustStore, ClientAuthentica
         }
         return new TlsConfig(TlsStore.ofKeys(config), TlsStore.ofTrusted(config), ClientAuthentication.of(config),
                 TlsAlgorithms.of(config), verifies, config.getBoolean(SslConfigKeys.ALLOW_DN_CHANGES),
-                config.getBoolean(SslConfigKeys.ALLOW_SAN_CHANGES), false);
+                config.getBoolean(SslConfigKeys.ALLOW_SAN_CHANGES), Peers.NONE);
     }
 
     /** The same configuration for a listener that connects nodes. */
-    public TlsConfig connectingNodes() {
+    public TlsConfig connecting(Peers nodes) {
         return new TlsConfig(keyStore, trustStore, clientAuthentication, algorithms, verifiesHosts, mayChangeDn,
-                mayChangeSans, true);
+                mayChangeSans, nodes);
     }
 }

@@ -49,6 +49,9 @@ public record TlsStore(String type, @Nullable String location, @Nullable String 
     }
 
     private void checkSource(ConfigKey file, ConfigKey inline, ConfigKey typeKey, ConfigKey passwordKey) {
+        if (location != null && location.isEmpty()) {
+            throw contradiction(file, "is empty; name a file, or remove the setting");
+        }
         if (certificates != null && location != null) {
             throw contradiction(file, "and " + inline + " exclude each other");
         }

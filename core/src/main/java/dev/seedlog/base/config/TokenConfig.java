@@ -31,7 +31,7 @@ public record TokenConfig(DocumentAddress keys, long refreshMs, long retryBackof
      * @throws ConfigException without the address of the keys
      */
     static TokenConfig of(Config config, JaasEntry jaas, String listener) {
-        String url = config.getString(BrokerConfigKeys.SASL_OAUTHBEARER_JWKS_ENDPOINT_URL);
+        String url = config.getNonEmptyString(BrokerConfigKeys.SASL_OAUTHBEARER_JWKS_ENDPOINT_URL);
         if (url == null) {
             throw new ConfigException("Missing required configuration "
                     + BrokerConfigKeys.SASL_OAUTHBEARER_JWKS_ENDPOINT_URL + ": the address of the keys that verify the"
@@ -41,7 +41,7 @@ public record TokenConfig(DocumentAddress keys, long refreshMs, long retryBackof
                 config.getLong(BrokerConfigKeys.SASL_OAUTHBEARER_JWKS_ENDPOINT_REFRESH_MS),
                 config.getLong(BrokerConfigKeys.SASL_OAUTHBEARER_JWKS_ENDPOINT_RETRY_BACKOFF_MS),
                 config.getLong(BrokerConfigKeys.SASL_OAUTHBEARER_JWKS_ENDPOINT_RETRY_BACKOFF_MAX_MS),
-                config.getString(BrokerConfigKeys.SASL_OAUTHBEARER_EXPECTED_ISSUER),
+                config.getNonEmptyString(BrokerConfigKeys.SASL_OAUTHBEARER_EXPECTED_ISSUER),
                 config.getList(BrokerConfigKeys.SASL_OAUTHBEARER_EXPECTED_AUDIENCE),
                 config.getInt(BrokerConfigKeys.SASL_OAUTHBEARER_CLOCK_SKEW_SECONDS),
                 config.getRequiredString(BrokerConfigKeys.SASL_OAUTHBEARER_SUB_CLAIM_NAME));

@@ -26,7 +26,7 @@ public record TokenEndpoint(DocumentAddress address, @Nullable String clientId, 
      * @throws ConfigException without an address, or without the credentials for an identity provider
      */
     static TokenEndpoint of(Config config, JaasEntry jaas, String listener) {
-        String url = config.getString(BrokerConfigKeys.SASL_OAUTHBEARER_TOKEN_ENDPOINT_URL);
+        String url = config.getNonEmptyString(BrokerConfigKeys.SASL_OAUTHBEARER_TOKEN_ENDPOINT_URL);
         if (url == null) {
             throw new ConfigException("Missing required configuration "
                     + BrokerConfigKeys.SASL_OAUTHBEARER_TOKEN_ENDPOINT_URL + ": the file or the address of the token"
@@ -52,7 +52,7 @@ public record TokenEndpoint(DocumentAddress address, @Nullable String clientId, 
     }
 
     private static @Nullable String either(Config config, ConfigKey key, JaasEntry jaas, String option) {
-        String set = config.getString(key);
+        String set = config.getNonEmptyString(key);
         return set == null ? jaas.options().get(option) : set;
     }
 

@@ -19,8 +19,8 @@ final class DynamicBrokerKeys {
     /** Keys of listeners for TLS keys and certificates. */
     private static final List<String> OF_LISTENERS = List.of("ssl.keystore.", "ssl.truststore.", "ssl.key.password");
 
-    /** The beginnings of keys that Kafka can update dynamically, but which only take effect at the start here. */
-    private static final List<String> OF_STARTS = List.of("listeners", "listener.security.protocol.map", "sasl.");
+    /** Keys that Kafka can update dynamically, but which only take effect at the start here. */
+    private static final List<String> OF_STARTS = List.of("listeners", "listener.security.protocol.map");
 
     private DynamicBrokerKeys() {
     }
@@ -68,8 +68,7 @@ final class DynamicBrokerKeys {
             reject("Cannot update these configs at default cluster level, broker id must be specified", needBroker);
         }
         reject("Cannot update these configs dynamically; change them in the broker's own configuration and restart it",
-                changed.stream().map(ConfigEntry::name)
-                        .filter(name -> keyOf(name).filter(DynamicBrokerKeys::isOfStarts).isPresent()).toList());
+                changed.stream().map(ConfigEntry::name).filter(DynamicBrokerKeys::needsRestart).toList());
     }
 
     /** The key of a name, also of one with the prefix of a listener. */
@@ -77,10 +76,18 @@ final class DynamicBrokerKeys {
         return ListenerKey.parse(name).map(ListenerKey::key).or(() -> ConfigDefinition.BROKER.find(name));
     }
 
-    /** Whether a change would be accepted without having an effect. Read-only keys get here for listeners only. */
-    private static boolean isOfStarts(ConfigKey key) {
-        return key.updateMode() == ConfigUpdateMode.READ_ONLY
-                || OF_STARTS.stream().anyMatch(key.name()::startsWith);
+    /**
+     * Whether a dynamic value replaces the static one. A listener can also change those of its SASL settings that are
+     * read-only for the whole broker, except addresses: only the person who starts the process may allow these.
+     */
+    static boolean isDynamic(String name) {
+        return keyOf(name).filter(key -> key.updateMode() != ConfigUpdateMode.READ_ONLY
+                || name.startsWith(ListenerKey.PREFIX) && key.isOfLogins() && !name.endsWith(".url")).isPresent();
+    }
+
+    /** Whether a change would be accepted without having the effect that its key has at the start. */
+    private static boolean needsRestart(String name) {
+        return OF_STARTS.contains(name) || !isDynamic(name) && keyOf(name).filter(ConfigKey::implemented).isPresent();
     }
 
     private static void reject(String why, List<String> names) {

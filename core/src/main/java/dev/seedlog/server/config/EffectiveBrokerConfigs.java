@@ -4,7 +4,6 @@ import dev.seedlog.base.LateInit;
 import dev.seedlog.base.config.Config;
 import dev.seedlog.base.config.ConfigEntry;
 import dev.seedlog.base.config.ConfigException;
-import dev.seedlog.base.config.ConfigUpdateMode;
 import dev.seedlog.base.config.NodeConfig;
 import dev.seedlog.metadata.ConfigResource;
 import dev.seedlog.metadata.ConfigsImage;
@@ -61,9 +60,12 @@ public final class EffectiveBrokerConfigs {
     }
 
     private void add(TreePMap<String, String> settings, String source, List<ConfigEntry> entries) {
-        settings.forEach((name, value) -> DynamicBrokerKeys.keyOf(name)
-                .filter(key -> key.updateMode() != ConfigUpdateMode.READ_ONLY)
-                .map(key -> new ConfigEntry(name, value, source)).filter(this::isValid).ifPresent(entries::add));
+        settings.forEach((name, value) -> {
+            ConfigEntry entry = new ConfigEntry(name, value, source);
+            if (DynamicBrokerKeys.isDynamic(name) && isValid(entry)) {
+                entries.add(entry);
+            }
+        });
     }
 
     private boolean isValid(ConfigEntry entry) {

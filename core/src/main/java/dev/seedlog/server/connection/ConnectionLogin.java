@@ -48,6 +48,8 @@ final class ConnectionLogin implements SaslLogin {
     private long startNanos;
     private long loggedInNanos;
     private long sessionNanos = NEVER;
+    /** The limit of the session as of the handshake, because the mechanism may be disabled during the login. */
+    private long limitMs;
     private @Nullable Timer delay;
 
     ConnectionLogin(ClientConnection connection, ConnectionManager host, SaslListener listener) {
@@ -120,6 +122,7 @@ final class ConnectionLogin implements SaslLogin {
             startNanos = host.nanoTime();
             hasLoggedInAgain = again;
             mechanism = chosen;
+            limitMs = listener.config().reauthenticationMs(chosen);
             exchange = listener.start(chosen);
             exchangedBytes = 0;
             state = context.version() == 0 ? LoginState.BARE_MESSAGES : LoginState.MESSAGES;
@@ -199,7 +202,6 @@ final class ConnectionLogin implements SaslLogin {
 
     /** The lifetime of the session: that of the credential, at most {@code connections.max.reauth.ms}. */
     private long lifetimeNanos() {
-        long limitMs = listener.config().reauthenticationMs(mechanism);
         long lifetimeMs = limitMs == 0 ? NEVER : limitMs;
         if (requireExchange().expiresAtMillis() != SaslExchange.NEVER) {
             lifetimeMs = Math.min(lifetimeMs, Math.max(0, requireExchange().expiresAtMillis() - host.epochMillis()));

@@ -9,24 +9,38 @@ import dev.seedlog.env.ShardEnv;
 import dev.seedlog.wire.sasl.SaslCredentials;
 import dev.seedlog.wire.sasl.ScramHash;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** A listener whose clients log in with SASL. */
 public final class SaslListener {
 
-    private final SaslConfig config;
+    private final ShardEnv env;
     private final ScramCredentials credentials;
     private final RandomSource random;
-    private final @Nullable TokenVerifier tokens;
+    private SaslConfig config;
+    private @Nullable TokenVerifier tokens;
 
     SaslListener(SaslConfig config, ScramCredentials credentials, ShardEnv env, RandomSource random) {
+        this.env = env;
         this.config = config;
         this.credentials = credentials;
         this.random = random;
         this.tokens = config.tokens() == null ? null : new TokenVerifier(env, config.tokens());
     }
 
-    /** The configuration. */
+    /** Uses another configuration for all further logins, also on connections that are open. */
+    void configure(SaslConfig next) {
+        if (!Objects.equals(next.tokens(), config.tokens())) {
+            if (tokens != null) {
+                tokens.close();
+            }
+            tokens = next.tokens() == null ? null : new TokenVerifier(env, next.tokens());
+        }
+        config = next;
+    }
+
+    /** The current configuration. */
     public SaslConfig config() {
         return config;
     }
@@ -49,7 +63,7 @@ public final class SaslListener {
     /** Starts a login with one of the mechanisms of the listener. */
     public SaslExchange start(SaslMechanism mechanism) {
         return switch (mechanism) {
-            case PLAIN -> new PlainExchange(config.login(SaslMechanism.PLAIN).users());
+            case PLAIN -> new PlainExchange(config.users());
             case SCRAM_SHA_256 -> new ScramExchange(ScramHash.SHA_256, credentials, SaslCredentials.nonce(random));
             case SCRAM_SHA_512 -> new ScramExchange(ScramHash.SHA_512, credentials, SaslCredentials.nonce(random));
             case OAUTHBEARER -> new TokenExchange(requireNonNull(tokens));

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.seedlog.base.config.ListenerConfig;
 import dev.seedlog.base.config.NodeConfig;
+import dev.seedlog.base.config.NodeSaslConfig;
 import dev.seedlog.env.ShardEnv;
 import dev.seedlog.metadata.MetadataView;
 import dev.seedlog.wire.sasl.DelegationTokenKey;
@@ -31,14 +32,21 @@ public final class SaslListeners {
     public static SaslListeners of(NodeConfig config, ShardEnv env, MetadataView metadata) {
         ScramCredentials credentials = new ScramCredentials(env.clock(), metadata,
                 DelegationTokenKey.of(config.config()));
+        NodeSaslConfig sasl = config.sasl();
         Map<String, SaslListener> byName = new TreeMap<>();
         for (ListenerConfig listener : config.listeners()) {
             if (listener.protocol().hasSasl()) {
-                byName.put(listener.name(), new SaslListener(requireNonNull(config.sasl(listener.name())), credentials,
-                        env, env.random().fork("sasl-" + listener.name())));
+                byName.put(listener.name(),
+                        new SaslListener(requireNonNull(sasl.listener(listener.name())), credentials,
+                                env, env.random().fork("sasl-" + listener.name())));
             }
         }
         return new SaslListeners(byName);
+    }
+
+    /** Uses another configuration of the same listeners for all further logins. */
+    public void configure(NodeSaslConfig next) {
+        byName.forEach((name, listener) -> listener.configure(requireNonNull(next.listener(name))));
     }
 
     /** The listener with this name; null if its clients do not log in. */

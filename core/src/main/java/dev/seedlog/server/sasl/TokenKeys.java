@@ -37,6 +37,7 @@ final class TokenKeys implements VerificationKeyResolver, DocumentHandler {
     private long retryMs;
     private long readNanos;
     private boolean reading;
+    private boolean closed;
 
     /** Starts to read the keys. */
     TokenKeys(ShardEnv env, TokenConfig config) {
@@ -52,8 +53,13 @@ final class TokenKeys implements VerificationKeyResolver, DocumentHandler {
         return keys != null;
     }
 
+    /** Stops reading the keys. */
+    void close() {
+        closed = true;
+    }
+
     private void read() {
-        if (!reading) {
+        if (!reading && !closed) {
             reading = true;
             readNanos = env.clock().nanoTime();
             env.network().read(config.keys(), this);

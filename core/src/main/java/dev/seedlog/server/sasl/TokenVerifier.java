@@ -55,6 +55,11 @@ final class TokenVerifier {
         return keys.areKnown();
     }
 
+    /** Stops reading the keys. Logins that have begun still use the known ones. */
+    void close() {
+        keys.close();
+    }
+
     /**
      * Verifies a token.
      *

@@ -60,7 +60,8 @@ public final class StandardAuthorizer implements Authorizer {
     public static Authorizer of(NodeConfig node, MetadataView metadata, Clock clock, MemoryBudget budget) {
         return node.config().getRequiredString(BrokerConfigKeys.AUTHORIZER_CLASS_NAME).isEmpty() ? NONE
                 : new StandardAuthorizer(metadata, node.superUsers(),
-                        node.config().getBoolean(BrokerConfigKeys.ALLOW_EVERYONE_IF_NO_ACL_FOUND), clock, budget);
+                        Boolean.parseBoolean(node.config().getString(BrokerConfigKeys.ALLOW_EVERYONE_IF_NO_ACL_FOUND)),
+                        clock, budget);
     }
 
     @Override

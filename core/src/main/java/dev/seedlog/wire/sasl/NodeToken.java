@@ -35,6 +35,7 @@ final class NodeToken implements DocumentHandler {
     private final RepeatedEvents failures = new RepeatedEvents(LOG::error);
     private @Nullable String current;
     private long retryMs;
+    private boolean closed;
 
     /** Starts to read the token. */
     NodeToken(ShardEnv env, TokenEndpoint endpoint) {
@@ -50,7 +51,15 @@ final class NodeToken implements DocumentHandler {
         return current;
     }
 
+    /** Stops reading the token. */
+    void close() {
+        closed = true;
+    }
+
     private void read() {
+        if (closed) {
+            return;
+        }
         if (endpoint.isFile()) {
             env.network().read(endpoint.address(), this);
             return;

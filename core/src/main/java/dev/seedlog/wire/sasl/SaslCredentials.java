@@ -1,16 +1,21 @@
 package dev.seedlog.wire.sasl;
 
+import static java.util.Objects.requireNonNull;
+
+import dev.seedlog.base.config.NodeLogin;
 import dev.seedlog.base.config.SaslMechanism;
 import dev.seedlog.base.config.TokenEndpoint;
 import dev.seedlog.env.RandomSource;
 import dev.seedlog.env.ShardEnv;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** The name and password, or the token, with which this node logs in to other nodes, as one shard uses them. */
 public final class SaslCredentials {
 
     private final SaslMechanism mechanism;
     private final Supplier<SaslClient> logins;
+    private final @Nullable NodeToken token;
 
     /**
      * Credentials for a mechanism with passwords.
@@ -20,6 +25,7 @@ public final class SaslCredentials {
     public SaslCredentials(SaslMechanism mechanism, String username, String password, RandomSource random) {
         SaltedPasswordCache salted = new SaltedPasswordCache(password);
         this.mechanism = mechanism;
+        this.token = null;
         this.logins = switch (mechanism) {
             case PLAIN -> () -> new PlainClient(username, password);
             case SCRAM_SHA_256 -> () -> new ScramClient(ScramHash.SHA_256, username, salted, nonce(random));
@@ -30,9 +36,24 @@ public final class SaslCredentials {
 
     /** Credentials for OAUTHBEARER, which are read now and then. */
     public SaslCredentials(ShardEnv env, TokenEndpoint endpoint) {
-        NodeToken token = new NodeToken(env, endpoint);
+        NodeToken current = new NodeToken(env, endpoint);
+        this.token = current;
         this.mechanism = SaslMechanism.OAUTHBEARER;
-        this.logins = () -> new TokenClient(token);
+        this.logins = () -> new TokenClient(current);
+    }
+
+    /** The credentials of a configured login. */
+    public static SaslCredentials of(ShardEnv env, NodeLogin login) {
+        return login.tokens() != null ? new SaslCredentials(env, login.tokens())
+                : new SaslCredentials(login.mechanism(), requireNonNull(login.username()),
+                        requireNonNull(login.password()), env.random().fork("login"));
+    }
+
+    /** Stops reading new tokens. */
+    public void close() {
+        if (token != null) {
+            token.close();
+        }
     }
 
     public String mechanismName() {

@@ -1,7 +1,5 @@
 package dev.seedlog.wire.sasl;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.seedlog.base.HostPort;
 import dev.seedlog.base.RepeatedEvents;
 import dev.seedlog.base.config.NodeLogin;
@@ -9,6 +7,7 @@ import dev.seedlog.env.Connection;
 import dev.seedlog.env.ConnectionHandler;
 import dev.seedlog.env.ForwardingNetwork;
 import dev.seedlog.env.ShardEnv;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -22,10 +21,10 @@ public final class SaslNetwork extends ForwardingNetwork {
     private static final Logger LOG = LoggerFactory.getLogger(SaslNetwork.class);
 
     private final ShardEnv env;
-    private final SaslCredentials credentials;
+    private final Supplier<SaslCredentials> credentials;
     private final RepeatedEvents failures = new RepeatedEvents(LOG::warn);
 
-    private SaslNetwork(ShardEnv env, SaslCredentials credentials) {
+    private SaslNetwork(ShardEnv env, Supplier<SaslCredentials> credentials) {
         super(env.network());
         this.env = env;
         this.credentials = credentials;
@@ -33,22 +32,22 @@ public final class SaslNetwork extends ForwardingNetwork {
 
     /** An environment with such a network. */
     public static ShardEnv of(ShardEnv env, SaslCredentials credentials) {
+        return of(env, () -> credentials);
+    }
+
+    /** An environment whose connections log in with the credentials that are current when they are opened. */
+    public static ShardEnv of(ShardEnv env, Supplier<SaslCredentials> credentials) {
         return new SaslNetwork(env, credentials).in(env);
     }
 
     /** An environment whose connections use this login; {@code env} itself if there is none. */
     public static ShardEnv of(ShardEnv env, @Nullable NodeLogin login) {
-        if (login == null) {
-            return env;
-        }
-        return of(env, login.tokens() != null ? new SaslCredentials(env, login.tokens())
-                : new SaslCredentials(login.mechanism(), requireNonNull(login.username()),
-                        requireNonNull(login.password()), env.random().fork("login")));
+        return login == null ? env : of(env, SaslCredentials.of(env, login));
     }
 
     @Override
     public Connection connect(HostPort to, ConnectionHandler handler) {
-        return new SaslConnection(env, credentials, to, handler,
+        return new SaslConnection(env, credentials.get(), to, handler,
                 event -> failures.add(env.clock().nanoTime(), event, ""));
     }
 }

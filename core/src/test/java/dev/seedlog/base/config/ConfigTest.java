@@ -43,9 +43,9 @@ class ConfigTest {
         "log.retention.ms; 0; a long of at most -1 or of at least 1",
         "log.roll.ms; 0; a long of at least 1",
         "log.roll.jitter.ms; -1; a long of at least 0",
-        "process.roles; ''; a list without duplicates, not empty, of broker, controller",
-        "process.roles; broker,broker; a list without duplicates, not empty, of broker, controller",
-        "listeners; 'PLAINTEXT://:1,'; a list without duplicates, not empty",
+        "process.roles; ''; a list without empty items, not empty, of broker, controller",
+        "principal.builder.class; ''; the name of a class",
+        "listeners; 'PLAINTEXT://:1,'; a list without empty items, not empty",
     })
     void aBadValueIsRejectedWithKeyValueRangeAndSource(String name, String value, String range) {
         ConfigException rejected = assertThrows(ConfigException.class, () -> Config.of(List.of(entry(name, value))));
@@ -107,13 +107,9 @@ class ConfigTest {
     @Test
     void anOverrideForAListenerIsValidatedLikeItsKey() {
         ConfigException rejected = assertThrows(ConfigException.class, () -> Config.of(List.of(
-                entry("listener.name.inside.ssl.client.auth", "perhaps"),
-                entry("listener.name.INSIDE.ssl.client.auth", "required"))));
+                entry("listener.name.inside.ssl.client.auth", "perhaps"))));
         assertEquals(List.of("here:1: Invalid value 'perhaps' for configuration ssl.client.auth: it must be one of "
-                + "required, requested, none",
-                "here:1: Invalid configuration name listener.name.INSIDE.ssl.client.auth"
-                        + ": the name of the listener must be in lower case"),
-                rejected.problems());
+                + "required, requested, none"), rejected.problems());
     }
 
     @Test

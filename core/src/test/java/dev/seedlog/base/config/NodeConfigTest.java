@@ -109,14 +109,12 @@ class NodeConfigTest {
         "listener.security.protocol.map; 'PLAINTEXT:PLAINTEXT,CONTROLLER:SSL'; "
                 + "the listener CONTROLLER uses TLS and needs a certificate",
         "security.inter.broker.protocol; SSL; a broker needs an advertised listener",
-        "ssl.engine.factory.class; org.example.Engines; only its default is available; remove the setting",
-        "create.topic.policy.class.name; org.example.Names; only its default is available; remove the setting",
-        "alter.config.policy.class.name; org.example.Limits; only its default is available; remove the setting",
-        "client.quota.callback.class; org.example.Quotas; only its default is available; remove the setting",
-        "security.providers; org.example.Provider; only its default is available; remove the setting",
-        "sasl.oauthbearer.assertion.private.key.file; key.pem; only its default is available; remove the setting",
-        "sasl.login.refresh.window.factor; 0.5; only its default is available; remove the setting",
-        "listener.name.plaintext.principal.builder.class; org.example.Names; only its default is available",
+        "ssl.engine.factory.class; org.example.Engines; plugins are not loaded; remove the setting",
+        "create.topic.policy.class.name; org.example.Names; plugins are not loaded; remove the setting",
+        "alter.config.policy.class.name; org.example.Limits; plugins are not loaded; remove the setting",
+        "client.quota.callback.class; org.example.Quotas; plugins are not loaded; remove the setting",
+        "security.providers; org.example.Provider; plugins are not loaded; remove the setting",
+        "listener.name.plaintext.principal.builder.class; org.example.Names; plugins are not loaded",
         "advertised.listeners; PLAINTEXT://0.0.0.0:9092; clients cannot connect to 0.0.0.0",
         "advertised.listeners; OTHER://a:9092; OTHER is not one of listeners",
         "inter.broker.listener.name; NONE; a broker needs an advertised listener",
@@ -131,12 +129,13 @@ class NodeConfigTest {
         "listener.security.protocol.map; CONTROLLER:TLS; there is no protocol 'TLS'",
         "broker.id; 2; differs from node.id=1",
         "queued.max.request.bytes; 5; it must be at least socket.request.max.bytes=104857600",
-        "group.min.session.timeout.ms; 2000000; must not exceed group.max.session.timeout.ms",
+        "replica.lag.time.max.ms; 400; must not exceed replica.lag.time.max.ms=400",
+        "advertised.listeners; PLAINTEXT://$HOST:1; '$HOST' is neither a host name nor an IP address",
         "log.cleaner.max.compaction.lag.ms; 5; ''",
         "replica.selector.class; org.example.Selector; "
-                + "only org.apache.kafka.common.replica.RackAwareReplicaSelector is available",
+                + "write org.apache.kafka.common.replica.RackAwareReplicaSelector",
         "authorizer.class.name; org.example.Authorizer; "
-                + "only org.apache.kafka.metadata.authorizer.StandardAuthorizer is available",
+                + "write org.apache.kafka.metadata.authorizer.StandardAuthorizer",
     })
     void keysThatDoNotFitTogetherAreRejected(String name, String value, String why) {
         ConfigException rejected = assertThrows(ConfigException.class,
@@ -156,14 +155,37 @@ class NodeConfigTest {
     @CsvSource(delimiter = ';', value = {
         "listener.name.client.ssl.client.auth; required; 'there is no listener CLIENT; there are CLIENTS, CONTROLLER'",
         "listener.name.client.max.connections; 5; there is no listener CLIENT",
-        "listener.name.clients.plain.ssl.keystore.location; x; set listener.name.clients.ssl.keystore.location",
-        "listener.name.clients.plan.sasl.jaas.config; x; SASL mechanism 'plan' has no such setting",
+        "listener.name.clients.plain.ssl.truststore.location; x; set listener.name.clients.ssl.truststore.location",
+        "listener.name.CLIENTS.ssl.client.auth; required; must be in lower case",
     })
-    void anOverrideThatNoListenerFollowsIsRejected(String name, String value, String why) {
+    void aRestrictionThatNoListenerFollowsIsRejected(String name, String value, String why) {
         String message = assertThrows(ConfigException.class, () -> standalone("listeners",
                 "CLIENTS://:1,CONTROLLER://:2", "listener.security.protocol.map",
                 "CLIENTS:PLAINTEXT,CONTROLLER:PLAINTEXT", name, value)).getMessage();
         assertTrue(message.contains(name) && message.contains(why), message);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = ';', value = {
+        "listener.name.removed.ssl.keystore.location; x; there is no listener REMOVED",
+        "listener.name.removed.ssl.client.auth; none; there is no listener REMOVED",
+        "listener.name.PLAINTEXT.ssl.keystore.location; x; must be in lower case",
+        "listener.name.plaintext.gssapi.sasl.jaas.config; x; has no effect",
+        "sasl.login.refresh.buffer.seconds; 120; has no effect",
+        "group.min.session.timeout.ms; 2000000; no consumer can join a group",
+    })
+    void harmlessSettingsWithoutEffectAreWarnedOf(String name, String value, String why) {
+        List<String> warnings = standalone(name, value).warnings();
+        assertEquals(1, warnings.size(), warnings.toString());
+        assertTrue(warnings.get(0).contains(name) && warnings.get(0).contains(why), warnings.get(0));
+    }
+
+    @Test
+    void anEmptyValueIsNeverAPath() {
+        assertEquals("/x", standalone("log.dirs", "/x", "metadata.log.dir", " ").metadataLogDir());
+        String why = assertThrows(ConfigException.class, () -> standalone("listener.security.protocol.map",
+                "PLAINTEXT:SSL,CONTROLLER:PLAINTEXT", "ssl.truststore.location", "")).getMessage();
+        assertTrue(why.contains("ssl.truststore.location is empty"), why);
     }
 
     /** One file may serve nodes with different roles. */

@@ -1,12 +1,16 @@
 package dev.seedlog.base.config;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -21,6 +25,10 @@ class SaslConfigTest {
             "org.apache.kafka.common.security.oauthbearer.OAuthBearerLoginModule required ";
 
     private static NodeConfig node(String... settings) {
+        return node(JaasFile.NONE, settings);
+    }
+
+    private static NodeConfig node(JaasFile file, String... settings) {
         List<ConfigEntry> entries = new ArrayList<>(StandaloneDefaults.entries());
         entries.add(new ConfigEntry("listeners", "PLAINTEXT://:1,CONTROLLER://:2,SASL_PLAINTEXT://:3", "test"));
         entries.add(new ConfigEntry("listener.security.protocol.map",
@@ -28,7 +36,7 @@ class SaslConfigTest {
         for (int i = 0; i < settings.length; i += 2) {
             entries.add(new ConfigEntry(settings[i], settings[i + 1], "test"));
         }
-        return NodeConfig.of(Config.of(entries));
+        return NodeConfig.withoutLogins(Config.of(entries)).withLogins(file);
     }
 
     private static String problem(String... settings) {
@@ -43,10 +51,9 @@ class SaslConfigTest {
     @Test
     void aListenerHasUsersForEachMechanism() {
         SaslConfig sasl = node("sasl.enabled.mechanisms", "PLAIN,SCRAM-SHA-512", "sasl.jaas.config",
-                PLAIN + "user_a=1;").sasl("SASL_PLAINTEXT");
+                PLAIN + "user_a=1;").sasl().listener("SASL_PLAINTEXT");
         assertEquals(List.of(SaslMechanism.PLAIN, SaslMechanism.SCRAM_SHA_512), sasl.mechanisms());
-        assertEquals(Map.of("a", "1"), sasl.login(SaslMechanism.PLAIN).users());
-        assertEquals(Map.of(), sasl.login(SaslMechanism.SCRAM_SHA_512).options());
+        assertEquals(Map.of("a", "1"), sasl.users());
     }
 
     @Test
@@ -88,19 +95,64 @@ class SaslConfigTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"ssl.enabled.protocols", "unsecuredLoginStringClaim_sub", "extension_cluster", "tokenauth"})
+    @ValueSource(strings = {"ssl.enabled.protocols", "ssl.cipher.suites"})
     void optionsOfLoginModulesWithoutAnEffectAreRejected(String option) {
         String message = problem("sasl.enabled.mechanisms", "OAUTHBEARER", "sasl.oauthbearer.jwks.endpoint.url",
                 "https://login/keys", "sasl.jaas.config", TOKENS + option + "=secret;");
         assertTrue(message.contains("sasl.jaas.config") && message.contains(option), message);
     }
 
+    /** Kafka's login module needs the option to start, also on a listener that verifies signatures. */
     @Test
-    void controllersCannotReadCredentialsOfScramBeforeTheyLogIn() {
-        String message = problem("listener.security.protocol.map",
-                "CONTROLLER:SASL_PLAINTEXT,PLAINTEXT:PLAINTEXT,SASL_PLAINTEXT:PLAINTEXT", "sasl.enabled.mechanisms",
-                "SCRAM-SHA-256");
-        assertTrue(message.contains("CONTROLLER cannot use SCRAM-SHA-256, because its credentials"), message);
+    void optionsForUnsignedTokensDoNotAllowSuchTokens() {
+        String[] settings = {"sasl.enabled.mechanisms", "OAUTHBEARER", "sasl.jaas.config",
+            TOKENS + "unsecuredLoginStringClaim_sub=unused;", "sasl.oauthbearer.expected.issuer", "",
+            "sasl.oauthbearer.jwks.endpoint.url", "https://login/keys"};
+        assertNull(node(settings).sasl().listener("SASL_PLAINTEXT").tokens().issuer());
+        settings[7] = "";
+        assertTrue(problem(settings).contains("tokens without a signature are not accepted"));
+    }
+
+    @Test
+    void severalControllersCannotLogInToEachOtherWithScram() {
+        String[] settings = {"listener.security.protocol.map",
+            "CONTROLLER:SASL_PLAINTEXT,PLAINTEXT:PLAINTEXT,SASL_PLAINTEXT:PLAINTEXT", "sasl.enabled.mechanisms",
+            "SCRAM-SHA-256,PLAIN", "sasl.jaas.config", PLAIN + "username=a password=1 user_a=1;",
+            "controller.quorum.voters", "1@a:2,2@b:2", "sasl.mechanism.controller.protocol", "PLAIN"};
+        assertEquals(2, node(settings).sasl().listener("CONTROLLER").mechanisms().size());
+        settings[9] = "SCRAM-SHA-256";
+        assertTrue(problem(settings).contains("the credentials of SCRAM are in the metadata log"));
+    }
+
+    @Test
+    void modulesHaveKafkasOrderOfPrecedence() {
+        Map<String, List<JaasEntry>> sections = new TreeMap<>();
+        List<String> settings = new ArrayList<>(List.of("sasl.enabled.mechanisms", "PLAIN", "sasl.jaas.config",
+                PLAIN + "user_common=1;"));
+        Supplier<Set<String>> users = () -> node(name -> sections.getOrDefault(name, List.of()),
+                settings.toArray(String[]::new)).sasl().listener("SASL_PLAINTEXT").users().keySet();
+        assertEquals(Set.of("common"), users.get());
+        sections.put("KafkaServer", List.of(JaasEntry.parse(PLAIN + "user_server=1;")));
+        assertEquals(Set.of("server"), users.get());
+        sections.put("sasl_plaintext.KafkaServer", List.of(JaasEntry.parse(PLAIN + "user_listener=1;")));
+        assertEquals(Set.of("listener"), users.get());
+        settings.addAll(List.of("listener.name.sasl_plaintext.plain.sasl.jaas.config", PLAIN + "user_mechanism=1;"));
+        assertEquals(Set.of("mechanism"), users.get());
+    }
+
+    @Test
+    void aSectionHasSeveralModules() {
+        List<JaasEntry> modules = new ArrayList<>(List.of(JaasEntry.parse(SCRAM + "username=a password=1 user_c=3;"),
+                JaasEntry.parse(PLAIN + "username=b password=2 user_a=1;"),
+                JaasEntry.parse(PLAIN + "user_a=other user_b=2;")));
+        String[] settings = {"inter.broker.listener.name", "SASL_PLAINTEXT", "sasl.enabled.mechanisms",
+            "PLAIN,SCRAM-SHA-256", "sasl.mechanism.inter.broker.protocol", "PLAIN"};
+        NodeSaslConfig sasl = node(name -> modules, settings).sasl();
+        assertEquals(Map.of("a", "1", "b", "2"), sasl.listener("SASL_PLAINTEXT").users());
+        assertEquals("PLAIN as a", sasl.brokerLogin().toString());
+        modules.add(JaasEntry.parse("com.example.LdapLoginModule required;"));
+        String why = assertThrows(ConfigException.class, () -> node(name -> modules, settings)).getMessage();
+        assertTrue(why.contains("com.example.LdapLoginModule in the section sasl_plaintext.KafkaServer"), why);
     }
 
     @Test
@@ -109,7 +161,7 @@ class SaslConfigTest {
             "sasl.jaas.config", PLAIN + "user_a=1;", "sasl.mechanism.inter.broker.protocol", "PLAIN"};
         assertTrue(problem(settings).contains("also needs username"));
         settings[5] = PLAIN + "username=a password=1 user_a=1;";
-        assertEquals("PLAIN as a", node(settings).brokerLogin().toString());
+        assertEquals("PLAIN as a", node(settings).sasl().brokerLogin().toString());
         settings[3] = "SCRAM-SHA-256";
         settings[5] = SCRAM + "username=a password=1;";
         settings[7] = "SCRAM-SHA-512";

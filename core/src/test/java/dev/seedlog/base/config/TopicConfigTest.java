@@ -48,7 +48,7 @@ class TopicConfigTest {
     @CsvSource(delimiter = ';', value = {
         "retention.ms; -5; it must be a long of at least -1",
         "cleanup.policy; shred; of compact, delete",
-        "cleanup.policy; compact,compact; without duplicates",
+        "cleanup.policy; compact,; without empty items",
         "min.cleanable.dirty.ratio; 2; a number from 0 to 1",
         "leader.replication.throttled.replicas; '1:2,x'; a list of PARTITION:BROKER",
         "remote.storage.enable; true; tiered storage is not available",
@@ -78,5 +78,11 @@ class TopicConfigTest {
 
     private static TopicConfig node(ConfigEntry... entries) {
         return TopicConfig.defaultsOf(Config.of(List.of(entries)));
+    }
+
+    @Test
+    void aValueThatAListHasTwiceIsTakenOnce() {
+        assertEquals(List.of("compact"), TopicConfig.defaultsOf(Config.of(List.of()))
+                .with(Map.of("cleanup.policy", "compact,compact")).getList(TopicConfigKeys.CLEANUP_POLICY));
     }
 }

@@ -5,6 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.base.config.Config;
+import dev.seedlog.base.config.ConfigDefinition;
+import dev.seedlog.base.config.ConfigKey;
+import dev.seedlog.base.config.ConfigUpdateMode;
 import dev.seedlog.base.config.NodeConfig;
 import dev.seedlog.base.config.StandaloneDefaults;
 import dev.seedlog.machine.RejectedException;
@@ -32,14 +35,28 @@ class BrokerConfigSchemaTest {
         assertTrue(rejected.getMessage().contains("Cannot update these configs dynamically"), rejected.getMessage());
     }
 
-    /** Otherwise a withdrawn password would stay valid although the change was accepted. */
+    /** The first two would let an administrator read any address; the last one is only read at the start. */
     @ParameterizedTest
-    @ValueSource(strings = {"listener.name.plaintext.plain.sasl.jaas.config", "sasl.enabled.mechanisms",
+    @ValueSource(strings = {"listener.name.plaintext.oauthbearer.sasl.oauthbearer.jwks.endpoint.url",
+        "listener.name.plaintext.sasl.oauthbearer.token.endpoint.url",
         "listener.name.plaintext.ssl.principal.mapping.rules"})
-    void loginsAreNotChangedWhileABrokerRuns(String name) {
+    void someSettingsOfListenersAreNotChangedWhileABrokerRuns(String name) {
         RejectedException rejected = assertThrows(RejectedException.class,
                 () -> schema.validate(ConfigResource.broker(1), NOTHING.plus(name, "x"), NOTHING));
         assertTrue(rejected.getMessage().contains("restart it: [" + name + "]"), rejected.getMessage());
+    }
+
+    @Test
+    void allOtherKeysThatKafkaUpdatesAreAccepted() {
+        for (ConfigKey key : ConfigDefinition.BROKER.keys()) {
+            if (key.updateMode() != ConfigUpdateMode.READ_ONLY && key.defaultText() != null
+                    && !key.name().startsWith("listener")) {
+                String name = key.name().startsWith("ssl.") ? "listener.name.plaintext." + key : key.name();
+                schema.validate(ConfigResource.broker(1), NOTHING.plus(name, key.defaultText()), NOTHING);
+            }
+        }
+        schema.validate(ConfigResource.broker(1), NOTHING.plus("sasl.kerberos.min.time.before.relogin", "58000")
+                .plus("sasl.login.refresh.buffer.seconds", "120"), NOTHING);
     }
 
     /** An earlier version has accepted them. Other settings of that broker can still be changed. */

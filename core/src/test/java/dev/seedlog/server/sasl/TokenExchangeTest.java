@@ -75,7 +75,7 @@ class TokenExchangeTest {
         }
         ShardEnv env = new ShardEnv(clock, timers, new SeededRandom(1), documents, null, null, Faults.NONE,
                 Probes.NONE);
-        return new TokenVerifier(env, NodeConfig.of(Config.of(entries)).sasl("APPS").tokens());
+        return new TokenVerifier(env, NodeConfig.of(Config.of(entries)).sasl().listener("APPS").tokens());
     }
 
     private TokenVerifier readyVerifier(String... settings) {

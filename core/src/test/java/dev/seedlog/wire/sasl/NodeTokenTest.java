@@ -54,7 +54,7 @@ class NodeTokenTest {
         for (int i = 0; i < all.size(); i += 2) {
             entries.add(new ConfigEntry(all.get(i), all.get(i + 1), "test"));
         }
-        return NodeConfig.of(Config.of(entries)).brokerLogin().tokens();
+        return NodeConfig.of(Config.of(entries)).sasl().brokerLogin().tokens();
     }
 
     private String token(String name, long lifetimeSeconds) {

@@ -4,7 +4,11 @@ import dev.seedlog.base.config.ConfigException;
 import dev.seedlog.base.config.ListenerConfig;
 import dev.seedlog.base.config.NodeConfig;
 import dev.seedlog.base.config.NodeLogin;
+import dev.seedlog.base.config.NodeSaslConfig;
 import dev.seedlog.base.config.SaslConfig;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
 import java.util.Arrays;
 
 /**
@@ -21,16 +25,17 @@ final class AllowedUrls {
     /**
      * Checks all listeners, and the logins to other nodes.
      *
-     * @throws ConfigException if an address is not allowed
+     * @throws ConfigException if an address is not allowed, or is a file that cannot be read
      */
     static void check(NodeConfig config) {
+        NodeSaslConfig logins = config.sasl();
         for (ListenerConfig listener : config.listeners()) {
-            SaslConfig sasl = config.sasl(listener.name());
+            SaslConfig sasl = logins.listener(listener.name());
             if (sasl != null && sasl.tokens() != null) {
                 check(sasl.tokens().keys().url(), "sasl.oauthbearer.jwks.endpoint.url");
             }
         }
-        for (NodeLogin login : Arrays.asList(config.brokerLogin(), config.controllerLogin())) {
+        for (NodeLogin login : Arrays.asList(logins.brokerLogin(), logins.controllerLogin())) {
             if (login != null && login.tokens() != null) {
                 check(login.tokens().address().url(), "sasl.oauthbearer.token.endpoint.url");
             }
@@ -38,9 +43,21 @@ final class AllowedUrls {
     }
 
     private static void check(String url, String key) {
-        if (Arrays.stream(System.getProperty(PROPERTY, "").split(",")).noneMatch(url::equals)) {
+        if (Arrays.stream(System.getProperty(PROPERTY, "").split(",")).map(String::strip).noneMatch(url::equals)) {
             throw new ConfigException("Invalid value '" + url + "' for configuration " + key + ": it is not in the"
                     + " system property " + PROPERTY + "; add it with SEEDLOG_OPTS=-D" + PROPERTY + "=" + url);
+        }
+        if (url.startsWith("file:") && !isReadable(url)) {
+            throw new ConfigException("Invalid value '" + url + "' for configuration " + key
+                    + ": there is no such file, or it is empty or cannot be read");
+        }
+    }
+
+    private static boolean isReadable(String url) {
+        try (InputStream in = URI.create(url).toURL().openStream()) {
+            return in.read() >= 0;
+        } catch (IOException | IllegalArgumentException e) {
+            return false;
         }
     }
 }

@@ -56,8 +56,8 @@ final class ClusterSecurity {
         Files.writeString(trusted(), authority.certificate());
         String admin = secret();
         String user = secret();
-        Files.write(clientProperties("admin"), client("admin", admin));
-        Files.write(clientProperties("alice"), client("alice", user));
+        PropertiesFile.write(clientProperties("admin"), client("admin", admin));
+        PropertiesFile.write(clientProperties("alice"), client("alice", user));
         Files.write(settings(), server("user_admin=\"" + admin + "\" user_alice=\"" + user + "\";"));
     }
 

@@ -28,7 +28,7 @@ final class ConfigProviders {
     private static final Pattern REFERENCE = Pattern.compile("\\$\\{([^}:]*):(?:([^}:]*):)?([^}]*)}");
 
     private final Map<String, String> settings = new LinkedHashMap<>();
-    private final Map<String, Provider> providers = new LinkedHashMap<>();
+    private final List<String> providers = new ArrayList<>();
     private final Map<String, String> environment;
 
     private ConfigProviders(List<ConfigEntry> entries, Map<String, String> environment) {
@@ -40,13 +40,13 @@ final class ConfigProviders {
         }
         for (String name : settings.getOrDefault(PROVIDERS, "").split(",")) {
             if (!name.isBlank()) {
-                providers.put(name.strip(), providerOf(name.strip()));
+                providers.add(name.strip());
             }
         }
     }
 
     /**
-     * Replaces the references in all values.
+     * Replaces the references in the values that are in effect. A provider only has to exist if such a value uses it.
      *
      * @return the entries without those of the providers
      * @throws ConfigException if a provider is unknown or has no such value
@@ -56,8 +56,10 @@ final class ConfigProviders {
         if (all.providers.isEmpty()) {
             return entries;
         }
+        Map<String, ConfigEntry> effective = new LinkedHashMap<>();
+        entries.forEach(entry -> effective.put(entry.name(), entry));
         List<ConfigEntry> resolved = new ArrayList<>();
-        for (ConfigEntry entry : entries) {
+        for (ConfigEntry entry : effective.values()) {
             if (!entry.name().startsWith(PROVIDERS + ".")) {
                 resolved.add(new ConfigEntry(entry.name(), all.resolve(entry), entry.source()));
             }
@@ -70,7 +72,7 @@ final class ConfigProviders {
         String className = settings.getOrDefault(key, "");
         return switch (className.substring(className.lastIndexOf('.') + 1)) {
             case "FileConfigProvider" -> (path, value) -> fromFile(name, path, value);
-            case "DirectoryConfigProvider" -> (path, value) -> read(name, Path.of(path).resolve(value));
+            case "DirectoryConfigProvider" -> (path, value) -> read(name, pathOf(path).resolve(value));
             case "EnvVarConfigProvider" -> (path, value) -> fromEnvironment(name, value);
             default -> throw new ConfigException("Invalid value '" + className + "' for configuration " + key
                     + ": it must be FileConfigProvider, DirectoryConfigProvider or EnvVarConfigProvider of"
@@ -82,9 +84,9 @@ final class ConfigProviders {
         Matcher reference = REFERENCE.matcher(entry.value());
         StringBuilder resolved = new StringBuilder();
         while (reference.find()) {
-            Provider provider = providers.get(reference.group(1));
             String value = reference.group();
-            if (provider != null) {
+            if (providers.contains(reference.group(1))) {
+                Provider provider = providerOf(reference.group(1));
                 try {
                     value = provider.get(reference.group(2) == null ? "" : reference.group(2), reference.group(3));
                 } catch (IOException e) {
@@ -99,10 +101,17 @@ final class ConfigProviders {
 
     private String fromFile(String name, String file, String key) throws IOException {
         String value = null;
-        for (ConfigEntry entry : PropertiesParser.parse(read(name, Path.of(file)), file)) {
+        for (ConfigEntry entry : PropertiesParser.parse(read(name, pathOf(file)), file)) {
             value = entry.name().equals(key) ? entry.value() : value;
         }
         return found(value, "the file has no entry '" + key + "'");
+    }
+
+    private static Path pathOf(String text) throws IOException {
+        if (text.isEmpty()) {
+            throw new IOException("it has no path; write ${PROVIDER:PATH:KEY}");
+        }
+        return Path.of(text);
     }
 
     private String read(String name, Path file) throws IOException {

@@ -4,11 +4,8 @@ import dev.seedlog.base.config.BrokerConfigKeys;
 import dev.seedlog.base.config.ConfigEntry;
 import dev.seedlog.base.config.ConfigException;
 import dev.seedlog.base.config.EnvironmentEntries;
-import dev.seedlog.base.config.PropertiesParser;
 import dev.seedlog.base.config.StandaloneDefaults;
 import java.io.IOException;
-import java.nio.charset.MalformedInputException;
-import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -53,21 +50,21 @@ record ConfigSources(List<ConfigEntry> entries, List<String> warnings) {
             }
             entries.add(new ConfigEntry(LOG_DIRS, dataDirectory.toString(), "--dir"));
         }
-        entries.addAll(0, file == null ? StandaloneDefaults.entriesFor(entries) : readFile(file));
-        List<String> ignored = fromEnvironment.ignored();
-        return new ConfigSources(ConfigProviders.resolve(List.copyOf(entries), environment),
-                ignored.isEmpty() ? List.of()
-                        : List.of("environment variables that name no configuration are ignored: "
-                                + String.join(", ", ignored.stream().map(EnvironmentEntries::withHint).toList())));
+        List<ConfigEntry> first = file == null ? StandaloneDefaults.entriesFor(entries) : readFile(file);
+        entries.addAll(0, first);
+        List<String> warnings = new ArrayList<>(PropertiesFile.warnings(first));
+        if (!fromEnvironment.ignored().isEmpty()) {
+            warnings.add("environment variables that name no configuration are ignored: "
+                    + String.join(", ", fromEnvironment.ignored().stream().map(EnvironmentEntries::withHint).toList()));
+        }
+        return new ConfigSources(ConfigProviders.resolve(List.copyOf(entries), environment), warnings);
     }
 
     private static List<ConfigEntry> readFile(Path file) {
         try {
-            return PropertiesParser.parse(Files.readString(file), file.toString());
+            return PropertiesFile.read(file);
         } catch (NoSuchFileException e) {
             throw new ConfigException("the configuration " + file + ": there is no such file");
-        } catch (MalformedInputException e) {
-            throw new ConfigException("the configuration " + file + ": it is not UTF-8 text");
         } catch (IOException e) {
             throw new ConfigException("the configuration " + file + ": it cannot be read (" + e + ")");
         }

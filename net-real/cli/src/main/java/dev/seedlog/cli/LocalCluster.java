@@ -6,7 +6,6 @@ import dev.seedlog.base.config.Config;
 import dev.seedlog.base.config.ConfigException;
 import dev.seedlog.base.config.NodeConfig;
 import dev.seedlog.base.config.NodeLogin;
-import dev.seedlog.base.config.PropertiesParser;
 import dev.seedlog.metadata.ClusterFeatures;
 import dev.seedlog.metadata.MetadataRecord;
 import dev.seedlog.metadata.ScramCredentialText;
@@ -117,7 +116,7 @@ public final class LocalCluster implements AutoCloseable {
 
     /** The credentials with which the brokers of a new cluster log in to each other. */
     private static List<MetadataRecord> credentials(NodeConfig node) {
-        NodeLogin login = node.brokerLogin();
+        NodeLogin login = node.sasl().brokerLogin();
         if (login == null || !login.mechanism().isScram() || Formatter.isFormatted(node)) {
             return List.of();
         }
@@ -146,8 +145,8 @@ public final class LocalCluster implements AutoCloseable {
         }
         lines.addAll(overrides);
         Path file = folder(node).resolve("server.properties");
-        Files.write(file, lines);
-        Config config = Config.of(PropertiesParser.parse(Files.readString(file), file.toString()));
+        PropertiesFile.write(file, lines);
+        Config config = Config.of(PropertiesFile.read(file));
         FileAccess.of(config).createDirectories(data);
         return NodeConfig.of(config);
     }

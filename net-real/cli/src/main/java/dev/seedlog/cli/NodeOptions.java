@@ -53,7 +53,7 @@ public class NodeOptions {
     NodeConfig read(Map<String, String> environment, PrintWriter err) {
         AgronaAccess.verify();
         ConfigSources sources = ConfigSources.read(file(), environment, overrides, dataDirectory);
-        NodeConfig node = NodeConfig.of(config(sources.entries()));
+        NodeConfig node = NodeConfig.withoutLogins(config(sources.entries()));
         sources.warnings().forEach(warning -> err.println("warning: " + warning));
         node.warnings().forEach(warning -> err.println("warning: " + warning));
         err.flush();

@@ -8,11 +8,15 @@ import dev.seedlog.base.config.ConfigEntry;
 import dev.seedlog.base.config.ConfigException;
 import dev.seedlog.base.config.NodeConfig;
 import dev.seedlog.base.config.StandaloneDefaults;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class AllowedUrlsTest {
 
@@ -43,13 +47,17 @@ class AllowedUrlsTest {
     }
 
     @Test
-    void theTokenOfTheNodeIsReadFromAnAllowedAddressOnly() {
+    void theTokenOfTheNodeIsReadFromAnAllowedAddressOnly(@TempDir Path folder) throws IOException {
+        Path token = folder.resolve("token");
         NodeConfig config = config("inter.broker.listener.name", "APPS", "sasl.mechanism.inter.broker.protocol",
-                "OAUTHBEARER", "sasl.oauthbearer.token.endpoint.url", "file:/token");
+                "OAUTHBEARER", "sasl.oauthbearer.token.endpoint.url", "file:" + token);
         System.setProperty(AllowedUrls.PROPERTY, "https://login/keys");
         String message = assertThrows(ConfigException.class, () -> AllowedUrls.check(config)).getMessage();
         assertTrue(message.contains("sasl.oauthbearer.token.endpoint.url"), message);
-        System.setProperty(AllowedUrls.PROPERTY, "file:/token,https://login/keys");
+        System.setProperty(AllowedUrls.PROPERTY, "file:" + token + ", https://login/keys");
+        message = assertThrows(ConfigException.class, () -> AllowedUrls.check(config)).getMessage();
+        assertTrue(message.contains("there is no such file"), message);
+        Files.writeString(token, "a.b.c");
         AllowedUrls.check(config);
     }
 }

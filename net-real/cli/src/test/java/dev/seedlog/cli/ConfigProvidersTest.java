@@ -63,7 +63,14 @@ class ConfigProvidersTest {
                 "config.providers.file.param.allowed.paths", "/run");
         assertRejected("does not match allowlist.pattern=KAFKA_.*", "${env:STORE_PASSWORD}",
                 "config.providers.env.param.allowlist.pattern", "KAFKA_.*");
-        assertRejected("it must be FileConfigProvider", "x", "config.providers.env.class", "org.example.Vault");
+        assertRejected("it has no path", "${dir:password}");
+        assertRejected("it must be FileConfigProvider", "${env:x}", "config.providers.env.class", "org.example.Vault");
+    }
+
+    @Test
+    void providersAndReferencesThatAreNotUsedNeedNotExist() {
+        assertEquals("x", resolve("${env:x}", "config.providers.env.class", "org.example.Vault", "ssl.key.password",
+                "x"));
     }
 
     private static void assertRejected(String why, String value, String... more) {

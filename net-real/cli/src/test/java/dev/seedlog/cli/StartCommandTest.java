@@ -10,8 +10,10 @@ import dev.seedlog.base.config.NodeConfig;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -191,6 +193,46 @@ class StartCommandTest {
     void theStatusOfTheNodeIsThatOfTheCommand() {
         assertEquals(ExitStatus.FAILURE, execute((config, stop) -> stop ? ExitStatus.FAILURE : ExitStatus.OK,
                 "--dir", folder.toString(), "--stop-when-ready"));
+    }
+
+    @Test
+    void theFileIsReadAsIso88591() throws IOException {
+        Path file = config("super.users=User:J\u00fcrgen");
+        Files.writeString(file, "# Gr\u00f6sse\nbroker.rack=Z\u00fcrich \\u6771\n", StandardCharsets.ISO_8859_1,
+                StandardOpenOption.APPEND);
+        assertEquals(ExitStatus.OK, start("--config", file.toString(), "--dir", folder.toString()), err.toString());
+        assertEquals("Z\u00fcrich \u6771", started.config().getString(BrokerConfigKeys.BROKER_RACK));
+        assertEquals(List.of("super.users"), err.toString().lines().filter(line -> line.contains("looks like UTF-8"))
+                .map(line -> line.split(" ")[1]).toList());
+        PropertiesFile.write(file, List.of("log.dirs=/Z\u00fcrich/\u6771"));
+        assertEquals("/Z\u00fcrich/\u6771", PropertiesFile.read(file).get(0).value());
+    }
+
+    @Test
+    void theJaasFileIsReadIfAListenerNeedsIt() throws IOException {
+        Path jaas = folder.resolve("jaas.conf");
+        String[] withSasl = {"--config", config("sasl.enabled.mechanisms=PLAIN",
+                "listener.security.protocol.map=PLAINTEXT:SASL_PLAINTEXT,CONTROLLER:PLAINTEXT",
+                "sasl.mechanism.inter.broker.protocol=PLAIN").toString(),
+            "--dir", folder.toString()};
+        String section = "// Users\nKafkaServer {\n org.apache.kafka.common.security.plain.PlainLoginModule required\n"
+                + " username=\"ann\" password=\"secret\" user_ann=\"${java.version}\"";
+        System.setProperty(SystemJaasFile.PROPERTY, jaas.toString());
+        try {
+            assertEquals(ExitStatus.OK, start("--dir", folder.toString()), err.toString());
+            assertEquals(ExitStatus.USAGE, start(withSasl));
+            assertTrue(err.toString().contains(jaas + ": there is no such file"), err.toString());
+            Files.writeString(jaas, section + " user_bob=top secret;\n};\n");
+            assertEquals(ExitStatus.USAGE, start(withSasl));
+            assertTrue(err.toString().contains("is malformed in line 4") && !err.toString().contains("secret"),
+                    err.toString());
+            Files.writeString(jaas, section + ";\n};\n");
+            assertEquals(ExitStatus.OK, start(withSasl), err.toString());
+            assertEquals(Map.of("ann", System.getProperty("java.version")),
+                    started.sasl().listener("PLAINTEXT").users());
+        } finally {
+            System.clearProperty(SystemJaasFile.PROPERTY);
+        }
     }
 
     private Path config(String... lines) throws IOException {

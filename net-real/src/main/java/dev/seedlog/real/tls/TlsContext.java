@@ -27,7 +27,12 @@ public final class TlsContext {
     /** Loads the keys and certificates of {@code name} for the first time. */
     TlsContext(String name, TlsConfig config) throws GeneralSecurityException, IOException {
         this.name = name;
-        take(LoadedTls.load(config));
+        LoadedTls first = LoadedTls.load(config);
+        // As in Kafka, controllers are not tried: a node need not trust its own certificate to reach them.
+        if (config.peers() == TlsConfig.Peers.BROKERS) {
+            requireConnection(first, first, "brokers that have this key store and trust store");
+        }
+        take(first);
     }
 
     /** Loads keys and certificates for the JDK's own client of https. */
@@ -61,8 +66,10 @@ public final class TlsContext {
     LoadedTls load(TlsConfig config) throws GeneralSecurityException, IOException {
         LoadedTls next = LoadedTls.load(config);
         loaded.own().requireReplaceableBy(next.own(), config.mayChangeDn(), config.mayChangeSans());
-        if (config.connectsNodes() && canConnect(loaded)) {
-            requireConnection(next, loaded);
+        if (config.peers() != TlsConfig.Peers.NONE && canConnect(loaded)) {
+            String nodes = "nodes with the old and the new configuration";
+            requireConnection(next, loaded, nodes);
+            requireConnection(loaded, next, nodes);
         }
         return next;
     }
@@ -77,14 +84,11 @@ public final class TlsContext {
         }
     }
 
-    /** Rejects a configuration with which this node could not connect to nodes that still have the old one. */
-    private static void requireConnection(LoadedTls next, LoadedTls old) throws IOException {
+    private static void requireConnection(LoadedTls client, LoadedTls server, String nodes) throws IOException {
         try {
-            TrialHandshake.run(next, old);
-            TrialHandshake.run(old, next);
+            TrialHandshake.run(client, server);
         } catch (SSLException e) {
-            throw new IOException("nodes with the old and the new configuration cannot connect to each other: "
-                    + e.getMessage(), e);
+            throw new IOException(nodes + " cannot connect to each other: " + e.getMessage(), e);
         }
     }
 

@@ -44,7 +44,7 @@ class DocumentsTest {
                 timeoutKey + "=" + TIMEOUT_MS).forEach(
                         line -> entries.add(new ConfigEntry(
                                 line.substring(0, line.indexOf('=')), line.substring(line.indexOf('=') + 1), "test")));
-        return NodeConfig.of(Config.of(entries)).sasl("PLAINTEXT").tokens().keys();
+        return NodeConfig.of(Config.of(entries)).sasl().listener("PLAINTEXT").tokens().keys();
     }
 
     private String failure(DocumentAddress address) throws InterruptedException {

@@ -170,7 +170,7 @@ class TlsContextsTest {
     }
 
     private TlsConfig ofNodes(CertificateAuthority.Issued own, String... more) {
-        return changeable(own, more).connectingNodes();
+        return changeable(own, more).connecting(TlsConfig.Peers.CONTROLLERS);
     }
 
     private TlsConfig changeable(CertificateAuthority.Issued own, String... more) {
@@ -190,6 +190,14 @@ class TlsContextsTest {
         assertEquals("CN=node,O=Test", inUse());
         contexts.use(NAME, ofNodes(certificates.elsewhere(), algorithms));
         assertEquals("CN=elsewhere,O=Test", inUse());
+    }
+
+    @Test
+    void brokersThatCannotConnectToEachOtherDoNotStart() {
+        assertRejected("brokers that have this key store and trust store cannot connect",
+                changeable(certificates.selfSigned()).connecting(TlsConfig.Peers.BROKERS));
+        assertRejected("cannot connect", changeable(certificates.expired()).connecting(TlsConfig.Peers.BROKERS));
+        contexts.use(NAME, changeable(certificates.node()).connecting(TlsConfig.Peers.BROKERS));
     }
 
     @Test

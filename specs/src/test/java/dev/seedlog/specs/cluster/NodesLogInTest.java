@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.seedlog.base.BufferSlice;
 import dev.seedlog.base.config.SaslMechanism;
+import dev.seedlog.client.ConfigCalls;
 import dev.seedlog.env.SeededRandom;
 import dev.seedlog.metadata.ClusterFeatures;
 import dev.seedlog.metadata.MetadataRecord;
@@ -15,6 +16,7 @@ import dev.seedlog.testkit.SimulatedCluster;
 import dev.seedlog.testkit.SimulatedNode;
 import dev.seedlog.testkit.TopicSpec;
 import dev.seedlog.wire.Api;
+import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.message.AlterUserScramCredentialsRequest;
 import dev.seedlog.wire.message.AlterUserScramCredentialsRequest.ScramCredentialUpsertion;
 import dev.seedlog.wire.message.AlterUserScramCredentialsResponse;
@@ -23,7 +25,9 @@ import dev.seedlog.wire.message.CreateDelegationTokenResponse;
 import dev.seedlog.wire.sasl.SaltedPassword;
 import dev.seedlog.wire.sasl.SaslCredentials;
 import dev.seedlog.wire.sasl.ScramHash;
+import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** Clusters whose nodes log in to each other: SCRAM between brokers, PLAIN at controllers. */
@@ -105,6 +109,36 @@ class NodesLogInTest {
         try (SimulatedCluster cluster = start(oneControllerTwoBrokers())) {
 
             TopicClient.create(cluster, TopicSpec.named("orders").replicas(2, 3).minInsyncReplicas(2)).produceAll(2, 3);
+        }
+    }
+
+    @Test
+    void brokersLogInToASingleControllerWithScram() {
+        try (SimulatedCluster cluster = start(oneControllerTwoBrokers()
+                .config("sasl.mechanism.controller.protocol", "SCRAM-SHA-512")
+                .config("listener.name.controller.sasl.enabled.mechanisms", "SCRAM-SHA-512")
+                .config("listener.name.controller.scram-sha-512.sasl.jaas.config",
+                        SCRAM + "username=node password=first;"))) {
+
+            TopicClient.create(cluster, TopicSpec.named("orders").replicas(2, 3).minInsyncReplicas(2)).produceAll(2, 3);
+        }
+    }
+
+    @Test
+    void brokersChangeTheirOwnLoginWhileTheyRun() {
+        try (SimulatedCluster cluster = start(oneControllerTwoBrokers()
+                .config("connections.max.reauth.ms", "5000"))) {
+            TopicClient topic =
+                    TopicClient.create(cluster, TopicSpec.named("orders").replicas(2, 3).minInsyncReplicas(2));
+            setPassword(cluster, 2, "node-2027", "second");
+            for (int id = 2; id <= 3; id++) {
+                Map<String, String> login = Map.of(NODES_LOGIN, SCRAM + "username=node-2027 password=second;");
+                assertEquals(ErrorCode.NONE, cluster.call(ConfigCalls.alterBroker(id, login)).error());
+            }
+            setPassword(cluster, 2, "node", "withdrawn");
+            cluster.runFor(Duration.ofSeconds(15));
+
+            topic.produceAll(2, 3);
         }
     }
 

@@ -47,9 +47,9 @@ class SecureClusterTest {
         Path file = folder.resolve("cluster/node-1/server.properties");
         NodeConfig node = NodeConfig.of(Config.of(PropertiesParser.parse(Files.readString(file), file.toString())));
         assertEquals(SecurityProtocol.SASL_SSL, node.interBrokerProtocol());
-        assertEquals("SCRAM-SHA-512 as node", node.brokerLogin().toString());
+        assertEquals("SCRAM-SHA-512 as node", node.sasl().brokerLogin().toString());
         assertEquals(SecurityProtocol.SASL_SSL, node.controllerProtocol());
-        assertEquals("PLAIN as node", node.controllerLogin().toString());
+        assertEquals("PLAIN as node", node.sasl().controllerLogin().toString());
     }
 
     /** The record is only acknowledged after the other broker has fetched it. */

@@ -1,14 +1,11 @@
 package dev.seedlog.cli.client;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import dev.seedlog.base.HostPort;
 import dev.seedlog.base.config.ClientSecurity;
 import dev.seedlog.base.config.ConfigEntry;
 import dev.seedlog.base.config.ConfigException;
-import dev.seedlog.base.config.PropertiesParser;
+import dev.seedlog.cli.PropertiesFile;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -88,7 +85,7 @@ final class ConnectionOptions {
 
     private static List<ConfigEntry> read(Path file) {
         try {
-            return PropertiesParser.parse(new String(Files.readAllBytes(file), UTF_8), file.toString());
+            return PropertiesFile.read(file);
         } catch (NoSuchFileException e) {
             throw new ConfigException("cannot read the client properties " + file + ": there is no such file");
         } catch (IOException e) {

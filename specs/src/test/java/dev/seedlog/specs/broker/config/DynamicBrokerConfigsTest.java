@@ -85,8 +85,8 @@ class DynamicBrokerConfigsTest extends SingleNodeTest {
     void rejectsSettingsThatNoListenerFollows() {
         String unknown = "listener.name.client.ssl.client.auth";
         assertRejected("1", unknown, "required", unknown + ": there is no listener CLIENT; there are ");
-        assertRejected("1", "listener.name.plaintext.plain.ssl.keystore.location", "/x",
-                "set listener.name.plaintext.ssl.keystore.location");
+        assertRejected("1", "listener.name.plaintext.plain.ssl.truststore.location", "/x",
+                "set listener.name.plaintext.ssl.truststore.location");
         AlterConfigsResponse.AlterConfigsResourceResponse replaced = client.call(Api.ALTER_CONFIGS, 2,
                 AlterConfigsRequest.builder().resources(List.of(AlterConfigsRequest.AlterConfigsResource.builder()
                         .resourceType(BROKER).resourceName("1").configs(List.of(AlterConfigsRequest.AlterableConfig
@@ -94,6 +94,11 @@ class DynamicBrokerConfigsTest extends SingleNodeTest {
                         .build())).build(),
                 AlterConfigsResponse::read).responses().get(0);
         assertEquals(ErrorCode.INVALID_CONFIG.code(), replaced.errorCode());
+    }
+
+    @Test
+    void rejectsALimitThatLocksOutAllClients() {
+        assertRejected("1", "max.connections.per.ip", "0", "no client can connect");
     }
 
     @Test

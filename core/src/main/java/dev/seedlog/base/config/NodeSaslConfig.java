@@ -1,0 +1,85 @@
+package dev.seedlog.base.config;
+
+import static java.util.Objects.requireNonNull;
+
+import java.util.LinkedHashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * All that a node does with SASL: the logins of clients at its listeners, and its own logins at other nodes. Controller
+ * listeners and the login at them always have the static configuration, because the dynamic one is read through them.
+ */
+public final class NodeSaslConfig {
+
+    private final Map<String, SaslConfig> listeners = new LinkedHashMap<>();
+    private final @Nullable NodeLogin controllerLogin;
+    private final @Nullable NodeLogin brokerLogin;
+    /** The listener for other brokers; null without SASL. */
+    private final @Nullable SaslConfig ofBrokers;
+
+    /**
+     * Reads the configuration.
+     *
+     * @param current the node's configuration, perhaps with dynamic changes
+     * @throws ConfigException if clients or this node could not log in
+     */
+    NodeSaslConfig(NodeConfig node, Config current, JaasFile file) {
+        for (ListenerConfig listener : node.listeners()) {
+            if (listener.protocol().hasSasl()) {
+                listeners.put(listener.name(),
+                        SaslConfig.of(listener.controller() ? node.config() : current, file, listener.name()));
+            }
+        }
+        controllerLogin = node.controllerProtocol().hasSasl() ? loginAtControllers(node, file) : null;
+        if (node.interBrokerProtocol().hasSasl()) {
+            String listener = node.interBrokerListenerName().orElseThrow();
+            ConfigKey key = BrokerConfigKeys.SASL_MECHANISM_INTER_BROKER_PROTOCOL;
+            ofBrokers = requireNonNull(listeners.get(listener));
+            brokerLogin = NodeLogin.of(current, file, listener, key);
+            if (!ofBrokers.mechanisms().contains(brokerLogin.mechanism())) {
+                throw current.forListener(listener).invalid(key, "listener " + listener + " does not enable "
+                        + brokerLogin.mechanism().mechanismName() + " in " + BrokerConfigKeys.SASL_ENABLED_MECHANISMS);
+            }
+        } else {
+            ofBrokers = null;
+            brokerLogin = null;
+        }
+    }
+
+    /** Several controllers cannot log in to each other with SCRAM, in Kafka as well (KAFKA-15513). */
+    private static NodeLogin loginAtControllers(NodeConfig node, JaasFile file) {
+        String listener = node.controllerListenerNames().get(0);
+        ConfigKey key = BrokerConfigKeys.SASL_MECHANISM_CONTROLLER_PROTOCOL;
+        NodeLogin login = NodeLogin.of(node.config(), file, listener, key);
+        if (login.mechanism().isScram() && node.has(ProcessRole.CONTROLLER)
+                && Math.max(node.voters().size(), node.bootstrapControllers().size()) > 1) {
+            throw node.config().forListener(listener).invalid(key, "the credentials of SCRAM are in the metadata log,"
+                    + " which controllers can only commit after they have logged in to each other; write PLAIN or"
+                    + " OAUTHBEARER");
+        }
+        return login;
+    }
+
+    /** The configuration of a listener; null if its clients do not log in. */
+    public @Nullable SaslConfig listener(String name) {
+        return listeners.get(name);
+    }
+
+    /** The login of this node at other brokers; null without SASL. */
+    public @Nullable NodeLogin brokerLogin() {
+        return brokerLogin;
+    }
+
+    /** The login of this node at controllers; null without SASL. */
+    public @Nullable NodeLogin controllerLogin() {
+        return controllerLogin;
+    }
+
+    /** Whether this broker logs in to others with PLAIN as a user that its own listener would reject. */
+    public boolean rejectsOwnLogin() {
+        return brokerLogin != null && brokerLogin.mechanism() == SaslMechanism.PLAIN
+                && !requireNonNull(brokerLogin.password())
+                        .equals(requireNonNull(ofBrokers).users().get(brokerLogin.username()));
+    }
+}

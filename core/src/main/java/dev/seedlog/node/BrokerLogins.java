@@ -1,0 +1,75 @@
+package dev.seedlog.node;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.seedlog.base.config.Config;
+import dev.seedlog.base.config.ConfigException;
+import dev.seedlog.base.config.NodeConfig;
+import dev.seedlog.base.config.NodeLogin;
+import dev.seedlog.base.config.NodeSaslConfig;
+import dev.seedlog.env.ShardEnv;
+import dev.seedlog.env.TlsNetwork;
+import dev.seedlog.metadata.MetadataView;
+import dev.seedlog.server.sasl.SaslListeners;
+import dev.seedlog.wire.sasl.SaslCredentials;
+import dev.seedlog.wire.sasl.SaslNetwork;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The logins of a broker's shard: those of clients at its listeners, and its own at other brokers. Both follow the
+ * dynamic configuration (KIP-226) from the next login on.
+ */
+final class BrokerLogins {
+
+    private static final Logger LOG = LoggerFactory.getLogger(BrokerLogins.class);
+
+    private final NodeConfig node;
+    private final SaslListeners listeners;
+    /** The environment for connections to other brokers, with TLS if they need it, but without a login. */
+    private final ShardEnv transport;
+    private @Nullable NodeLogin login;
+    private @Nullable SaslCredentials credentials;
+
+    BrokerLogins(ShardEnv env, NodeConfig node, MetadataView metadata) {
+        this.node = node;
+        this.listeners = SaslListeners.of(node, env, metadata);
+        this.transport = node.interBrokerProtocol().hasTls()
+                ? TlsNetwork.of(env, node.interBrokerListenerName().orElseThrow()) : env;
+        logInWith(node.sasl().brokerLogin());
+    }
+
+    /** The listeners whose clients log in. */
+    SaslListeners listeners() {
+        return listeners;
+    }
+
+    /** The environment for connections to other brokers. */
+    ShardEnv toBrokers() {
+        return login == null ? transport : SaslNetwork.of(transport, () -> requireNonNull(credentials));
+    }
+
+    /** Applies the dynamic configuration. An invalid one has no effect. */
+    void configure(Config current) {
+        try {
+            NodeSaslConfig sasl = node.sasl(current);
+            listeners.configure(sasl);
+            logInWith(sasl.brokerLogin());
+        } catch (ConfigException e) {
+            LOG.error("Broker {} keeps its SASL configuration, because the newest one is invalid: {}", node.nodeId(),
+                    e.getMessage());
+        }
+    }
+
+    /** The login uses {@code sasl.mechanism.inter.broker.protocol}. */
+    private void logInWith(@Nullable NodeLogin next) {
+        if (next != null && !next.equals(login)) {
+            if (credentials != null) {
+                credentials.close();
+            }
+            login = next;
+            credentials = SaslCredentials.of(transport, next);
+        }
+    }
+}
