@@ -37,6 +37,7 @@ import dev.seedlog.wire.message.OffsetFetchResponse.OffsetFetchResponseGroup;
 import dev.seedlog.wire.message.OffsetFetchResponse.OffsetFetchResponsePartitions;
 import dev.seedlog.wire.message.OffsetFetchResponse.OffsetFetchResponseTopics;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -194,7 +195,7 @@ public final class GroupCalls {
 
     /** Commits an offset for a group without members. */
     public static AdminCall<Void> commitOffset(String groupId, TopicPartition partition, long offset) {
-        return commitOffsets(groupId, Map.of(partition, offset));
+        return commitOffsets(groupId, Collections.singletonMap(partition, offset));
     }
 
     /**
