@@ -11,4 +11,7 @@ public interface SaslLogin {
 
     /** The client sends a message of the mechanism. */
     void authenticate(RequestContext context, SaslAuthenticateRequest request);
+
+    /** Fails the login if the client sends ApiVersions in the middle of it; otherwise runs {@code serve}. */
+    void apiVersions(RequestContext context, Runnable serve);
 }

@@ -1,6 +1,5 @@
 package dev.seedlog.server.admin;
 
-import dev.seedlog.base.config.BrokerConfigKeys;
 import dev.seedlog.base.config.Config;
 import dev.seedlog.env.Timers;
 import dev.seedlog.forwarding.ControllerGateway;
@@ -9,7 +8,6 @@ import dev.seedlog.server.pipeline.ApiTable;
 import dev.seedlog.server.service.BrokerService;
 import dev.seedlog.server.service.CoordinatorTopic;
 import dev.seedlog.server.service.NewTopicSettings;
-import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -36,8 +34,7 @@ public final class AdminService implements BrokerService {
         this.cluster = cluster;
         this.quorum = quorum;
         this.coordinatorTopics = coordinatorTopics;
-        NewTopicSettings defaults = NewTopicSettings.of(config, BrokerConfigKeys.NUM_PARTITIONS,
-                BrokerConfigKeys.DEFAULT_REPLICATION_FACTOR, Collections.emptyMap());
+        NewTopicSettings defaults = NewTopicSettings.ofClientTopics(config);
         Map<String, NewTopicSettings> internal = new LinkedHashMap<>();
         coordinatorTopics.forEach(topic -> internal.put(topic.name(), topic.settings()));
         autoCreation = new TopicAutoCreation(controller, quorum::image, timers, defaults, internal);

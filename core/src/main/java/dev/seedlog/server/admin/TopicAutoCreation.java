@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Creates topics on first use, with this broker's defaults; internal topics with their own settings. */
+/** Creates topics on first use, with the defaults of broker or controller; internal topics with their own settings. */
 final class TopicAutoCreation {
 
     private static final Logger LOG = LoggerFactory.getLogger(TopicAutoCreation.class);
@@ -117,8 +117,7 @@ final class TopicAutoCreation {
 
     /** The line has no topic, because clients can ask for any number of them, and equal lines are printed once. */
     private static void warnOfReplicationFactor(NewTopicSettings settings, @Nullable String problem) {
-        LOG.warn("Topic not created, because {}={} cannot be met: {}", settings.replicasKey().name(),
-                settings.replicas(), problem);
+        LOG.warn("Topic not created, because {} cannot be met: {}", settings.describeReplicas(), problem);
     }
 
     /** A request that waits for new topics. */

@@ -15,6 +15,7 @@ import dev.seedlog.server.metrics.LoginMetrics;
 import dev.seedlog.server.sasl.SaslExchange;
 import dev.seedlog.server.sasl.SaslListener;
 import dev.seedlog.wire.ErrorCode;
+import dev.seedlog.wire.message.ApiVersionsResponse;
 import dev.seedlog.wire.message.SaslAuthenticateRequest;
 import dev.seedlog.wire.message.SaslAuthenticateResponse;
 import dev.seedlog.wire.message.SaslHandshakeRequest;
@@ -150,6 +151,16 @@ final class ConnectionLogin implements SaslLogin {
                     .errorMessage("Authentication failed with SASL mechanism " + mechanism.mechanismName()
                             + ": invalid credentials")
                     .build()));
+        }
+    }
+
+    @Override
+    public void apiVersions(RequestContext context, Runnable serve) {
+        if (state == LoginState.MESSAGES) {
+            fail("the client sends ApiVersions after SaslHandshake",
+                    () -> context.respond(ApiVersionsResponse.ofError(ErrorCode.ILLEGAL_SASL_STATE)));
+        } else {
+            serve.run();
         }
     }
 

@@ -4,6 +4,7 @@ import dev.seedlog.metadata.MetadataView;
 import dev.seedlog.metadata.SupportedFeatures;
 import dev.seedlog.request.RequestContext;
 import dev.seedlog.request.RequestOrigin;
+import dev.seedlog.request.SaslLogin;
 import dev.seedlog.server.pipeline.ApiDefinition;
 import dev.seedlog.server.pipeline.ApiTable;
 import dev.seedlog.wire.Api;
@@ -49,6 +50,15 @@ public final class ApiVersionsHandler {
     }
 
     private void handle(RequestContext context, ApiVersionsRequest request) {
+        SaslLogin login = context.connection().login();
+        if (login == null) {
+            respond(context, request);
+        } else {
+            login.apiVersions(context, () -> respond(context, request));
+        }
+    }
+
+    private void respond(RequestContext context, ApiVersionsRequest request) {
         boolean named = CLIENT_TEXT.matcher(request.clientSoftwareName()).matches()
                 && CLIENT_TEXT.matcher(request.clientSoftwareVersion()).matches();
         if (context.version() >= FIRST_VERSION_WITH_CLIENT && !named) {

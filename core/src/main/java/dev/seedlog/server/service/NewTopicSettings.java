@@ -1,22 +1,39 @@
 package dev.seedlog.server.service;
 
+import dev.seedlog.base.config.BrokerConfigKeys;
 import dev.seedlog.base.config.Config;
 import dev.seedlog.base.config.ConfigKey;
+import java.util.Collections;
 import java.util.Map;
 
 /**
  * The settings of a topic that a broker creates on first use.
  *
- * @param partitions the number of partitions
- * @param replicas the replication factor
+ * @param partitions the number of partitions, or -1 for the default of the controller
+ * @param replicas the replication factor, or -1 for the default of the controller
  * @param replicasKey the key of the replication factor in this node's configuration
  * @param configs the configurations
  */
 public record NewTopicSettings(int partitions, short replicas, ConfigKey replicasKey, Map<String, String> configs) {
 
+    private static final short OF_CONTROLLER = -1;
+
+    /** The settings of clients' topics. The controller chooses each one that this broker does not set. */
+    public static NewTopicSettings ofClientTopics(Config node) {
+        ConfigKey partitions = BrokerConfigKeys.NUM_PARTITIONS;
+        ConfigKey replicas = BrokerConfigKeys.DEFAULT_REPLICATION_FACTOR;
+        return new NewTopicSettings(node.isSet(partitions) ? node.getInt(partitions) : OF_CONTROLLER,
+                node.isSet(replicas) ? (short) node.getInt(replicas) : OF_CONTROLLER, replicas, Collections.emptyMap());
+    }
+
     /** Reads the number of partitions and the replication factor from a node's configuration. */
     public static NewTopicSettings of(Config node, ConfigKey partitions, ConfigKey replicas,
             Map<String, String> configs) {
         return new NewTopicSettings(node.getInt(partitions), (short) node.getInt(replicas), replicas, configs);
+    }
+
+    /** The setting that decides the replication factor, for the log. */
+    public String describeReplicas() {
+        return replicas == OF_CONTROLLER ? "the controller's " + replicasKey : replicasKey + "=" + replicas;
     }
 }

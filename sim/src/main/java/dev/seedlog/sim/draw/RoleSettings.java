@@ -4,18 +4,21 @@ import dev.seedlog.base.config.ProcessRole;
 import dev.seedlog.env.RandomSource;
 import dev.seedlog.node.Topology;
 import java.util.Map;
-import java.util.TreeMap;
 
 /**
  * Configurations in which brokers differ from controllers, if no node has both roles. {@code TopicDefaults} detects
  * topics with the values of the wrong role.
  *
- * @param partitions {@code num.partitions} of brokers
- * @param replicas {@code default.replication.factor} of brokers
+ * @param partitions the partitions of a topic that is created on first use
+ * @param replicas its replication factor
+ * @param areOfBrokers whether brokers set these two; otherwise they leave them to the controllers
  */
-public record RoleSettings(int partitions, int replicas) {
+public record RoleSettings(int partitions, int replicas, boolean areOfBrokers) {
 
     private static final int MAX_PARTITIONS = 4;
+    private static final int OF_CONTROLLERS_ONE_IN = 3;
+    private static final String PARTITIONS = "num.partitions";
+    private static final String REPLICAS = "default.replication.factor";
     private static final String OF_CONTROLLERS = "7";
 
     /**
@@ -25,25 +28,30 @@ public record RoleSettings(int partitions, int replicas) {
      */
     static RoleSettings draw(RandomSource random, int brokers, int replicas) {
         int partitions = 2 + random.nextInt(MAX_PARTITIONS - 1);
+        if (random.nextInt(OF_CONTROLLERS_ONE_IN) == 0) {
+            return new RoleSettings(partitions, replicas, false);
+        }
         if (replicas < brokers) {
-            return new RoleSettings(partitions, replicas + 1);
+            return new RoleSettings(partitions, replicas + 1, true);
         }
         // A topic with one replica would be lost with its disk.
-        return new RoleSettings(partitions, replicas > 2 ? replicas - 1 : replicas);
+        return new RoleSettings(partitions, replicas > 2 ? replicas - 1 : replicas, true);
     }
 
-    /** The configurations of a node. */
-    Map<String, String> of(Topology.Member member) {
-        Map<String, String> settings = new TreeMap<>();
-        if (member.is(ProcessRole.BROKER)) {
-            settings.put("num.partitions", String.valueOf(partitions));
-            settings.put("default.replication.factor", String.valueOf(replicas));
-            settings.put("delete.topic.enable", "false");
-        } else {
-            settings.put("num.partitions", OF_CONTROLLERS);
+    /** Changes the configurations of a node. */
+    void applyTo(Topology.Member member, Map<String, String> settings) {
+        if (!member.is(ProcessRole.BROKER)) {
+            settings.put(PARTITIONS, areOfBrokers ? OF_CONTROLLERS : String.valueOf(partitions));
             settings.put("offsets.topic.num.partitions", OF_CONTROLLERS);
             settings.put("auto.create.topics.enable", "false");
+            return;
         }
-        return settings;
+        settings.put("delete.topic.enable", "false");
+        if (areOfBrokers) {
+            settings.put(PARTITIONS, String.valueOf(partitions));
+            settings.put(REPLICAS, String.valueOf(replicas));
+        } else {
+            settings.remove(REPLICAS);
+        }
     }
 }

@@ -166,7 +166,7 @@ public record SimTopology(Topology nodes, int replicas, Map<String, String> repl
         }
         settings.putAll(replication);
         if (roles != null) {
-            settings.putAll(roles.of(member));
+            roles.applyTo(member, settings);
         }
         return settings;
     }

@@ -10,8 +10,8 @@ import dev.seedlog.sim.workload.admin.TopicUserProgram;
 import dev.seedlog.sim.workload.history.Recorder;
 
 /**
- * Checks that new topics have the defaults of the right role: those of brokers for automatically created and internal
- * topics, those of controllers for CreateTopics.
+ * Checks that new topics have the defaults of the right role: those of brokers for internal topics, and for
+ * automatically created ones if brokers set them; otherwise those of controllers.
  */
 record TopicDefaults(Plan plan, Recorder recorder) {
 

@@ -83,6 +83,14 @@ class SaslLoginTest extends SingleNodeTest {
     }
 
     @Test
+    void apiVersionsAfterTheHandshakeFailsTheLogin() {
+        choose(client, 1, "PLAIN");
+        assertEquals(ErrorCode.ILLEGAL_SASL_STATE.code(), client.call(Api.API_VERSIONS, 0,
+                ApiVersionsRequest.builder().build(), ApiVersionsResponse::read).errorCode());
+        client.awaitClosed();
+    }
+
+    @Test
     void aClientThatHasLoggedInIsServed() {
         assertEquals(0, login(client, "alice", "secret").errorCode());
         assertTrue(isServed(client));
