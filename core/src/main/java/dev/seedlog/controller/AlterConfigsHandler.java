@@ -2,12 +2,14 @@ package dev.seedlog.controller;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.seedlog.base.config.BrokerConfigKeys;
 import dev.seedlog.machine.Decision;
 import dev.seedlog.machine.RejectedException;
 import dev.seedlog.machine.Rejection;
 import dev.seedlog.metadata.ConfigResource;
 import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.MetadataRecord;
+import dev.seedlog.metadata.MetadataVersion;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.message.AlterConfigsRequest;
@@ -231,6 +233,7 @@ public final class AlterConfigsHandler {
         TreePMap<String, String> after = before;
         for (Map.Entry<String, String> change : changes.entrySet()) {
             requireOneMinIsr(resource, change.getKey(), change.getValue());
+            requireCordonSupport(resource, change.getKey());
             after = change.getValue() == null ? after.minus(change.getKey())
                     : after.plus(change.getKey(), change.getValue());
         }
@@ -253,6 +256,14 @@ public final class AlterConfigsHandler {
         if (!resource.name().isEmpty() && value != null) {
             throw new RejectedException(ErrorCode.INVALID_CONFIG, MIN_IN_SYNC_REPLICAS
                     + " cannot be set for one broker while eligible leader replicas are enabled.");
+        }
+    }
+
+    private void requireCordonSupport(ConfigResource resource, String key) {
+        if (resource.type() == ConfigResource.BROKER && key.equals(BrokerConfigKeys.CORDONED_LOG_DIRS.name())
+                && !image.metadataVersion().hasCordonedDirectories()) {
+            throw new RejectedException(ErrorCode.INVALID_CONFIG,
+                    key + " needs " + MetadataVersion.FEATURE + " " + MetadataVersion.V4_3_IV0 + " or later.");
         }
     }
 

@@ -76,11 +76,12 @@ final class ReplicaPlacer {
         }
         if (liveCount == 0) {
             throw new RejectedException(ErrorCode.INVALID_REPLICATION_FACTOR, "Unable to replicate the partition "
-                    + replicationFactor + " time(s): all brokers are fenced.");
+                    + replicationFactor + " time(s): all brokers are fenced or cordoned.");
         }
         if (replicationFactor > brokerCount) {
             throw new RejectedException(ErrorCode.INVALID_REPLICATION_FACTOR, "Unable to replicate the partition "
-                    + replicationFactor + " time(s): only " + brokerCount + " broker(s) are registered.");
+                    + replicationFactor + " time(s): only " + brokerCount
+                    + " broker(s) are registered and not cordoned.");
         }
     }
 

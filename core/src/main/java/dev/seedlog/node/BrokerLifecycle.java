@@ -93,6 +93,8 @@ public final class BrokerLifecycle {
     private long otherLiveEpoch = -1;
     private long retryMs = FIRST_RETRY_MS;
     private List<Uuid> offlineDirectories = List.of();
+    /** Null until the broker follows the metadata, which may change them. */
+    private @Nullable List<Uuid> cordonedDirectories;
     private DirectoryEpochs directoryEpochs = DirectoryEpochs.NONE;
     private @Nullable String lastProblem;
 
@@ -144,6 +146,16 @@ public final class BrokerLifecycle {
     public void directoriesOffline(List<Uuid> offline) {
         offlineDirectories = List.copyOf(offline);
         sendNow();
+    }
+
+    /** Reports the cordoned log directories. A broker without any other gets no new replicas (KIP-1066). */
+    public void directoriesCordoned(List<Uuid> cordoned) {
+        List<Uuid> before = cordonedDirectories == null ? List.of() : cordonedDirectories;
+        cordonedDirectories = List.copyOf(cordoned);
+        if (!cordoned.equals(before)) {
+            LOG.info("Broker {}: cordoned log directories {} -> {}", brokerId, before, cordoned);
+            sendNow();
+        }
     }
 
     /** Reports the flushed epochs of the log directories with the following heartbeats. */
@@ -260,7 +272,7 @@ public final class BrokerLifecycle {
             BrokerHeartbeatRequest request = BrokerHeartbeatRequest.builder().brokerId(brokerId)
                     .brokerEpoch(brokerEpoch).currentMetadataOffset(appliedOffset.getAsLong()).wantFence(!ready)
                     .wantShutDown(state == State.SHUTTING_DOWN).offlineLogDirs(offlineDirectories)
-                    .unknownTaggedFields(directoryEpochs.toFields()).build();
+                    .cordonedLogDirs(cordonedDirectories).unknownTaggedFields(directoryEpochs.toFields()).build();
             controller.submit(BrokerHeartbeatHandler.CALL, request, timing.sessionTimeoutMs() / 2,
                     new Receiver<BrokerHeartbeatResponse>() {
                         @Override

@@ -119,6 +119,7 @@ final class BrokerRole {
     /** Starts to lead and follow partitions. When all shards do, asks the controller to unfence the broker. */
     void follow() {
         data.start(quorum.image());
+        reportCordonedDirectories();
         limitConnections(quorum.image());
         following = true;
         new DirectoryEpochTimer(env.timers(), node.directories().data(),
@@ -135,10 +136,15 @@ final class BrokerRole {
         }
         requireLifecycle().onMetadata(image);
         data.onMetadata(image, delta);
+        reportCordonedDirectories();
         requireServing().onMetadata(delta);
         node.workers().onMetadata(image, delta, quorum.appliedOffset());
         noteFencing(!image.cluster().isActive(config.nodeId()));
         limitConnections(image);
+    }
+
+    private void reportCordonedDirectories() {
+        requireLifecycle().directoriesCordoned(data.replicas().directories().cordonedIds());
     }
 
     private void noteFencing(boolean isFenced) {
@@ -213,11 +219,11 @@ final class BrokerRole {
     /**
      * Starts a controlled shutdown.
      *
-     * @return false if this broker never registered
+     * @return false if this broker never registered, or controlled.shutdown.enable is false
      */
     boolean beginShutdown() {
         stopping = true;
-        if (lifecycle == null) {
+        if (lifecycle == null || !config.config().getBoolean(BrokerConfigKeys.CONTROLLED_SHUTDOWN_ENABLE)) {
             return false;
         }
         lifecycle.beginShutdown();
@@ -242,6 +248,7 @@ final class BrokerRole {
     /** Reports the partitions and requests of this shard. */
     void report(MetricReport report) {
         data.report(report);
+        NodeMetrics.reportCordons(data.replicas().directories(), report);
         node.admission().report(report);
         if (serving != null) {
             serving.report(report);

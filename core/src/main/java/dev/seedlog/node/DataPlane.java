@@ -2,6 +2,7 @@ package dev.seedlog.node;
 
 import dev.seedlog.base.config.BrokerConfigKeys;
 import dev.seedlog.base.config.Config;
+import dev.seedlog.base.config.CordonedLogDirs;
 import dev.seedlog.base.config.NodeConfig;
 import dev.seedlog.env.ShardEnv;
 import dev.seedlog.forwarding.BrokerConnections;
@@ -89,7 +90,8 @@ final class DataPlane {
             onRecovered.run();
         });
         maintenance = new LogMaintenance(replicas,
-                config.config().getLong(BrokerConfigKeys.LOG_RETENTION_CHECK_INTERVAL_MS), env.timers());
+                config.config().getLong(BrokerConfigKeys.LOG_RETENTION_CHECK_INTERVAL_MS),
+                config.config().getInt(BrokerConfigKeys.PRODUCER_ID_EXPIRATION_CHECK_INTERVAL_MS), env.timers());
         cleaner = new LogCleaner(env, codecs, turns.sliceWork(), replicas::compactableLogs,
                 CleanerConfig.of(config.config(), owners.count()));
         LogScrubber scrubber = new LogScrubber(env, replicas::compactableLogs,
@@ -150,6 +152,8 @@ final class DataPlane {
         verifier.configure(config);
         throttles.configure(config);
         moves.configure(config, owners.count());
+        LogDirectories directories = replicas.directories();
+        directories.cordon(CordonedLogDirs.of(config, directories.all().stream().map(LogStore::path).toList()));
     }
 
     /** Sends requests from this shard to the active controller. */

@@ -8,6 +8,7 @@ import dev.seedlog.base.config.ConfigException;
 import dev.seedlog.base.config.ConfigKey;
 import dev.seedlog.base.config.ConfigLimits;
 import dev.seedlog.base.config.ConfigType;
+import dev.seedlog.base.config.CordonedLogDirs;
 import dev.seedlog.base.config.ListenerKey;
 import dev.seedlog.base.config.NodeConfig;
 import dev.seedlog.base.config.TlsConfig;
@@ -33,8 +34,8 @@ import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
 
 /**
- * Checks changes of this broker's listeners before the controller commits them, because only this broker knows their
- * names and can read its files. Clients send such changes to the broker itself.
+ * Checks changes of this broker's listeners and directories before the controller commits them, because only this
+ * broker knows their names and can read its files. Clients send such changes to the broker itself.
  */
 final class ListenerChangeGate implements ControllerGateway {
 
@@ -160,6 +161,7 @@ final class ListenerChangeGate implements ControllerGateway {
         Config next = effective.of(configs.of(ConfigResource.ALL_BROKERS), after);
         requireNoNewProblem(now, next, ConfigLimits::check);
         requireNoNewProblem(now, next, this::checkLogins);
+        requireNoNewProblem(now, next, config -> CordonedLogDirs.check(config, node.logDirs()));
         for (String listener : node.tlsListeners()) {
             TlsConfig changed = node.tls(next, listener);
             if (!changed.equals(node.tls(now, listener))) {

@@ -167,7 +167,8 @@ final class NodeDirectories implements LogDirectory.Listener {
     private static CheckpointIntervals intervals(Config config) {
         return new CheckpointIntervals(
                 Nanos.ofMillis(config.getInt(BrokerConfigKeys.LOG_FLUSH_OFFSET_CHECKPOINT_INTERVAL_MS)),
-                Nanos.ofMillis(config.getInt(BrokerConfigKeys.LOG_FLUSH_START_OFFSET_CHECKPOINT_INTERVAL_MS)));
+                Nanos.ofMillis(config.getInt(BrokerConfigKeys.LOG_FLUSH_START_OFFSET_CHECKPOINT_INTERVAL_MS)),
+                Nanos.ofMillis(config.getLong(BrokerConfigKeys.REPLICA_HIGH_WATERMARK_CHECKPOINT_INTERVAL_MS)));
     }
 
     private DirectoryIdentity owner(@Nullable Uuid newDirectoryId) {

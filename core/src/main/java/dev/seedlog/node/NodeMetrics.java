@@ -3,9 +3,11 @@ package dev.seedlog.node;
 import dev.seedlog.env.Disk;
 import dev.seedlog.env.DiskException;
 import dev.seedlog.log.directory.LogDirectory;
+import dev.seedlog.log.directory.LogStore;
 import dev.seedlog.metric.MetricName;
 import dev.seedlog.metric.MetricReport;
 import dev.seedlog.metric.MetricTimer;
+import dev.seedlog.replica.LogDirectories;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -36,6 +38,14 @@ final class NodeMetrics {
         report.add(MetricName.of(LOG_DOMAIN, "LogFlushStats", "LogFlushRateAndTimeMs"), flushes);
     }
 
+    /** Reports which directories of a broker get no new replicas. */
+    static void reportCordons(LogDirectories directories, MetricReport report) {
+        directories.all().forEach(directory -> report.gauge(ofDirectory("LogDirectoryCordoned", directory),
+                directories.isCordoned(directory) ? 1 : 0));
+        report.gauge(MetricName.of(LOG_DOMAIN, LOG_MANAGER, "CordonedLogDirectoryCount"),
+                directories.all().stream().filter(directories::isCordoned).count());
+    }
+
     private static void reportDirectories(NodeDirectories directories, Disk disk, MetricReport report) {
         directories.all().forEach(directory -> reportFlushes(directory.context().flushes(), report));
         int offline = 0;
@@ -59,7 +69,7 @@ final class NodeMetrics {
         }
     }
 
-    private static MetricName ofDirectory(String name, LogDirectory directory) {
+    private static MetricName ofDirectory(String name, LogStore directory) {
         return MetricName.of(LOG_DOMAIN, LOG_MANAGER, name, DIRECTORY, directory.path());
     }
 

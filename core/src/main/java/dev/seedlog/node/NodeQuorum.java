@@ -43,6 +43,7 @@ final class NodeQuorum {
     private @Nullable MetadataQuorum quorum;
     private @Nullable MetadataMetrics metrics;
     private @Nullable ControllerChannels channels;
+    private @Nullable QuorumAutoJoin autoJoin;
 
     /** Prepares nothing yet. */
     NodeQuorum(NodeParts node, QuorumObserver observer, MetadataListener onMetadata, Consumer<String> onFatal) {
@@ -82,6 +83,11 @@ final class NodeQuorum {
                     ControllerHost controller = requireQuorum().addController(role.controller(first), lingerNanos());
                     requireQuorum().start();
                     role.start(requireQuorum(), controller, requireChannels(), settings.endpoints());
+                    if (config.config().getBoolean(BrokerConfigKeys.CONTROLLER_QUORUM_AUTO_JOIN_ENABLE)) {
+                        autoJoin = new QuorumAutoJoin(env, requireQuorum(), requireChannels().requests(), settings,
+                                directory.requireDirectoryId());
+                        autoJoin.schedule();
+                    }
                 }, onFatal);
     }
 
@@ -150,6 +156,9 @@ final class NodeQuorum {
 
     /** Closes the channels. Requests that wait for the controller fail. */
     void closeChannels() {
+        if (autoJoin != null) {
+            autoJoin.stop();
+        }
         if (channels != null) {
             channels.close();
         }

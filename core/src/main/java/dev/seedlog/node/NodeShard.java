@@ -106,6 +106,7 @@ final class NodeShard implements ShardProgram, NodeDirectories.Listener {
                         MetadataBootstrap.otherControllers(config), config.nodeId(), this::join);
                 joining.start();
             }
+            startup.limitTo(config.config().getLong(BrokerConfigKeys.SERVER_MAX_STARTUP_TIME_MS), this::fail);
         });
     }
 

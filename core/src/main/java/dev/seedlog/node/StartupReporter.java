@@ -6,10 +6,14 @@ import dev.seedlog.env.Timer;
 import dev.seedlog.env.Timers;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Logs why a node is not ready: 5 seconds after a state began, then each minute until the next state. */
+/**
+ * Logs why a node is not ready: 5 seconds after a state began, then each minute until the next state. It can also give
+ * up after server.max.startup.time.ms.
+ */
 final class StartupReporter {
 
     private static final Logger LOG = LoggerFactory.getLogger(StartupReporter.class);
@@ -17,9 +21,11 @@ final class StartupReporter {
     private static final long NEXT_NANOS = Nanos.ofSeconds(60);
 
     private final Clock clock;
+    private final Timers timers;
     private final Timer timer;
     private final Supplier<String> waitingFor;
     private final Consumer<String> observer;
+    private @Nullable Timer limit;
     private long beganNanos;
 
     /**
@@ -30,9 +36,19 @@ final class StartupReporter {
      */
     StartupReporter(Clock clock, Timers timers, Supplier<String> waitingFor, Consumer<String> observer) {
         this.clock = clock;
+        this.timers = timers;
         this.timer = timers.create("startup report", this::report);
         this.waitingFor = waitingFor;
         this.observer = observer;
+    }
+
+    /** Calls {@code onTimeout} with the reason if the start takes longer than this from now on. */
+    void limitTo(long limitMs, Consumer<String> onTimeout) {
+        if (limitMs < Long.MAX_VALUE) {
+            limit = timers.create("startup limit", () -> onTimeout.accept("the node is not ready after"
+                    + " server.max.startup.time.ms=" + limitMs + "; it was waiting for " + waitingFor.get()));
+            limit.startIn(Nanos.ofMillis(limitMs));
+        }
     }
 
     /** The start has reached another state. */
@@ -42,6 +58,9 @@ final class StartupReporter {
             timer.startIn(FIRST_NANOS);
         } else {
             timer.stop();
+            if (limit != null) {
+                limit.stop();
+            }
         }
     }
 

@@ -104,6 +104,9 @@ public final class DirectoryMoves {
         if (!target.health().isOnline()) {
             return ErrorCode.KAFKA_STORAGE_ERROR;
         }
+        if (directories.isCordoned(target)) {
+            return ErrorCode.INVALID_REPLICA_ASSIGNMENT;
+        }
         if (replica == null) {
             preferred.put(partition, target);
             return ErrorCode.REPLICA_NOT_AVAILABLE;
@@ -189,7 +192,7 @@ public final class DirectoryMoves {
     /** Takes the directory that was requested for a partition's new replica; {@code otherwise} if there is none. */
     LogStore takePreferred(TopicPartition partition, LogStore otherwise) {
         LogStore wanted = preferred.remove(partition);
-        return wanted == null || !wanted.health().isOnline() ? otherwise : wanted;
+        return wanted == null || !wanted.health().isOnline() || directories.isCordoned(wanted) ? otherwise : wanted;
     }
 
     /** Cancels the move of a replica, if there is one. */

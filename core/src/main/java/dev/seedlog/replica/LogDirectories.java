@@ -22,6 +22,7 @@ public final class LogDirectories {
     private final List<LogStore> all;
     private final int preferred;
     private final Map<String, Integer> counts = new LinkedHashMap<>();
+    private List<String> cordoned = List.of();
 
     /** The directories in the order of {@code log.dirs}. */
     public LogDirectories(List<? extends LogStore> all) {
@@ -52,6 +53,22 @@ public final class LogDirectories {
             }
         }
         return ids;
+    }
+
+    /** Sets the paths of the directories that get no new replicas (KIP-1066). */
+    public void cordon(List<String> paths) {
+        cordoned = List.copyOf(paths);
+    }
+
+    /** Whether a directory gets no new replicas. */
+    public boolean isCordoned(LogStore directory) {
+        return cordoned.contains(directory.path());
+    }
+
+    /** The ids of the cordoned directories that are online. */
+    public List<Uuid> cordonedIds() {
+        return all.stream().filter(directory -> isCordoned(directory) && directory.health().isOnline())
+                .map(LogStore::requireDirectoryId).toList();
     }
 
     /** The directory at a path; null if {@code log.dirs} has none. */
@@ -103,11 +120,16 @@ public final class LogDirectories {
                 allOnline = false;
             } else if (directory.requireDirectoryId().equals(assigned)) {
                 return directory;
-            } else if (fewest == null || count(directory) < count(fewest)) {
+            } else if (fewest == null || isBetter(directory, fewest)) {
                 fewest = directory;
             }
         }
         return allOnline || mayBeginEmpty && DirectoryIds.isReserved(assigned) ? fewest : null;
+    }
+
+    /** A cordoned directory is the last choice: the controller may have placed a replica before it knew of that. */
+    private boolean isBetter(LogStore directory, LogStore other) {
+        return isCordoned(directory) == isCordoned(other) ? count(directory) < count(other) : isCordoned(other);
     }
 
     /**

@@ -6,6 +6,7 @@ import dev.seedlog.env.Timers;
 import dev.seedlog.log.PartitionLog;
 import dev.seedlog.log.file.LogDirectoryOffline;
 import java.util.ArrayDeque;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -16,54 +17,79 @@ public final class LogMaintenance {
     private static final int LOGS_PER_TURN = 100;
 
     private final Replicas replicas;
-    private final long intervalNanos;
-    private final Timer timer;
-    private final ArrayDeque<Replica> left = new ArrayDeque<>();
+    private final Sweep retention;
+    private final Sweep producers;
 
     /**
-     * Creates the timer without starting it.
+     * Creates the timers without starting them.
      *
-     * @param intervalMs {@code log.retention.check.interval.ms}
+     * @param retentionIntervalMs {@code log.retention.check.interval.ms}
+     * @param producersIntervalMs {@code producer.id.expiration.check.interval.ms}
      */
-    public LogMaintenance(Replicas replicas, long intervalMs, Timers timers) {
+    public LogMaintenance(Replicas replicas, long retentionIntervalMs, long producersIntervalMs, Timers timers) {
         this.replicas = replicas;
-        this.intervalNanos = Nanos.ofMillis(intervalMs);
-        this.timer = timers.create("log maintenance", this::advance);
+        this.retention = new Sweep("log retention", retentionIntervalMs, timers, this::applyRetention);
+        this.producers = new Sweep("producer expiration", producersIntervalMs, timers, PartitionLog::expireProducers);
     }
 
-    /** Starts the timer. */
+    /** Starts the timers. */
     public void start() {
-        timer.startIn(intervalNanos);
+        retention.schedule();
+        producers.schedule();
     }
 
-    /** Stops the timer. */
+    /** Stops the timers. */
     public void stop() {
-        timer.stop();
+        retention.timer.stop();
+        producers.timer.stop();
     }
 
-    private void advance() {
-        if (left.isEmpty()) {
-            left.addAll(replicas.all());
+    private void applyRetention(PartitionLog log) {
+        if (log.applyRetention() > 0) {
+            // Followers and consumers with a fetch session need the new log start offset.
+            replicas.onStartMoved(log);
         }
-        for (int i = 0; i < LOGS_PER_TURN && !left.isEmpty(); i++) {
-            maintain(left.poll());
-        }
-        timer.startIn(left.isEmpty() ? intervalNanos : 0);
     }
 
-    private void maintain(Replica replica) {
-        PartitionLog log = replica.log();
-        if (log == null || log.isClosed() || !log.isAppendable()) {
-            return;
+    /** A task that visits all logs at an interval. */
+    private final class Sweep {
+        private final String name;
+        private final long intervalNanos;
+        private final Consumer<PartitionLog> task;
+        private final Timer timer;
+        private final ArrayDeque<Replica> left = new ArrayDeque<>();
+
+        Sweep(String name, long intervalMs, Timers timers, Consumer<PartitionLog> task) {
+            this.name = name;
+            this.intervalNanos = Nanos.ofMillis(intervalMs);
+            this.task = task;
+            this.timer = timers.create(name, this::advance);
         }
-        try {
-            if (log.applyRetention() > 0) {
-                // Followers and consumers with a fetch session need the new log start offset.
-                replicas.onStartMoved(log);
+
+        void schedule() {
+            timer.startIn(left.isEmpty() ? intervalNanos : 0);
+        }
+
+        private void advance() {
+            if (left.isEmpty()) {
+                left.addAll(replicas.all());
             }
-            log.expireProducers();
-        } catch (LogDirectoryOffline e) {
-            LOG.debug("Partition {}: retention failed: {}", replica, e.getMessage());
+            for (int i = 0; i < LOGS_PER_TURN && !left.isEmpty(); i++) {
+                visit(left.poll());
+            }
+            schedule();
+        }
+
+        private void visit(Replica replica) {
+            PartitionLog log = replica.log();
+            if (log == null || log.isClosed() || !log.isAppendable()) {
+                return;
+            }
+            try {
+                task.accept(log);
+            } catch (LogDirectoryOffline e) {
+                LOG.debug("Partition {}: {} failed: {}", replica, name, e.getMessage());
+            }
         }
     }
 }

@@ -130,7 +130,7 @@ class PartitionFollowerTest {
     void reportsALogStartMovedByRetentionToTheLeader() {
         fixture.withTopic(2, 1);
         replicate(3, 3);
-        LogMaintenance maintenance = new LogMaintenance(fixture.replicas, 1_000, fixture.timers);
+        LogMaintenance maintenance = new LogMaintenance(fixture.replicas, 1_000, 1_000, fixture.timers);
         maintenance.start();
         fixture.world.nowMs += Duration.ofDays(8).toMillis();
         fixture.passMillis(1_000);

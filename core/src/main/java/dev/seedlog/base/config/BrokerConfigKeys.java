@@ -24,8 +24,10 @@ public final class BrokerConfigKeys {
     public static final ConfigKey CONNECTIONS_MAX_REAUTH_MS = key("connections.max.reauth.ms");
     public static final ConfigKey CONNECTION_FAILED_AUTHENTICATION_DELAY_MS =
             key("connection.failed.authentication.delay.ms");
+    public static final ConfigKey CONTROLLED_SHUTDOWN_ENABLE = key("controlled.shutdown.enable");
     public static final ConfigKey CONTROLLER_LISTENER_NAMES = key("controller.listener.names");
     public static final ConfigKey CONTROLLER_QUORUM_APPEND_LINGER_MS = key("controller.quorum.append.linger.ms");
+    public static final ConfigKey CONTROLLER_QUORUM_AUTO_JOIN_ENABLE = key("controller.quorum.auto.join.enable");
     public static final ConfigKey CONTROLLER_QUORUM_BOOTSTRAP_SERVERS = key("controller.quorum.bootstrap.servers");
     public static final ConfigKey CONTROLLER_QUORUM_ELECTION_BACKOFF_MAX_MS =
             key("controller.quorum.election.backoff.max.ms");
@@ -40,6 +42,7 @@ public final class BrokerConfigKeys {
     public static final ConfigKey CONTROLLER_QUOTA_WINDOW_NUM = key("controller.quota.window.num");
     public static final ConfigKey CONTROLLER_QUOTA_WINDOW_SIZE_SECONDS =
             key("controller.quota.window.size.seconds");
+    public static final ConfigKey CORDONED_LOG_DIRS = key("cordoned.log.dirs");
     public static final ConfigKey DEFAULT_REPLICATION_FACTOR = key("default.replication.factor");
     public static final ConfigKey DELEGATION_TOKEN_EXPIRY_CHECK_INTERVAL_MS =
             key("delegation.token.expiry.check.interval.ms");
@@ -119,6 +122,8 @@ public final class BrokerConfigKeys {
     public static final ConfigKey OFFSETS_TOPIC_REPLICATION_FACTOR = key("offsets.topic.replication.factor");
     public static final ConfigKey OFFSETS_TOPIC_SEGMENT_BYTES = key("offsets.topic.segment.bytes");
     public static final ConfigKey PROCESS_ROLES = key("process.roles");
+    public static final ConfigKey PRODUCER_ID_EXPIRATION_CHECK_INTERVAL_MS =
+            key("producer.id.expiration.check.interval.ms");
     public static final ConfigKey PRODUCER_ID_EXPIRATION_MS = key("producer.id.expiration.ms");
     public static final ConfigKey QUEUED_MAX_REQUEST_BYTES = key("queued.max.request.bytes");
     public static final ConfigKey QUEUED_MAX_REQUESTS = key("queued.max.requests");
@@ -131,6 +136,8 @@ public final class BrokerConfigKeys {
     public static final ConfigKey REPLICA_FETCH_MIN_BYTES = key("replica.fetch.min.bytes");
     public static final ConfigKey REPLICA_FETCH_RESPONSE_MAX_BYTES = key("replica.fetch.response.max.bytes");
     public static final ConfigKey REPLICA_FETCH_WAIT_MAX_MS = key("replica.fetch.wait.max.ms");
+    public static final ConfigKey REPLICA_HIGH_WATERMARK_CHECKPOINT_INTERVAL_MS =
+            key("replica.high.watermark.checkpoint.interval.ms");
     public static final ConfigKey REPLICA_LAG_TIME_MAX_MS = key("replica.lag.time.max.ms");
     public static final ConfigKey REPLICA_SELECTOR_CLASS = key("replica.selector.class");
     public static final ConfigKey REPLICA_SOCKET_TIMEOUT_MS = key("replica.socket.timeout.ms");
@@ -186,6 +193,7 @@ public final class BrokerConfigKeys {
     public static final ConfigKey SEEDLOG_SHARDS = key("seedlog.shards");
     public static final ConfigKey SEEDLOG_TRANSACTION_STATE_MAX_BYTES = key("seedlog.transaction.state.max.bytes");
     public static final ConfigKey SEEDLOG_TURN_MAX_WORK = key("seedlog.turn.max.work");
+    public static final ConfigKey SERVER_MAX_STARTUP_TIME_MS = key("server.max.startup.time.ms");
     public static final ConfigKey SOCKET_LISTEN_BACKLOG_SIZE = key("socket.listen.backlog.size");
     public static final ConfigKey SOCKET_RECEIVE_BUFFER_BYTES = key("socket.receive.buffer.bytes");
     public static final ConfigKey SOCKET_REQUEST_MAX_BYTES = key("socket.request.max.bytes");

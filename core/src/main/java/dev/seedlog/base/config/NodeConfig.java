@@ -71,6 +71,7 @@ public final class NodeConfig {
         NodeConfig node = new NodeConfig(config, JaasFile.NONE);
         node.checkListeners();
         node.checkQuorum();
+        CordonedLogDirs.check(config, node.logDirs);
         ConfigLimits.check(config);
         node.checkAuthorizer();
         config.entries().forEach(node::requireEffect);
@@ -372,6 +373,10 @@ public final class NodeConfig {
     private void checkQuorum() {
         if (clusterId().filter(id -> id.chars().anyMatch(Character::isWhitespace)).isPresent()) {
             throw config.invalid(BrokerConfigKeys.SEEDLOG_CLUSTER_ID, "a cluster id contains no blanks");
+        }
+        if (config.getBoolean(BrokerConfigKeys.CONTROLLER_QUORUM_AUTO_JOIN_ENABLE) && !has(ProcessRole.CONTROLLER)) {
+            throw config.invalid(BrokerConfigKeys.CONTROLLER_QUORUM_AUTO_JOIN_ENABLE,
+                    "only a node with the controller role can join the quorum");
         }
         boolean votes = voters.stream().anyMatch(voter -> voter.id() == nodeId);
         if (!voters.isEmpty() && votes != has(ProcessRole.CONTROLLER)) {

@@ -18,7 +18,6 @@ final class PeriodicCheckpoints {
 
     /** The rare path {@code log.checkpoint} divides an interval by this. */
     private static final int SPEEDUP = 500;
-    private static final long HIGH_WATERMARKS_INTERVAL_NANOS = 5_000_000_000L;
 
     private final ShardEnv env;
     private final DirectoryHealth health;
@@ -37,7 +36,8 @@ final class PeriodicCheckpoints {
                 offsets::writeRecoveryPoints);
         // log.flush.start.offset.checkpoint.interval.ms
         this.logStarts = new Checkpoint("log start checkpoint", intervals.logStartsNanos(), offsets::writeLogStarts);
-        this.highWatermarks = new Checkpoint("high watermark checkpoint", HIGH_WATERMARKS_INTERVAL_NANOS, done -> {
+        // replica.high.watermark.checkpoint.interval.ms
+        this.highWatermarks = new Checkpoint("high watermark checkpoint", intervals.highWatermarksNanos(), done -> {
             if (offsets.haveWatermarksMoved()) {
                 offsets.writeHighWatermarks(done);
             } else {

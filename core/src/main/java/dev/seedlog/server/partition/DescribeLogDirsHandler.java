@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Handles DescribeLogDirs, versions 1 to 5 (KIP-113). Version 4 has the size and the free space of the file system
- * (KIP-827).
+ * (KIP-827), version 5 whether a directory is cordoned (KIP-1066).
  */
 public final class DescribeLogDirsHandler {
 
@@ -51,6 +51,7 @@ public final class DescribeLogDirsHandler {
         if (!directory.health().isOnline()) {
             return result.errorCode(ErrorCode.KAFKA_STORAGE_ERROR.code()).build();
         }
+        result.isCordoned(replicas.directories().isCordoned(directory));
         Map<String, List<DescribeLogDirsResponse.DescribeLogDirsPartition>> byTopic = new LinkedHashMap<>();
         for (Replica replica : replicas.all()) {
             if (replica.log() != null && isAskedFor(request, replica)) {

@@ -77,8 +77,11 @@ final class ClusterDraw {
             possible.add(ClusterAction.REASSIGN_THROTTLED);
         }
         if (topology.changingVoters()) {
-            possible.add(ClusterAction.ADD_VOTER);
             possible.add(ClusterAction.REMOVE_VOTER);
+        }
+        // Only an operator who makes all changes knows the voters well enough to let one of them lose its disk.
+        if (topology.changingVoters() && !topology.hasAutoJoin()) {
+            possible.add(ClusterAction.ADD_VOTER);
         }
         return possible;
     }

@@ -39,6 +39,9 @@ public record SimTopology(Topology nodes, int replicas, Map<String, String> repl
     private static final int CHANGING_PERCENT = 40;
     private static final int RACKS_PERCENT = 50;
     private static final int LOGINS_PERCENT = 30;
+    private static final int UNCONTROLLED_SHUTDOWN_PERCENT = 10;
+    private static final int AUTO_JOIN_PERCENT = 20;
+    private static final String AUTO_JOIN = "controller.quorum.auto.join.enable";
 
     /** Nodes without racks, whose controllers keep their ports. */
     public SimTopology(Topology nodes, int replicas, Map<String, String> replication) {
@@ -65,6 +68,11 @@ public record SimTopology(Topology nodes, int replicas, Map<String, String> repl
     /** Whether voters are dynamic (KIP-853). */
     public boolean changingVoters() {
         return nodes.hasDynamicVoters();
+    }
+
+    /** Whether controllers make themselves voters. */
+    boolean hasAutoJoin() {
+        return replication.containsKey(AUTO_JOIN);
     }
 
     /**
@@ -103,6 +111,9 @@ public record SimTopology(Topology nodes, int replicas, Map<String, String> repl
         if (random.fork("logins").nextInt(100) < LOGINS_PERCENT) {
             settings.putAll(NodeLogins.SETTINGS);
         }
+        if (random.fork("shutdown").nextInt(100) < UNCONTROLLED_SHUTDOWN_PERCENT) {
+            settings.put("controlled.shutdown.enable", "false");
+        }
         return wanted && replicas > 1 ? new SimTopology(nodes, replicas, settings)
                 : new SimTopology(nodes, 1, Map.of());
     }
@@ -113,9 +124,13 @@ public record SimTopology(Topology nodes, int replicas, Map<String, String> repl
         boolean moving = random.nextInt(2) == 0;
         int controllers = nodes.controllers().size();
         int mover = moving ? 1 + random.nextInt(controllers) : 0;
-        return changing && controllers > 1
-                ? new SimTopology(nodes.withDynamicVoters(), replicas, replication, mover, racks, roles)
-                : this;
+        if (!changing || controllers == 1) {
+            return this;
+        }
+        SimTopology dynamic = new SimTopology(nodes.withDynamicVoters(), replicas, replication, mover, racks, roles);
+        // A controller that moves may only become a voter among enough others, which the operator sees to.
+        return !moving && random.nextInt(100) < AUTO_JOIN_PERCENT ? dynamic.withReplication(AUTO_JOIN, "true")
+                : dynamic;
     }
 
     /** Gives half of the clusters with replicas racks, where consumers fetch from followers. */
@@ -165,6 +180,9 @@ public record SimTopology(Topology nodes, int replicas, Map<String, String> repl
             settings.put("replica.selector.class", NodeConfig.RACK_AWARE_SELECTOR);
         }
         settings.putAll(replication);
+        if (!member.isController()) {
+            settings.remove(AUTO_JOIN);
+        }
         if (roles != null) {
             roles.applyTo(member, settings);
         }

@@ -161,7 +161,10 @@ public final class SwarmDraw {
             node.put(RunSettings.LOG_DIRS, RunSettings.FIRST_LOG_DIR + ",/more");
         }
         // Retention must run often enough to have an effect within a run.
-        node.put("log.retention.check.interval.ms", String.valueOf(pick(500, 3_000, 15_000)));
+        String checkIntervalMs = String.valueOf(pick(500, 3_000, 15_000));
+        node.put("log.retention.check.interval.ms", checkIntervalMs);
+        node.put("producer.id.expiration.check.interval.ms", checkIntervalMs);
+        node.put("replica.high.watermark.checkpoint.interval.ms", checkIntervalMs);
         node.put("log.initial.task.delay.ms", String.valueOf(pick(100, 5_000)));
         node.put("log.cleaner.backoff.ms", String.valueOf(pick(500, 5_000, 15_000)));
         if (chance(25)) {

@@ -61,7 +61,8 @@ final class TransactionFixture implements AutoCloseable {
     /** Uses another cluster, in which {@code orders} has this many replicas. */
     TransactionFixture(SimulatedCluster.Builder builder, int replicas, int transactionVersion) {
         cluster = builder.topic("orders", 2, replicas).config("transaction.state.log.num.partitions", "1")
-                .config("producer.id.expiration.ms", "20000").config("log.retention.check.interval.ms", "1000").start();
+                .config("producer.id.expiration.ms", "20000")
+                .config("producer.id.expiration.check.interval.ms", "1000").start();
         broker = cluster.node(1);
         if (transactionVersion < 2) {
             assertEquals(ErrorCode.NONE, cluster.call(FeatureCalls.update("transaction.version",

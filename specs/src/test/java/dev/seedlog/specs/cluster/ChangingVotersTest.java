@@ -37,6 +37,24 @@ class ChangingVotersTest {
     }
 
     @Test
+    void controllersJoinByThemselvesIfEnabled() {
+        cluster.node(2).config("controller.quorum.auto.join.enable", "true");
+        start();
+        cluster.runFor(Duration.ofSeconds(10));
+        assertEquals(List.of(1, 2), voters.ids(broker));
+        add(3);
+        Uuid lost = voters.directory(broker, 2);
+
+        cluster.node(2).loseDisk().start();
+
+        cluster.runFor(Duration.ofSeconds(10));
+        assertEquals(List.of(1, 2, 3), voters.ids(broker));
+        assertNotEquals(lost, voters.directory(broker, 2));
+        cluster.node(1).powerCut();
+        createTopicThrough(cluster.node(4), "second");
+    }
+
+    @Test
     void addedVotersReplaceAFailedLeader() {
         start();
         add(2);

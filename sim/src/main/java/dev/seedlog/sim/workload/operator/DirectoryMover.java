@@ -2,6 +2,8 @@ package dev.seedlog.sim.workload.operator;
 
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.client.ClientSettings;
+import dev.seedlog.client.ClusterView;
+import dev.seedlog.client.ConfigCalls;
 import dev.seedlog.client.PlacementCalls;
 import dev.seedlog.env.NodeControl;
 import dev.seedlog.env.NodeProgram;
@@ -14,14 +16,16 @@ import dev.seedlog.sim.workload.plan.TopicPlan;
 import dev.seedlog.wire.ErrorCode;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 
 /**
- * A client that moves replicas of leaders between the log directories of their brokers. Producers and consumers must
- * not notice it.
+ * A client that moves replicas of leaders between the log directories of their brokers, and now and then cordons
+ * one (KIP-1066). Producers and consumers must not notice it.
  */
 public final class DirectoryMover implements NodeProgram {
 
     private static final long MEAN_PAUSE_NANOS = 2_000_000_000L;
+    private static final int CORDON_ONE_IN = 5;
     private static final TopicPartition GROUPS = new TopicPartition("__consumer_offsets", 0);
 
     private final Workload workload;
@@ -43,9 +47,12 @@ public final class DirectoryMover implements NodeProgram {
     /** The only shard; an action is the directory to which something is moved. */
     private static final class Shard extends ActingShard<String> {
 
+        private final String first;
+
         private Shard(Workload workload, ClientSettings client, ShardEnv env, NodeControl control,
                 List<String> directories) {
             super(workload, client, env, control, "directory mover", directories, MEAN_PAUSE_NANOS);
+            this.first = directories.get(0);
         }
 
         @Override
@@ -60,9 +67,23 @@ public final class DirectoryMover implements NodeProgram {
             int partitions = cluster().view().partitionCount(topic);
             TopicPartition partition = partitions == 0 || random().nextInt(5) == 0
                     ? GROUPS : new TopicPartition(topic, random().nextInt(partitions));
+            ClusterView.Leader leader = cluster().view().leader(partition);
+            if (leader != null && leader.nodeId() != ClusterView.NO_LEADER && random().nextInt(CORDON_ONE_IN) == 0) {
+                cordon(leader.nodeId(), directory);
+            }
             admin().call(PlacementCalls.moveToDirectory(partition, directory), new Expected<>(workload().recorder(),
-                    "moving " + partition + " to " + directory, EnumSet.of(ErrorCode.UNSUPPORTED_VERSION),
-                    done -> {}, (error, certain) -> {}));
+                    "moving " + partition + " to " + directory,
+                    EnumSet.of(ErrorCode.UNSUPPORTED_VERSION, ErrorCode.INVALID_REPLICA_ASSIGNMENT), done -> {},
+                    (error, certain) -> {}));
+        }
+
+        /** Cordons a directory; the first one uncordons all instead, so that the broker can always get replicas. */
+        private void cordon(int brokerId, String directory) {
+            String value = directory.equals(first) ? "" : directory;
+            // An old metadata version rejects the setting.
+            admin().call(ConfigCalls.alterBroker(brokerId, Map.of("cordoned.log.dirs", value)),
+                    new Expected<>(workload().recorder(), "cordoning '" + value + "' of broker " + brokerId,
+                            EnumSet.of(ErrorCode.INVALID_CONFIG), done -> {}, (error, certain) -> {}));
         }
 
         @Override

@@ -1,8 +1,10 @@
 package dev.seedlog.specs.broker.config;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.seedlog.log.Batches;
 import dev.seedlog.specs.broker.DataPath;
 import dev.seedlog.specs.broker.SingleNodeTest;
 import dev.seedlog.specs.broker.Texts;
@@ -14,6 +16,7 @@ import dev.seedlog.wire.message.DeleteTopicsRequest;
 import dev.seedlog.wire.message.DeleteTopicsResponse;
 import dev.seedlog.wire.message.MetadataRequest;
 import dev.seedlog.wire.message.MetadataResponse;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -94,6 +97,35 @@ class BrokerSettingsTest extends SingleNodeTest {
         restartWith("log.retention.check.interval.ms", "5000");
         cluster.runFor(Duration.ofSeconds(6));
         assertEquals(3, DataPath.listOffset(client, 7, "t", -2).offset());
+    }
+
+    @Test
+    void expiresProducersPeriodically() {
+        restartWith("producer.id.expiration.ms", "1000", "producer.id.expiration.check.interval.ms", "10000",
+                "log.retention.check.interval.ms", "500");
+        createTopic("t", 1);
+        byte[] batch = DataPath.bytes(Batches.at(DataPath.NOW).producer(7, 0, 0).records(1, 1));
+        DataPath.produce(client, "t", 0, batch.clone());
+        // The first check finds the producer idle, and the second removes it.
+        cluster.runFor(Duration.ofSeconds(15));
+        assertEquals(0, DataPath.produce(client, "t", 0, batch.clone()).baseOffset(), "a duplicate");
+        cluster.runFor(Duration.ofSeconds(6));
+        assertEquals(1, DataPath.produce(client, "t", 0, batch.clone()).baseOffset(), "of an unknown producer");
+    }
+
+    @Test
+    void checkpointsHighWatermarksPeriodically() {
+        restartWith("replica.high.watermark.checkpoint.interval.ms", "20000");
+        createTopic("t", 1);
+        DataPath.produce(client, "t", 0, DataPath.batch(3));
+        cluster.runFor(Duration.ofSeconds(15));
+        assertFalse(highWatermarks().contains("t 0 3"), highWatermarks());
+        cluster.runFor(Duration.ofSeconds(6));
+        assertTrue(highWatermarks().contains("t 0 3"), highWatermarks());
+    }
+
+    private String highWatermarks() {
+        return new String(node.disk().content("/data/replication-offset-checkpoint"), StandardCharsets.UTF_8);
     }
 
     @Test

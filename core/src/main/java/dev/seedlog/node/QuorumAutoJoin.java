@@ -1,0 +1,122 @@
+package dev.seedlog.node;
+
+import dev.seedlog.base.Nanos;
+import dev.seedlog.base.RepeatedEvents;
+import dev.seedlog.base.Uuid;
+import dev.seedlog.controller.ControllerCall;
+import dev.seedlog.env.Clock;
+import dev.seedlog.env.ShardEnv;
+import dev.seedlog.env.Timer;
+import dev.seedlog.forwarding.ControllerGateway;
+import dev.seedlog.forwarding.VoterCalls;
+import dev.seedlog.machine.Rejection;
+import dev.seedlog.machine.Reply;
+import dev.seedlog.quorum.MetadataQuorum;
+import dev.seedlog.quorum.QuorumSettings;
+import dev.seedlog.raft.Voter;
+import dev.seedlog.wire.ErrorCode;
+import dev.seedlog.wire.WireMessage;
+import dev.seedlog.wire.message.AddRaftVoterRequest;
+import dev.seedlog.wire.message.RemoveRaftVoterRequest;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Makes this controller a dynamic voter whenever it is an observer, for controller.quorum.auto.join.enable (KIP-853). A
+ * voter with this node's id and another directory is this node before it lost its disk, and is removed first. The
+ * leader validates both changes as it does an operator's, so an outdated view of the voters only causes a rejection.
+ */
+final class QuorumAutoJoin {
+
+    private static final Logger LOG = LoggerFactory.getLogger(QuorumAutoJoin.class);
+    private static final long INTERVAL_NANOS = Nanos.ofSeconds(1);
+    private static final int TIMEOUT_MS = 5_000;
+
+    private final MetadataQuorum quorum;
+    private final ControllerGateway leader;
+    private final QuorumSettings settings;
+    private final Uuid directoryId;
+    private final Clock clock;
+    private final Timer timer;
+    private final RepeatedEvents rejections = new RepeatedEvents(LOG::warn);
+    private boolean isStopped;
+
+    /**
+     * Creates it without starting it.
+     *
+     * @param directoryId the id of this node's metadata directory
+     */
+    QuorumAutoJoin(ShardEnv env, MetadataQuorum quorum, ControllerGateway leader, QuorumSettings settings,
+            Uuid directoryId) {
+        this.quorum = quorum;
+        this.leader = leader;
+        this.settings = settings;
+        this.directoryId = directoryId;
+        this.clock = env.clock();
+        this.timer = env.timers().create("quorum auto join", this::check);
+    }
+
+    /** Checks the voters after the interval, and from then on. */
+    void schedule() {
+        if (!isStopped) {
+            timer.startIn(INTERVAL_NANOS);
+        }
+    }
+
+    void stop() {
+        isStopped = true;
+        timer.stop();
+    }
+
+    private void check() {
+        if (quorum.image().isEmpty() || quorum.remoteAddress() == null || quorum.kraftVersion() == 0) {
+            schedule();
+            return;
+        }
+        Voter known = quorum.driver().voters().voter(settings.nodeId());
+        if (known == null) {
+            submit("join the voters", VoterCalls.ADD, addition());
+        } else if (!known.key().directoryId().equals(directoryId)) {
+            submit("remove its former directory " + known.key().directoryId() + " from the voters", VoterCalls.REMOVE,
+                    RemoveRaftVoterRequest.builder().clusterId(settings.clusterId()).voterId(settings.nodeId())
+                            .voterDirectoryId(known.key().directoryId()).build());
+        } else {
+            schedule();
+        }
+    }
+
+    private AddRaftVoterRequest addition() {
+        return AddRaftVoterRequest.builder().clusterId(settings.clusterId()).timeoutMs(TIMEOUT_MS)
+                .voterId(settings.nodeId()).voterDirectoryId(directoryId)
+                .listeners(settings.endpoints().all().stream()
+                        .map(endpoint -> AddRaftVoterRequest.Listener.builder().name(endpoint.listener())
+                                .host(endpoint.address().host()).port(endpoint.address().port()).build())
+                        .toList())
+                .ackWhenCommitted(true).build();
+    }
+
+    private <Q extends WireMessage, A extends WireMessage> void submit(String what, ControllerCall<Q, A> call,
+            Q request) {
+        leader.submit(call, request, TIMEOUT_MS, new Reply<A>() {
+            @Override
+            public void respond(A response) {
+                onResult(what, ErrorCode.forCode(call.error(response)));
+            }
+
+            @Override
+            public void reject(Rejection rejection) {
+                onResult(what, rejection.error());
+            }
+        });
+    }
+
+    private void onResult(String what, ErrorCode error) {
+        if (error == ErrorCode.NONE) {
+            LOG.info("Controller {}: the leader accepted its request to {}", settings.nodeId(), what);
+        } else if (!isStopped) {
+            rejections.add(clock.nanoTime(), "Controller " + settings.nodeId() + ": could not " + what
+                    + ", and retries: " + error, "");
+        }
+        schedule();
+    }
+}
