@@ -37,7 +37,12 @@ public final class AdminClient {
 
     /** Starts a call. */
     public <T> void call(AdminCall<T> call, AdminListener<T> listener) {
-        begin(new Open<>(call, listener, false), call);
+        call(call, timeoutNanos, listener);
+    }
+
+    /** Starts a call with a time limit of its own. */
+    public <T> void call(AdminCall<T> call, long limitNanos, AdminListener<T> listener) {
+        begin(new Open<>(call, listener, false, limitNanos), call);
     }
 
     /**
@@ -45,7 +50,7 @@ public final class AdminClient {
      * second attempt could undo a change that another client made in between.
      */
     public <T> void callOnce(AdminCall<T> call, AdminListener<T> listener) {
-        begin(new Open<>(call, listener, true), call);
+        begin(new Open<>(call, listener, true, timeoutNanos), call);
     }
 
     private void begin(Open<?> next, AdminCall<?> call) {
@@ -100,14 +105,14 @@ public final class AdminClient {
         private boolean certain = true;
         private boolean over;
 
-        private Open(AdminCall<T> call, AdminListener<T> listener, boolean once) {
+        private Open(AdminCall<T> call, AdminListener<T> listener, boolean once, long limitNanos) {
             this.call = call;
             this.listener = listener;
             this.once = once;
             this.backoff = new Backoff(env.random().fork("admin backoff"), cluster.settings());
             this.retry = env.timers().create("admin retry", this::advance);
             this.deadline = env.timers().create("admin deadline", this::expire);
-            deadline.startIn(timeoutNanos);
+            deadline.startIn(limitNanos);
         }
 
         private void advance() {

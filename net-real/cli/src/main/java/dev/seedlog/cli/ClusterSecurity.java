@@ -73,6 +73,9 @@ final class ClusterSecurity {
                 "listener.name.brokers.ssl.client.auth=required",
                 "listener.name.controller.ssl.client.auth=required",
                 "sasl.enabled.mechanisms=PLAIN",
+                "listener.name.clients.sasl.enabled.mechanisms=PLAIN,SCRAM-SHA-256,SCRAM-SHA-512",
+                "listener.name.clients.scram-sha-256.sasl.jaas.config=" + SCRAM + ";",
+                "listener.name.clients.scram-sha-512.sasl.jaas.config=" + SCRAM + ";",
                 "listener.name.clients.plain.sasl.jaas.config=" + PLAIN + " " + users,
                 "sasl.mechanism.controller.protocol=PLAIN",
                 "listener.name.controller.plain.sasl.jaas.config=" + PLAIN + " username=\"node\" password=\""

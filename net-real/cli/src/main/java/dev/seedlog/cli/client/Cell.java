@@ -20,6 +20,11 @@ public record Cell(String text, @Nullable Object value) {
 
     private static final Pattern CONTROL = Pattern.compile("\\p{Cc}");
 
+    /** A string of a response in which an empty one means none. */
+    public static @Nullable String noneIfEmpty(String text) {
+        return text.isEmpty() ? null : text;
+    }
+
     /** A value as text: "-" for none, and the items of a list with commas. */
     static String textOf(@Nullable Object value) {
         if (value instanceof Collection<?> items) {

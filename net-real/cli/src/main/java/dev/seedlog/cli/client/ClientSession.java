@@ -13,6 +13,7 @@ import dev.seedlog.real.RealNode;
 import dev.seedlog.real.RealNodeOptions;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -70,6 +71,11 @@ public final class ClientSession implements AutoCloseable {
         return settings.timeout();
     }
 
+    /** The client properties that any user needs to reach this cluster. They have no login and no key. */
+    public Map<String, String> sharedProperties() {
+        return settings.sharedProperties();
+    }
+
     /** Sends a call that may be repeated and has a result, and waits for the result. */
     public <T> T call(String action, AdminCall<T> call) {
         return start(action, call).get();
@@ -82,8 +88,13 @@ public final class ClientSession implements AutoCloseable {
 
     /** Sends a call that may be repeated, without waiting. */
     public <T> Pending<T> start(String action, AdminCall<T> call) {
+        return start(action, call, timeout());
+    }
+
+    /** Sends a call that may be repeated, with another time limit than {@code --timeout}, without waiting. */
+    public <T> Pending<T> start(String action, AdminCall<T> call, Duration limit) {
         Pending<T> pending = new Pending<>(this, action, false);
-        execute(clients -> clients.admin().call(call, pending.listener(clients)));
+        execute(clients -> clients.admin().call(call, limit.toNanos(), pending.listener(clients)));
         return pending;
     }
 

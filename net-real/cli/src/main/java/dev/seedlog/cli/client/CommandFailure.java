@@ -2,6 +2,9 @@ package dev.seedlog.cli.client;
 
 import dev.seedlog.cli.ExitStatus;
 import java.io.IOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.NoSuchFileException;
 import java.util.List;
 
 /** Ends a command. The sentences go to standard error. */
@@ -11,6 +14,8 @@ public final class CommandFailure extends RuntimeException {
 
     /** The cause, which decides the exit status. */
     public enum Kind {
+        /** The command has checked the cluster, and found a problem. */
+        UNHEALTHY(ExitStatus.VIOLATION),
         /** The command line, the client's properties or the input is invalid. */
         USAGE(ExitStatus.USAGE),
         /** No broker could be reached, or a response did not arrive in time. */
@@ -55,6 +60,17 @@ public final class CommandFailure extends RuntimeException {
     /** Standard output is closed or full. */
     public static CommandFailure ofOutput(IOException cause) {
         return failed("cannot write to standard output: " + cause.getMessage());
+    }
+
+    /** Why a file cannot be used. The message of some exceptions has only the file's name. */
+    public static String reason(IOException cause) {
+        if (cause instanceof NoSuchFileException) {
+            return "there is no such file";
+        }
+        if (cause instanceof FileAlreadyExistsException) {
+            return "the file exists";
+        }
+        return cause instanceof AccessDeniedException ? "permission denied" : String.valueOf(cause.getMessage());
     }
 
     /** Throws the sentences of all failures with the kind of the first one, unless there are none. */

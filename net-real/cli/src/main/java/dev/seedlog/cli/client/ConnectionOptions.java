@@ -6,7 +6,6 @@ import dev.seedlog.base.config.ConfigEntry;
 import dev.seedlog.base.config.ConfigException;
 import dev.seedlog.cli.PropertiesFile;
 import java.io.IOException;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
@@ -58,12 +57,24 @@ final class ConnectionOptions {
         try {
             Map<String, ConfigEntry> properties = properties(environment);
             ConfigEntry clientId = properties.get("client.id");
-            return new ConnectionSettings(bootstrap(properties, environment),
+            List<HostPort> bootstrap = bootstrap(properties, environment);
+            return new ConnectionSettings(bootstrap,
                     clientId == null ? "seedlog" : clientId.value(), ClientSecurity.of(properties),
-                    timeout == null ? DEFAULT_TIMEOUT : timeout, timeout != null);
+                    timeout == null ? DEFAULT_TIMEOUT : timeout, timeout != null, shared(properties, bootstrap));
         } catch (ConfigException e) {
             throw new CommandFailure(CommandFailure.Kind.USAGE, e.problems());
         }
+    }
+
+    private static Map<String, String> shared(Map<String, ConfigEntry> properties, List<HostPort> bootstrap) {
+        Map<String, String> shared = new LinkedHashMap<>();
+        shared.put(SERVERS_KEY, String.join(",", bootstrap.stream().map(HostPort::toString).toList()));
+        properties.forEach((key, entry) -> {
+            if (key.equals("security.protocol") || key.startsWith("ssl.") && !key.startsWith("ssl.key")) {
+                shared.put(key, entry.value());
+            }
+        });
+        return shared;
     }
 
     private Map<String, ConfigEntry> properties(Map<String, String> environment) {
@@ -86,10 +97,8 @@ final class ConnectionOptions {
     private static List<ConfigEntry> read(Path file) {
         try {
             return PropertiesFile.read(file);
-        } catch (NoSuchFileException e) {
-            throw new ConfigException("cannot read the client properties " + file + ": there is no such file");
         } catch (IOException e) {
-            throw new ConfigException("cannot read the client properties " + file + ": " + e);
+            throw new ConfigException("cannot read the client properties " + file + ": " + CommandFailure.reason(e));
         }
     }
 

@@ -4,6 +4,7 @@ import dev.seedlog.base.HostPort;
 import dev.seedlog.base.config.ClientSecurity;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 
 /**
  * The settings of a {@link ClientSession}.
@@ -13,7 +14,8 @@ import java.util.List;
  * @param security TLS and the login
  * @param timeout the time limit of a call with all its retries
  * @param awaitsBroker whether the first connection is retried until the timeout
+ * @param sharedProperties the bootstrap servers, the security protocol and the trusted certificates
  */
 record ConnectionSettings(List<HostPort> bootstrap, String clientId, ClientSecurity security, Duration timeout,
-        boolean awaitsBroker) {
+        boolean awaitsBroker, Map<String, String> sharedProperties) {
 }

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.seedlog.client.AdminListener;
 import dev.seedlog.wire.ErrorCode;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,7 +21,8 @@ public final class Pending<T> {
     private final boolean isChange;
     private volatile @Nullable Outcome<T> outcome;
 
-    private record Outcome<T>(@Nullable T result, ErrorCode error, @Nullable CommandFailure failure) {
+    private record Outcome<T>(@Nullable T result, ErrorCode error, @Nullable CommandFailure failure,
+            boolean hadNoEffect) {
     }
 
     Pending(ClientSession session, String action, boolean isChange) {
@@ -61,6 +63,20 @@ public final class Pending<T> {
         return await().failure();
     }
 
+    /** Whether the call succeeded. If not, adds its failure to those that a command reports at its end. */
+    public boolean succeeds(List<CommandFailure> failures) {
+        CommandFailure failure = failure();
+        if (failure != null) {
+            failures.add(failure);
+        }
+        return failure == null;
+    }
+
+    /** Whether the call failed and certainly changed nothing. */
+    public boolean hadNoEffect() {
+        return await().hadNoEffect();
+    }
+
     private Outcome<T> await() {
         session.awaitUntil(() -> outcome != null);
         Outcome<T> ended = outcome;
@@ -75,14 +91,14 @@ public final class Pending<T> {
         return new AdminListener<>() {
             @Override
             public void onDone(@Nullable T result) {
-                end(new Outcome<>(result, ErrorCode.NONE, null));
+                end(new Outcome<>(result, ErrorCode.NONE, null, false));
             }
 
             @Override
             public void onFailed(ErrorCode error, @Nullable String message, boolean certain) {
                 CommandFailure failure = clients.failure(action, error, message);
                 end(new Outcome<>(null, error, certain || !isChange ? failure
-                        : new CommandFailure(failure.kind(), failure.getMessage() + UNCERTAIN)));
+                        : new CommandFailure(failure.kind(), failure.getMessage() + UNCERTAIN), certain));
             }
         };
     }

@@ -1,6 +1,9 @@
 package dev.seedlog.cli.client;
 
+import static java.util.Objects.requireNonNullElse;
+
 import dev.seedlog.logging.LogOutput;
+import java.io.Console;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.InputStream;
@@ -8,6 +11,7 @@ import java.io.OutputStream;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Help.Ansi;
 
 /** The terminal of this process. After a signal, the process ends when the command has ended. */
@@ -41,6 +45,12 @@ public final class ProcessTerminal implements Terminal {
     @Override
     public boolean isInteractive() {
         return Ansi.AUTO.enabled();
+    }
+
+    @Override
+    public @Nullable String askSecret(String prompt) {
+        Console console = System.console();
+        return console == null ? null : new String(requireNonNullElse(console.readPassword("%s", prompt), new char[0]));
     }
 
     @Override

@@ -100,7 +100,8 @@ public final class SessionProgram implements ShardProgram {
      * @param message the broker's error message
      */
     public CommandFailure failure(String action, ErrorCode error, @Nullable String message) {
-        if (message == null && (error == ErrorCode.REQUEST_TIMED_OUT || error == ErrorCode.NETWORK_EXCEPTION)) {
+        if (message == null && (error == ErrorCode.REQUEST_TIMED_OUT || error == ErrorCode.NETWORK_EXCEPTION
+                || error == ErrorCode.BROKER_NOT_AVAILABLE)) {
             String connections = failures.describe();
             return new CommandFailure(CommandFailure.Kind.UNAVAILABLE, "cannot " + action + ": "
                     + (connections.isEmpty() ? "the request timed out" : connections));

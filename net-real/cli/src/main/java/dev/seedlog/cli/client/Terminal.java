@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** The streams, variables and signals of a command. Tests run commands with one of their own. */
 public interface Terminal {
@@ -21,6 +22,15 @@ public interface Terminal {
 
     /** Whether standard output is a terminal that shows colours. */
     boolean isInteractive();
+
+    /**
+     * Asks the user for a line that is not echoed.
+     *
+     * @return null if standard input or output is no terminal
+     */
+    default @Nullable String askSecret(String prompt) {
+        return null;
+    }
 
     /**
      * A command begins.

@@ -1,0 +1,215 @@
+package dev.seedlog.cli.admin;
+
+import dev.seedlog.base.Spelling;
+import dev.seedlog.cli.client.ClientSession;
+import dev.seedlog.cli.client.CommandFailure;
+import dev.seedlog.client.AclCalls;
+import dev.seedlog.metadata.AclBinding;
+import dev.seedlog.metadata.AclFilter;
+import dev.seedlog.metadata.AclOperation;
+import dev.seedlog.metadata.AclResource;
+import dev.seedlog.metadata.ResourceType;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import picocli.CommandLine.Option;
+
+/** The options that name ACLs: to create them, or as a filter in which a missing option matches everything. */
+final class AclOptions {
+
+    private static final String ALL = "all";
+    private static final String ALL_USERS = "User:*";
+
+    @Option(names = {"-u", "--principal"}, paramLabel = "USER",
+            description = "A user such as alice, or a principal such as User:alice; * for all users. Repeatable.")
+    private List<String> principals = new ArrayList<>();
+
+    @Option(names = {"-t", "--topic"}, paramLabel = "NAME", description = "A topic; * for all. Repeatable.")
+    private List<String> topics = new ArrayList<>();
+
+    @Option(names = {"-g", "--group"}, paramLabel = "NAME", description = "A group; * for all. Repeatable.")
+    private List<String> groups = new ArrayList<>();
+
+    @Option(names = "--transactional-id", paramLabel = "NAME",
+            description = "A transactional id; * for all. Repeatable.")
+    private List<String> transactionalIds = new ArrayList<>();
+
+    @Option(names = "--cluster", description = "The cluster itself.")
+    private boolean cluster;
+
+    @Option(names = "--prefixed", description = "Takes the names of resources as prefixes.")
+    private boolean prefixed;
+
+    @Option(names = "--producer", description = "The operations of a producer: write, describe and create on topics;"
+            + " write and describe on transactional ids.")
+    private boolean producer;
+
+    @Option(names = "--consumer",
+            description = "The operations of a consumer: read and describe on topics; read on groups.")
+    private boolean consumer;
+
+    @Option(names = {"-o", "--operation"}, paramLabel = "OPERATION", split = ",",
+            completionCandidates = OperationNames.class, description = "Operations: ${COMPLETION-CANDIDATES}.")
+    private List<String> operations = new ArrayList<>();
+
+    @Option(names = "--host", paramLabel = "IP", description = "The address of the client; repeatable.")
+    private List<String> hosts = new ArrayList<>();
+
+    @Option(names = "--deny", description = "ACLs that deny. They win over those that allow.")
+    private boolean deny;
+
+    /** The values of {@code --operation}. */
+    static final class OperationNames implements Iterable<String> {
+
+        @Override
+        public Iterator<String> iterator() {
+            return Stream.concat(Stream.of(ALL), Arrays.stream(AclOperation.values()).map(each -> spelled(each.name())))
+                    .iterator();
+        }
+    }
+
+    /** The name of a constant as command lines and tables write it: {@code alter-configs}. */
+    static String spelled(String constant) {
+        return constant.toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    /**
+     * Checks the options of a filter.
+     *
+     * @throws CommandFailure if they are invalid
+     */
+    void validate() {
+        operations.forEach(AclOptions::operationCode);
+    }
+
+    /** Whether the options name principals, resources and operations, so that {@link #acls} can be called. */
+    boolean isComplete() {
+        return !principals.isEmpty() && !resources().isEmpty() && hasOperations();
+    }
+
+    /**
+     * The ACLs that complete options name. They allow, from all hosts, unless the options say otherwise.
+     *
+     * @throws CommandFailure if no operation is named for a resource
+     */
+    List<AclBinding> acls() {
+        SortedSet<AclBinding> acls = new TreeSet<>();
+        for (AclResource resource : resources()) {
+            Set<Byte> codes = operationsOn(resource.type());
+            if (codes.isEmpty()) {
+                String type = spelled(ResourceType.nameOf(resource.type()));
+                throw CommandFailure.usage("no operation is named for --" + type + "; add --operation");
+            }
+            for (String principal : principals()) {
+                for (String host : hosts.isEmpty() ? List.of(AclBinding.ALL_HOSTS) : hosts) {
+                    codes.forEach(code -> acls.add(new AclBinding(resource, principal, host, code,
+                            deny ? AclBinding.DENY : AclBinding.ALLOW)));
+                }
+            }
+        }
+        return List.copyOf(acls);
+    }
+
+    /**
+     * Checks that {@code --producer} and {@code --consumer} have the resources without which such a client fails.
+     *
+     * @throws CommandFailure if one is missing
+     */
+    void requireResourcesOfRoles() {
+        if (producer && topics.isEmpty()) {
+            throw CommandFailure.usage("--producer needs --topic");
+        }
+        if (consumer && (topics.isEmpty() || groups.isEmpty())) {
+            throw CommandFailure.usage("--consumer needs --topic and --group");
+        }
+    }
+
+    /**
+     * Fetches the ACLs that the options select as a filter.
+     *
+     * @param includesBroader also selects ACLs that apply by a wildcard, by a prefix or as those for all operations
+     */
+    List<AclBinding> find(ClientSession session, boolean includesBroader) {
+        byte permission = deny ? AclBinding.DENY : AclFilter.ANY;
+        List<AclFilter> filters = new ArrayList<>();
+        for (AclResource resource : resources()) {
+            filters.add(new AclFilter(resource.type(), resource.name(),
+                    includesBroader && !prefixed ? AclFilter.MATCH : resource.pattern(), null, null, AclFilter.ANY,
+                    permission));
+        }
+        if (filters.isEmpty()) {
+            filters.add(new AclFilter(AclFilter.ANY, null, prefixed ? AclResource.PREFIXED : AclFilter.ANY, null, null,
+                    AclFilter.ANY, permission));
+        }
+        return filters.stream().flatMap(filter -> session.call("list the ACLs", AclCalls.describe(filter)).stream())
+                .filter(acl -> matches(acl, includesBroader)).distinct().toList();
+    }
+
+    private boolean matches(AclBinding acl, boolean includesBroader) {
+        Set<Byte> codes = operationsOn(acl.resource().type());
+        return (principals.isEmpty() || principals().contains(acl.principal())
+                || includesBroader && acl.principal().equals(ALL_USERS))
+                && (hosts.isEmpty() || hosts.contains(acl.host())
+                        || includesBroader && acl.host().equals(AclBinding.ALL_HOSTS))
+                && (!hasOperations() || codes.contains(acl.operation())
+                        || includesBroader && !codes.isEmpty() && acl.operation() == AclBinding.ALL_OPERATIONS);
+    }
+
+    private List<String> principals() {
+        return principals.stream().map(name -> name.contains(":") ? name : "User:" + name).toList();
+    }
+
+    private List<AclResource> resources() {
+        byte pattern = prefixed ? AclResource.PREFIXED : AclResource.LITERAL;
+        List<AclResource> resources = new ArrayList<>();
+        topics.forEach(name -> resources.add(new AclResource(ResourceType.TOPIC.code(), pattern, name)));
+        groups.forEach(name -> resources.add(new AclResource(ResourceType.GROUP.code(), pattern, name)));
+        transactionalIds
+                .forEach(name -> resources.add(new AclResource(ResourceType.TRANSACTIONAL_ID.code(), pattern, name)));
+        if (cluster) {
+            resources.add(new AclResource(ResourceType.CLUSTER.code(), AclResource.LITERAL, AclResource.CLUSTER_NAME));
+        }
+        return resources;
+    }
+
+    private boolean hasOperations() {
+        return producer || consumer || !operations.isEmpty();
+    }
+
+    /** The codes of the operations on a type of resource. Those of the two roles are the ones of kafka-acls. */
+    private Set<Byte> operationsOn(byte type) {
+        List<AclOperation> ofRoles = new ArrayList<>();
+        if (type == ResourceType.TOPIC.code()) {
+            ofRoles.addAll(
+                    producer ? List.of(AclOperation.WRITE, AclOperation.DESCRIBE, AclOperation.CREATE) : List.of());
+            ofRoles.addAll(consumer ? List.of(AclOperation.READ, AclOperation.DESCRIBE) : List.of());
+        } else if (type == ResourceType.GROUP.code() && consumer) {
+            ofRoles.add(AclOperation.READ);
+        } else if (type == ResourceType.TRANSACTIONAL_ID.code() && producer) {
+            ofRoles.addAll(List.of(AclOperation.WRITE, AclOperation.DESCRIBE));
+        }
+        Set<Byte> codes = new TreeSet<>();
+        ofRoles.forEach(operation -> codes.add((byte) operation.code()));
+        operations.forEach(name -> codes.add(operationCode(name)));
+        return codes;
+    }
+
+    /** Also accepts the names of kafka-acls, such as {@code AlterConfigs}. */
+    private static byte operationCode(String name) {
+        String letters = name.replaceAll("[-_]", "");
+        if (letters.equalsIgnoreCase(ALL)) {
+            return AclBinding.ALL_OPERATIONS;
+        }
+        return (byte) Arrays.stream(AclOperation.values())
+                .filter(operation -> operation.name().replace("_", "").equalsIgnoreCase(letters)).findFirst()
+                .orElseThrow(() -> CommandFailure.usage("there is no operation '" + name + "'"
+                        + Spelling.hint(name, new OperationNames())))
+                .code();
+    }
+}

@@ -1,0 +1,159 @@
+package dev.seedlog.cli.admin;
+
+import dev.seedlog.cli.client.Cell;
+import dev.seedlog.cli.client.ClientSession;
+import dev.seedlog.cli.client.CommandFailure;
+import dev.seedlog.cli.client.Pending;
+import dev.seedlog.cli.client.Report;
+import dev.seedlog.cli.client.Table;
+import dev.seedlog.client.AdminCall;
+import dev.seedlog.client.ClusterCalls;
+import dev.seedlog.client.MetadataCalls;
+import dev.seedlog.client.QuorumCalls;
+import dev.seedlog.client.SimpleCall;
+import dev.seedlog.wire.ErrorCode;
+import dev.seedlog.wire.message.MetadataResponse;
+import dev.seedlog.wire.message.MetadataResponse.MetadataResponsePartition;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** The state of brokers, quorum and partitions at one time, and what is wrong with them. */
+final class ClusterStatus {
+
+    /** A node that has not responded or fetched for this long counts as unreachable. An election is shorter. */
+    private static final Duration MAX_SILENCE = Duration.ofSeconds(5);
+    private static final int MAX_PARTITION_ROWS = 20;
+    private static final String UP = "up";
+    private static final String UNREACHABLE = "unreachable";
+
+    private final ClientSession session;
+    private final Duration maxWait;
+    private final List<String> problems = new ArrayList<>();
+    private final Report report = new Report();
+
+    private ClusterStatus(ClientSession session) {
+        this.session = session;
+        this.maxWait = session.timeout().compareTo(MAX_SILENCE) < 0 ? session.timeout() : MAX_SILENCE;
+    }
+
+    /**
+     * Asks the cluster.
+     *
+     * @param listsAll whether the report has all unhealthy partitions, or only the worst
+     * @throws CommandFailure if no broker responds
+     */
+    static ClusterStatus of(ClientSession session, boolean listsAll) {
+        ClusterStatus status = new ClusterStatus(session);
+        status.collect(listsAll);
+        return status;
+    }
+
+    boolean isHealthy() {
+        return problems.isEmpty();
+    }
+
+    Report report() {
+        return report;
+    }
+
+    private void collect(boolean listsAll) {
+        List<ClusterCalls.Broker> brokers = listBrokers();
+        Pending<QuorumCalls.Quorum> quorum = session.start("describe the quorum", QuorumCalls.describe(), maxWait);
+        // A broker that hangs is fenced only when its session expires, so each one is asked directly.
+        Map<Integer, Pending<?>> probes = new TreeMap<>();
+        brokers.stream().filter(broker -> !broker.isFenced()).forEach(broker -> probes.put(broker.id(), session
+                .start("reach broker " + broker.id(), ClusterCalls.brokers(new AdminCall.BrokerAt(broker.address())),
+                        maxWait)));
+        MetadataResponse metadata = session.call("describe the topics", MetadataCalls.describe(null));
+        List<MetadataResponsePartition> partitions =
+                metadata.topics().stream().flatMap(topic -> topic.partitions().stream()).toList();
+
+        report.table("BROKERS", brokers(brokers, probes, partitions));
+        Object leader = addQuorum(quorum);
+        addUnhealthy(UnhealthyPartition.findAll(session, metadata), listsAll);
+        report.field("CLUSTER", metadata.clusterId()).field("HEALTH", isHealthy() ? "healthy" : "unhealthy")
+                .field("PROBLEMS", new Cell(isHealthy() ? "none" : String.join("; ", problems), problems))
+                .field("ACTIVE CONTROLLER", leader).field("TOPICS", metadata.topics().size())
+                .field("PARTITIONS", partitions.size());
+    }
+
+    /** The broker that the session prefers may hang. A metadata refresh makes it prefer another one. */
+    private List<ClusterCalls.Broker> listBrokers() {
+        AdminCall<List<ClusterCalls.Broker>> call = ClusterCalls.brokers(SimpleCall.ANY);
+        Pending<List<ClusterCalls.Broker>> first = session.start("list the brokers", call, maxWait);
+        if (first.error() != ErrorCode.REQUEST_TIMED_OUT) {
+            return first.get();
+        }
+        session.execute(clients -> clients.cluster().requestMetadata());
+        return session.start("list the brokers", call, maxWait).get();
+    }
+
+    private Table brokers(List<ClusterCalls.Broker> brokers, Map<Integer, Pending<?>> probes,
+            List<MetadataResponsePartition> partitions) {
+        Table table = new Table("ID", "ADDRESS", "RACK", "STATE", "LEADERS", "REPLICAS");
+        for (ClusterCalls.Broker broker : brokers) {
+            Pending<?> probe = probes.get(broker.id());
+            String state = probe == null ? "fenced" : probe.error() == ErrorCode.NONE ? UP : UNREACHABLE;
+            if (!state.equals(UP)) {
+                problems.add("broker " + broker.id() + " is " + state);
+            }
+            table.add(broker.id(), broker.address(), broker.rack(), state,
+                    partitions.stream().filter(partition -> partition.leaderId() == broker.id()).count(),
+                    partitions.stream().filter(partition -> partition.replicaNodes().containsInt(broker.id())).count());
+        }
+        return table;
+    }
+
+    /** Adds the voters, and returns the value that names their leader. */
+    private @Nullable Object addQuorum(Pending<QuorumCalls.Quorum> described) {
+        Table table = new Table("ID", "ADDRESS", "STATE", "END OFFSET", "LAG");
+        report.table("QUORUM", table);
+        if (described.error() == ErrorCode.CLUSTER_AUTHORIZATION_FAILED) {
+            return new Cell("unknown (the user may not describe the cluster)", null);
+        }
+        if (described.error() == ErrorCode.UNSUPPORTED_VERSION) {
+            return new Cell("unknown (the brokers do not describe a quorum)", null);
+        }
+        if (described.error() != ErrorCode.NONE) {
+            problems.add("no active controller responds");
+            return null;
+        }
+        QuorumCalls.Quorum quorum = described.get();
+        long nowMs = quorum.voters().stream().mapToLong(QuorumCalls.Replica::lastFetchMs).max().orElse(0);
+        for (QuorumCalls.Replica voter : quorum.voters().stream()
+                .sorted(Comparator.comparingInt(QuorumCalls.Replica::id)).toList()) {
+            String state = voter.id() == quorum.leaderId() ? "leader"
+                    : nowMs - voter.lastFetchMs() > MAX_SILENCE.toMillis() ? UNREACHABLE : "follower";
+            if (state.equals(UNREACHABLE)) {
+                problems.add("controller " + voter.id() + " is " + state);
+            }
+            boolean hasFetched = voter.logEndOffset() >= 0;
+            table.add(voter.id(), voter.address(), state, hasFetched ? voter.logEndOffset() : null,
+                    hasFetched ? Math.max(0, quorum.highWatermark() - voter.logEndOffset()) : null);
+        }
+        return new Cell(quorum.leaderId() + " (epoch " + quorum.leaderEpoch() + ")", quorum.leaderId());
+    }
+
+    private void addUnhealthy(List<UnhealthyPartition> unhealthy, boolean listsAll) {
+        unhealthy.stream()
+                .collect(Collectors.groupingBy(UnhealthyPartition::problem, TreeMap::new, Collectors.counting()))
+                .forEach((problem, count) -> problems.add(count + (count == 1 ? " partition is " : " partitions are ")
+                        + problem));
+        int rows = listsAll ? unhealthy.size() : Math.min(unhealthy.size(), MAX_PARTITION_ROWS);
+        Table table = new Table("TOPIC", "PARTITION", "PROBLEM", "LEADER", "REPLICAS", "ISR");
+        for (UnhealthyPartition each : unhealthy.subList(0, rows)) {
+            MetadataResponsePartition state = each.state();
+            table.add(each.topic(), state.partitionIndex(), each.problem(),
+                    state.leaderId() < 0 ? null : state.leaderId(), state.replicaNodes(),
+                    state.isrNodes());
+        }
+        report.table("UNHEALTHY PARTITIONS" + (rows == unhealthy.size() ? ""
+                : " (" + rows + " of " + unhealthy.size() + "; --all lists all)"), table);
+    }
+}

@@ -1,0 +1,59 @@
+package dev.seedlog.cli.admin;
+
+import dev.seedlog.base.HostPort;
+import dev.seedlog.cli.client.ClientSession;
+import dev.seedlog.cli.client.CommandFailure;
+import dev.seedlog.cli.client.Topics;
+import dev.seedlog.client.AdminCall;
+import dev.seedlog.client.SimpleCall;
+import dev.seedlog.metadata.ConfigResource;
+import dev.seedlog.metadata.ConfigSource;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** The options that name a resource with configurations. */
+final class ConfigOptions {
+
+    @Option(names = {"-t", "--topic"}, paramLabel = "NAME", description = "A topic.")
+    private @Nullable String topic;
+
+    @Option(names = "--broker", paramLabel = "ID", description = "One broker, which must be running.")
+    private @Nullable Integer brokerId;
+
+    @Option(names = "--cluster", description = "The default of all brokers.")
+    private boolean cluster;
+
+    /**
+     * Checks the options.
+     *
+     * @throws CommandFailure unless they name one resource
+     */
+    void validate() {
+        if (Stream.of(topic != null, brokerId != null, cluster).filter(isSet -> isSet).count() != 1) {
+            throw CommandFailure.usage("name one of --topic NAME, --broker ID and --cluster");
+        }
+    }
+
+    /** Fetches the configurations of the resource. */
+    ResourceConfigs describe(ClientSession session) {
+        if (topic != null) {
+            Topics.find(session, topic);
+            return new ResourceConfigs(session, ConfigResource.topic(topic), "topic '" + topic + "'", SimpleCall.ANY,
+                    ConfigSource.TOPIC);
+        }
+        if (brokerId == null) {
+            return new ResourceConfigs(session, ConfigResource.ALL_BROKERS, "the cluster", SimpleCall.ANY,
+                    ConfigSource.DYNAMIC_DEFAULT_BROKER);
+        }
+        Map<Integer, HostPort> brokers = Brokers.addresses(session);
+        HostPort address = brokers.get(brokerId);
+        if (address == null) {
+            throw CommandFailure.failed("broker " + brokerId + " is down or does not exist; the running brokers are "
+                    + brokers.keySet());
+        }
+        return new ResourceConfigs(session, ConfigResource.broker(brokerId), "broker " + brokerId,
+                new AdminCall.BrokerAt(address), ConfigSource.DYNAMIC_BROKER);
+    }
+}

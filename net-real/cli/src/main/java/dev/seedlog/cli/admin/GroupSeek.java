@@ -1,0 +1,114 @@
+package dev.seedlog.cli.admin;
+
+import dev.seedlog.base.LateInit;
+import dev.seedlog.base.TopicPartition;
+import dev.seedlog.cli.client.ClientCommand;
+import dev.seedlog.cli.client.ClientSession;
+import dev.seedlog.cli.client.CommandFailure;
+import dev.seedlog.cli.client.Pending;
+import dev.seedlog.cli.client.Position;
+import dev.seedlog.cli.client.Table;
+import dev.seedlog.cli.client.Topics;
+import dev.seedlog.client.GroupCalls;
+import dev.seedlog.wire.ErrorCode;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Moves the committed offsets of a group. */
+@Command(name = "seek", description = {"Moves the offsets of a group, so that it reads records again or skips them.",
+    "The command shows the new offsets, and commits them only with --execute. The group must have no members."})
+final class GroupSeek extends ClientCommand {
+
+    private static final Pattern SELECTION = Pattern.compile("([^:,]+)(?::(\\d{1,9}(?:,\\d{1,9})*+))?");
+
+    @Parameters(paramLabel = "GROUP", description = "The group id. With --topic, it may be that of a new group.")
+    @LateInit
+    private String groupId;
+
+    @Option(names = "--to", required = true, paramLabel = "POSITION", converter = Position.Converter.class,
+            description = "One of " + Position.FORMS
+                    + ". An offset outside of a partition becomes its start or its end.")
+    @LateInit
+    private Position position;
+
+    @Option(names = {"-t", "--topic"}, paramLabel = "TOPIC[:0,1]", description = "A topic, or some of its partitions;"
+            + " repeatable. Default: all topics in which the group has offsets.")
+    private List<String> selections = new ArrayList<>();
+
+    @Option(names = "--execute", description = "Commits the new offsets.")
+    private boolean execute;
+
+    @Override
+    protected void validate() {
+        selections.forEach(GroupSeek::parse);
+    }
+
+    @Override
+    protected void run(ClientSession session) {
+        Groups groups = new Groups(session);
+        GroupCalls.Group group = groups.describe(groupId);
+        if (group != null && !group.members().isEmpty()) {
+            throw active();
+        }
+        SortedMap<TopicPartition, Long> committed = groups.committedOffsets(groupId);
+        if (selections.isEmpty() && committed.isEmpty()) {
+            throw group == null ? groups.notFound(groupId)
+                    : CommandFailure.usage("group '" + groupId + "' has no offsets; name its topics with --topic");
+        }
+        List<TopicPartition> partitions = (selections.isEmpty()
+                ? committed.keySet().stream().map(TopicPartition::topic).distinct() : selections.stream())
+                .flatMap(selection -> partitions(session, selection).stream()).distinct().toList();
+        SortedMap<TopicPartition, Long> offsets = new TreeMap<>();
+        position.resolve(session, partitions, false)
+                .forEach((partition, resolved) -> offsets.put(partition, resolved.inLog()));
+        if (execute) {
+            commit(session, offsets);
+        }
+        Table table = new Table("TOPIC", "PARTITION", "OLD OFFSET", "NEW OFFSET");
+        offsets.forEach((partition, offset) -> table.add(partition.topic(), partition.partition(),
+                committed.get(partition), offset));
+        print(table);
+        if (!execute) {
+            warn("nothing was changed; --execute commits these offsets"
+                    + (group == null && committed.isEmpty() ? " and creates the group" : ""));
+        }
+    }
+
+    private void commit(ClientSession session, Map<TopicPartition, Long> offsets) {
+        Pending<Void> commit = session.startChange("commit all offsets of group '" + groupId + "'",
+                GroupCalls.commitOffsets(groupId, offsets));
+        if (commit.error() == ErrorCode.UNKNOWN_MEMBER_ID) {
+            // A member has joined since the group was described.
+            throw active();
+        }
+        commit.check();
+    }
+
+    private CommandFailure active() {
+        return CommandFailure.failed("group '" + groupId + "' has members, which would overwrite the offsets; stop its"
+                + " consumers first");
+    }
+
+    private static Matcher parse(String selection) {
+        Matcher parts = SELECTION.matcher(selection);
+        if (!parts.matches()) {
+            throw CommandFailure.usage("--topic '" + selection + "' is not like orders or orders:0,1");
+        }
+        return parts;
+    }
+
+    private static List<TopicPartition> partitions(ClientSession session, String selection) {
+        Matcher parts = parse(selection);
+        return Topics.partitions(Topics.find(session, parts.group(1)), parts.group(2) == null ? List.of()
+                : Arrays.stream(parts.group(2).split(",")).map(Integer::valueOf).toList());
+    }
+}

@@ -1,0 +1,58 @@
+package dev.seedlog.cli.admin;
+
+import dev.seedlog.base.Spelling;
+import dev.seedlog.base.TopicPartition;
+import dev.seedlog.cli.client.ClientSession;
+import dev.seedlog.cli.client.CommandFailure;
+import dev.seedlog.cli.client.Pending;
+import dev.seedlog.client.AdminCall;
+import dev.seedlog.client.GroupCalls;
+import dev.seedlog.wire.ErrorCode;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** Finds the groups of a cluster, whichever group protocol they use. */
+final class Groups {
+
+    /** Before version 6 of DescribeGroups, a group that does not exist has this state. */
+    private static final String DEAD = "Dead";
+
+    private final ClientSession session;
+
+    Groups(ClientSession session) {
+        this.session = session;
+    }
+
+    /** Asks each broker for the groups that it coordinates. The keys are broker ids. */
+    SortedMap<Integer, Pending<List<GroupCalls.Listed>>> listByBroker() {
+        SortedMap<Integer, Pending<List<GroupCalls.Listed>>> lists = new TreeMap<>();
+        Brokers.addresses(session).forEach((id, address) -> lists.put(id,
+                session.start("list the groups of broker " + id, GroupCalls.list(new AdminCall.BrokerAt(address)))));
+        return lists;
+    }
+
+    /** Describes a group; null if neither the classic nor the consumer protocol has it. */
+    GroupCalls.@Nullable Group describe(String groupId) {
+        String action = "describe group '" + groupId + "'";
+        Pending<GroupCalls.Group> classic = session.start(action, GroupCalls.describe(groupId));
+        if (classic.error() != ErrorCode.GROUP_ID_NOT_FOUND && !classic.get().state().equals(DEAD)) {
+            return classic.get();
+        }
+        Pending<GroupCalls.Group> consumer = session.start(action, GroupCalls.describeConsumerGroup(groupId));
+        return consumer.error() == ErrorCode.GROUP_ID_NOT_FOUND || consumer.error() == ErrorCode.UNSUPPORTED_VERSION
+                ? null : consumer.get();
+    }
+
+    SortedMap<TopicPartition, Long> committedOffsets(String groupId) {
+        return session.call("fetch the offsets of group '" + groupId + "'", GroupCalls.committedOffsets(groupId));
+    }
+
+    /** The failure for a group that does not exist, with a similar name if there is one. */
+    CommandFailure notFound(String groupId) {
+        List<String> known = listByBroker().values().stream().filter(list -> list.error() == ErrorCode.NONE)
+                .flatMap(list -> list.get().stream()).map(GroupCalls.Listed::groupId).toList();
+        return CommandFailure.failed("there is no group '" + groupId + "'" + Spelling.hint(groupId, known));
+    }
+}

@@ -1,0 +1,77 @@
+package dev.seedlog.cli.admin;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.seedlog.cli.client.ClientSession;
+import dev.seedlog.cli.client.Pending;
+import dev.seedlog.client.ConfigCalls;
+import dev.seedlog.wire.ErrorCode;
+import dev.seedlog.wire.message.MetadataResponse;
+import dev.seedlog.wire.message.MetadataResponse.MetadataResponsePartition;
+import dev.seedlog.wire.message.MetadataResponse.MetadataResponseTopic;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.SortedMap;
+
+/** A partition without a leader, or with replicas that are out of sync. */
+record UnhealthyPartition(String topic, MetadataResponsePartition state, Problem problem) {
+
+    private static final String MIN_ISR = "min.insync.replicas";
+
+    /** What is wrong, worst first. */
+    enum Problem {
+        /** It has no leader. */
+        OFFLINE("offline"),
+        /** It rejects records with acks=all. */
+        UNDER_MIN_ISR("under-min-isr"),
+        /** A replica is out of sync. */
+        UNDER_REPLICATED("under-replicated");
+
+        private final String label;
+
+        Problem(String label) {
+            this.label = label;
+        }
+
+        @Override
+        public String toString() {
+            return label;
+        }
+    }
+
+    /** The unhealthy partitions of a response, worst first. */
+    static List<UnhealthyPartition> findAll(ClientSession session, MetadataResponse metadata) {
+        List<MetadataResponseTopic> topics = metadata.topics().stream()
+                .filter(topic -> topic.partitions().stream().anyMatch(UnhealthyPartition::isUnhealthy)).toList();
+        List<Pending<SortedMap<String, String>>> configs = topics.stream().map(topic -> session.start(
+                "describe a topic", ConfigCalls.describeTopic(requireNonNull(topic.name()), List.of(MIN_ISR))))
+                .toList();
+        List<UnhealthyPartition> found = new ArrayList<>();
+        for (int i = 0; i < topics.size(); i++) {
+            // A user who may not read the configuration still sees that the partition is under-replicated.
+            int minIsr = configs.get(i).error() != ErrorCode.NONE ? 1
+                    : Integer.parseInt(configs.get(i).get().getOrDefault(MIN_ISR, "1"));
+            for (MetadataResponsePartition state : topics.get(i).partitions()) {
+                if (isUnhealthy(state)) {
+                    found.add(new UnhealthyPartition(requireNonNull(topics.get(i).name()), state,
+                            classify(state, minIsr)));
+                }
+            }
+        }
+        found.sort(Comparator.comparing(UnhealthyPartition::problem).thenComparing(UnhealthyPartition::topic)
+                .thenComparingInt(each -> each.state().partitionIndex()));
+        return found;
+    }
+
+    private static boolean isUnhealthy(MetadataResponsePartition state) {
+        return state.leaderId() < 0 || state.isrNodes().size() < state.replicaNodes().size();
+    }
+
+    private static Problem classify(MetadataResponsePartition state, int minIsr) {
+        if (state.leaderId() < 0) {
+            return Problem.OFFLINE;
+        }
+        return state.isrNodes().size() < minIsr ? Problem.UNDER_MIN_ISR : Problem.UNDER_REPLICATED;
+    }
+}

@@ -1,0 +1,16 @@
+package dev.seedlog.cli.admin;
+
+import dev.seedlog.cli.client.ClientCommand;
+import dev.seedlog.cli.client.ClientSession;
+import picocli.CommandLine.Command;
+
+/** Lists SCRAM users. */
+@Command(name = "list", description = {"Lists the SCRAM users.",
+    "Users that log in with PLAIN, OAUTHBEARER or a certificate are not stored in the cluster, and are not listed."})
+final class UserList extends ClientCommand {
+
+    @Override
+    protected void run(ClientSession session) {
+        print(UserCommand.table(UserCommand.all(session)));
+    }
+}

@@ -1,0 +1,8 @@
+/**
+ * The commands {@code group}, {@code acl}, {@code user}, {@code config} and {@code status}. They send the admin calls
+ * of {@code dev.seedlog.client} and print the results. {@code GroupCommand} and its like list their subcommands.
+ */
+@NullMarked
+package dev.seedlog.cli.admin;
+
+import org.jspecify.annotations.NullMarked;

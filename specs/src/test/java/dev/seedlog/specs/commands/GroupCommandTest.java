@@ -1,0 +1,86 @@
+package dev.seedlog.specs.commands;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.seedlog.base.TopicPartition;
+import dev.seedlog.cli.ExitStatus;
+import dev.seedlog.client.GroupCalls;
+import dev.seedlog.client.RecordCalls;
+import dev.seedlog.testkit.RealCluster;
+import dev.seedlog.testkit.SeedlogCluster;
+import dev.seedlog.testkit.TopicSpec;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** {@code seedlog group} against a real cluster. */
+class GroupCommandTest {
+
+    private final RealCluster cluster = SeedlogCluster.real().config("offsets.topic.num.partitions", "1")
+            .config("group.initial.rebalance.delay.ms", "0")
+            .topic(TopicSpec.named("orders").partitions(2).config("retention.ms", "-1")).start();
+
+    @AfterEach
+    void closeCluster() {
+        cluster.close();
+    }
+
+    private CommandRun group(String line) {
+        return CommandRun.of(cluster, "group " + line);
+    }
+
+    @Test
+    void anActiveGroupShowsMembersAndLagAndIsNeitherMovedNorDeleted() {
+        KafkaGroupMember.produce(cluster.bootstrapServers());
+        try (var member = new KafkaGroupMember(cluster.bootstrapServers(), "classic")) {
+            assertEquals("""
+                    GROUP    STATE   TYPE     PROTOCOL  COORDINATOR
+                    billing  Stable  classic  consumer  1
+                    """, group("list").succeeds());
+            assertEquals("""
+                    {"group":"billing","state":"Stable","assignor":"range","total_lag":2,"members":[{"member":"M",\
+                    "instance":null,"client":"app","host":"127.0.0.1","partitions":2}],"partitions":[\
+                    {"topic":"orders","partition":0,"offset":1,"end_offset":3,"lag":2,"member":"M"},\
+                    {"topic":"orders","partition":1,"offset":null,"end_offset":0,"lag":null,"member":"M"}]}
+                    """, group("describe billing --json").succeeds().replace(member.memberId(), "M"));
+            group("seek billing --to start --execute").fails(ExitStatus.FAILURE, "stop its consumers first");
+            group("delete billing").fails(ExitStatus.FAILURE, "NON_EMPTY_GROUP");
+        }
+        group("describe biling").fails(ExitStatus.FAILURE, "there is no group 'biling'; did you mean 'billing'?");
+        assertEquals("DELETED\nbilling\n",
+                group("delete nobody billing").fails(ExitStatus.FAILURE, "there is no group 'nobody'").out());
+        assertEquals("[]\n", group("list --json").succeeds());
+    }
+
+    @Test
+    void aSeekCommitsOnlyWithExecuteAndStaysInsideTheLog() {
+        KafkaGroupMember.produce(cluster.bootstrapServers());
+        CommandRun preview = group("seek billing --topic orders --to end");
+        assertEquals("""
+                TOPIC   PARTITION  OLD OFFSET  NEW OFFSET
+                orders  0          -           3
+                orders  1          -           0
+                """, preview.succeeds());
+        assertTrue(preview.err().contains("nothing was changed"), preview::err);
+        group("describe billing").fails(ExitStatus.FAILURE, "there is no group");
+
+        assertTrue(cluster.call(RecordCalls.deleteBefore(new TopicPartition("orders", 0), 1)).isOk());
+        Map.of("start", 1L, "end", 3L, "2", 2L, "0", 1L, "99", 3L, "@2500", 2L, "-1h", 3L, "-1", 2L)
+                .forEach((to, offset) -> {
+                    group("seek billing --topic orders:0 --execute --to " + to).succeeds();
+                    assertEquals(Map.of(new TopicPartition("orders", 0), offset),
+                            cluster.call(GroupCalls.committedOffsets("billing")).value(), to);
+                });
+        assertEquals(3, group("seek billing --to start").succeeds().lines().count(), "the whole topic by default");
+    }
+
+    @Test
+    void aSeekRejectsWhatDoesNotExist() {
+        group("seek billing --to start").fails(ExitStatus.FAILURE, "there is no group 'billing'");
+        group("seek billing --to start -t ordres").fails(ExitStatus.FAILURE, "topic 'ordres'");
+        group("seek billing --to start -t orders:2").fails(ExitStatus.USAGE, "has no partition 2");
+        group("seek billing --to start -t orders:x").fails(ExitStatus.USAGE, "is not like orders or orders:0,1");
+        group("seek billing --to soon").fails(ExitStatus.USAGE, "'soon' is not start, end, an offset, -N");
+    }
+}

@@ -1,0 +1,85 @@
+package dev.seedlog.specs.commands;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.seedlog.cli.ExitStatus;
+import dev.seedlog.testkit.RealCluster;
+import dev.seedlog.testkit.SeedlogCluster;
+import dev.seedlog.testkit.TopicSpec;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** {@code seedlog status}, and the other commands while brokers are down, against a real cluster. */
+class StatusCommandTest {
+
+    private static void assertHas(String text, String... lines) {
+        List<String> actual = text.lines().map(line -> line.replaceAll(" +", " ")).toList();
+        for (String line : lines) {
+            assertTrue(actual.stream().anyMatch(each -> each.matches(line)), () -> line + " is not in\n" + text);
+        }
+    }
+
+    @Test
+    void aBrokerThatIsDownIsNamedWithItsPartitions() {
+        try (RealCluster cluster = SeedlogCluster.real().controllers(1).brokers(2)
+                .config("offsets.topic.num.partitions", "1").config("offsets.topic.replication.factor", "1").start()) {
+            int kept = cluster.coordinatorOf("billing").id();
+            var lost = cluster.brokers().stream().filter(broker -> broker.id() != kept).findFirst().orElseThrow();
+            cluster.createTopic(TopicSpec.named("lone").replicas(lost.id()));
+            cluster.createTopic(TopicSpec.named("strict").replicas(kept, lost.id()).minInsyncReplicas(2));
+            cluster.createTopic(TopicSpec.named("lax").replicas(kept, lost.id()).minInsyncReplicas(1));
+            CommandRun.of(cluster, "group seek billing -t lone -t lax --to start --execute").succeeds();
+            assertHas(CommandRun.of(cluster, "status").succeeds(), "HEALTH healthy", "PARTITIONS 4",
+                    kept + " \\S+ - up 3 3", "\\d+ \\S+ leader \\d+ 0");
+
+            lost.stop();
+            cluster.awaitUntil(() -> CommandRun.of(cluster, "status").out().contains("fenced"));
+            assertHas(CommandRun.of(cluster, "status").fails(ExitStatus.VIOLATION, "the cluster is unhealthy").out(),
+                    "PROBLEMS broker " + lost.id() + " is fenced; 1 partition is offline; .*", "lone 0 offline - .*",
+                    "strict 0 under-min-isr .*", "lax 0 under-replicated .*");
+            assertHas(CommandRun.of(cluster, "group describe billing")
+                    .fails(ExitStatus.NO_PROGRESS, "lone-0: there is no leader").out(), "TOTAL LAG -", "lax 0 0 0 0 -",
+                    "lone 0 0 - - -");
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    void aBrokerThatHangsIsUnreachableBeforeItIsFenced() {
+        try (RealCluster cluster = SeedlogCluster.real().controllers(1).brokers(2)
+                .config("broker.session.timeout.ms", "600000").start()) {
+            int id = cluster.brokers().get(1).pause().id();
+            CommandRun list = CommandRun.against(cluster.bootstrapServers()).start("group list");
+            assertHas(CommandRun.of(cluster, "status").out(), "PROBLEMS broker " + id + " is unreachable");
+            list.fails(ExitStatus.NO_PROGRESS, "cannot list the groups of broker " + id);
+            cluster.node(id).resume();
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    void aWatchOutlastsTheClusterAndEndsWithCtrlCOrItsPipe() {
+        try (RealCluster cluster = SeedlogCluster.real().start()) {
+            CommandRun.against(cluster.bootstrapServers()).output(closedStream()).run("status --watch")
+                    .fails(ExitStatus.FAILURE, "cannot write to standard output");
+            CommandRun watch = CommandRun.against(cluster.bootstrapServers()).start("status -w --json");
+            cluster.awaitUntil(() -> watch.out().contains("\"health\":\"healthy\""));
+            cluster.node(1).kill();
+            cluster.awaitUntil(() -> watch.out().contains("\"health\":\"unavailable\""));
+            assertEquals(ExitStatus.INTERRUPTED, watch.interrupt().status());
+        }
+    }
+
+    private static OutputStream closedStream() {
+        return new OutputStream() {
+            @Override
+            public void write(int value) throws IOException {
+                throw new IOException("Broken pipe");
+            }
+        };
+    }
+}
