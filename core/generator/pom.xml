@@ -13,6 +13,12 @@
   <name>Seedlog wire generator</name>
   <description>Turns the published Kafka message definitions into lean immutable Java types.</description>
 
+  <properties>
+    <!-- Only the build needs it. -->
+    <maven.deploy.skip>true</maven.deploy.skip>
+    <maven.javadoc.skip>true</maven.javadoc.skip>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>

@@ -3,8 +3,8 @@ package dev.seedlog.base;
 /**
  * A 128-bit id, as Kafka uses it for topics, clusters, directories and incarnations.
  *
- * <p>Its text form is URL-safe base64 without padding, with 22 characters. New ids come from {@link
- * dev.seedlog.env.RandomSource}, so that simulated runs are deterministic.
+ * <p>Its text form is URL-safe base64 without padding, with 22 characters. New ids come from a
+ * {@code RandomSource}, so that simulated runs are deterministic.
  *
  * @param mostSignificantBits the first 64 bits on the wire
  * @param leastSignificantBits the last 64 bits on the wire

@@ -5,12 +5,14 @@ import dev.seedlog.base.config.ConfigEntry;
 import dev.seedlog.base.config.ConfigException;
 import dev.seedlog.base.config.EnvironmentEntries;
 import dev.seedlog.base.config.StandaloneDefaults;
+import dev.seedlog.cli.image.ImageEnvironment;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,8 +36,11 @@ record ConfigSources(List<ConfigEntry> entries, List<String> warnings) {
      */
     static ConfigSources read(@Nullable Path file, Map<String, String> environment, List<String> overrides,
             @Nullable Path dataDirectory) {
-        EnvironmentEntries fromEnvironment = EnvironmentEntries.of(environment);
-        List<ConfigEntry> entries = new ArrayList<>(fromEnvironment.entries());
+        Optional<ImageEnvironment> image = ImageEnvironment.of(environment);
+        EnvironmentEntries fromEnvironment =
+                EnvironmentEntries.of(image.map(ImageEnvironment::otherVariables).orElse(environment));
+        List<ConfigEntry> entries = new ArrayList<>(image.map(ImageEnvironment::entries).orElse(List.of()));
+        entries.addAll(fromEnvironment.entries());
         for (String override : overrides) {
             ConfigEntry entry = parseOverride(override);
             if (dataDirectory != null && (entry.name().equals(LOG_DIRS) || entry.name().equals(LOG_DIR))) {
@@ -50,8 +55,13 @@ record ConfigSources(List<ConfigEntry> entries, List<String> warnings) {
             }
             entries.add(new ConfigEntry(LOG_DIRS, dataDirectory.toString(), "--dir"));
         }
-        List<ConfigEntry> first = file == null ? StandaloneDefaults.entriesFor(entries) : readFile(file);
+        Path properties = file != null ? file : image.flatMap(ImageEnvironment::mountedConfig).orElse(null);
+        List<ConfigEntry> first = properties == null ? List.of() : readFile(properties);
         entries.addAll(0, first);
+        image.ifPresent(inside -> entries.addAll(inside.defaultsFor(entries)));
+        if (properties == null) {
+            entries.addAll(0, StandaloneDefaults.entriesFor(entries));
+        }
         List<String> warnings = new ArrayList<>(PropertiesFile.warnings(first));
         if (!fromEnvironment.ignored().isEmpty()) {
             warnings.add("environment variables that name no configuration are ignored: "

@@ -45,7 +45,7 @@ public class NodeOptions {
      */
     NodeConfig configure(Map<String, String> environment, PrintWriter err) {
         NodeConfig node = read(environment, err);
-        prepare(node, false, err);
+        prepare(node, node.clusterId().isPresent() && Formatter.formatted(node).isEmpty(), err);
         return node;
     }
 

@@ -1,0 +1,62 @@
+#!/usr/bin/env bash
+# Lints and renders the Helm chart. No Kubernetes is at hand, so a voter and a broker then run the rendered settings, with
+# TLS, in containers of the image that ci/oci-image has built.
+set -euo pipefail
+cd "$(dirname "$0")/.."
+# shellcheck source=ci/lib.sh
+source ci/lib.sh
+# shellcheck source=ci/lib/checks.sh
+source ci/lib/checks.sh
+# shellcheck source=ci/lib/containers.sh
+source ci/lib/containers.sh
+
+CHART=net-real/cli/src/main/dist/helm/seedlog
+DOMAIN=demo-nodes.default.svc.cluster.local
+work=$(mktemp -d)
+chmod 755 "$work"
+network=seedlog-chart-$$
+trap 'podman network rm --force --time 0 $network &>/dev/null || true; podman rm --force --volumes --ignore \
+    $network-{0,100} &>/dev/null; rm -rf "$work"' EXIT
+use_podman "$work"
+need_conda helm kubernetes-helm "$work"
+need openssl openssl
+
+helm lint --quiet --strict $CHART
+helm template demo $CHART >"$work/default.yaml"
+for text in 'kind: StatefulSet' 'kind: PodDisruptionBudget' 'path: /readyz' "2@demo-voter-2.$DOMAIN:9093"; do
+    grep -qF "$text" "$work/default.yaml" || fail "the rendered chart lacks '$text'"
+done
+! helm template demo $CHART --set voters=2 &>/dev/null || fail "two voters were accepted"
+
+cat >"$work/values.yaml" <<END
+{voters: 1, brokers: 1, tls: {secretName: certificate}, config: {log.retention.bytes: 1000000000}}
+END
+helm lint --quiet --strict $CHART --values "$work/values.yaml"
+helm template demo $CHART --values "$work/values.yaml" --show-only templates/config.yaml >"$work/config.yaml"
+
+mkdir "$work/secret"
+openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=demo -addext "subjectAltName=DNS:*.$DOMAIN" \
+    -keyout "$work/secret/tls.key" -out "$work/secret/tls.crt" 2>/dev/null
+cp "$work/secret/tls.crt" "$work/secret/ca.crt"
+chmod 644 "$work/secret/tls.key"
+
+# run_pod KIND INDEX: a container as the StatefulSet describes it
+run_pod() {
+    mkdir "$work/$1"
+    awk -v key="$1.properties:" '/^  [a-z]/ { inside = $1 == key; next } inside { print substr($0, 5) }' "$work/config.yaml" \
+        >"$work/$1/server.properties"
+    podman run --detach --name "$network-$2" --network $network --network-alias "demo-$1-$2.$DOMAIN" --read-only \
+        --read-only-tmpfs=false --cap-drop all --env "POD_NAME=demo-$1-$2" --env "POD_INDEX=$2" \
+        --volume "$work/$1:/mnt/shared/config:ro" --volume "$work/secret:/etc/kafka/secrets:ro" $IMAGE >/dev/null
+}
+
+podman network create $network >/dev/null
+run_pod voter 0
+run_pod broker 100
+for index in 0 100; do
+    await_ready $network-$index
+    for probe in healthz readyz; do
+        eventually "/$probe of node $index" podman exec $network-$index wget -q -O /dev/null http://127.0.0.1:9404/$probe
+    done
+done
+echo "ok: the chart renders, and its settings start a cluster"

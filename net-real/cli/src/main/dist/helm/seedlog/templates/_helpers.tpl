@@ -1,0 +1,64 @@
+{{- define "seedlog.labels" -}}
+app.kubernetes.io/name: seedlog
+app.kubernetes.io/instance: {{ .Release.Name }}
+{{- end }}
+
+{{/* The domain in which each pod has a name. */}}
+{{- define "seedlog.domain" -}}
+{{ .Release.Name }}-nodes.{{ .Release.Namespace }}.svc.{{ .Values.clusterDomain }}
+{{- end }}
+
+{{/* The settings that all nodes share. Kafka's config providers fill in what differs. */}}
+{{- define "seedlog.settings" -}}
+{{- if not (has (int .Values.voters) (list 1 3 5)) }}{{ fail "voters must be 1, 3 or 5" }}{{ end -}}
+{{- $voters := list }}
+{{- range $id := until (int .Values.voters) }}
+{{- $voters = append $voters (printf "%d@%s-voter-%d.%s:9093" $id $.Release.Name $id (include "seedlog.domain" $)) }}
+{{- end }}
+{{- $replicas := min 3 .Values.voters }}
+{{- $protocol := ternary "PLAINTEXT" "SSL" (empty .Values.tls.secretName) }}
+{{- $derivedId := printf "%s/%s" .Release.Namespace .Release.Name | sha256sum | trunc 16 | b64enc | trimSuffix "==" -}}
+config.providers=env,directory
+config.providers.env.class=org.apache.kafka.common.config.provider.EnvVarConfigProvider
+config.providers.directory.class=org.apache.kafka.common.config.provider.DirectoryConfigProvider
+seedlog.cluster.id={{ .Values.clusterId | default $derivedId }}
+node.id=${env:POD_INDEX}
+controller.quorum.voters={{ join "," $voters }}
+controller.listener.names=CONTROLLER
+inter.broker.listener.name=BROKER
+listener.security.protocol.map=CLIENT:{{ $protocol }},BROKER:{{ $protocol }},CONTROLLER:{{ $protocol }}
+log.dirs=/var/lib/kafka/data/logs
+default.replication.factor={{ $replicas }}
+min.insync.replicas={{ max 1 (sub $replicas 1) }}
+offsets.topic.replication.factor={{ $replicas }}
+transaction.state.log.replication.factor={{ $replicas }}
+transaction.state.log.min.isr={{ max 1 (sub $replicas 1) }}
+seedlog.metrics.port=9404
+{{- if .Values.tls.secretName }}
+ssl.client.auth=required
+listener.name.client.ssl.client.auth={{ .Values.tls.clientAuth }}
+ssl.truststore.type=PEM
+ssl.truststore.location=/etc/kafka/secrets/ca.crt
+ssl.keystore.type=PEM
+{{- if .Values.tls.combinedEntry }}
+ssl.keystore.location=/etc/kafka/secrets/{{ .Values.tls.combinedEntry }}
+{{- else }}
+ssl.keystore.key=${directory:/etc/kafka/secrets:tls.key}
+ssl.keystore.certificate.chain=${directory:/etc/kafka/secrets:tls.crt}
+{{- end }}
+{{- end }}
+{{- end }}
+
+{{/* The properties file of a kind of nodes; takes the root context and "voter" or "broker". */}}
+{{- define "seedlog.properties" -}}
+{{- $root := index . 0 }}
+{{- $isVoter := eq (index . 1) "voter" }}
+{{- $host := printf "${env:POD_NAME}.%s" (include "seedlog.domain" $root) -}}
+{{ include "seedlog.settings" $root }}
+process.roles=broker{{ if $isVoter }},controller{{ end }}
+listeners=CLIENT://:9092,BROKER://:9094{{ if $isVoter }},CONTROLLER://:9093{{ end }}
+advertised.listeners=CLIENT://{{ $host }}:9092,BROKER://{{ $host }}:9094{{ if $isVoter }},CONTROLLER://{{ $host }}:9093{{ end }}
+{{- range $key, $value := $root.Values.config }}
+{{ $key }}={{ ternary $value (toJson $value) (kindIs "string" $value) }}
+{{- end }}
+{{- end }}

@@ -1,0 +1,105 @@
+{{- range $kind, $count := dict "voter" .Values.voters "broker" .Values.brokers }}
+{{- if int $count }}
+---
+apiVersion: apps/v1
+kind: StatefulSet
+metadata:
+  name: {{ $.Release.Name }}-{{ $kind }}
+  labels: {{- include "seedlog.labels" $ | nindent 4 }}
+spec:
+  serviceName: {{ $.Release.Name }}-nodes
+  replicas: {{ $count }}
+  {{- if eq $kind "broker" }}
+  ordinals: {start: 100}
+  {{- end }}
+  # No voter of a new cluster is ready before all of them run.
+  podManagementPolicy: Parallel
+  # A restarted broker gets time to catch up before an update stops the next one.
+  minReadySeconds: 30
+  selector:
+    matchLabels: {{- include "seedlog.labels" $ | nindent 6 }}
+      app.kubernetes.io/component: {{ $kind }}
+  template:
+    metadata:
+      labels: {{- include "seedlog.labels" $ | nindent 8 }}
+        app.kubernetes.io/component: {{ $kind }}
+      annotations:
+        checksum/config: {{ include "seedlog.properties" (list $ $kind) | sha256sum }}
+        prometheus.io/scrape: "true"
+        prometheus.io/port: "9404"
+    spec:
+      automountServiceAccountToken: false
+      enableServiceLinks: false
+      terminationGracePeriodSeconds: 120
+      imagePullSecrets: {{ toJson $.Values.image.pullSecrets }}
+      nodeSelector: {{ toJson $.Values.nodeSelector }}
+      tolerations: {{ toJson $.Values.tolerations }}
+      topologySpreadConstraints:
+        - topologyKey: kubernetes.io/hostname
+          maxSkew: 1
+          whenUnsatisfiable: ScheduleAnyway
+          labelSelector:
+            matchLabels: {{- include "seedlog.labels" $ | nindent 14 }}
+      securityContext:
+        runAsNonRoot: true
+        fsGroup: 1000
+        fsGroupChangePolicy: OnRootMismatch
+        seccompProfile: {type: RuntimeDefault}
+      containers:
+        - name: seedlog
+          image: {{ $.Values.image.repository }}:{{ $.Values.image.tag | default $.Chart.AppVersion }}
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities: {drop: [ALL]}
+          env:
+            - name: POD_NAME
+              valueFrom: {fieldRef: {fieldPath: metadata.name}}
+            - name: POD_INDEX
+              valueFrom: {fieldRef: {fieldPath: "metadata.labels['apps.kubernetes.io/pod-index']"}}
+            {{- range $.Values.env }}
+            - {{ toJson . }}
+            {{- end }}
+          ports:
+            - {name: client, containerPort: 9092}
+            - {name: metrics, containerPort: 9404}
+          startupProbe:
+            httpGet: {path: /healthz, port: metrics}
+            periodSeconds: 2
+            failureThreshold: 150
+          livenessProbe:
+            httpGet: {path: /healthz, port: metrics}
+            timeoutSeconds: 5
+            failureThreshold: 6
+          readinessProbe:
+            httpGet: {path: /readyz, port: metrics}
+            periodSeconds: 5
+            timeoutSeconds: 5
+          resources: {{ toJson $.Values.resources }}
+          volumeMounts:
+            - {name: data, mountPath: /var/lib/kafka/data}
+            - {name: config, mountPath: /mnt/shared/config, readOnly: true}
+            {{- if $.Values.tls.secretName }}
+            - {name: tls, mountPath: /etc/kafka/secrets, readOnly: true}
+            {{- end }}
+      volumes:
+        - name: config
+          configMap:
+            name: {{ $.Release.Name }}
+            items: [{key: {{ $kind }}.properties, path: server.properties}]
+        {{- with $.Values.tls.secretName }}
+        - name: tls
+          secret: {secretName: {{ . }}, defaultMode: 0440}
+        {{- end }}
+  volumeClaimTemplates:
+    - metadata:
+        name: data
+      spec:
+        accessModes: [ReadWriteOnce]
+        {{- with $.Values.storage.className }}
+        storageClassName: {{ . }}
+        {{- end }}
+        resources:
+          requests: {storage: {{ $.Values.storage.size }}}
+{{- end }}
+{{- end }}
