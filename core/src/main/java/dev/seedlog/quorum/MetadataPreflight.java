@@ -5,6 +5,7 @@ import dev.seedlog.base.config.ProcessRole;
 import dev.seedlog.env.DirectoryEntry;
 import dev.seedlog.env.Disk;
 import dev.seedlog.log.file.CorruptFileException;
+import dev.seedlog.log.file.LogFileNames;
 import dev.seedlog.metadata.FeaturesImage;
 import dev.seedlog.metadata.MetadataRecord;
 import dev.seedlog.metadata.SupportedFeatures;
@@ -14,7 +15,9 @@ import dev.seedlog.record.RecordReader;
 import dev.seedlog.wire.metadata.FeatureLevelRecord;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,13 +29,12 @@ import org.jspecify.annotations.Nullable;
  */
 public final class MetadataPreflight {
 
-    private static final String LOG_SUFFIX = ".log";
-
     private final Disk disk;
     private final RecordReader reader;
     private final SnapshotReader files;
     private FeaturesImage features = FeaturesImage.EMPTY;
     private @Nullable FeaturesImage beforeTransaction;
+    private long nextOffset;
 
     private MetadataPreflight(Disk disk, RecordReader reader) {
         this.disk = disk;
@@ -56,14 +58,14 @@ public final class MetadataPreflight {
     private void read(NodeConfig node) {
         String directory = node.metadataLogDir();
         SnapshotId snapshot = SnapshotId.NONE;
-        List<String> segments = new ArrayList<>();
+        TreeMap<Long, String> segments = new TreeMap<>();
         String partition = directory + "/" + QuorumOpening.PARTITION;
         for (DirectoryEntry entry : disk.exists(partition) ? disk.list(partition) : List.<DirectoryEntry>of()) {
             Optional<SnapshotId> id = SnapshotId.parse(entry.name());
             if (id.isPresent() && id.get().compareTo(snapshot) > 0) {
                 snapshot = id.get();
-            } else if (entry.name().endsWith(LOG_SUFFIX)) {
-                segments.add(partition + "/" + entry.name());
+            } else if (entry.name().endsWith(LogFileNames.LOG)) {
+                segments.put(LogFileNames.offsetOf(entry.name()), partition + "/" + entry.name());
             }
         }
         if (snapshot.isPresent() && snapshot.endOffset() > 0) {
@@ -74,7 +76,6 @@ public final class MetadataPreflight {
                 return;
             }
         }
-        segments.sort(null);
         readLog(segments, snapshot.endOffset());
         String bootstrap = directory + "/" + MetadataBootstrap.FILE;
         boolean mayFound = node.has(ProcessRole.CONTROLLER)
@@ -84,16 +85,23 @@ public final class MetadataPreflight {
         }
     }
 
-    /** Reads up to the first incomplete batch, which recovery handles later. */
-    private void readLog(List<String> segments, long from) {
-        for (String segment : segments) {
-            if (!files.forEachWholeBatch(segment, batch -> takeFrom(from, batch))) {
+    /** Reads up to the first damage, which recovery handles later. Segments before the snapshot are skipped. */
+    private void readLog(TreeMap<Long, String> segments, long from) {
+        Long first = segments.floorKey(from);
+        for (Map.Entry<Long, String> segment : (first == null ? segments : segments.tailMap(first)).entrySet()) {
+            nextOffset = segment.getKey();
+            if (!files.forEachWholeBatch(segment.getValue(), batch -> takeFrom(from, segment.getValue(), batch))) {
                 return;
             }
         }
     }
 
-    private void takeFrom(long offset, RecordBatch batch) {
+    private void takeFrom(long offset, String path, RecordBatch batch) {
+        if (batch.baseOffset() != nextOffset) {
+            // A misdirected write has a valid checksum, but its records are no metadata.
+            throw new CorruptFileException(path, "offset " + batch.baseOffset() + " follows " + (nextOffset - 1));
+        }
+        nextOffset = batch.nextOffset();
         if (batch.baseOffset() >= offset && !batch.isControl()) {
             List<MetadataRecord> records = new ArrayList<>(batch.recordCount());
             SnapshotReader.decode(reader, batch, batch.baseOffset(), records);

@@ -24,6 +24,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,8 +32,16 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.apache.kafka.common.compress.Compression;
+import org.apache.kafka.common.metadata.FeatureLevelRecord;
+import org.apache.kafka.common.protocol.ByteBufferAccessor;
+import org.apache.kafka.common.protocol.ObjectSerializationCache;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.record.internal.RecordBatch;
+import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.apache.kafka.common.utils.BufferSupplier;
 import org.apache.kafka.common.utils.LogContext;
+import org.apache.kafka.common.utils.Utils;
 import org.apache.kafka.metadata.MetadataRecordSerde;
 import org.apache.kafka.metadata.bootstrap.BootstrapDirectory;
 import org.apache.kafka.metadata.storage.Formatter;
@@ -134,6 +143,40 @@ class KafkaDirectoryTest {
             startOnCopy(joined.node(2));
             assertEquals(0, joined.node(2).awaitServing().metadata().features().level("group.version"));
         }
+    }
+
+    @Test
+    void aBrokerRejectsAFeatureInItsLogBeforeItChangesAFile() {
+        try (SimulatedCluster two = SeedlogCluster.simulated(3).roles("controller", "broker").start()) {
+            SimulatedNode broker = two.node(2).stop();
+            broker.run((env, control) -> new ToolShard(() -> {
+                appendFeature(broker, env.disk(), "group.version");
+                control.stopped();
+            }));
+            List<String> before = broker.disk().names(DATA, true);
+
+            broker.start().awaitExit().retire();
+
+            assertTrue(broker.exitReason().contains("group.version=1"), broker.exitReason());
+            assertEquals(before, broker.disk().names(DATA, true));
+        }
+    }
+
+    /** Appends a record that enables a feature to the metadata log of a stopped node. */
+    private static void appendFeature(SimulatedNode target, Disk disk, String feature) {
+        String path = DATA + "/" + PARTITION + "/00000000000000000000.log";
+        byte[] log = target.disk().content(path);
+        RecordBatch last = MemoryRecords.readableRecords(ByteBuffer.wrap(log)).lastBatch().orElseThrow();
+        ApiMessageAndVersion record = new ApiMessageAndVersion(
+                new FeatureLevelRecord().setName(feature).setFeatureLevel((short) 1), (short) 0);
+        ObjectSerializationCache cache = new ObjectSerializationCache();
+        ByteBuffer value = ByteBuffer.allocate(MetadataRecordSerde.INSTANCE.recordSize(record, cache));
+        MetadataRecordSerde.INSTANCE.write(record, cache, new ByteBufferAccessor(value));
+        MemoryRecords batch = MemoryRecords.withRecords(last.nextOffset(), Compression.NONE,
+                last.partitionLeaderEpoch(), new SimpleRecord(value.array()));
+        DiskFile file = disk.open(path, OpenMode.READ_WRITE);
+        file.write(log.length, new BufferSlice[] {BufferSlice.of(Utils.toArray(batch.buffer()))}, 1);
+        file.close();
     }
 
     @Test
