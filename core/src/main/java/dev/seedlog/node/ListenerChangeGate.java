@@ -30,12 +30,14 @@ import dev.seedlog.wire.message.IncrementalAlterConfigsRequest;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
 
 /**
  * Checks changes of this broker's listeners and directories before the controller commits them, because only this
- * broker knows their names and can read its files. Clients send such changes to the broker itself.
+ * broker knows their names and can read its files. Clients send such changes to the broker itself. As in Kafka, a
+ * change for all brokers must suit the broker that receives it.
  */
 final class ListenerChangeGate implements ControllerGateway {
 
@@ -60,11 +62,11 @@ final class ListenerChangeGate implements ControllerGateway {
             Q request, long timeoutMs, Reply<A> reply) {
         try {
             if (request instanceof IncrementalAlterConfigsRequest alter) {
-                alter.resources().stream().filter(each -> isThisBroker(each.resourceType(), each.resourceName()))
-                        .forEach(each -> check(changed(each.configs())));
+                alter.resources().forEach(each -> inEffectHere(each.resourceType(), each.resourceName())
+                        .ifPresent(resource -> check(resource, changed(resource, each.configs()))));
             } else if (request instanceof AlterConfigsRequest replace) {
-                replace.resources().stream().filter(each -> isThisBroker(each.resourceType(), each.resourceName()))
-                        .forEach(each -> check(replaced(each.configs())));
+                replace.resources().forEach(each -> inEffectHere(each.resourceType(), each.resourceName())
+                        .ifPresent(resource -> check(resource, replaced(resource, each.configs()))));
             }
         } catch (ConfigException | NetworkException e) {
             reply.reject(new Rejection(ErrorCode.INVALID_CONFIG, e.getMessage()));
@@ -73,18 +75,20 @@ final class ListenerChangeGate implements ControllerGateway {
         controller.submit(call, version, request, timeoutMs, reply);
     }
 
-    private boolean isThisBroker(byte type, String name) {
-        return type == ConfigResource.BROKER && name.equals(thisBroker.name());
+    private Optional<ConfigResource> inEffectHere(byte type, String name) {
+        return Stream.of(thisBroker, ConfigResource.ALL_BROKERS)
+                .filter(resource -> type == resource.type() && name.equals(resource.name())).findFirst();
     }
 
-    private TreePMap<String, String> changed(List<IncrementalAlterConfigsRequest.AlterableConfig> changes) {
-        TreePMap<String, String> after = metadata.image().configs().of(thisBroker);
+    private TreePMap<String, String> changed(ConfigResource resource,
+            List<IncrementalAlterConfigsRequest.AlterableConfig> changes) {
+        TreePMap<String, String> after = metadata.image().configs().of(resource);
         for (IncrementalAlterConfigsRequest.AlterableConfig change : changes) {
             ConfigOperation operation = ConfigOperation.ofCode(change.configOperation());
             if (operation == ConfigOperation.DELETE) {
                 after = after.minus(change.name());
             } else if (operation == ConfigOperation.SET && change.value() != null) {
-                requireEffect(change.name(), change.value());
+                requireEffect(resource, change.name(), change.value());
                 after = after.plus(change.name(), change.value());
             } else if (operation != null && change.value() != null) {
                 // The controller rejects these operations for all other keys.
@@ -97,18 +101,23 @@ final class ListenerChangeGate implements ControllerGateway {
         return after;
     }
 
-    private TreePMap<String, String> replaced(List<AlterConfigsRequest.AlterableConfig> settings) {
+    private TreePMap<String, String> replaced(ConfigResource resource,
+            List<AlterConfigsRequest.AlterableConfig> settings) {
         TreePMap<String, String> after = TreePMap.empty();
         for (AlterConfigsRequest.AlterableConfig setting : settings) {
             if (setting.value() != null) {
-                requireEffect(setting.name(), setting.value());
+                requireEffect(resource, setting.name(), setting.value());
                 after = after.plus(setting.name(), setting.value());
             }
         }
         return after;
     }
 
-    private void requireEffect(String name, String value) {
+    private void requireEffect(ConfigResource resource, String name, String value) {
+        if (!resource.equals(thisBroker)) {
+            // Other brokers may have other listeners.
+            return;
+        }
         node.requireEffect(new ConfigEntry(name, value, "this request"));
         ListenerKey.parse(name).filter(override -> override.key().isOfLogins() && override.key().implemented())
                 .flatMap(this::whyNotFollowed).ifPresent(why -> {
@@ -154,10 +163,15 @@ final class ListenerChangeGate implements ControllerGateway {
         }
     }
 
-    private void check(TreePMap<String, String> after) {
+    private void check(ConfigResource resource, TreePMap<String, String> after) {
         ConfigsImage configs = metadata.image().configs();
         EffectiveBrokerConfigs effective = new EffectiveBrokerConfigs(node);
         Config now = effective.of(configs);
+        if (!resource.equals(thisBroker)) {
+            // The controller rejects settings of SASL and TLS for all brokers.
+            requireNoNewProblem(now, effective.of(after, configs.of(thisBroker)), ConfigLimits::check);
+            return;
+        }
         Config next = effective.of(configs.of(ConfigResource.ALL_BROKERS), after);
         requireNoNewProblem(now, next, ConfigLimits::check);
         requireNoNewProblem(now, next, this::checkLogins);

@@ -11,6 +11,8 @@ import dev.seedlog.base.config.Config;
 import dev.seedlog.base.config.ConfigEntry;
 import dev.seedlog.base.config.DocumentAddress;
 import dev.seedlog.base.config.NodeConfig;
+import dev.seedlog.base.config.SaslConfig;
+import dev.seedlog.base.config.SaslMechanism;
 import dev.seedlog.base.config.StandaloneDefaults;
 import dev.seedlog.env.Acceptor;
 import dev.seedlog.env.Connection;
@@ -64,6 +66,14 @@ class TokenExchangeTest {
     }
 
     private TokenVerifier verifier(String... settings) {
+        return new TokenVerifier(env(), config(settings).tokens());
+    }
+
+    private ShardEnv env() {
+        return new ShardEnv(clock, timers, new SeededRandom(1), documents, null, null, Faults.NONE, Probes.NONE);
+    }
+
+    private static SaslConfig config(String... settings) {
         List<ConfigEntry> entries = new ArrayList<>(StandaloneDefaults.entries());
         for (String[] setting : new String[][] {{"listeners", "PLAINTEXT://:1,CONTROLLER://:2,APPS://:3"},
             {"listener.security.protocol.map", "PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT,APPS:SASL_PLAINTEXT"},
@@ -73,9 +83,7 @@ class TokenExchangeTest {
         for (int i = 0; i < settings.length; i += 2) {
             entries.add(new ConfigEntry(settings[i], settings[i + 1], "test"));
         }
-        ShardEnv env = new ShardEnv(clock, timers, new SeededRandom(1), documents, null, null, Faults.NONE,
-                Probes.NONE);
-        return new TokenVerifier(env, NodeConfig.of(Config.of(entries)).sasl().listener("APPS").tokens());
+        return NodeConfig.of(Config.of(entries)).sasl().listener("APPS");
     }
 
     private TokenVerifier readyVerifier(String... settings) {
@@ -129,6 +137,26 @@ class TokenExchangeTest {
         TokenExchange exchange = new TokenExchange(verifier);
         exchange.respondTo(message(token));
         return exchange.user();
+    }
+
+    @Test
+    void aListenerFollowsChangedRules() throws SaslException {
+        SaslListener listener = new SaslListener(config(), null, env(), new SeededRandom(1));
+        documents.respond(keys(key));
+        listener.configure(config("connections.max.reauth.ms", "1000"));
+        assertTrue(listener.isReady(SaslMechanism.OAUTHBEARER), "the keys stay if the rules for tokens do");
+
+        listener.configure(config("sasl.oauthbearer.sub.claim.name", "email"));
+        documents.respond(keys(key));
+        JwtClaims claims = claims();
+        claims.setClaim("email", "alice@example.org");
+        SaslExchange exchange = listener.start(SaslMechanism.OAUTHBEARER);
+        exchange.respondTo(message(sign(claims, key)));
+        assertEquals("alice@example.org", exchange.user());
+
+        documents.asked.clear();
+        passMillis(3_600_001);
+        assertEquals(List.of(URL), documents.asked, "the replaced verifier reads no more keys");
     }
 
     @Test

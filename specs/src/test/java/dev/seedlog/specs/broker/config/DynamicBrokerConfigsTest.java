@@ -99,6 +99,7 @@ class DynamicBrokerConfigsTest extends SingleNodeTest {
     @Test
     void rejectsALimitThatLocksOutAllClients() {
         assertRejected("1", "max.connections.per.ip", "0", "no client can connect");
+        assertRejected("", "max.connections.per.ip", "0", "no client can connect");
     }
 
     @Test
