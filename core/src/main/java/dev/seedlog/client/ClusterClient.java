@@ -44,6 +44,7 @@ public final class ClusterClient {
     private final ClusterView view = new ClusterView();
     private final TreeSet<String> topics = new TreeSet<>();
     private final List<Runnable> users = new ArrayList<>();
+    private final List<Runnable> turnEnds = new ArrayList<>();
     private final Backoff backoff;
     private final Timer refresh;
     private final Timer maxAge;
@@ -175,8 +176,14 @@ public final class ClusterClient {
         return ready.isEmpty() ? null : ready.get(Math.floorMod(wrongs, ready.size()));
     }
 
+    /** Adds a task that runs at the end of each turn, before the requests are sent. */
+    void atEndOfTurn(Runnable task) {
+        turnEnds.add(task);
+    }
+
     /** Sends the requests of this turn. */
     public void endTurn() {
+        turnEnds.forEach(Runnable::run);
         buffers.endTurn();
     }
 

@@ -43,7 +43,7 @@ public final class RangeConsumer {
     private boolean isClosing;
 
     /**
-     * A consumer that begins at once. Its owner calls {@link #endTurn()}.
+     * A consumer that begins at once.
      *
      * @param cluster knows the topics already
      */
@@ -62,6 +62,7 @@ public final class RangeConsumer {
         this.member = group == null ? null
                 : new GroupConsumer(env, cluster, group, new Membership(), complete, reader, new Records());
         this.fetcher = member == null ? new Fetcher(env, cluster, complete, reader, new Records()) : member.fetcher();
+        cluster.atEndOfTurn(this::endTurn);
         if (member == null) {
             settings.starts().forEach(fetcher::assignAt);
             cluster.addListener(this::assignNewPartitions);
@@ -77,7 +78,7 @@ public final class RangeConsumer {
     }
 
     /** Closes the consumer if it has read everything. */
-    public void endTurn() {
+    private void endTurn() {
         if (isClosing) {
             return;
         }

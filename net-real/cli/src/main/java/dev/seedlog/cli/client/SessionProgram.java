@@ -15,8 +15,6 @@ import dev.seedlog.record.CodecInstances;
 import dev.seedlog.record.Codecs;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.sasl.SaslNetwork;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -33,7 +31,6 @@ public final class SessionProgram implements ShardProgram {
     private final ConnectionFailures failures;
     private final ClusterClient cluster;
     private final AdminClient admin;
-    private final List<Runnable> turnEnds = new ArrayList<>();
     private @Nullable Codecs codecs;
 
     /**
@@ -88,11 +85,6 @@ public final class SessionProgram implements ShardProgram {
         return failures;
     }
 
-    /** Adds a task that runs at the end of each turn, before the requests are sent. */
-    public void atEndOfTurn(Runnable task) {
-        turnEnds.add(task);
-    }
-
     /**
      * The failure of a request as a sentence.
      *
@@ -122,7 +114,6 @@ public final class SessionProgram implements ShardProgram {
 
     @Override
     public void endTurn() {
-        turnEnds.forEach(Runnable::run);
         cluster.endTurn();
     }
 

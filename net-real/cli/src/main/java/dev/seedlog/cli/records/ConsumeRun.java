@@ -72,7 +72,6 @@ final class ConsumeRun implements RangeListener {
             clients = started;
             consumer = new RangeConsumer(clients.env(), clients.cluster(), settings, fetching,
                     new RecordReader(clients.codecs()), this);
-            clients.atEndOfTurn(consumer::endTurn);
         });
         session.awaitUntil(closed::isDone);
         if (!closed.isDone()) {
