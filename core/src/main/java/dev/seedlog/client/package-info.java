@@ -7,7 +7,8 @@
  * They address topics by id: records for a deleted topic never reach a new topic of the same name.
  *
  * <p>{@code TransactionalProducer} sends in transactions. {@code ConsumeTransformProduce} transforms records from
- * topic to topic exactly once.
+ * topic to topic exactly once. {@code Partitioner} and {@code RangeConsumer} are the logic of the commands {@code
+ * produce} and {@code consume}.
  */
 @NullMarked
 package dev.seedlog.client;

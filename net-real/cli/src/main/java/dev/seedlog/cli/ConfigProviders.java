@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * by the providers that {@code config.providers} names (KIP-297). Kafka's three providers are available under the names
  * of their classes.
  */
-final class ConfigProviders {
+public final class ConfigProviders {
 
     private static final String PROVIDERS = "config.providers";
     private static final String PARAMETER = ".param.";
@@ -51,7 +51,7 @@ final class ConfigProviders {
      * @return the entries without those of the providers
      * @throws ConfigException if a provider is unknown or has no such value
      */
-    static List<ConfigEntry> resolve(List<ConfigEntry> entries, Map<String, String> environment) {
+    public static List<ConfigEntry> resolve(List<ConfigEntry> entries, Map<String, String> environment) {
         ConfigProviders all = new ConfigProviders(entries, environment);
         if (all.providers.isEmpty()) {
             return entries;

@@ -12,6 +12,7 @@ import dev.seedlog.record.CodecInstances;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.util.concurrent.CountDownLatch;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -25,10 +26,17 @@ final class RealNodeRunner implements NodeRunner {
 
     private final PrintStream out;
     private final PrintStream err;
+    private final Consumer<HostPort> lastClient;
 
-    RealNodeRunner(PrintStream out, PrintStream err) {
+    /**
+     * Creates a runner.
+     *
+     * @param lastClient gets the address of a node that stops when it is ready, and may use the node until it returns
+     */
+    RealNodeRunner(PrintStream out, PrintStream err, Consumer<HostPort> lastClient) {
         this.out = out;
         this.err = err;
+        this.lastClient = lastClient;
     }
 
     @Override
@@ -116,6 +124,7 @@ final class RealNodeRunner implements NodeRunner {
             out.flush();
             if (stopWhenReady) {
                 ClassWarmUpRun.begin(bootstrap, () -> {
+                    lastClient.accept(bootstrap);
                     awaitUninterrupted(known);
                     node.stop();
                 });

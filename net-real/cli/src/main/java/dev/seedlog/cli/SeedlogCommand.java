@@ -40,6 +40,8 @@ public final class SeedlogCommand implements Runnable {
         if (!isNamed) {
             line.addSubcommand(new CompletionCommand()).addSubcommand(new HelpCommand());
         }
+        // An argument that begins with @ is a time, a key or a password, and not the name of a file with arguments.
+        line.setExpandAtFiles(false);
         HelpPage.install(line);
         return line;
     }

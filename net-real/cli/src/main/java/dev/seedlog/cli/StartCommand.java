@@ -1,5 +1,6 @@
 package dev.seedlog.cli;
 
+import dev.seedlog.base.HostPort;
 import dev.seedlog.base.LateInit;
 import dev.seedlog.base.config.ConfigException;
 import dev.seedlog.base.config.NodeConfig;
@@ -7,6 +8,7 @@ import dev.seedlog.logging.LogOutput;
 import java.io.PrintWriter;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.function.Consumer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -50,7 +52,12 @@ public final class StartCommand implements Callable<Integer> {
 
     /** Uses the environment and the standard streams of this process. */
     public StartCommand() {
-        this(new RealNodeRunner(System.out, System.err), System.getenv());
+        this(bootstrap -> {});
+    }
+
+    /** With {@code --stop-when-ready}, the node also serves this client before it stops. */
+    public StartCommand(Consumer<HostPort> lastClient) {
+        this(new RealNodeRunner(System.out, System.err, lastClient), System.getenv());
     }
 
     StartCommand(NodeRunner runner, Map<String, String> environment) {

@@ -73,6 +73,18 @@ class CommandConnectionTest {
     }
 
     @Test
+    void aFileMayNameAConfigProvider() throws IOException {
+        Path file = Files.writeString(folder.resolve("client.properties"), """
+                config.providers=env
+                config.providers.env.class=org.apache.kafka.common.config.provider.EnvVarConfigProvider
+                bootstrap.servers=${env:BROKER}
+                """);
+        CommandRun.against("localhost:1").variable("BROKER", "localhost:2").run("topic list --command-config " + file)
+                .fails(ExitStatus.NO_PROGRESS, "at localhost:2");
+        CommandRun.against("localhost:1").run("topic list -b @" + file).fails(ExitStatus.USAGE, "has no port");
+    }
+
+    @Test
     void aWaitForABrokerEndsWithTheTimeoutOrCtrlC() {
         CommandRun.against("localhost:1").run("topic list --timeout 200ms").fails(ExitStatus.NO_PROGRESS,
                 "cannot connect");

@@ -209,6 +209,7 @@ class RecordCommandsTest {
         "produce t -f %k%v | needs a separator before %v",
         "produce t -f text | has no field",
         "produce t -H novalue | is not KEY=VALUE",
+        "produce t -k caf\uFFFD | no text in this locale",
         "produce t -z zip | one of none, gzip"})
     void invalidOptionsAreRejectedBeforeConnecting(String line, String sentence) {
         CommandRun.against("localhost:1").run(line).fails(ExitStatus.USAGE, sentence);

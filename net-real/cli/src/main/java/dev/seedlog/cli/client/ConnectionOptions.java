@@ -4,6 +4,7 @@ import dev.seedlog.base.HostPort;
 import dev.seedlog.base.config.ClientSecurity;
 import dev.seedlog.base.config.ConfigEntry;
 import dev.seedlog.base.config.ConfigException;
+import dev.seedlog.cli.ConfigProviders;
 import dev.seedlog.cli.PropertiesFile;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -81,7 +82,8 @@ final class ConnectionOptions {
         Map<String, ConfigEntry> properties = new LinkedHashMap<>();
         String named = file != null ? file.toString() : environment.getOrDefault(FILE_VARIABLE, "");
         if (!named.isEmpty()) {
-            read(Path.of(named)).forEach(entry -> properties.put(entry.name(), entry));
+            ConfigProviders.resolve(read(Path.of(named)), environment)
+                    .forEach(entry -> properties.put(entry.name(), entry));
         }
         overrides.forEach((key, value) -> {
             // A file is shared with other clients, but a key on the command line is meant for this one.

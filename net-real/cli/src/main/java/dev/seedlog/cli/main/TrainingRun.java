@@ -1,17 +1,28 @@
 package dev.seedlog.cli.main;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.seedlog.base.HostPort;
 import dev.seedlog.cli.ExitStatus;
+import dev.seedlog.cli.SeedlogCommand;
+import dev.seedlog.cli.StartCommand;
+import java.io.ByteArrayInputStream;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
 /**
- * The run whose loaded classes {@code bin/seedlog} has the JVM archive. It starts a node, which serves a client and
- * stops.
+ * The run whose loaded classes {@code bin/seedlog} has the JVM archive. It starts a node, which serves the everyday
+ * commands and stops.
  */
 public final class TrainingRun {
 
     /** A user waits for this run, and the command works without its archive. */
     private static final long TIMEOUT_SECONDS = 30;
+    private static final List<String> CLIENTS = List.of("topic create t", "topic list", "produce t", "topic describe t",
+            "consume t --from -1h --until end --group g --json");
 
     private TrainingRun() {
     }
@@ -20,8 +31,21 @@ public final class TrainingRun {
     public static void main(String[] arguments) {
         CompletableFuture.delayedExecutor(TIMEOUT_SECONDS, TimeUnit.SECONDS)
                 .execute(() -> Runtime.getRuntime().halt(ExitStatus.FAILURE));
-        Main.main(new String[] {"start", "--stop-when-ready", "--dir", arguments[0],
-            "--override", "listeners=PLAINTEXT://localhost:0,CONTROLLER://localhost:0",
-            "--override", "offsets.topic.num.partitions=1", "--override", "group.initial.rebalance.delay.ms=0"});
+        Map<String, Supplier<Object>> commands = Main.commands();
+        commands.put("start", () -> new StartCommand(TrainingRun::runClients));
+        System.exit(run(commands, "start", "--stop-when-ready", "--dir", arguments[0],
+                "--override", "listeners=PLAINTEXT://localhost:0,CONTROLLER://localhost:0",
+                "--override", "offsets.topic.num.partitions=1", "--override", "group.initial.rebalance.delay.ms=0"));
+    }
+
+    private static void runClients(HostPort bootstrap) {
+        System.setIn(new ByteArrayInputStream("key value\n".getBytes(UTF_8)));
+        for (String command : CLIENTS) {
+            run(Main.commands(), (command + " -b " + bootstrap).split(" "));
+        }
+    }
+
+    private static int run(Map<String, Supplier<Object>> commands, String... arguments) {
+        return SeedlogCommand.execute(SeedlogCommand.commandLine(commands, arguments), arguments);
     }
 }

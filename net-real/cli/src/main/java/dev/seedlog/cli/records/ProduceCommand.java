@@ -84,6 +84,11 @@ public final class ProduceCommand extends ClientCommand {
         if (Arrays.stream(Compression.values()).noneMatch(codec -> codec.configName().equals(compression))) {
             throw CommandFailure.usage("--compression must be one of " + String.join(", ", new CodecNames()));
         }
+        // The JVM replaces each byte of an argument that is no character in the locale.
+        if ((key + format + headers).indexOf('\uFFFD') >= 0) {
+            throw CommandFailure.usage("an option has bytes that are no text in this locale; set LC_ALL=C.UTF-8, or"
+                    + " pass keys and headers in the input");
+        }
         for (String header : headers) {
             if (header.indexOf('=') < 0) {
                 throw CommandFailure.usage("--header '" + header + "' is not KEY=VALUE");
