@@ -17,6 +17,8 @@ import java.io.PipedOutputStream;
 import java.io.SequenceInputStream;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -195,6 +197,27 @@ class RecordCommandsTest {
         cluster.awaitUntil(() -> !run.out().isEmpty());
         command().run("topic delete doomed").succeeds();
         run.fails(ExitStatus.FAILURE, "topic 'doomed' was deleted");
+    }
+
+    @Test
+    @Tag("slow")
+    void bothCommandsOutlastTheLeader() throws IOException {
+        try (SeedlogCluster three = SeedlogCluster.real().brokers(3).topic("orders", 1, 3).start()) {
+            String rest = IntStream.range(0, 50_000).mapToObj(number -> number + "\n").collect(Collectors.joining());
+            PipedOutputStream first = new PipedOutputStream();
+            CommandRun consumer = CommandRun.against(three.bootstrapServers()).start("consume orders -n 50001");
+            CommandRun producer = CommandRun.against(three.bootstrapServers())
+                    .input(new SequenceInputStream(new PipedInputStream(first),
+                            new ByteArrayInputStream(rest.getBytes(UTF_8))))
+                    .start("produce orders -o '%v\\n'");
+            first.write("first\n".getBytes(UTF_8));
+            first.flush();
+            three.awaitUntil(() -> !consumer.out().isEmpty());
+            first.close();
+            three.leaderOf("orders", 0).kill();
+            assertEquals("first\n" + rest, producer.succeeds());
+            assertEquals("first\n" + rest, consumer.succeeds());
+        }
     }
 
     @ParameterizedTest

@@ -31,6 +31,7 @@ final class ConnectionFailures implements ClientChannel.Observer {
     /** A broker has responded with metadata. From now on, lost connections are retried. */
     void onBootstrapped() {
         isBootstrapped = true;
+        failures.keySet().removeAll(everReady);
     }
 
     /** The connections that are failing now; empty if there are none. */

@@ -22,7 +22,7 @@ public final class TrainingRun {
     /** A user waits for this run, and the command works without its archive. */
     private static final long TIMEOUT_SECONDS = 30;
     private static final List<String> CLIENTS = List.of("topic create t", "topic list", "produce t", "topic describe t",
-            "consume t --from -1h --until end --group g --json");
+            "consume t --from -1h --until end --group g --json", "group describe g", "status");
 
     private TrainingRun() {
     }
