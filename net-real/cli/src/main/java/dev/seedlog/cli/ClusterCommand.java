@@ -120,8 +120,7 @@ public final class ClusterCommand implements Callable<Integer> {
         out.flush();
         ClusterSecurity security = secure ? ClusterSecurity.in(folder.resolve("security")) : null;
         LocalCluster cluster = new LocalCluster(ports, folder, NodeJvm.ofThisProcess(nodeMain), overrides,
-                new ClusterGreeting(out, folder, nodes, security == null ? List.of() : List.of("clients need "
-                        + security.clientProperties("admin") + " or " + security.clientProperties("alice"))));
+                new ClusterGreeting(out, folder, nodes, NextSteps.of(Launcher.command(), ports.address(1), security)));
         cluster.serveMetricsAt(metricsPort);
         if (security != null) {
             cluster.secureBy(security, firstBrokerPort);

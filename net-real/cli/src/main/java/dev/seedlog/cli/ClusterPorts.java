@@ -44,7 +44,7 @@ public record ClusterPorts(int nodes, int firstClient, int firstController, int 
     }
 
     /** Whether this process can listen on a port of the loopback address. */
-    public static boolean isFree(int port) {
+    static boolean isFree(int port) {
         try (ServerSocket socket = new ServerSocket()) {
             socket.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
             return true;

@@ -65,6 +65,18 @@ class ClusterCommandTest {
         assertEquals("node 2 is ready at b (pid 12)\nnode 1 is ready at a (pid 11)\nnext\n", out.toString());
     }
 
+    @Test
+    void theNextStepsAreValidCommands() throws IOException {
+        Files.createFile(folder.resolve("server.properties"));
+        List<String> lines = NextSteps.of("my tools/seedlog", "localhost:7000", ClusterSecurity.in(folder));
+        assertTrue(lines.containsAll(List.of("  export SEEDLOG_BOOTSTRAP_SERVER=localhost:7000",
+                "  export SEEDLOG_COMMAND_CONFIG=" + folder.resolve("admin.properties"))), lines.toString());
+        List<String[]> commands = lines.stream().map(line -> line.split("'my tools/seedlog' "))
+                .filter(parts -> parts.length == 2).map(parts -> parts[1].split(" ")).toList();
+        assertEquals(7, commands.size());
+        commands.forEach(words -> SeedlogCommand.commandLine(Main.commands(), words).parseArgs(words));
+    }
+
     /** Returns the error of a command that is rejected before it writes anything. */
     private String reject(String arguments) {
         Path cluster = folder.resolve("cluster");

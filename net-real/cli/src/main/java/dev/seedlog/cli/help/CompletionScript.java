@@ -65,7 +65,7 @@ public final class CompletionScript {
                 %s                *) %s ;;
                             esac
                             ;;
-                """.formatted(quoted(command.qualifiedName()),
+                """.formatted(ShellWord.of(command.qualifiedName()),
                 array(Syntax.subcommands(command).stream()
                         .map(each -> entry(each.name(), each.usageMessage().description())).toList()),
                 array(choices), values, values(Syntax.arguments(command)));
@@ -89,10 +89,6 @@ public final class CompletionScript {
     }
 
     private static String array(List<String> words) {
-        return words.stream().map(CompletionScript::quoted).collect(Collectors.joining(" ", "(", ")"));
-    }
-
-    private static String quoted(String word) {
-        return "'" + word.replace("'", "'\\''") + "'";
+        return words.stream().map(ShellWord::of).collect(Collectors.joining(" ", "(", ")"));
     }
 }

@@ -11,8 +11,8 @@ import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
 
 /**
- * The help of a command, 80 columns wide. Lines break at blanks only; picocli would also break names such as
- * {@code log.dirs} at their dots. Each string of a description is a paragraph, and one that begins with a blank is an
+ * The help of a command, 80 columns wide. Lines break at blanks only, never within a name such as
+ * {@code log.dirs}. Each string of a description is a paragraph, and one that begins with a blank is an
  * example, which is printed as it is.
  */
 public final class HelpPage {
