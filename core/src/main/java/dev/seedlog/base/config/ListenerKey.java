@@ -65,7 +65,7 @@ public record ListenerKey(String listener, @Nullable String mechanism, ConfigKey
     }
 
     /** Whether the override has an effect if the key is implemented and the listener exists. */
-    boolean hasEffect() {
+    public boolean hasEffect() {
         if (mechanism == null) {
             return key.name().startsWith("ssl.") || key.name().startsWith("sasl.")
                     || OF_LISTENERS.contains(key.name());

@@ -14,7 +14,7 @@ import java.util.Optional;
 import org.pcollections.TreePMap;
 
 /** Validates dynamic broker configurations (KIP-226). */
-final class DynamicBrokerKeys {
+public final class DynamicBrokerKeys {
 
     /** Keys of listeners for TLS keys and certificates. */
     private static final List<String> OF_LISTENERS = List.of("ssl.keystore.", "ssl.truststore.", "ssl.key.password");
@@ -69,6 +69,12 @@ final class DynamicBrokerKeys {
         }
         reject("Cannot update these configs dynamically; change them in the broker's own configuration and restart it",
                 changed.stream().map(ConfigEntry::name).filter(DynamicBrokerKeys::needsRestart).toList());
+    }
+
+    /** Whether a broker accepts and follows a change of this name, which can have the prefix of a listener. */
+    public static boolean canChange(String name) {
+        return isDynamic(name) && !needsRestart(name) && OF_LISTENERS.stream().noneMatch(name::startsWith)
+                && ListenerKey.parse(name).map(ListenerKey::hasEffect).orElse(true);
     }
 
     /** The key of a name, also of one with the prefix of a listener. */
