@@ -5,7 +5,7 @@
 # or reordered. Its group commits half-way, and continues at this position after another kill. At last it copies records
 # exactly once, in transactions, through a kill.
 #
-#   ci/clients.sh                 all clients
+#   ci/clients.sh                 all clients except those of ci/failover.sh, Debezium and Flink
 #   ci/clients.sh kcat kafkajs    only these clients; each can have one of the suffixes below
 #   SEEDLOG_CI_TARGET=kafka       uses Apache Kafka: a client that fails there, too, shows no bug of Seedlog
 #
@@ -31,6 +31,8 @@ ALL=(kafka-clients-4-secure kafka-clients-4-on-3-shards kafka-clients-3-apart kc
 ON_CLUSTER=(kafka-clients-4-on-3-nodes kcat-on-3-nodes librdkafka-2-on-3-nodes-apart kafkajs-on-3-nodes
     kafka-verifiable-on-3-nodes kafka-cluster-tools-on-3-nodes kafka-streams-on-3-nodes
     kafka-streams-at-least-once-on-3-nodes)
+# Only ci/full names these, because they download a lot.
+ON_REQUEST=(debezium-on-3-nodes flink-on-3-nodes)
 CLIENT_SECONDS=${CLIENT_SECONDS:-600}
 LIBRDKAFKA_PACKAGE=1.11.1
 java=${JAVA_HOME:+$JAVA_HOME/bin/}java
@@ -242,7 +244,7 @@ run_kafka-tools() { run_tools scenario.sh; }
 
 run_kafka-transactions() { run_tools transactions.sh; }
 
-# run_connect SCRIPT: runs a script of ci/clients/kafka-connect
+# run_connect SCRIPT: runs a script of ci/clients that starts Kafka Connect
 run_connect() {
     local class_path tools
     need_package curl
@@ -250,12 +252,27 @@ run_connect() {
     tools=$class_path
     class_path_of kafka-connect
     TOOLS_JAVA="$java ${short_lived[*]}" TOOLS_CLASSPATH=$class_path TOOLS_CONSUMER=$tools \
-        "ci/clients/kafka-connect/$1" "$bootstrap" "$node"
+        "ci/clients/$1" "$bootstrap" "$node"
 }
 
-run_kafka-connect() { run_connect scenario.sh; }
+run_kafka-connect() { run_connect kafka-connect/scenario.sh; }
 
-run_kafka-mirror() { run_connect mirror.sh; }
+run_kafka-mirror() { run_connect kafka-connect/mirror.sh; }
+
+run_debezium() {
+    local class_path
+    need_package postgresql
+    class_path_of debezium
+    DEBEZIUM_CLASSPATH=$class_path run_connect debezium/scenario.sh
+}
+
+run_flink() {
+    local class_path classes=$work/classes-flink
+    class_path_of flink
+    "${java}c" -proc:none -d "$classes" -cp "$class_path" ci/clients/java/{Node,Check}.java ci/clients/flink/*.java
+    "$java" "${short_lived[@]}" -Xmx512m "-Djava.io.tmpdir=$work" "-Dorg.slf4j.simpleLogger.logFile=$node/client" \
+        -cp "$classes:$class_path" FlinkClient "$bootstrap" "$node"
+}
 
 run_kafka-verifiable() { run_tools verifiable.sh; }
 
@@ -336,7 +353,7 @@ main() {
     [[ ${clients[0]} != --on-cluster ]] || clients=("${ON_CLUSTER[@]}")
     for client in "${clients[@]}"; do
         declare -F "run_$(scenario_of "$client")" >/dev/null \
-            || fail "there is no client '$client'; there are: ${ALL[*]} ${ON_CLUSTER[*]}"
+            || fail "there is no client '$client'; there are: ${ALL[*]} ${ON_CLUSTER[*]} ${ON_REQUEST[*]}"
     done
     if [[ ${SEEDLOG_CI_TARGET:-seedlog} == kafka ]]; then
         local class_path

@@ -1,64 +1,14 @@
 #!/usr/bin/env bash
 # Kafka Connect in distributed mode, with its file connectors and exactly-once sources. The lines of a file become
 # records, and these become lines of another file, while the node and the worker are killed. Arguments: bootstrap
-# address, folder of the node. TOOLS_JAVA is the command of Java, TOOLS_CLASSPATH has Connect, TOOLS_CONSUMER is the
-# class path of Kafka's tools.
+# address, folder of the node. worker.sh describes the environment.
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 bootstrap=$1 folder=$2
-# shellcheck source=ci/clients/lines.sh
-source ci/clients/lines.sh
-# shellcheck source=ci/lib/node.sh
-source ci/lib/node.sh
-read -r -a java <<<"$TOOLS_JAVA"
+# shellcheck source=ci/clients/kafka-connect/worker.sh
+source ci/clients/kafka-connect/worker.sh
 readonly MANY=400 PATIENCE=90
-worker='' rest=''
 trap 'kill -KILL $worker 2>/dev/null || true; rm -rf "$scratch"' EXIT
-
-start_worker() {
-    node_take_port
-    rest=http://localhost:$port
-    cat >"$scratch/worker.properties" <<END
-bootstrap.servers=$bootstrap
-group.id=connect
-key.converter=org.apache.kafka.connect.storage.StringConverter
-value.converter=org.apache.kafka.connect.storage.StringConverter
-config.storage.topic=connect-configs
-offset.storage.topic=connect-offsets
-offset.storage.partitions=3
-status.storage.topic=connect-status
-config.storage.replication.factor=-1
-offset.storage.replication.factor=-1
-status.storage.replication.factor=-1
-exactly.once.source.support=enabled
-scheduled.rebalance.max.delay.ms=0
-offset.flush.interval.ms=1000
-session.timeout.ms=6000
-heartbeat.interval.ms=1000
-reconnect.backoff.max.ms=200
-plugin.discovery=service_load
-listeners=http://localhost:$port
-END
-    "${java[@]}" "-Dorg.slf4j.simpleLogger.logFile=$folder/client" -cp "$TOOLS_CLASSPATH" \
-        org.apache.kafka.connect.cli.ConnectDistributed "$scratch/worker.properties" >>"$folder/worker" 2>&1 &
-    worker=$!
-}
-
-kill_worker() {
-    kill -KILL "$worker"
-    wait "$worker" 2>/dev/null || true
-}
-
-# connector NAME JSON: creates a connector, as soon as the worker accepts it
-connector() {
-    local deadline=$((SECONDS + PATIENCE))
-    until curl --silent --fail --max-time 20 --request PUT --header 'Content-Type: application/json' --data "$2" \
-        "$rest/connectors/$1/config" >"$scratch/response" 2>&1; do
-        ((SECONDS < deadline)) || fail "connector $1: $(curl --silent --max-time 20 --request PUT \
-            --header 'Content-Type: application/json' --data "$2" "$rest/connectors/$1/config" 2>&1 | cut -c 1-500)"
-        sleep 0.5
-    done
-}
 
 # The lines are written in small portions, because all lines that the connector reads at once are one transaction.
 written=0
@@ -93,12 +43,8 @@ kill_worker
 write_lines
 start_worker
 await_all
-"${java[@]}" "-Dorg.slf4j.simpleLogger.logFile=$folder/client" -cp "$TOOLS_CONSUMER" \
-    org.apache.kafka.tools.consumer.ConsoleConsumer --bootstrap-server "$bootstrap" --topic lines --from-beginning \
-    --isolation-level read_committed --timeout-ms 10000 2>>"$folder/client" | sort -n >"$scratch/records"
+read_committed lines --timeout-ms 10000 | sort -n >"$scratch/records"
 seq "$written" | cmp - "$scratch/records" || fail "the records are not the lines, each once"
-kill -TERM "$worker"
-wait "$worker" || true
-worker=
+stop_worker
 done_with "Kafka Connect made $written lines records exactly once, and those lines again, through kills of node and worker"
 echo "PASS kafka-connect"
