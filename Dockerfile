@@ -2,7 +2,7 @@
 # specs/guides/containers.md describes it. Without access to base images, ci/oci-image supplies the first stage's files.
 ARG FILES=build
 
-FROM eclipse-temurin:25-jdk AS build
+FROM eclipse-temurin:25-jdk-noble AS build
 RUN apt-get update && apt-get install --yes --no-install-recommends busybox curl git
 WORKDIR /sources
 COPY . .

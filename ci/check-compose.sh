@@ -38,7 +38,8 @@ build_prometheus() {
     mkdir "$work/prometheus"
     cp "$(command -v prometheus)" "$work/prometheus/"
     printf '%s\n' "FROM $IMAGE" 'COPY prometheus /usr/bin/' \
-        'CMD ["prometheus", "--config.file=/etc/prometheus/prometheus.yml"]' >"$work/prometheus/Dockerfile"
+        'CMD ["prometheus", "--config.file=/etc/prometheus/prometheus.yml", "--storage.tsdb.path=/tmp/data"]' \
+        >"$work/prometheus/Dockerfile"
     podman build --quiet --pull-never --layers=false --tag "$PROMETHEUS_IMAGE" "$work/prometheus" >/dev/null
 }
 

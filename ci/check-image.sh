@@ -62,6 +62,25 @@ no_variables() {
     [[ $(records) == hello ]] || fail "the record did not survive the restart"
 }
 
+# Prints the time from the start of the container to the first acknowledged record, and the node's CPU time until then.
+first_record() {
+    local producer started ticks
+    remove
+    podman create --name $node --publish 127.0.0.1:9092:9092 $IMAGE >/dev/null
+    {
+        until echo hello | client -P -t orders -X reconnect.backoff.ms=10 -X reconnect.backoff.max.ms=10 -X retry.backoff.ms=10 \
+            -X topic.metadata.refresh.fast.interval.ms=10 -X message.timeout.ms=30000 2>/dev/null; do sleep 0.01; done
+        date +%s%3N >"$work/acknowledged"
+    } &
+    producer=$!
+    podman start $node >/dev/null
+    (await_ready $node) || { kill $producer; exit 1; }
+    wait $producer
+    started=$(date -d "$(podman inspect --format '{{json .State.StartedAt}}' $node | tr -d '"')" +%s%3N)
+    ticks=$(podman exec $node awk '{ print $14 + $15 }' /proc/1/stat)
+    echo "first record after $(($(<"$work/acknowledged") - started)) ms, and at most $((ticks * 10)) ms of CPU time"
+}
+
 # A read-only root, another user id and 128 MB of memory.
 # With AOTMode=on, a JVM that cannot use the cache does not start.
 restricted() {
@@ -133,7 +152,8 @@ taken_port() {
 }
 
 checks=("$@")
-(($# > 0)) || checks=(size no_variables restricted apache_variables bitnami_variables bad_volumes full_volume taken_port)
+(($# > 0)) || checks=(size no_variables first_record restricted apache_variables bitnami_variables bad_volumes full_volume
+    taken_port)
 for name in "${checks[@]}"; do
     $name
     echo "ok: $name"
