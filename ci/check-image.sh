@@ -110,7 +110,7 @@ apache_variables() {
         --env KAFKA_SSL_KEY_CREDENTIALS=password
     round_trip -X security.protocol=SSL -X "ssl.ca.location=$work/certificate"
     has_logged $node 'Node 7 of cluster 4L6g3nShT-eMCtK--X86sw' || fail "the file or CLUSTER_ID was ignored"
-    podman exec $node bash -c ': </dev/tcp/localhost/9101' || fail "KAFKA_JMX_PORT is not open"
+    podman exec $node nc -z localhost 9101 || fail "KAFKA_JMX_PORT is not open"
 }
 
 bitnami_variables() {
