@@ -37,10 +37,13 @@ public final class AdminClient {
 
     /** Starts a call. */
     public <T> void call(AdminCall<T> call, AdminListener<T> listener) {
-        call(call, timeoutNanos, listener);
+        begin(new Open<>(call, listener, false, timeoutNanos), call);
     }
 
-    /** Starts a call with a time limit of its own. */
+    /**
+     * Starts a call with a time limit of its own. If the limit ends it early while its request is in flight, the
+     * connection is closed: responses come in order, so later calls would wait behind that request.
+     */
     public <T> void call(AdminCall<T> call, long limitNanos, AdminListener<T> listener) {
         begin(new Open<>(call, listener, false, limitNanos), call);
     }
@@ -101,6 +104,8 @@ public final class AdminClient {
         private final Backoff backoff;
         private final Timer retry;
         private final Timer deadline;
+        private final boolean expiresEarly;
+        private @Nullable ClientChannel sentOn;
         private boolean asking;
         private boolean certain = true;
         private boolean over;
@@ -109,6 +114,7 @@ public final class AdminClient {
             this.call = call;
             this.listener = listener;
             this.once = once;
+            this.expiresEarly = limitNanos < timeoutNanos;
             this.backoff = new Backoff(env.random().fork("admin backoff"), cluster.settings());
             this.retry = env.timers().create("admin retry", this::advance);
             this.deadline = env.timers().create("admin deadline", this::expire);
@@ -129,6 +135,7 @@ public final class AdminClient {
                 end(() -> listener.onFailed(ErrorCode.UNSUPPORTED_VERSION, null, certain));
                 return;
             }
+            sentOn = channel;
             asking = channel.send(call.api(), version, call.request(version), this);
             if (!asking) {
                 retry.startIn(backoff.next());
@@ -194,6 +201,9 @@ public final class AdminClient {
         private void expire() {
             boolean responded = !asking && certain;
             end(() -> listener.onFailed(ErrorCode.REQUEST_TIMED_OUT, null, responded));
+            if (expiresEarly && asking && sentOn != null) {
+                sentOn.reconnect();
+            }
         }
 
         private void end(Runnable callback) {

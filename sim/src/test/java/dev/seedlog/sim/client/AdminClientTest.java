@@ -3,6 +3,7 @@ package dev.seedlog.sim.client;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.base.Nanos;
@@ -11,6 +12,7 @@ import dev.seedlog.base.Uuid;
 import dev.seedlog.client.AdminCall;
 import dev.seedlog.client.AdminClient;
 import dev.seedlog.client.AdminListener;
+import dev.seedlog.client.ClusterClient;
 import dev.seedlog.client.ConfigCalls;
 import dev.seedlog.client.GroupCalls;
 import dev.seedlog.client.RecordCalls;
@@ -109,6 +111,23 @@ class AdminClientTest {
         cluster.stepUntil("the call ends", () -> lost.error != null);
         assertEquals(ErrorCode.REQUEST_TIMED_OUT, lost.error);
         assertFalse(lost.certain);
+    }
+
+    @Test
+    void aCallThatExpiresEarlyClosesTheConnectionThatItBlocks() {
+        ClusterClient[] shared = new ClusterClient[1];
+        TestClients.start(cluster, "admin", (env, client) -> {
+            shared[0] = client;
+            admin = new AdminClient(env, client, Nanos.ofSeconds(20));
+        });
+        cluster.runFor(Duration.ofSeconds(1));
+        cluster.node(1).pause();
+        Outcome<List<GroupCalls.Listed>> listed = new Outcome<>();
+        admin.call(GroupCalls.list(SimpleCall.ANY), Nanos.ofSeconds(1), listed);
+        cluster.runFor(Duration.ofSeconds(2));
+        assertEquals(ErrorCode.REQUEST_TIMED_OUT, listed.error);
+        assertNull(shared[0].anyChannel());
+        cluster.node(1).resume();
     }
 
     /** Seed 21002513: a controller had removed a voter and lost power. Then the broker forwarded the request again. */

@@ -74,6 +74,19 @@ class StatusCommandTest {
         }
     }
 
+    @Test
+    @Tag("slow")
+    void aBrokerWithoutAControllerIsUpInEachStatusOfAWatch() {
+        try (RealCluster cluster = SeedlogCluster.real().controllers(1).brokers(1).start()) {
+            cluster.activeController().kill();
+            CommandRun watch = CommandRun.against(cluster.bootstrapServers()).start("status --watch --json");
+            cluster.awaitUntil(() -> watch.out().lines().count() >= 2);
+            watch.interrupt().status();
+            watch.out().lines().forEach(line -> assertTrue(
+                    line.contains("\"problems\":[\"no active controller responds\"]"), line));
+        }
+    }
+
     private static OutputStream closedStream() {
         return new OutputStream() {
             @Override

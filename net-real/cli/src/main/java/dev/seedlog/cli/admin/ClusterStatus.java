@@ -64,7 +64,6 @@ final class ClusterStatus {
 
     private void collect(boolean listsAll) {
         List<ClusterCalls.Broker> brokers = listBrokers();
-        Pending<QuorumCalls.Quorum> quorum = session.start("describe the quorum", QuorumCalls.describe(), maxWait);
         // A broker that hangs is fenced only when its session expires, so each one is asked directly.
         Map<Integer, Pending<?>> probes = new TreeMap<>();
         brokers.stream().filter(broker -> !broker.isFenced()).forEach(broker -> probes.put(broker.id(), session
@@ -75,23 +74,22 @@ final class ClusterStatus {
                 metadata.topics().stream().flatMap(topic -> topic.partitions().stream()).toList();
 
         report.table("BROKERS", brokers(brokers, probes, partitions));
-        Object leader = addQuorum(quorum);
-        addUnhealthy(UnhealthyPartition.findAll(session, metadata), listsAll);
+        List<UnhealthyPartition> unhealthy = UnhealthyPartition.findAll(session, metadata);
+        // This request is last: without an active controller, it blocks its connection.
+        Object leader = addQuorum(session.start("describe the quorum", QuorumCalls.describe(), maxWait));
+        addUnhealthy(unhealthy, listsAll);
         report.field("CLUSTER", metadata.clusterId()).field("HEALTH", isHealthy() ? "healthy" : "unhealthy")
                 .field("PROBLEMS", new Cell(isHealthy() ? "none" : String.join("; ", problems), problems))
                 .field("ACTIVE CONTROLLER", leader).field("TOPICS", metadata.topics().size())
                 .field("PARTITIONS", partitions.size());
     }
 
-    /** The broker that the session prefers may hang. A metadata refresh makes it prefer another one. */
+    /** The first broker may hang. Its connection is then closed, so that a second call reaches another one. */
     private List<ClusterCalls.Broker> listBrokers() {
         AdminCall<List<ClusterCalls.Broker>> call = ClusterCalls.brokers(SimpleCall.ANY);
         Pending<List<ClusterCalls.Broker>> first = session.start("list the brokers", call, maxWait);
-        if (first.error() != ErrorCode.REQUEST_TIMED_OUT) {
-            return first.get();
-        }
-        session.execute(clients -> clients.cluster().requestMetadata());
-        return session.start("list the brokers", call, maxWait).get();
+        return first.error() != ErrorCode.REQUEST_TIMED_OUT ? first.get()
+                : session.start("list the brokers", call, maxWait).get();
     }
 
     private Table brokers(List<ClusterCalls.Broker> brokers, Map<Integer, Pending<?>> probes,

@@ -40,7 +40,7 @@ record UnhealthyPartition(String topic, MetadataResponsePartition state, Problem
         }
     }
 
-    /** The unhealthy partitions of a response, worst first. */
+    /** The unhealthy partitions of a response: the worst first, and among equals those of internal topics last. */
     static List<UnhealthyPartition> findAll(ClientSession session, MetadataResponse metadata) {
         List<MetadataResponseTopic> topics = metadata.topics().stream()
                 .filter(topic -> topic.partitions().stream().anyMatch(UnhealthyPartition::isUnhealthy)).toList();
@@ -59,7 +59,8 @@ record UnhealthyPartition(String topic, MetadataResponsePartition state, Problem
                 }
             }
         }
-        found.sort(Comparator.comparing(UnhealthyPartition::problem).thenComparing(UnhealthyPartition::topic)
+        found.sort(Comparator.comparing(UnhealthyPartition::problem)
+                .thenComparing(each -> each.topic().startsWith("__")).thenComparing(UnhealthyPartition::topic)
                 .thenComparingInt(each -> each.state().partitionIndex()));
         return found;
     }
