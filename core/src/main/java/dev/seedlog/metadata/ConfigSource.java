@@ -35,13 +35,14 @@ public enum ConfigSource {
         return Arrays.stream(values()).filter(source -> source.id == id).findFirst().orElse(null);
     }
 
-    /** The source in one word, for people. */
-    public String label() {
-        return label;
-    }
-
     /** The number in responses. */
     public byte id() {
         return id;
+    }
+
+    /** The source in one word, for people. */
+    @Override
+    public String toString() {
+        return label;
     }
 }

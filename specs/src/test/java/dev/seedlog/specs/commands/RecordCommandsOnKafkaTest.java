@@ -41,7 +41,7 @@ class RecordCommandsOnKafkaTest {
             assertEquals("b\naborted\n", run("consume orders -g readers --until end"));
             run("topic trim orders -p " + partition + " --before 1");
             assertEquals("b\n", run("consume orders -n 1"));
-            assertTrue(run("topic describe orders").contains("retention.ms  86400000  TOPIC"));
+            assertTrue(run("topic describe orders").contains("retention.ms  86400000  topic"));
             run("topic add-partitions orders -n 1");
             run("topic delete orders");
             assertTrue(kafka.alive());

@@ -58,7 +58,7 @@ class TopicCommandTest {
 
                 CONFIGS
                 KEY             VALUE           SOURCE
-                cleanup.policy  compact,delete  TOPIC
+                cleanup.policy  compact,delete  topic
 
                 PARTITIONS
                 PARTITION  LEADER  EPOCH  REPLICAS  ISR  START  END

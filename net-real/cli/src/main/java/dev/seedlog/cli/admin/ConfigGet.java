@@ -39,7 +39,7 @@ final class ConfigGet extends ClientCommand {
         for (String key : keys.isEmpty() ? configs.keys() : keys) {
             ConfigSource source = configs.source(key);
             if (!hidesDefaults || source != ConfigSource.DEFAULT) {
-                table.add(key, configs.value(key), source == null ? null : source.label());
+                table.add(key, configs.value(key), source);
             }
         }
         print(table);
