@@ -110,9 +110,10 @@ public final class AlterConfigsHandler {
             if (requireNonNull(timesAsked.get(resource)) > 1) {
                 throw new RejectedException(ErrorCode.INVALID_REQUEST, "Duplicate resource.");
             }
-            requireAlterable(resource);
+            requireValidName(resource);
             Map<String, String> changes = wanted.changes();
             validate(resource, changes);
+            requireExisting(resource);
             RecordList ofResource = new RecordList();
             changes.forEach((key, value) -> {
                 // Brokers reload files that a value refers to, such as key stores, even if the value is the same.
@@ -133,15 +134,17 @@ public final class AlterConfigsHandler {
         }
     }
 
-    private void requireAlterable(ConfigResource resource) {
+    private static void requireValidName(ConfigResource resource) {
         switch (resource.type()) {
             case ConfigResource.TOPIC -> {
-                if (image.topics().topic(resource.name()) == null) {
-                    throw new RejectedException(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION,
-                            "There is no topic '" + resource.name() + "'.");
+                String problem = TopicNames.problem(resource.name());
+                if (problem != null) {
+                    throw new RejectedException(
+                            resource.name().isEmpty() ? ErrorCode.INVALID_REQUEST : ErrorCode.INVALID_TOPIC_EXCEPTION,
+                            problem);
                 }
             }
-            case ConfigResource.BROKER -> requireNode(resource.name());
+            case ConfigResource.BROKER -> requireNodeId(resource.name());
             case ConfigResource.GROUP -> {
                 if (resource.name().isEmpty()) {
                     throw new RejectedException(ErrorCode.INVALID_REQUEST, "A group must be named.");
@@ -154,12 +157,12 @@ public final class AlterConfigsHandler {
             }
             case ConfigResource.BROKER_LOGGER -> throw new RejectedException(ErrorCode.INVALID_REQUEST,
                     "Log levels are altered at their broker.");
-            default -> throw new RejectedException(ErrorCode.UNSUPPORTED_VERSION,
+            default -> throw new RejectedException(ErrorCode.INVALID_REQUEST,
                     "Unknown resource type " + resource.type() + ".");
         }
     }
 
-    private void requireNode(String name) {
+    private static void requireNodeId(String name) {
         if (name.isEmpty()) {
             return;
         }
@@ -172,8 +175,19 @@ public final class AlterConfigsHandler {
         if (id < 0) {
             throw new RejectedException(ErrorCode.INVALID_REQUEST, "Broker " + name + " is negative.");
         }
-        if (image.cluster().broker(id) == null && image.cluster().controllers().get(id) == null) {
-            throw new RejectedException(ErrorCode.BROKER_ID_NOT_REGISTERED, "There is no node " + id + ".");
+    }
+
+    /** As in Kafka, a bad value is reported before a missing resource. */
+    private void requireExisting(ConfigResource resource) {
+        if (resource.type() == ConfigResource.TOPIC && image.topics().topic(resource.name()) == null) {
+            throw new RejectedException(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION,
+                    "There is no topic '" + resource.name() + "'.");
+        }
+        if (resource.type() == ConfigResource.BROKER && !resource.name().isEmpty()) {
+            int id = Integer.parseInt(resource.name());
+            if (image.cluster().broker(id) == null && image.cluster().controllers().get(id) == null) {
+                throw new RejectedException(ErrorCode.BROKER_ID_NOT_REGISTERED, "There is no node " + id + ".");
+            }
         }
     }
 
@@ -189,9 +203,7 @@ public final class AlterConfigsHandler {
                 throw new RejectedException(ErrorCode.INVALID_REQUEST,
                         operation + " of " + config.name() + " needs a value.");
             }
-            if (changes.containsKey(config.name())) {
-                throw new RejectedException(ErrorCode.INVALID_REQUEST, config.name() + " is there more than once.");
-            }
+            requireOnce(config.name(), changes);
             changes.put(config.name(), changed(resource, config, operation));
         }
         return changes;
@@ -216,28 +228,35 @@ public final class AlterConfigsHandler {
     private Map<String, String> replacement(ConfigResource resource,
             List<AlterConfigsRequest.AlterableConfig> configs) {
         Map<String, String> changes = new TreeMap<>();
-        for (String key : image.configs().of(resource).keySet()) {
-            changes.put(key, null);
-        }
         for (AlterConfigsRequest.AlterableConfig config : configs) {
             if (config.value() == null) {
                 throw new RejectedException(ErrorCode.INVALID_REQUEST, config.name() + " needs a value.");
             }
+            requireOnce(config.name(), changes);
             changes.put(config.name(), config.value());
         }
+        for (String key : image.configs().of(resource).keySet()) {
+            changes.putIfAbsent(key, null);
+        }
         return changes;
+    }
+
+    private static void requireOnce(String key, Map<String, String> changes) {
+        if (changes.containsKey(key)) {
+            throw new RejectedException(ErrorCode.INVALID_REQUEST, key + " is there more than once.");
+        }
     }
 
     private void validate(ConfigResource resource, Map<String, String> changes) {
         TreePMap<String, String> before = image.configs().of(resource);
         TreePMap<String, String> after = before;
         for (Map.Entry<String, String> change : changes.entrySet()) {
-            requireOneMinIsr(resource, change.getKey(), change.getValue());
             requireCordonSupport(resource, change.getKey());
             after = change.getValue() == null ? after.minus(change.getKey())
                     : after.plus(change.getKey(), change.getValue());
         }
         schema.validate(resource, after, before);
+        changes.forEach((key, value) -> requireOneMinIsr(resource, key, value));
     }
 
     /**

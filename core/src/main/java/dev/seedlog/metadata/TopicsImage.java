@@ -1,5 +1,6 @@
 package dev.seedlog.metadata;
 
+import dev.seedlog.base.TopicPartition;
 import dev.seedlog.base.Uuid;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
@@ -24,6 +25,12 @@ public record TopicsImage(TreePMap<Uuid, TopicImage> byId, TreePMap<String, Uuid
     public @Nullable TopicImage topic(String name) {
         Uuid id = idByName.get(name);
         return id == null ? null : byId.get(id);
+    }
+
+    /** Whether a partition exists. */
+    public boolean contains(TopicPartition partition) {
+        TopicImage topic = topic(partition.topic());
+        return topic != null && topic.partition(partition.partition()) != null;
     }
 
     /** A partition. */

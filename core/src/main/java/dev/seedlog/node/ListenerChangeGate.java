@@ -69,7 +69,7 @@ final class ListenerChangeGate implements ControllerGateway {
                         .ifPresent(resource -> check(resource, replaced(resource, each.configs()))));
             }
         } catch (ConfigException | NetworkException e) {
-            reply.reject(new Rejection(ErrorCode.INVALID_CONFIG, e.getMessage()));
+            reply.reject(new Rejection(ErrorCode.INVALID_REQUEST, e.getMessage()));
             return;
         }
         controller.submit(call, version, request, timeoutMs, reply);

@@ -57,7 +57,9 @@ final class VoterChanges {
             return;
         }
         Voter known = state.voters().voter(request.voter().id());
-        if (known == null || !known.key().equals(request.voter())) {
+        if (!request.voter().isPresent() || request.voter().directoryId().isZero()) {
+            reject(requestId, ErrorCode.INVALID_REQUEST, "A voter has an id and a directory id.");
+        } else if (known == null || !known.key().equals(request.voter())) {
             reject(requestId, ErrorCode.VOTER_NOT_FOUND, "Node " + request.voter().id() + " with directory "
                     + request.voter().directoryId() + " is no voter.");
         } else if (state.voters().size() == 1) {

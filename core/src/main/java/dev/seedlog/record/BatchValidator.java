@@ -95,9 +95,10 @@ public final class BatchValidator {
 
     /** Moves the cursor to the batch, which must be the only one. */
     private boolean loneBatch(DirectBuffer buffer, int offset, int lengthBytes, short produceVersion) {
-        if (magicOf(buffer, offset, lengthBytes) != RecordBatch.MAGIC) {
-            return reject(BatchError.INVALID, "a batch of magic " + magicOf(buffer, offset, lengthBytes)
-                    + ", but only magic 2 is accepted");
+        int magic = magicOf(buffer, offset, lengthBytes);
+        // A magic that no format has is damage, which the cursor reports.
+        if (magic >= 0 && magic < RecordBatch.MAGIC) {
+            return reject(BatchError.INVALID, "a batch of magic " + magic + ", but only magic 2 is accepted");
         }
         BatchCursor.Step first = cursor.wrap(buffer, offset, lengthBytes).next();
         if (first == BatchCursor.Step.CORRUPT) {

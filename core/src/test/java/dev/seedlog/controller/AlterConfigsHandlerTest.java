@@ -87,13 +87,14 @@ class AlterConfigsHandlerTest {
     void theResourceMustExist() {
         AlterableConfig some = op("retention.ms", SET, "1");
         assertEquals(List.of(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION), alter(of(ConfigResource.topic("nothing"), some)));
+        assertEquals(List.of(ErrorCode.INVALID_TOPIC_EXCEPTION), alter(of(ConfigResource.topic("a b"), some)));
         assertEquals(List.of(ErrorCode.BROKER_ID_NOT_REGISTERED), alter(of(ConfigResource.broker(9), some)));
         assertEquals(List.of(ErrorCode.INVALID_REQUEST), alter(of(ConfigResource.broker(-1), some)));
         assertEquals(List.of(ErrorCode.INVALID_REQUEST), alter(resource(ConfigResource.BROKER, "x", some)));
         assertEquals(List.of(ErrorCode.INVALID_REQUEST), alter(resource(ConfigResource.GROUP, "", some)));
         assertEquals(List.of(ErrorCode.INVALID_REQUEST), alter(resource(ConfigResource.CLIENT_METRICS, "", some)));
         assertEquals(List.of(ErrorCode.INVALID_REQUEST), alter(resource(ConfigResource.BROKER_LOGGER, "0", some)));
-        assertEquals(List.of(ErrorCode.UNSUPPORTED_VERSION), alter(resource((byte) 77, "x", some)));
+        assertEquals(List.of(ErrorCode.INVALID_REQUEST), alter(resource((byte) 77, "x", some)));
         assertEquals(List.of(ErrorCode.NONE), alter(resource(ConfigResource.GROUP, "g", some)));
         assertEquals(List.of(ErrorCode.NONE), alter(of(ConfigResource.ALL_BROKERS, some)));
     }

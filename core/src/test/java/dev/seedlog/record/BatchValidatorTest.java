@@ -65,10 +65,16 @@ class BatchValidatorTest {
     }
 
     @ParameterizedTest
-    @ValueSource(bytes = {0, 1, 3})
-    void anotherMagicIsAnInvalidRecord(byte magic) {
+    @ValueSource(bytes = {0, 1})
+    void anOlderMagicIsAnInvalidRecord(byte magic) {
         BatchValidation result = validateChanged(buffer -> buffer.putByte(16, magic));
         assertEquals(ErrorCode.INVALID_RECORD, result.error().errorCode());
+    }
+
+    @ParameterizedTest
+    @ValueSource(bytes = {-1, 3})
+    void anUnknownMagicIsCorrupt(byte magic) {
+        assertEquals(BatchError.CORRUPT, validateChanged(buffer -> buffer.putByte(16, magic)).error());
     }
 
     @Test

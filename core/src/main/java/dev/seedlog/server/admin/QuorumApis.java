@@ -21,14 +21,19 @@ import dev.seedlog.server.quota.QuotaClass;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.WireMessage;
 import dev.seedlog.wire.message.BeginQuorumEpochRequest;
+import dev.seedlog.wire.message.BeginQuorumEpochResponse;
 import dev.seedlog.wire.message.BrokerHeartbeatRequest;
 import dev.seedlog.wire.message.EndQuorumEpochRequest;
+import dev.seedlog.wire.message.EndQuorumEpochResponse;
 import dev.seedlog.wire.message.EnvelopeRequest;
 import dev.seedlog.wire.message.EnvelopeResponse;
 import dev.seedlog.wire.message.FetchRequest;
 import dev.seedlog.wire.message.FetchSnapshotRequest;
+import dev.seedlog.wire.message.FetchSnapshotResponse;
 import dev.seedlog.wire.message.UpdateRaftVoterRequest;
+import dev.seedlog.wire.message.UpdateRaftVoterResponse;
 import dev.seedlog.wire.message.VoteRequest;
+import dev.seedlog.wire.message.VoteResponse;
 import java.util.function.BiConsumer;
 
 /** The rows of the APIs between the nodes of a cluster, on controller listeners. */
@@ -43,12 +48,16 @@ public final class QuorumApis {
 
     /** Adds the APIs of the replicas of the metadata log. */
     public void registerReplication(QuorumHandlers quorum) {
-        internal(Api.VOTE, VoteRequest::read).handledBy(quorum::vote);
-        internal(Api.BEGIN_QUORUM_EPOCH, BeginQuorumEpochRequest::read).handledBy(quorum::begin);
-        internal(Api.END_QUORUM_EPOCH, EndQuorumEpochRequest::read).handledBy(quorum::end);
+        internal(Api.VOTE, VoteRequest::read).failsWithErrorCode(VoteResponse::ofError).handledBy(quorum::vote);
+        internal(Api.BEGIN_QUORUM_EPOCH, BeginQuorumEpochRequest::read)
+                .failsWithErrorCode(BeginQuorumEpochResponse::ofError).handledBy(quorum::begin);
+        internal(Api.END_QUORUM_EPOCH, EndQuorumEpochRequest::read)
+                .failsWithErrorCode(EndQuorumEpochResponse::ofError).handledBy(quorum::end);
         internal(Api.FETCH, FetchRequest::read).failsWith(FetchHandler::failed).handledBy(quorum::fetch);
-        internal(Api.FETCH_SNAPSHOT, FetchSnapshotRequest::read).handledBy(quorum::fetchSnapshot);
-        internal(Api.UPDATE_RAFT_VOTER, UpdateRaftVoterRequest::read).handledBy(quorum::updateVoter);
+        internal(Api.FETCH_SNAPSHOT, FetchSnapshotRequest::read)
+                .failsWithErrorCode(FetchSnapshotResponse::ofError).handledBy(quorum::fetchSnapshot);
+        internal(Api.UPDATE_RAFT_VOTER, UpdateRaftVoterRequest::read)
+                .failsWithErrorCode(UpdateRaftVoterResponse::ofError).handledBy(quorum::updateVoter);
     }
 
     /**

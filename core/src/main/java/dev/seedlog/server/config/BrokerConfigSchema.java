@@ -55,7 +55,10 @@ public final class BrokerConfigSchema implements ConfigSchema {
                         + " are not served");
             }
         } catch (ConfigException e) {
-            throw new RejectedException(ErrorCode.INVALID_CONFIG, e.getMessage());
+            // Kafka's brokers check their own settings, and report every problem as an invalid request.
+            throw new RejectedException(
+                    resource.type() == ConfigResource.BROKER ? ErrorCode.INVALID_REQUEST : ErrorCode.INVALID_CONFIG,
+                    e.getMessage());
         }
         warnOfNoEffect(resource, after, before);
     }

@@ -58,7 +58,8 @@ public final class OffsetCommitHandler {
             respond.accept(sorted.respond(List.of()));
             return;
         }
-        coordinator.accept(request.toBuilder().topics(sorted.known).build(), context.guard(new Reply<>() {
+        OffsetCommitRequest existing = request.toBuilder().topics(sorted.known).build();
+        coordinator.accept(existing, context.guard(new Reply<>() {
             @Override
             public void respond(OffsetCommitResponse response) {
                 respond.accept(sorted.respond(response.topics()));
@@ -66,7 +67,7 @@ public final class OffsetCommitHandler {
 
             @Override
             public void reject(Rejection rejection) {
-                respond.accept(rejected(request, rejection.error()));
+                respond(rejected(existing, rejection.error()));
             }
         }));
     }

@@ -59,6 +59,10 @@ final class TxnOffsetCommitHandler {
     /** The first offsets of a transaction wait until its coordinator has added the group's partition. */
     private void verify(RequestContext context, TxnOffsetCommitRequest request, OffsetCommitRequest existing,
             Reply<OffsetCommitResponse> reply) {
+        if (request.groupId().isEmpty()) {
+            reply.reject(Rejection.of(ErrorCode.INVALID_GROUP_ID));
+            return;
+        }
         Replica replica = replicas.find(InternalTopics.CONSUMER_OFFSETS, coordinators.partitionFor(request.groupId()));
         if (replica == null || replica.unavailable() != ErrorCode.NONE) {
             reply.reject(Rejection.of(ErrorCode.NOT_COORDINATOR));

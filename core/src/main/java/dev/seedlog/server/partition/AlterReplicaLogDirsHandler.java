@@ -1,6 +1,7 @@
 package dev.seedlog.server.partition;
 
 import dev.seedlog.base.TopicPartition;
+import dev.seedlog.metadata.MetadataView;
 import dev.seedlog.replica.Replicas;
 import dev.seedlog.request.RequestContext;
 import dev.seedlog.wire.ErrorCode;
@@ -22,14 +23,23 @@ import java.util.function.Function;
 final class AlterReplicaLogDirsHandler {
 
     private final Replicas replicas;
+    private final MetadataView metadata;
 
-    AlterReplicaLogDirsHandler(Replicas replicas) {
+    AlterReplicaLogDirsHandler(Replicas replicas, MetadataView metadata) {
         this.replicas = replicas;
+        this.metadata = metadata;
     }
 
     void handle(RequestContext context, AlterReplicaLogDirsRequest request) {
-        context.respond(response(request, directory -> partition -> replicas.moves().move(partition,
-                replicas.find(partition.topic(), partition.partition()), directory.path())));
+        context.respond(response(request, directory -> partition -> move(partition, directory.path())));
+    }
+
+    /** The directory is noted for a replica that does not exist yet, whatever the error says. */
+    private ErrorCode move(TopicPartition partition, String path) {
+        ErrorCode error =
+                replicas.moves().move(partition, replicas.find(partition.topic(), partition.partition()), path);
+        boolean exists = metadata.image().topics().contains(partition);
+        return error == ErrorCode.REPLICA_NOT_AVAILABLE && !exists ? ErrorCode.UNKNOWN_TOPIC_OR_PARTITION : error;
     }
 
     /** The response that fails all of a request. */

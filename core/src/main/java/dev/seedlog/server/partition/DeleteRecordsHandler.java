@@ -53,13 +53,13 @@ public final class DeleteRecordsHandler {
 
     private PendingDelete.Part delete(PendingDelete pending, @Nullable Grant grant, String topic,
             DeleteRecordsRequest.DeleteRecordsPartition asked) {
-        if (InternalTopics.contains(topic)) {
-            return pending.addRejected(ErrorCode.INVALID_TOPIC_EXCEPTION);
-        }
         PartitionLookup.Result result = lookup.find(grant, Uuid.ZERO, topic, asked.partitionIndex());
         ErrorCode error = result.error();
         if (error != ErrorCode.NONE) {
             return pending.addRejected(error);
+        }
+        if (InternalTopics.contains(topic)) {
+            return pending.addRejected(ErrorCode.INVALID_TOPIC_EXCEPTION);
         }
         PartitionLeader leader = result.requireLeader();
         if (leader.log().config().compacts() && !leader.log().config().deletes()) {

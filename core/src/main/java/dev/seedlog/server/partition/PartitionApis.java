@@ -83,7 +83,7 @@ final class PartitionApis {
                         AlterReplicaLogDirsResponse.topicAccessors()))
                 .needs(AclOperation.ALTER, ResourceType.CLUSTER)
                 .failsWith(AlterReplicaLogDirsHandler::failed)
-                .handledBy(new AlterReplicaLogDirsHandler(shard.replicas())::handle);
+                .handledBy(new AlterReplicaLogDirsHandler(shard.replicas(), shard.metadata())::handle);
         apis.serve(Api.DESCRIBE_PRODUCERS, DescribeProducersRequest::read)
                 .ownedByShards(new TopicSplitter<>(DescribeProducersRequest.topicAccessors(),
                         DescribeProducersResponse.topicAccessors()))

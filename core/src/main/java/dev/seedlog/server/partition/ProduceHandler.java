@@ -86,6 +86,13 @@ final class ProduceHandler {
     private PendingProduce.@Nullable Part append(Response response, @Nullable Grant grant, @Nullable String name,
             ProduceRequest.TopicProduceData topic,
             ProduceRequest.PartitionProduceData partition) {
+        if (response.context.version() >= FIRST_VERSION_BY_ID && topic.topicId().isZero()) {
+            return response.pending.addRejected(ErrorCode.UNKNOWN_TOPIC_ID, null);
+        }
+        PartitionLookup.Result result = lookup.find(grant, topic.topicId(), topic.name(), partition.index());
+        if (result.error() != ErrorCode.NONE) {
+            return response.pending.addRejected(result.error(), null);
+        }
         if (response.acks == null) {
             return response.pending.addRejected(ErrorCode.INVALID_REQUIRED_ACKS, null);
         }
@@ -94,13 +101,6 @@ final class ProduceHandler {
                     "Cannot append to internal topic " + name + ". That needs "
                             + BrokerConfigKeys.SEEDLOG_INTERNAL_TOPICS_WRITABLE + "=true, the client id " + ADMIN_CLIENT
                             + " and ALTER on the cluster.");
-        }
-        if (response.context.version() >= FIRST_VERSION_BY_ID && topic.topicId().isZero()) {
-            return response.pending.addRejected(ErrorCode.UNKNOWN_TOPIC_ID, null);
-        }
-        PartitionLookup.Result result = lookup.find(grant, topic.topicId(), topic.name(), partition.index());
-        if (result.error() != ErrorCode.NONE) {
-            return response.pending.addRejected(result.error(), null);
         }
         Replica replica = requireNonNull(result.replica());
         BufferSlice records = partition.records() instanceof Payload.Bytes bytes ? bytes.slice() : BufferSlice.EMPTY;

@@ -78,7 +78,9 @@ final class SplitFilter<Q extends WireMessage, A extends WireMessage> implements
 
         @Override
         public int ofPartition(Uuid topicId, @Nullable String topic, int partition) {
-            return partOf(client.nameOf(topicId, topic));
+            String name = client.nameOf(topicId, topic);
+            // Producers send the zero id, and no name, if they do not know the id. The handler reports that.
+            return name != null && name.isEmpty() ? ALLOWED : partOf(name);
         }
 
         @Override

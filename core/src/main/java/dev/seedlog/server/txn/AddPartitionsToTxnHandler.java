@@ -2,11 +2,11 @@ package dev.seedlog.server.txn;
 
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.coordinator.CoordinatorRuntime;
+import dev.seedlog.coordinator.InternalTopics;
 import dev.seedlog.machine.ProducerIdAndEpoch;
 import dev.seedlog.machine.Rejection;
 import dev.seedlog.machine.Reply;
 import dev.seedlog.metadata.MetadataView;
-import dev.seedlog.metadata.TopicImage;
 import dev.seedlog.request.RequestContext;
 import dev.seedlog.server.service.ResultCollector;
 import dev.seedlog.txn.TransactionMachine;
@@ -28,13 +28,12 @@ import java.util.function.Function;
 /**
  * Handles AddPartitionsToTxn, versions 0 to 5. Until version 3, a client adds partitions to its transaction. Since
  * version 4, brokers send it for several transactions, to add partitions for their clients or to verify that they were
- * added (KIP-890). Version 2 added PRODUCER_FENCED (KIP-588), version 5 TRANSACTION_ABORTABLE.
+ * added (KIP-890). Version 2 added PRODUCER_FENCED (KIP-588).
  */
 public final class AddPartitionsToTxnHandler {
 
     private static final short FIRST_VERSION_WITH_FENCED = 2;
     private static final short FIRST_VERSION_OF_MANY = 4;
-    private static final short FIRST_VERSION_WITH_ABORTABLE = 5;
 
     private final CoordinatorRuntime<TransactionRecord, TransactionMachine> coordinators;
     private final MetadataView metadata;
@@ -71,31 +70,31 @@ public final class AddPartitionsToTxnHandler {
                 results.next(rejection -> result(transaction, partition -> TransactionErrors.known(rejection.error(),
                         context.version() >= FIRST_VERSION_WITH_FENCED)));
         List<TopicPartition> partitions = partitions(transaction);
-        if (transaction.transactionalId().isEmpty()) {
+        if (!partitions.stream().allMatch(partition -> errorOf(partition, context.version()) == ErrorCode.NONE)) {
+            // Adds either all partitions or none, because the client would have to abort a partial transaction.
+            reply.respond(result(transaction, partition -> {
+                ErrorCode error = errorOf(partition, context.version());
+                return error == ErrorCode.NONE ? ErrorCode.OPERATION_NOT_ATTEMPTED : error;
+            }));
+        } else if (transaction.transactionalId().isEmpty()) {
             reply.reject(Rejection.of(ErrorCode.INVALID_REQUEST));
         } else if (transaction.verifyOnly()) {
             verify(context, transaction, partitions, reply);
-        } else if (partitions.stream().allMatch(this::exists)) {
+        } else {
             ProducerIdAndEpoch producer = new ProducerIdAndEpoch(transaction.producerId(), transaction.producerEpoch());
             coordinators.submit(transaction.transactionalId(),
                     machine -> machine.add(transaction.transactionalId(), producer, partitions),
                     context.guard(responding(reply, error -> result(transaction, partition -> error))));
-        } else {
-            // Adds either all partitions or none, because the client would have to abort a partial transaction.
-            reply.respond(result(transaction, partition -> exists(partition) ? ErrorCode.OPERATION_NOT_ATTEMPTED
-                    : ErrorCode.UNKNOWN_TOPIC_OR_PARTITION));
         }
     }
 
     private void verify(RequestContext context, AddPartitionsToTxnTransaction transaction,
             List<TopicPartition> partitions, Reply<AddPartitionsToTxnResult> reply) {
-        ErrorCode notAdded = context.version() >= FIRST_VERSION_WITH_ABORTABLE
-                ? ErrorCode.TRANSACTION_ABORTABLE : ErrorCode.INVALID_TXN_STATE;
         ProducerIdAndEpoch producer = new ProducerIdAndEpoch(transaction.producerId(), transaction.producerEpoch());
         coordinators.submit(transaction.transactionalId(),
                 machine -> machine.verify(transaction.transactionalId(), producer, partitions),
                 context.guard(responding(reply, (SortedSet<TopicPartition> added) -> result(transaction,
-                        partition -> added.contains(partition) ? ErrorCode.NONE : notAdded))));
+                        partition -> added.contains(partition) ? ErrorCode.NONE : ErrorCode.TRANSACTION_ABORTABLE))));
     }
 
     private static <A> Reply<A> responding(Reply<AddPartitionsToTxnResult> reply,
@@ -113,9 +112,12 @@ public final class AddPartitionsToTxnHandler {
         };
     }
 
-    private boolean exists(TopicPartition partition) {
-        TopicImage topic = metadata.image().topics().topic(partition.topic());
-        return topic != null && topic.partition(partition.partition()) != null;
+    /** Why a partition cannot join a transaction. Only brokers add those of internal topics. */
+    private ErrorCode errorOf(TopicPartition partition, short version) {
+        if (version < FIRST_VERSION_OF_MANY && InternalTopics.contains(partition.topic())) {
+            return ErrorCode.TOPIC_AUTHORIZATION_FAILED;
+        }
+        return metadata.image().topics().contains(partition) ? ErrorCode.NONE : ErrorCode.UNKNOWN_TOPIC_OR_PARTITION;
     }
 
     private static List<TopicPartition> partitions(AddPartitionsToTxnTransaction transaction) {

@@ -31,7 +31,7 @@ class BrokerConfigSchemaTest {
         TreePMap<String, String> changed = NOTHING.plus("listeners", "PLAINTEXT://:9092,MORE://:9094");
         RejectedException rejected = assertThrows(RejectedException.class,
                 () -> schema.validate(ConfigResource.broker(1), changed, NOTHING));
-        assertEquals(ErrorCode.INVALID_CONFIG, rejected.rejection().error());
+        assertEquals(ErrorCode.INVALID_REQUEST, rejected.rejection().error());
         assertTrue(rejected.getMessage().contains("Cannot update these configs dynamically"), rejected.getMessage());
     }
 
@@ -70,7 +70,7 @@ class BrokerConfigSchemaTest {
     void brokerSettingsMustGiveValidTopicDefaults() {
         RejectedException rejected = assertThrows(RejectedException.class, () -> schema.validate(
                 ConfigResource.ALL_BROKERS, NOTHING.plus("log.flush.interval.ms", "-1"), NOTHING));
-        assertEquals(ErrorCode.INVALID_CONFIG, rejected.rejection().error());
+        assertEquals(ErrorCode.INVALID_REQUEST, rejected.rejection().error());
         assertTrue(rejected.getMessage().contains("flush.ms"), rejected.getMessage());
     }
 

@@ -95,7 +95,7 @@ class InternalTopicsTest {
                         IncrementalAlterConfigsRequest.AlterConfigsResource.builder().resourceType(BROKER)
                                 .resourceName(broker).configs(List.of(setting)).build()))
                         .build();
-                assertEquals(ErrorCode.INVALID_CONFIG.code(), cluster.node(2).call(Api.INCREMENTAL_ALTER_CONFIGS, 1,
+                assertEquals(ErrorCode.INVALID_REQUEST.code(), cluster.node(2).call(Api.INCREMENTAL_ALTER_CONFIGS, 1,
                         request, IncrementalAlterConfigsResponse::read).responses().get(0).errorCode());
             }
         }

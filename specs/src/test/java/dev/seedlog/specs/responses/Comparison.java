@@ -9,8 +9,11 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** Compares the differences of all responses with the listed ones. */
 final class Comparison {
@@ -30,16 +33,28 @@ final class Comparison {
     /** Sends requests to both clusters, in every version that both serve. */
     void askBoth(List<Request> requests, RespondingCluster kafka, RespondingCluster seedlog) throws Exception {
         for (Request request : requests) {
-            short[] ofKafka = kafka.versions(request);
-            short[] ofSeedlog = seedlog.versions(request);
-            assertTrue(ofKafka != null && ofSeedlog != null, "both serve " + request);
-            int highest = Math.min(request.highestVersion(), Math.min(ofKafka[1], ofSeedlog[1]));
-            for (int version = Math.max(request.lowestVersion(),
-                    Math.max(ofKafka[0], ofSeedlog[0])); version <= highest; version++) {
-                add(request, version, kafka.respond(request, (short) version),
-                        seedlog.respond(request, (short) version));
+            for (short version : versions(request, kafka, seedlog)) {
+                add(request, version, kafka.respond(request, version), seedlog.respond(request, version));
             }
         }
+    }
+
+    /** Sends each request to both clusters once, in the newest version that both serve. */
+    void askBothOnce(List<Request> requests, RespondingCluster kafka, RespondingCluster seedlog) throws Exception {
+        for (Request request : requests) {
+            short version = versions(request, kafka, seedlog).last();
+            add(request, version, kafka.respond(request, version), seedlog.respond(request, version));
+        }
+    }
+
+    private static NavigableSet<Short> versions(Request request, RespondingCluster kafka, RespondingCluster seedlog) {
+        short[] ofKafka = kafka.versions(request);
+        short[] ofSeedlog = seedlog.versions(request);
+        assertTrue(ofKafka != null && ofSeedlog != null, "both serve " + request);
+        int lowest = Math.max(request.lowestVersion(), Math.max(ofKafka[0], ofSeedlog[0]));
+        int highest = Math.min(request.highestVersion(), Math.min(ofKafka[1], ofSeedlog[1]));
+        return IntStream.rangeClosed(lowest, highest).mapToObj(version -> (short) version)
+                .collect(Collectors.toCollection(TreeSet::new));
     }
 
     private void add(Request request, int version, JsonNode kafka, JsonNode seedlog) {

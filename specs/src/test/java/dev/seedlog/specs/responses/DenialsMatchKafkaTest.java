@@ -19,8 +19,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Sends the requests of {@link ResponsesMatchKafkaTest} and more to Apache Kafka and Seedlog: first by a client without
- * permissions, then by one with some. The nodes and the client that prepares the clusters have another address, for
- * which everything is allowed.
+ * permissions, then by one with more and more. The nodes and the client that prepares the clusters have another
+ * address, for which everything is allowed.
  */
 @Tag("apache-kafka")
 @Tag("slow")
@@ -28,6 +28,15 @@ class DenialsMatchKafkaTest {
 
     private static final String NODES = "127.0.0.1";
     private static final String CLIENT = "127.0.0.2";
+    private static final List<AclBinding> TO_WRITE_AND_ALTER = List.of(
+            acl(ResourceType.TOPIC, "plain", CLIENT, AclOperation.WRITE),
+            acl(ResourceType.TOPIC, "orders", CLIENT, AclOperation.ALTER),
+            acl(ResourceType.TOPIC, "orders", CLIENT, AclOperation.ALTER_CONFIGS),
+            acl(ResourceType.TOPIC, "unknown", CLIENT, AclOperation.DELETE),
+            acl(ResourceType.TOPIC, "bad name", CLIENT, AclOperation.ALL),
+            acl(ResourceType.GROUP, "live", CLIENT, AclOperation.READ),
+            acl(ResourceType.GROUP, "unknown", CLIENT, AclOperation.DESCRIBE),
+            acl(ResourceType.TRANSACTIONAL_ID, "sample", CLIENT, AclOperation.WRITE));
 
     @TempDir
     private Path folder;
@@ -44,6 +53,7 @@ class DenialsMatchKafkaTest {
             }
             ofNodes.add(acl(ResourceType.CLUSTER, "kafka-cluster", NODES, AclOperation.ALL));
             askAfter(ofNodes, comparison, kafka, seedlog, "requests.tsv", "denied-requests.tsv");
+            comparison.askBothOnce(Request.of("invalid-requests.tsv"), kafka, seedlog);
             askAfter(List.of(acl(ResourceType.TOPIC, "orders", CLIENT, AclOperation.READ),
                     acl(ResourceType.TOPIC, "orders", CLIENT, AclOperation.DESCRIBE_CONFIGS),
                     acl(ResourceType.TOPIC, "new", CLIENT, AclOperation.CREATE),
@@ -52,6 +62,11 @@ class DenialsMatchKafkaTest {
                     acl(ResourceType.TRANSACTIONAL_ID, "transaction", CLIENT, AclOperation.WRITE),
                     acl(ResourceType.CLUSTER, "kafka-cluster", CLIENT, AclOperation.DESCRIBE)),
                     comparison, kafka, seedlog, "requests.tsv", "denied-requests.tsv");
+            comparison.askBothOnce(Request.of("invalid-requests.tsv"), kafka, seedlog);
+            askAfter(TO_WRITE_AND_ALTER, comparison, kafka, seedlog);
+            for (String file : List.of("requests.tsv", "denied-requests.tsv", "invalid-requests.tsv")) {
+                comparison.askBothOnce(Request.of(file), kafka, seedlog);
+            }
             askAfter(List.of(acl(ResourceType.CLUSTER, "kafka-cluster", CLIENT, AclOperation.ALTER)),
                     comparison, kafka, seedlog, "acl-requests.tsv");
             assertEquals("", comparison.notListed(), "not in specs/protocol/differences-of-denials.tsv");

@@ -19,8 +19,8 @@ import java.util.TreeSet;
 record Difference(String field, String kafka, String seedlog) {
 
     private static final List<String> IDENTIFYING = List.of("resourceName", "name", "topicName", "topic", "topicId",
-            "feature", "partitionIndex", "partitionId", "partition", "apiKey", "groupId", "key", "nodeId", "brokerId",
-            "logDir", "memberId", "replicaId", "entityType");
+            "feature", "partitionIndex", "partitionId", "partition", "index", "apiKey", "groupId", "key", "nodeId",
+            "brokerId", "user", "logDir", "memberId", "replicaId", "entityType");
 
     /** All differences of two responses. */
     static List<Difference> between(JsonNode kafka, JsonNode seedlog) {

@@ -42,6 +42,6 @@ record Request(boolean controller, ApiKeys api, int lowestVersion, int highestVe
         int highest = versions[versions.length - 1].isEmpty() ? Short.MAX_VALUE
                 : Integer.parseInt(versions[versions.length - 1]);
         return new Request(columns[0].equals("controller"), api, Integer.parseInt(versions[0]), highest, columns[3],
-                columns[4]);
+                InvalidValues.expand(columns[4]));
     }
 }

@@ -88,6 +88,8 @@ final class RespondingCluster implements AutoCloseable {
         }
         namesOfIds.put(metadata.get("clusterId").asText(), "$cluster");
         namesOfIds.put(directory.path().toString(), "$directory");
+        JsonNode live = broker.ask(ApiKeys.DESCRIBE_GROUPS, (short) 0, Request.JSON.readTree("{groups: ['live']}"));
+        namesOfIds.put(live.at("/groups/0/members/0/memberId").asText(), "$member");
         for (boolean ofController : List.of(false, true)) {
             JsonNode told = (ofController ? controller : broker).ask(ApiKeys.API_VERSIONS, (short) 0,
                     Request.JSON.readTree("{}"));

@@ -9,9 +9,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Sends the same requests to Apache Kafka and Seedlog, in every version that both serve, and compares the responses
- * field by field. Each difference is listed in {@code specs/protocol/differences.tsv} with its reason, and each listed
- * difference exists.
+ * Sends the same valid and invalid requests to Apache Kafka and Seedlog, in every version that both serve, and compares
+ * the responses field by field. Each difference is listed in {@code specs/protocol/differences.tsv} with its reason,
+ * and each listed difference exists.
  */
 @Tag("apache-kafka")
 @Tag("slow")
@@ -28,6 +28,7 @@ class ResponsesMatchKafkaTest {
                     CompletableFuture.runAsync(seedlog::begin)).get();
             Comparison comparison = new Comparison("differences.tsv");
             comparison.askBoth(Request.of("requests.tsv"), kafka, seedlog);
+            comparison.askBoth(Request.of("invalid-requests.tsv"), kafka, seedlog);
             assertEquals("", comparison.notListed(), "not in specs/protocol/differences.tsv");
             assertEquals("", comparison.notFound("differences.tsv"),
                     "in specs/protocol/differences.tsv, but no difference any more");

@@ -71,10 +71,12 @@ public final class DirectoryMover implements NodeProgram {
             if (leader != null && leader.nodeId() != ClusterView.NO_LEADER && random().nextInt(CORDON_ONE_IN) == 0) {
                 cordon(leader.nodeId(), directory);
             }
+            // The broker may not know a new partition yet, or its topic may be deleted.
             admin().call(PlacementCalls.moveToDirectory(partition, directory), new Expected<>(workload().recorder(),
                     "moving " + partition + " to " + directory,
-                    EnumSet.of(ErrorCode.UNSUPPORTED_VERSION, ErrorCode.INVALID_REPLICA_ASSIGNMENT), done -> {},
-                    (error, certain) -> {}));
+                    EnumSet.of(ErrorCode.UNSUPPORTED_VERSION, ErrorCode.INVALID_REPLICA_ASSIGNMENT,
+                            ErrorCode.UNKNOWN_TOPIC_OR_PARTITION),
+                    done -> {}, (error, certain) -> {}));
         }
 
         /** Cordons a directory; the first one uncordons all instead, so that the broker can always get replicas. */

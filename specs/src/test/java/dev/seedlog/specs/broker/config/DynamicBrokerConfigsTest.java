@@ -93,7 +93,7 @@ class DynamicBrokerConfigsTest extends SingleNodeTest {
                                 .builder().name(unknown).value("required").build()))
                         .build())).build(),
                 AlterConfigsResponse::read).responses().get(0);
-        assertEquals(ErrorCode.INVALID_CONFIG.code(), replaced.errorCode());
+        assertEquals(ErrorCode.INVALID_REQUEST.code(), replaced.errorCode());
     }
 
     @Test
@@ -159,7 +159,7 @@ class DynamicBrokerConfigsTest extends SingleNodeTest {
 
     private void assertRejected(String broker, String key, String value, String message) {
         IncrementalAlterConfigsResponse.AlterConfigsResourceResponse response = alter(broker, key, value, SET);
-        assertEquals(ErrorCode.INVALID_CONFIG.code(), response.errorCode());
+        assertEquals(ErrorCode.INVALID_REQUEST.code(), response.errorCode());
         assertTrue(response.errorMessage().contains(message), response.errorMessage());
     }
 

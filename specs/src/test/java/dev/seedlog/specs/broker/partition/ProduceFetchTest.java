@@ -95,6 +95,7 @@ class ProduceFetchTest extends SingleNodeTest {
 
     @Test
     void internalTopicsAreNotForProducers() {
+        cluster.coordinatorOf("g");
         assertEquals(ErrorCode.INVALID_TOPIC_EXCEPTION.code(),
                 DataPath.produce(client, "__consumer_offsets", 0, DataPath.batch(1)).errorCode());
     }

@@ -96,7 +96,7 @@ class DynamicLoginsTest extends SingleNodeTest {
         assertRejected(MECHANISMS, "SCRAM-SHA-256", "does not enable PLAIN");
         assertRejected(MECHANISMS, "PLAIN,OAUTHBEARER", "tokens without a signature are not accepted");
         // The list begins with the default, which is GSSAPI.
-        assertEquals(ErrorCode.INVALID_CONFIG.code(), alter(ConfigOperation.APPEND, MECHANISMS, "PLAIN").errorCode());
+        assertEquals(ErrorCode.INVALID_REQUEST.code(), alter(ConfigOperation.APPEND, MECHANISMS, "PLAIN").errorCode());
         assertTrue(logIn(node.connect(), "alice", "old"));
     }
 
@@ -124,7 +124,7 @@ class DynamicLoginsTest extends SingleNodeTest {
 
     private void assertRejected(String name, String value, String why) {
         AlterConfigsResourceResponse response = alter(ConfigOperation.SET, name, value);
-        assertEquals(ErrorCode.INVALID_CONFIG.code(), response.errorCode(), value);
+        assertEquals(ErrorCode.INVALID_REQUEST.code(), response.errorCode(), value);
         assertTrue(response.errorMessage().contains(why) && !response.errorMessage().contains("secret"),
                 response.errorMessage());
     }

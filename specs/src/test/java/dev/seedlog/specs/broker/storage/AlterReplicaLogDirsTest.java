@@ -180,8 +180,8 @@ class AlterReplicaLogDirsTest extends SingleNodeTest {
 
     @Test
     void aFutureReplicaIsCreatedInTheRequestedDirectory() {
-        assertEquals(ErrorCode.REPLICA_NOT_AVAILABLE, move("a", 0, SECOND));
-        assertEquals(ErrorCode.REPLICA_NOT_AVAILABLE, move("b", 0, SECOND));
+        assertEquals(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, move("a", 0, SECOND));
+        assertEquals(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, move("b", 0, SECOND));
         createTopic("a", 1);
         createTopic("b", 1);
         assertEquals(List.of(SECOND, SECOND), List.of(directoryOf("a"), directoryOf("b")));
@@ -191,7 +191,7 @@ class AlterReplicaLogDirsTest extends SingleNodeTest {
     void rejectsInvalidMoves() {
         createTopic("orders", 1);
         assertEquals(ErrorCode.LOG_DIR_NOT_FOUND, move("orders", 0, "/elsewhere"));
-        assertEquals(ErrorCode.REPLICA_NOT_AVAILABLE, move("orders", 1, FIRST));
+        assertEquals(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, move("orders", 1, FIRST));
         assertEquals(ErrorCode.INVALID_TOPIC_EXCEPTION, move("x".repeat(249), 0, FIRST));
         createTopic("other", 1);
         node.disk().faults().where(path -> path.startsWith(SECOND)).failWrites(1_000);

@@ -67,8 +67,8 @@ class CordonedDirectoriesTest extends SingleNodeTest {
 
     @Test
     void rejectsDirectoriesThatTheBrokerDoesNotHave() {
-        assertEquals(ErrorCode.INVALID_CONFIG, cordon("/data/third"));
-        assertEquals(ErrorCode.INVALID_CONFIG, cordon("*," + FIRST));
+        assertEquals(ErrorCode.INVALID_REQUEST, cordon("/data/third"));
+        assertEquals(ErrorCode.INVALID_REQUEST, cordon("*," + FIRST));
         assertThrows(ConfigException.class, node.config(KEY, "/data/third")::nodeConfig);
         node.config(KEY, null);
     }
