@@ -1,13 +1,10 @@
 package dev.seedlog.cli.admin;
 
-import dev.seedlog.cli.client.ClientCommand;
-import dev.seedlog.cli.client.ClientSession;
 import dev.seedlog.cli.client.Table;
 import dev.seedlog.metadata.ConfigSource;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -15,25 +12,16 @@ import picocli.CommandLine.Parameters;
 @Command(name = "get", description = {"Shows configurations, and where each value comes from.",
     "The sources, strongest first: topic, broker and cluster (set while the brokers run), static (the broker's"
             + " properties), default. For --cluster, only the keys that were set are listed."})
-final class ConfigGet extends ClientCommand {
+final class ConfigGet extends ConfigSubcommand {
 
     @Parameters(paramLabel = "KEY", description = "The keys to show. Default: all.")
     private List<String> keys = new ArrayList<>();
-
-    @Mixin
-    private ConfigOptions resource = new ConfigOptions();
 
     @Option(names = "--no-defaults", description = "Leaves out the keys that are not set anywhere.")
     private boolean hidesDefaults;
 
     @Override
-    protected void validate() {
-        resource.validate();
-    }
-
-    @Override
-    protected void run(ClientSession session) {
-        ResourceConfigs configs = resource.describe(session);
+    void run(ResourceConfigs configs) {
         configs.requireKnown(keys);
         Table table = new Table("KEY", "VALUE", "SOURCE");
         for (String key : keys.isEmpty() ? configs.keys() : keys) {

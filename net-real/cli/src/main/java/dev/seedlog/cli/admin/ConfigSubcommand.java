@@ -1,6 +1,7 @@
 package dev.seedlog.cli.admin;
 
 import dev.seedlog.base.HostPort;
+import dev.seedlog.cli.client.ClientCommand;
 import dev.seedlog.cli.client.ClientSession;
 import dev.seedlog.cli.client.CommandFailure;
 import dev.seedlog.cli.client.Topics;
@@ -13,8 +14,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** The options that name a resource with configurations. */
-final class ConfigOptions {
+/** A command about the configurations of the one resource that its options name. */
+abstract class ConfigSubcommand extends ClientCommand {
 
     @Option(names = {"-t", "--topic"}, paramLabel = "NAME", description = "A topic.")
     private @Nullable String topic;
@@ -25,19 +26,22 @@ final class ConfigOptions {
     @Option(names = "--cluster", description = "The default of all brokers.")
     private boolean cluster;
 
-    /**
-     * Checks the options.
-     *
-     * @throws CommandFailure unless they name one resource
-     */
-    void validate() {
+    @Override
+    protected final void validate() {
         if (Stream.of(topic != null, brokerId != null, cluster).filter(isSet -> isSet).count() != 1) {
             throw CommandFailure.usage("name one of --topic NAME, --broker ID and --cluster");
         }
     }
 
-    /** Fetches the configurations of the resource. */
-    ResourceConfigs describe(ClientSession session) {
+    @Override
+    protected final void run(ClientSession session) {
+        run(describe(session));
+    }
+
+    /** Does the work of the command. */
+    abstract void run(ResourceConfigs configs);
+
+    private ResourceConfigs describe(ClientSession session) {
         if (topic != null) {
             Topics.find(session, topic);
             return new ResourceConfigs(session, ConfigResource.topic(topic), "topic '" + topic + "'", SimpleCall.ANY,
