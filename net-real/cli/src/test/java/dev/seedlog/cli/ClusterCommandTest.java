@@ -25,15 +25,14 @@ class ClusterCommandTest {
     Path folder;
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
-            --nodes 0                          | --nodes 0: it must be between 1 and 100
-            --port 0                           | clients (0-2) are not between 1 and 65535; choose others with --port
-            --port 65000                       | (66000-66002) are not between 1 and 65535; choose others with --contr
-            --port 7000 --controller-port 7002 | controllers (7002-7004) overlap those for clients (7000-7002); choose
-            --port 7000 --metrics-port 7999    | metrics (7999-8001) overlap those for controllers (8000-8002); choose
-            --secure --broker-port 9090        | brokers (9090-9092) overlap those for clients (9092-9094); choose
-            --broker-port 7000                 | --broker-port needs --secure
-            """)
+    @CsvSource(delimiter = '|', value = {
+        "--nodes 0 | --nodes 0: it must be between 1 and 100",
+        "--port 0 | clients (0-2) are not between 1 and 65535; choose others with --port",
+        "--port 65000 | (66000-66002) are not between 1 and 65535; choose others with --contr",
+        "--port 7000 --controller-port 7002 | controllers (7002-7004) overlap those for clients (7000-7002); choose",
+        "--port 7000 --metrics-port 7999 | metrics (7999-8001) overlap those for controllers (8000-8002); choose",
+        "--secure --broker-port 9090 | brokers (9090-9092) overlap those for clients (9092-9094); choose",
+        "--broker-port 7000 | --broker-port needs --secure"})
     void rejectsUnusablePorts(String arguments, String error) {
         String printed = reject(arguments);
         assertTrue(printed.contains(error), printed);

@@ -29,15 +29,14 @@ class SeedlogCommandTest {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
-            strat                 | seedlog: there is no command 'strat'; did you mean 'start'? (
-            clus                  | seedlog: there is no command 'clus'; did you mean 'cluster'? (
-            topic lsit            | seedlog topic: there is no command 'lsit'; did you mean 'list'? (
-            help topic lsit       | seedlog topic: there is no command 'lsit'; did you mean 'list'? (
-            start --overide=a=b   | seedlog start: there is no option '--overide'; did you mean '--override'? (
-            start --stop-when     | seedlog start: there is no option '--stop-when' (
-            cluster 3             | seedlog cluster: the argument '3' is not expected (
-            """)
+    @CsvSource(delimiter = '|', quoteCharacter = '"', value = {
+        "strat | seedlog: there is no command 'strat'; did you mean 'start'? (",
+        "clus | seedlog: there is no command 'clus'; did you mean 'cluster'? (",
+        "topic lsit | seedlog topic: there is no command 'lsit'; did you mean 'list'? (",
+        "help topic lsit | seedlog topic: there is no command 'lsit'; did you mean 'list'? (",
+        "start --overide=a=b | seedlog start: there is no option '--overide'; did you mean '--override'? (",
+        "start --stop-when | seedlog start: there is no option '--stop-when' (",
+        "cluster 3 | seedlog cluster: the argument '3' is not expected ("})
     void suggestsWhatWasProbablyMeant(String arguments, String error) {
         assertEquals(ExitStatus.USAGE, execute(arguments.split(" ")));
         assertTrue(err.toString().startsWith(error), err.toString());
