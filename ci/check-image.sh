@@ -23,10 +23,14 @@ remove() { podman rm --force --volumes --time 0 $node &>/dev/null || true; }
 client() { timeout 60 kcat -b localhost:9092 -X broker.address.family=v4 "$@"; }
 records() { client -C -q -e -t orders "$@"; }
 
-# start OPTION...: runs the image with these options of podman, and waits until it is ready
-start() {
+# launch OPTION...: runs the image with these options of podman, in place of the previous container
+launch() {
     remove
     podman run --detach --name $node --publish 127.0.0.1:9092:9092 "$@" $IMAGE >/dev/null
+}
+
+start() {
+    launch "$@"
     await_ready $node
 }
 
@@ -64,21 +68,17 @@ no_variables() {
 
 # Prints the time from the start of the container to the first acknowledged record, and the node's CPU time until then.
 first_record() {
-    local producer started ticks
-    remove
-    podman create --name $node --publish 127.0.0.1:9092:9092 $IMAGE >/dev/null
-    {
-        until echo hello | client -P -t orders -X reconnect.backoff.ms=10 -X reconnect.backoff.max.ms=10 -X retry.backoff.ms=10 \
-            -X topic.metadata.refresh.fast.interval.ms=10 -X message.timeout.ms=30000 2>/dev/null; do sleep 0.01; done
-        date +%s%3N >"$work/acknowledged"
-    } &
-    producer=$!
-    podman start $node >/dev/null
-    (await_ready $node) || { kill $producer; exit 1; }
-    wait $producer
+    local started acknowledged ticks deadline=$((SECONDS + 120))
+    launch
+    until echo hello | client -P -t orders -X reconnect.backoff.ms=10 -X retry.backoff.ms=10 \
+        -X topic.metadata.refresh.fast.interval.ms=10 2>/dev/null; do
+        ((SECONDS < deadline)) || fail "no record was acknowledged: $(podman logs $node 2>&1)"
+        sleep 0.02
+    done
+    acknowledged=$(date +%s%3N)
     started=$(date -d "$(podman inspect --format '{{json .State.StartedAt}}' $node | tr -d '"')" +%s%3N)
     ticks=$(podman exec $node awk '{ print $14 + $15 }' /proc/1/stat)
-    echo "first record after $(($(<"$work/acknowledged") - started)) ms, and at most $((ticks * 10)) ms of CPU time"
+    echo "first record after $((acknowledged - started)) ms, and at most $((ticks * 10)) ms of CPU time"
 }
 
 # A read-only root, another user id and 128 MB of memory.

@@ -1,5 +1,5 @@
 /**
- * Implements {@link dev.seedlog.env} with the operating system. This package has the node, its event loops, clocks and
+ * Implements {@code dev.seedlog.env} with the operating system. This package has the node, its event loops, clocks and
  * random numbers. The packages below it have the network, the disk and the certificates.
  *
  * <p>{@link dev.seedlog.real.RealNode} starts a node with one thread for each shard, and further ones for flushes,

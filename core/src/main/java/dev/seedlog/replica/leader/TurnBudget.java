@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Limits the work that requests do in one turn of a shard, so that no request delays the others for long. Work is
- * counted in the units of {@link RecordWork}, and a slice is {@code seedlog.turn.max.work} of them.
+ * counted in the units of {@code RecordWork}, and a slice is {@code seedlog.turn.max.work} of them.
  *
  * <p>A step of a request, such as the validation of one batch, is attempted at once unless the turn has spent its
  * slice. An attempt is given up after a slice. The step then starts again and gets one slice in each turn. Only one
@@ -47,7 +47,7 @@ public final class TurnBudget {
         /** Attempts the next step with the shard's codecs. */
         Progress attempt();
 
-        /** Does a slice of the current step with {@link Codecs#second()}. */
+        /** Does a slice of the current step with {@code Codecs.second()}. */
         Progress slice();
     }
 
