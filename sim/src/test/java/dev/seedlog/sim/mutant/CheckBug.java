@@ -3,6 +3,8 @@ package dev.seedlog.sim.mutant;
 import dev.seedlog.replica.fetch.PlantedGrantBugs;
 import dev.seedlog.server.sasl.PlantedLoginBugs;
 import dev.seedlog.server.service.PlantedAccessBugs;
+import dev.seedlog.sim.draw.OptionalClient;
+import dev.seedlog.sim.draw.Plan;
 import dev.seedlog.sim.draw.SwarmDraw;
 
 /** Bugs that only one check finds, at least in some runs. */
@@ -203,9 +205,15 @@ enum CheckBug {
         this.bug = bug;
     }
 
-    /** Whether a seed's run can show it. Only some clusters replicate their partitions. */
+    /** Whether a seed's run can show it. Only some clusters have replicas, or ACLs and several controllers. */
     boolean mayShow(long seed) {
-        return this != UNKNOWN_EPOCH_SHARED || SwarmDraw.draw(seed).topology().replicas() > 1;
+        Plan plan = SwarmDraw.draw(seed);
+        return switch (this) {
+            case UNKNOWN_EPOCH_SHARED, FETCHED_EPOCH_UNTOLD -> plan.topology().replicas() > 1;
+            case ANY_CONTROLLER_CHECKS -> plan.topology().nodes().controllers().size() > 1
+                    && OptionalClient.of(plan).contains(OptionalClient.GUEST);
+            default -> true;
+        };
     }
 
     /** The only check that finds the bug, in some run. */

@@ -105,7 +105,7 @@ enum Mutant {
             Trait.ofQuorum(FaultKind.CONTROLLER_CHAIN, 600)),
     /** A quorum leader commits records of an earlier epoch by counting replicas (Raft 5.4.2). */
     EARLIER_EPOCH_COUNTED(ClusterBug.EARLIER_EPOCH_COUNTED.bug(),
-            new Trait(FaultKind.CONTROLLER_CHAIN, 1_000, "node-failed", "node-exit", "stale-position"));
+            new Trait(FaultKind.CONTROLLER_CHAIN, 1_000, "node-failed", "node-exit", "stale-position", "hot-loop"));
 
     /**
      * The expected effect of a bug.
