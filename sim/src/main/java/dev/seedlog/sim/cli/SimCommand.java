@@ -9,6 +9,7 @@ import dev.seedlog.cli.ExitStatus;
 import dev.seedlog.sim.draw.FaultKind;
 import dev.seedlog.sim.draw.RarePaths;
 import dev.seedlog.sim.draw.SwarmDraw;
+import dev.seedlog.sim.replay.Run;
 import dev.seedlog.sim.report.Report;
 import dev.seedlog.sim.report.ReportJson;
 import dev.seedlog.sim.report.SeedResult;
@@ -33,6 +34,7 @@ import java.util.function.Consumer;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -111,6 +113,9 @@ final class SimCommand implements Callable<Integer> {
 
     @Option(names = "--verify-determinism", description = "Runs one seed in 50 twice and compares the hashes.")
     private boolean verifyDeterminism;
+
+    @Mixin
+    private final PlanOptions plans = new PlanOptions();
 
     SimCommand() {
         this(null);
@@ -196,8 +201,12 @@ final class SimCommand implements Callable<Integer> {
             if (twice) {
                 first.add(result);
             }
-            if (!json && result.verdict() != Verdict.OK && all.bad().size() <= MAX_TOLD) {
+            if (!json && result.verdict() != Verdict.OK && all.bad().size() <= MAX_TOLD && !plans.shrinks()) {
                 explain(err, result);
+            }
+            if (plans.isGiven()) {
+                plans.apply(new Run(SwarmDraw.draw(result.seed()).without(without()), result), SeedRun::run,
+                        "seed-" + result.seed());
             }
         });
         int status = all.exitStatus();
@@ -258,8 +267,7 @@ final class SimCommand implements Callable<Integer> {
     }
 
     private static String line(SeedResult result) {
-        return "seed " + result.seed() + " " + result.verdict().word() + " "
-                + Report.seconds(result.virtualNanos()) + " " + result.events() + " " + result.trace().hex();
+        return "seed " + result.seed() + " " + Report.outcome(result);
     }
 
     private static String settings(SeedResult result) {
@@ -272,7 +280,7 @@ final class SimCommand implements Callable<Integer> {
         Report.print(err, result.violations(), result.timelines());
         err.println("  to run it again: bin/seedlog sim --seed " + result.seed()
                 + (withoutIds.isEmpty() ? "" : " --without " + String.join(",", withoutIds))
-                + (result.verdict() == Verdict.NONDETERMINISTIC ? " (twice)" : ""));
+                + (result.verdict() == Verdict.NONDETERMINISTIC ? " (twice)" : " (with --shrink for a short story)"));
         err.flush();
     }
 
@@ -316,6 +324,10 @@ final class SimCommand implements Callable<Integer> {
         if (!choice.single() && comparedFile != null) {
             throw usage("--compare-trace needs --seed");
         }
+        if (!choice.single() && plans.isGiven()) {
+            throw usage("--plan, --shrink and --java need --seed");
+        }
+        plans.validate();
         if (traceFile != null && comparedFile != null) {
             throw usage("--trace and --compare-trace exclude each other");
         }

@@ -11,13 +11,14 @@ import picocli.CommandLine;
 public final class SimMain {
 
     private static final String SIM = "sim";
+    private static final String REPLAY = "replay";
 
     private SimMain() {
     }
 
     /** Runs the command and exits with its status. */
     public static void main(String[] arguments) {
-        if (arguments.length > 0 && arguments[0].equals(SIM)) {
+        if (arguments.length > 0 && (arguments[0].equals(SIM) || arguments[0].equals(REPLAY))) {
             // Simulated nodes log each injected fault as an error, which would hide the results.
             LogOutput.offByDefault();
         }
@@ -29,6 +30,7 @@ public final class SimMain {
         Map<String, Supplier<Object>> commands = Main.commands();
         // A method reference would load the class of its command at once.
         commands.put(SIM, () -> new SimCommand());
+        commands.put(REPLAY, () -> new ReplayCommand());
         commands.put("storm", () -> new StormCommand());
         commands.put("workload", () -> new WorkloadCommand());
         commands.put("check", () -> new CheckCommand());

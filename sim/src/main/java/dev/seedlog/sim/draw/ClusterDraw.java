@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -50,6 +51,17 @@ final class ClusterDraw {
                 .get(random.nextInt(3)), 20 * MILLI, 1_000 * MILLI, Map.of());
         return operated && !drawn.isEmpty()
                 ? new ClusterPlan(client, meanPauseNanos, drawn, shape(topology), initialVersion) : null;
+    }
+
+    /** An operator for another topology, with the actions that are possible there; empty if none is. */
+    static Optional<ClusterPlan> fitted(ClusterPlan operator, SimTopology topology) {
+        EnumSet<ClusterAction> possible = possible(topology, operator.initialVersion());
+        if (topology.replicas() > 1) {
+            possible.add(ClusterAction.ELECT_UNCLEAN);
+        }
+        List<ClusterAction> actions = operator.actions().stream().filter(possible::contains).toList();
+        return actions.isEmpty() ? Optional.empty() : Optional.of(new ClusterPlan(operator.client(),
+                operator.meanPauseNanos(), actions, shape(topology), operator.initialVersion()));
     }
 
     /**

@@ -18,6 +18,15 @@ public sealed interface Fault {
     /** The probability 1, in thousandths. */
     int CERTAIN_PERMILLE = 1_000;
 
+    /**
+     * Reads a fault from its text.
+     *
+     * @throws IllegalArgumentException if the text is no fault; the message shows the expected form
+     */
+    static Fault parse(String text) {
+        return FaultParser.parse(text);
+    }
+
     /** The kind, whose id begins the fault's text. */
     FaultKind kind();
 
@@ -34,6 +43,10 @@ public sealed interface Fault {
 
         Timing(String text) {
             this.text = text;
+        }
+
+        String text() {
+            return text;
         }
     }
 
@@ -62,6 +75,18 @@ public sealed interface Fault {
         /** A fault that happens at once, in its variant 0. */
         public Scheduled(FaultKind kind, Target target, int atMs, int durationMs) {
             this(kind, target, atMs, durationMs, Timing.AT_ONCE, 0);
+        }
+
+        Scheduled hitting(Target other) {
+            return new Scheduled(kind, other, atMs, durationMs, timing, variant);
+        }
+
+        Scheduled at(int otherMs) {
+            return new Scheduled(kind, target, otherMs, durationMs, timing, variant);
+        }
+
+        Scheduled atOnce() {
+            return new Scheduled(kind, target, atMs, durationMs, Timing.AT_ONCE, variant);
         }
 
         @Override

@@ -53,6 +53,11 @@ public record Plan(
         return new Plan(topology, settings, workload, others, noiseSeed);
     }
 
+    /** This plan with other noise. */
+    public Plan withNoiseSeed(long other) {
+        return new Plan(topology, settings, workload, faults, other);
+    }
+
     /** This plan without the faults of some kinds. */
     public Plan without(Set<FaultKind> kinds) {
         return withFaults(faults.stream().filter(fault -> !kinds.contains(fault.kind())).toList());

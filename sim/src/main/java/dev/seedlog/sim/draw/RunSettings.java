@@ -51,6 +51,21 @@ public record RunSettings(
         return new RunSettings(more, features, world, durationNanos, beyondBudget);
     }
 
+    /** These settings with the default of a configuration. */
+    RunSettings without(String key) {
+        Map<String, String> fewer = new TreeMap<>(node);
+        fewer.remove(key);
+        return new RunSettings(fewer, features, world, durationNanos, beyondBudget);
+    }
+
+    RunSettings withWorld(SimOptions other) {
+        return new RunSettings(node, features, other, durationNanos, beyondBudget);
+    }
+
+    RunSettings withDurationNanos(long nanos) {
+        return new RunSettings(node, features, world, nanos, beyondBudget);
+    }
+
     /** These settings with other initial features. */
     public RunSettings withFeatures(ClusterFeatures others) {
         return new RunSettings(node, others, world, durationNanos, beyondBudget);

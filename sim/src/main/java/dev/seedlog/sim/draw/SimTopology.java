@@ -94,11 +94,7 @@ public record SimTopology(Topology nodes, int replicas, Map<String, String> repl
     private static SimTopology replicated(RandomSource random, Topology nodes) {
         boolean wanted = random.nextInt(100) < REPLICATED_PERCENT;
         int replicas = Math.min(nodes.brokers().size(), 2 + random.nextInt(2));
-        Map<String, String> settings = new TreeMap<>();
-        settings.put("default.replication.factor", String.valueOf(replicas));
-        settings.put("offsets.topic.replication.factor", String.valueOf(replicas));
-        settings.put("transaction.state.log.replication.factor", String.valueOf(replicas));
-        settings.put("transaction.state.log.min.isr", replicas > 2 ? "2" : "1");
+        Map<String, String> settings = replicationFactors(replicas);
         settings.put("min.insync.replicas", String.valueOf(1 + random.nextInt(2)));
         int lagMs = 1_000 * (2 + random.nextInt(20));
         settings.put("replica.lag.time.max.ms", String.valueOf(lagMs));
@@ -116,6 +112,25 @@ public record SimTopology(Topology nodes, int replicas, Map<String, String> repl
         }
         return wanted && replicas > 1 ? new SimTopology(nodes, replicas, settings)
                 : new SimTopology(nodes, 1, Map.of());
+    }
+
+    private static Map<String, String> replicationFactors(int replicas) {
+        Map<String, String> settings = new TreeMap<>();
+        settings.put("default.replication.factor", String.valueOf(replicas));
+        settings.put("offsets.topic.replication.factor", String.valueOf(replicas));
+        settings.put("transaction.state.log.replication.factor", String.valueOf(replicas));
+        settings.put("transaction.state.log.min.isr", replicas > 2 ? "2" : "1");
+        return settings;
+    }
+
+    /** The replication of this topology on other nodes, as far as their brokers allow. They have no racks. */
+    SimTopology on(Topology others) {
+        int fitting = Math.min(replicas, others.brokers().size());
+        Map<String, String> settings = new TreeMap<>(replication);
+        if (fitting < replicas) {
+            settings.putAll(replicationFactors(fitting));
+        }
+        return new SimTopology(others, fitting, settings);
     }
 
     /** Gives some clusters with several controllers dynamic voters. */

@@ -54,6 +54,12 @@ public final class Report {
                 .forEach(operation -> to.println("    " + cut(operation)));
     }
 
+    /** The verdict of a run, its virtual time, its number of events and the hash of its trace. */
+    public static String outcome(SeedResult result) {
+        return result.verdict().word() + " " + seconds(result.virtualNanos()) + " " + result.events() + " "
+                + result.trace().hex();
+    }
+
     /** Formats a time. */
     public static String seconds(long nanos) {
         return String.format(Locale.ROOT, "%.3fs", nanos / NANOS_PER_SECOND);

@@ -6,7 +6,10 @@ import dev.seedlog.client.ProducerSettings;
 import dev.seedlog.env.RandomSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -44,7 +47,12 @@ public record WorkloadPlan(List<TopicPlan> topics, List<ProducerPlan> producers,
 
     /** Adds an operator of the cluster. */
     public WorkloadPlan operatedBy(ClusterPlan operator) {
-        return new WorkloadPlan(topics, producers, consumers, members, admins, List.of(operator), transactions);
+        return withOperators(List.of(operator));
+    }
+
+    /** This plan with other operators. */
+    public WorkloadPlan withOperators(List<ClusterPlan> others) {
+        return new WorkloadPlan(topics, producers, consumers, members, admins, others, transactions);
     }
 
     /** Replaces acks=1 by acks=all, because with several replicas, acks=1 does not guarantee durability. */
@@ -120,6 +128,41 @@ public record WorkloadPlan(List<TopicPlan> topics, List<ProducerPlan> producers,
         return new WorkloadPlan(topics, without(id, producers, ProducerPlan::client),
                 without(id, consumers, ConsumerPlan::client), without(id, members, MemberPlan::client),
                 without(id, admins, AdminPlan::client), without(id, operators, ClusterPlan::client), rest);
+    }
+
+    /** Whether the plan creates this topic. */
+    public boolean hasTopic(String name) {
+        return topics.stream().anyMatch(topic -> topic.name().equals(name));
+    }
+
+    /** The topics that the plans of clients name. */
+    public Set<String> namedTopics() {
+        Set<String> names = new TreeSet<>();
+        producers.forEach(producer -> names.addAll(producer.topics()));
+        consumers.forEach(consumer -> names.addAll(consumer.topics()));
+        members.forEach(member -> names.addAll(member.topics()));
+        transactions.writers().forEach(writer -> names.add(writer.topic()));
+        transactions.pipelines().forEach(pipeline -> names.addAll(List.of(pipeline.input(), pipeline.output())));
+        transactions.lists().forEach(list -> names.add(list.topic()));
+        return names;
+    }
+
+    /** This plan without a topic that no client names. */
+    public WorkloadPlan withoutTopic(String name) {
+        return withTopics(all -> all.stream().filter(topic -> !topic.name().equals(name)).toList());
+    }
+
+    /** This plan with topics that begin with one partition. */
+    public WorkloadPlan withOnePartitionInEachTopic() {
+        return withTopics(all -> all.stream()
+                .map(topic -> new TopicPlan(topic.name(), 1, topic.configs(), topic.kind(), topic.replicas()))
+                .toList());
+    }
+
+    private WorkloadPlan withTopics(UnaryOperator<List<TopicPlan>> change) {
+        return new WorkloadPlan(change.apply(topics), producers, consumers, members, admins, operators,
+                new TransactionPlan(change.apply(transactions.topics()), transactions.writers(),
+                        transactions.pipelines(), transactions.lists(), transactions.consumers()));
     }
 
     private static <P> List<P> without(String id, List<P> plans, Function<P, ClientSettings> client) {

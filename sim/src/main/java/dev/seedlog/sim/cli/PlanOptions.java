@@ -1,0 +1,140 @@
+package dev.seedlog.sim.cli;
+
+import dev.seedlog.base.LateInit;
+import dev.seedlog.sim.draw.Plan;
+import dev.seedlog.sim.replay.JavaScenario;
+import dev.seedlog.sim.replay.PlanFile;
+import dev.seedlog.sim.replay.PlanSize;
+import dev.seedlog.sim.replay.Run;
+import dev.seedlog.sim.replay.Shrinker;
+import dev.seedlog.sim.replay.Story;
+import dev.seedlog.sim.report.SeedResult;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
+import javax.lang.model.SourceVersion;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/** The options of {@code sim} and {@code replay} that write the plan of a run, and shrink it. */
+final class PlanOptions {
+
+    private static final String JAVA = ".java";
+
+    @Spec(Spec.Target.MIXEE)
+    @LateInit
+    private CommandSpec spec;
+
+    @Option(names = "--plan", paramLabel = "FILE",
+            description = "Writes the plan of the run: nodes, settings, clients and faults. 'replay' runs it.")
+    private @Nullable Path planFile;
+
+    @Option(names = "--shrink", description = "Removes all from a failing run that its violation does not need, and "
+            + "prints the rest. The smallest plan so far is always in its file, also after Ctrl-C.")
+    private boolean shrink;
+
+    @Option(names = "--java", paramLabel = "FILE.java", description = "Writes the plan as a JUnit test.")
+    private @Nullable Path javaFile;
+
+    private @Nullable Run saved;
+
+    /** Whether one of the options is given. Each needs a single run. */
+    boolean isGiven() {
+        return planFile != null || shrink || javaFile != null;
+    }
+
+    /** Whether a failing run is shrunk. The report of the shrunk run then replaces its own. */
+    boolean shrinks() {
+        return shrink;
+    }
+
+    /** Rejects a wrong option before the run, so that a long one is not in vain. */
+    void validate() {
+        if (javaFile != null && !SourceVersion.isName(className(javaFile))) {
+            throw usage("--java " + javaFile + ": name the file after its class, such as LostWriteTest.java");
+        }
+        for (Path file : new @Nullable Path[] {planFile, javaFile}) {
+            if (file != null
+                    && (Files.isDirectory(file) || !Files.isWritable(file.toAbsolutePath().resolveSibling("")))) {
+                throw usage(file + " cannot be written");
+            }
+        }
+    }
+
+    /**
+     * Does what the options ask for.
+     *
+     * @param simulator runs smaller plans
+     * @param name the beginning of the file's name for a shrunk plan, without {@code --plan}
+     */
+    void apply(Run run, Function<Plan, SeedResult> simulator, String name) {
+        Run kept = run;
+        if (shrink && run.firstViolation().isEmpty()) {
+            spec.commandLine().getErr().println("There is nothing to shrink: the run has no violation.");
+        } else if (shrink) {
+            kept = shrink(run, simulator, planFile != null ? planFile : Path.of(name + ".shrunk.edn"));
+        }
+        if (planFile != null) {
+            save(kept, planFile);
+        }
+        if (javaFile != null) {
+            try {
+                Files.writeString(javaFile, JavaScenario.of(kept, className(javaFile)));
+            } catch (IOException e) {
+                throw usage(javaFile + " cannot be written (" + e + ")");
+            }
+        }
+    }
+
+    private Run shrink(Run failed, Function<Plan, SeedResult> simulator, Path file) {
+        PrintWriter err = spec.commandLine().getErr();
+        err.println("shrinking " + PlanSize.of(failed.plan()) + " into " + file);
+        err.flush();
+        int faults = failed.plan().faults().size();
+        AtomicReference<ProgressLine.Status> status = new AtomicReference<>(new ProgressLine.Status(0, ""));
+        Shrinker shrinker = new Shrinker(failed, simulator, (best, runs) -> {
+            save(best, file);
+            PlanSize size = PlanSize.of(best.plan());
+            // The number of runs is not known in advance, so the bar shows the faults that are gone.
+            status.set(new ProgressLine.Status(1 - size.faults() / (faults + 1.0), runs + " runs: " + size));
+            return true;
+        });
+        Run shrunk;
+        try (ProgressLine progress = ProgressLine.start(err, status::get)) {
+            shrunk = shrinker.shrink();
+        }
+        save(shrunk, file);
+        err.println("shrunk in " + shrinker.runs() + " runs to " + PlanSize.of(shrunk.plan()) + ":");
+        Story.print(err, shrunk);
+        err.println("  to run it again: bin/seedlog replay " + file);
+        err.flush();
+        return shrunk;
+    }
+
+    private void save(Run run, Path file) {
+        try {
+            if (run != saved) {
+                PlanFile.of(run).write(file);
+                saved = run;
+            }
+        } catch (IOException e) {
+            throw usage(file + " cannot be written (" + e + ")");
+        }
+    }
+
+    private static String className(Path file) {
+        String name = String.valueOf(file.getFileName());
+        return name.endsWith(JAVA) && name.indexOf('.') == name.length() - JAVA.length()
+                ? name.substring(0, name.indexOf('.')) : "";
+    }
+
+    private ParameterException usage(String what) {
+        return new ParameterException(spec.commandLine(), what);
+    }
+}

@@ -1,0 +1,93 @@
+package dev.seedlog.sim.draw;
+
+import dev.seedlog.base.Spelling;
+import dev.seedlog.sim.draw.Fault.Timing;
+import java.math.BigDecimal;
+import java.util.Arrays;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** Reads a {@link Fault} from its text. */
+final class FaultParser {
+
+    private static final String DECIMAL = "\\d{1,6}(?:\\.\\d{1,3})?";
+    private static final Pattern LASTING =
+            Pattern.compile("(?:(?<path>\\S+) )?with probability (?<probability>" + DECIMAL + ")");
+    private static final Pattern SCHEDULED = Pattern.compile("(?<target>.+) at (?<at>" + DECIMAL + ") s(?: for (?<for>"
+            + DECIMAL + ") s)?(?<timing> [a-z ]+)?(?:, variant (?<variant>-?\\d{1,10}))?");
+    private static final Pattern NODE = Pattern.compile("(?<log>the metadata log of )?node (?<id>\\d{1,9})");
+    private static final Pattern LEADER = Pattern.compile("the leader of (?<topic>\\S+)-(?<partition>\\d{1,9})");
+    private static final String CLIENT = "client ";
+
+    private FaultParser() {
+    }
+
+    static Fault parse(String text) {
+        String[] words = text.strip().split(" +", 2);
+        FaultKind kind = FaultKind.of(words[0]);
+        if (kind == null) {
+            throw new IllegalArgumentException("there is no fault '" + words[0] + "'"
+                    + Spelling.hint(words[0], Arrays.stream(FaultKind.values()).map(FaultKind::id).toList()));
+        }
+        String rest = words.length > 1 ? words[1] : "";
+        return kind.lasting() ? lasting(kind, rest) : scheduled(kind, rest);
+    }
+
+    private static Fault lasting(FaultKind kind, String text) {
+        Matcher parts = LASTING.matcher(text);
+        boolean isPath = kind == FaultKind.RARE_PATHS;
+        if (!parts.matches() || isPath != (parts.group("path") != null)) {
+            throw expected(kind.id() + (isPath ? " log.roll" : "") + " with probability 0.1");
+        }
+        int permille = thousandths(parts.group("probability"));
+        return isPath ? new Fault.RarePath(parts.group("path"), permille) : new Fault.LinkCondition(kind, permille);
+    }
+
+    private static Fault scheduled(FaultKind kind, String text) {
+        Matcher parts = SCHEDULED.matcher(text);
+        if (!parts.matches()) {
+            throw expected(kind.id() + " node 2 at 12.4 s" + (kind.hasDuration() ? " for 3 s" : ""));
+        }
+        String variant = parts.group("variant");
+        return new Fault.Scheduled(kind, target(parts.group("target")), thousandths(parts.group("at")),
+                thousandths(parts.group("for")), timing(parts.group("timing")),
+                variant == null ? 0 : Integer.parseInt(variant));
+    }
+
+    private static Target target(String text) {
+        Matcher node = NODE.matcher(text);
+        if (node.matches()) {
+            int id = Integer.parseInt(node.group("id"));
+            return node.group("log") == null ? new Target.Node(id) : new Target.MetadataLog(id);
+        }
+        Matcher leader = LEADER.matcher(text);
+        if (leader.matches()) {
+            return new Target.Leader(leader.group("topic"), Integer.parseInt(leader.group("partition")));
+        }
+        if (text.startsWith(CLIENT)) {
+            return new Target.Client(text.substring(CLIENT.length()));
+        }
+        for (Target role : new Target[] {Target.ACTIVE_CONTROLLER, Target.ALL_CONTROLLERS}) {
+            if (role.toString().equals(text)) {
+                return role;
+            }
+        }
+        throw new IllegalArgumentException("'" + text + "' is no target; write 'node 2', 'the leader of orders-0', "
+                + "'the active controller', 'all controllers', 'the metadata log of node 2' or 'client producer-0'");
+    }
+
+    private static Timing timing(@Nullable String text) {
+        return Arrays.stream(Timing.values()).filter(timing -> timing.text().equals(text == null ? "" : text))
+                .findFirst().orElseThrow(() -> new IllegalArgumentException("'" + String.valueOf(text).strip()
+                        + "' is no timing; write 'during a write' or 'after a rare path'"));
+    }
+
+    private static int thousandths(@Nullable String decimal) {
+        return decimal == null ? 0 : new BigDecimal(decimal).movePointRight(3).intValueExact();
+    }
+
+    private static IllegalArgumentException expected(String example) {
+        return new IllegalArgumentException("this fault has the form '" + example + "'");
+    }
+}

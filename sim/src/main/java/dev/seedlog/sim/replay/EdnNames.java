@@ -1,0 +1,31 @@
+package dev.seedlog.sim.replay;
+
+import java.lang.reflect.RecordComponent;
+import java.util.Locale;
+
+/**
+ * The keywords of a plan's file: {@code meanPauseNanos} is {@code :mean-pause}, and {@code ADD_VOTER}
+ * {@code :add-voter}.
+ */
+final class EdnNames {
+
+    private static final String NANOS = "Nanos";
+
+    private EdnNames() {
+    }
+
+    /** Whether the value is written in {@link Seconds}, so that its key has no unit. */
+    static boolean isDuration(RecordComponent component) {
+        return component.getName().endsWith(NANOS);
+    }
+
+    static String of(RecordComponent component) {
+        String name = component.getName();
+        return (isDuration(component) ? name.substring(0, name.length() - NANOS.length()) : name)
+                .replaceAll("([A-Z])", "-$1").toLowerCase(Locale.ROOT);
+    }
+
+    static String of(Enum<?> constant) {
+        return constant.name().replace('_', '-').toLowerCase(Locale.ROOT);
+    }
+}

@@ -1,0 +1,73 @@
+package dev.seedlog.sim.replay;
+
+import dev.seedlog.sim.draw.Fault;
+import java.lang.reflect.RecordComponent;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import us.bpsm.edn.printer.Printers;
+
+/**
+ * Writes records as EDN maps, for people to read: a value that fits into a line gets one. {@link EdnNames} has the
+ * names of keys and constants. Null and empty components are left out.
+ */
+final class EdnWriter {
+
+    private static final int MAX_COLUMNS = 116;
+
+    private EdnWriter() {
+    }
+
+    /** The text of a value that begins in a column. */
+    static String write(Object value, int column) {
+        if (value instanceof Fault || value instanceof String) {
+            return Printers.printString(value.toString());
+        }
+        if (value instanceof Enum<?> constant) {
+            return ":" + EdnNames.of(constant);
+        }
+        List<String> items = new ArrayList<>();
+        if (value instanceof Record record) {
+            for (RecordComponent component : record.getClass().getRecordComponents()) {
+                addComponent(items, record, component, column + 1);
+            }
+        } else if (value instanceof Map<?, ?> map) {
+            map.forEach((key, item) -> items.add(entry(write(key, column + 1), item, column + 1)));
+        } else if (value instanceof Collection<?> collection) {
+            collection.forEach(item -> items.add(write(item, column + 1)));
+            return "[" + join(items, " ", column + 1, collection.stream().anyMatch(Fault.class::isInstance)) + "]";
+        } else {
+            return value.toString();
+        }
+        return "{" + join(items, ", ", column + 1, false) + "}";
+    }
+
+    private static void addComponent(List<String> items, Record record, RecordComponent component, int column) {
+        Object value;
+        try {
+            value = component.getAccessor().invoke(record);
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException("cannot read " + component, e);
+        }
+        boolean isEmpty = value == null || value instanceof Collection<?> collection && collection.isEmpty()
+                || value instanceof Map<?, ?> map && map.isEmpty();
+        if (!isEmpty) {
+            items.add(entry(":" + EdnNames.of(component),
+                    EdnNames.isDuration(component) ? Seconds.text((Long) value) : value, column));
+        }
+    }
+
+    /** A key with its value behind it, or below it if the value needs several lines. */
+    private static String entry(String key, Object value, int column) {
+        String behind = write(value, column + key.length() + 1);
+        return behind.contains("\n") ? key + "\n" + " ".repeat(column) + write(value, column) : key + " " + behind;
+    }
+
+    private static String join(List<String> items, String separator, int column, boolean oneInEachLine) {
+        String line = String.join(separator, items);
+        return oneInEachLine || line.contains("\n") || column + line.length() > MAX_COLUMNS
+                ? items.stream().collect(Collectors.joining("\n" + " ".repeat(column))) : line;
+    }
+}

@@ -1,0 +1,115 @@
+package dev.seedlog.sim.replay;
+
+import dev.seedlog.sim.draw.Fault;
+import dev.seedlog.sim.draw.Plan;
+import dev.seedlog.sim.draw.PlanCheck;
+import dev.seedlog.sim.draw.RunSettings;
+import dev.seedlog.sim.draw.SimTopology;
+import dev.seedlog.sim.workload.plan.WorkloadPlan;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import us.bpsm.edn.EdnException;
+import us.bpsm.edn.Keyword;
+import us.bpsm.edn.parser.Parseable;
+import us.bpsm.edn.parser.Parser;
+import us.bpsm.edn.parser.Parsers;
+
+/**
+ * The content of a plan's file: one EDN map with the components of a {@link Plan}, and the outcome of its run when it
+ * was written. The keys follow the records of the plan, so a change of these is a new {@link #VERSION}.
+ *
+ * @param version the version of the format
+ * @param violation the kind of the first violation; null if the run passed, or for a plan that never ran
+ * @param hash the hash of the trace; null for a plan that never ran
+ * @param faults the faults, first because they are read and edited most
+ * @param noiseSeed the seed of the noise
+ * @param topology the nodes
+ * @param settings the configuration of the nodes and of their world
+ * @param workload the topics and the clients
+ */
+public record PlanFile(int version, @Nullable String violation, @Nullable String hash, List<Fault> faults,
+        long noiseSeed, SimTopology topology, RunSettings settings, WorkloadPlan workload) {
+
+    /** The version that this build writes and reads. */
+    public static final int VERSION = 1;
+
+    private static final String HEAD = "; A plan for Seedlog's simulator. 'seedlog replay FILE' runs it.\n";
+    private static final long MAX_BYTES = 16L << 20;
+
+    /** The file of a run. */
+    public static PlanFile of(Run run) {
+        Plan plan = run.plan();
+        return new PlanFile(VERSION, run.firstViolation().orElse(null), run.result().trace().hex(), plan.faults(),
+                plan.noiseSeed(), plan.topology(), plan.settings(), plan.workload());
+    }
+
+    /**
+     * Reads a file.
+     *
+     * @throws BadPlanException if it has no plan of this version, or the parts of the plan do not fit together
+     */
+    public static PlanFile read(Path file) throws IOException {
+        if (Files.size(file) > MAX_BYTES) {
+            throw new BadPlanException("it is too large for a plan");
+        }
+        return parse(new String(Files.readAllBytes(file), StandardCharsets.UTF_8));
+    }
+
+    /**
+     * Reads the text of a file.
+     *
+     * @throws BadPlanException as {@link #read} does
+     */
+    public static PlanFile parse(String text) {
+        Object parsed = onlyValue(text);
+        if (!(parsed instanceof Map<?, ?> map && map.get(Keyword.newKeyword("version")) instanceof Long version)) {
+            throw new BadPlanException("it is no plan: a plan is a map with the key :version");
+        }
+        if (version != VERSION) {
+            throw new BadPlanException("it has version " + version + ", and this build reads version " + VERSION
+                    + "; replay it with the build that wrote it");
+        }
+        PlanFile file = EdnBinder.bind(map, PlanFile.class);
+        new PlanCheck(file.plan()).problem().ifPresent(problem -> {
+            throw new BadPlanException(problem);
+        });
+        return file;
+    }
+
+    private static Object onlyValue(String text) {
+        Parser parser = Parsers.newParser(Parsers.defaultConfiguration());
+        Parseable input = Parsers.newParseable(text);
+        try {
+            Object parsed = parser.nextValue(input);
+            if (parsed != Parser.END_OF_INPUT && parser.nextValue(input) != Parser.END_OF_INPUT) {
+                throw new BadPlanException("it is no plan: it has more than one value");
+            }
+            return parsed;
+        } catch (EdnException | NumberFormatException | StackOverflowError e) {
+            throw new BadPlanException("it is cut short, or no EDN (" + e.getMessage() + ")");
+        }
+    }
+
+    /** The plan. */
+    public Plan plan() {
+        return new Plan(topology, settings, workload, faults, noiseSeed);
+    }
+
+    /** The text of the file. */
+    public String text() {
+        return HEAD + EdnWriter.write(this, 0) + "\n";
+    }
+
+    /** Writes the file by a rename, so that an interrupted process leaves a whole plan. */
+    public void write(Path file) throws IOException {
+        Path written = file.resolveSibling(file.getFileName() + ".tmp");
+        Files.writeString(written, text());
+        Files.move(written, file, StandardCopyOption.ATOMIC_MOVE);
+    }
+}

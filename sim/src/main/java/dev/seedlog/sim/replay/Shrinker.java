@@ -1,0 +1,161 @@
+package dev.seedlog.sim.replay;
+
+import dev.seedlog.base.Nanos;
+import dev.seedlog.sim.draw.Fault;
+import dev.seedlog.sim.draw.Plan;
+import dev.seedlog.sim.draw.SimplerPlans;
+import dev.seedlog.sim.report.SeedResult;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+
+/**
+ * Makes a failing plan smaller, as long as its run has a violation of the same kind as the first one. It removes time,
+ * faults and clients, and then tries {@link SimplerPlans}.
+ *
+ * <p>Each change shifts all later timing, so a candidate can pass by chance. When no candidate fails any more, each is
+ * tried again with other noise. Equal inputs give equal results.
+ */
+public final class Shrinker {
+
+    /** The numbers of noise seeds for each candidate, in the order of the passes. */
+    private static final int[] NOISE_SEEDS = {1, 3};
+    private static final long SECOND = Nanos.ofSeconds(1);
+
+    /** Follows the shrinking, and can end it. */
+    @FunctionalInterface
+    public interface Observer {
+        /**
+         * Called before each run.
+         *
+         * @param best the smallest failing run so far
+         * @param runs the number of runs so far
+         * @return whether to continue
+         */
+        boolean beforeRun(Run best, int runs);
+    }
+
+    private final Function<Plan, SeedResult> simulator;
+    private final Observer observer;
+    private final String kind;
+    private final Set<Plan> tried = new HashSet<>();
+    private Run best;
+    private int noiseSeeds;
+    private int runs;
+    private boolean isStopped;
+
+    /**
+     * Prepares the shrinking.
+     *
+     * @param failed a run with a violation
+     * @param simulator runs a plan
+     * @throws IllegalArgumentException if the run has no violation
+     */
+    public Shrinker(Run failed, Function<Plan, SeedResult> simulator, Observer observer) {
+        this.kind = failed.firstViolation()
+                .orElseThrow(() -> new IllegalArgumentException("a run without a violation cannot be shrunk"));
+        this.best = failed;
+        this.simulator = simulator;
+        this.observer = observer;
+    }
+
+    /** Shrinks until no candidate fails or the observer ends it, and returns the smallest failing run. */
+    public Run shrink() {
+        for (int seeds : NOISE_SEEDS) {
+            noiseSeeds = seeds;
+            Run before;
+            do {
+                before = best;
+                removeTail();
+                removeParts(Plan::faults, Shrinker::withoutFaults);
+                removeParts(plan -> plan.workload().clientIds(), SimplerPlans::withoutClients);
+                simplify();
+            } while (before != best && !isStopped);
+        }
+        return best;
+    }
+
+    /** The number of runs so far. */
+    public int runs() {
+        return runs;
+    }
+
+    /** Searches the shortest duration in whole seconds by bisection. The noise stays, so the run is a prefix. */
+    private void removeTail() {
+        long passes = 0;
+        long fails = (best.plan().settings().durationNanos() + SECOND - 1) / SECOND;
+        while (fails - passes > 1) {
+            long seconds = (passes + fails) / 2;
+            if (failsAgain(SimplerPlans.endingAt(best.plan(), seconds * SECOND))) {
+                fails = seconds;
+            } else {
+                passes = seconds;
+            }
+        }
+    }
+
+    /** Removes all parts, then halves, quarters and finally single ones (delta debugging, Zeller and Hildebrandt). */
+    private <T> void removeParts(Function<Plan, List<T>> parts, BiFunction<Plan, List<T>, Plan> without) {
+        int chunk = parts.apply(best.plan()).size();
+        while (chunk > 0) {
+            int from = 0;
+            List<T> left = parts.apply(best.plan());
+            while (from < left.size()) {
+                if (!failsWithSomeNoise(
+                        without.apply(best.plan(), left.subList(from, Math.min(from + chunk, left.size()))))) {
+                    from += chunk;
+                }
+                left = parts.apply(best.plan());
+            }
+            chunk = chunk == 1 ? 0 : (Math.min(chunk, left.size()) + 1) / 2;
+        }
+    }
+
+    private static Plan withoutFaults(Plan plan, List<Fault> removed) {
+        List<Fault> rest = new ArrayList<>(plan.faults());
+        removed.forEach(rest::remove);
+        return plan.withFaults(rest);
+    }
+
+    /** Goes through the simplifications once. After a success, the next one is at the same place in the new list. */
+    private void simplify() {
+        int next = 0;
+        List<Plan> candidates = SimplerPlans.of(best.plan());
+        while (next < candidates.size()) {
+            if (failsWithSomeNoise(candidates.get(next))) {
+                candidates = SimplerPlans.of(best.plan());
+            } else {
+                next++;
+            }
+        }
+    }
+
+    private boolean failsWithSomeNoise(Plan candidate) {
+        for (int i = 0; i < noiseSeeds; i++) {
+            if (failsAgain(candidate.withNoiseSeed(candidate.noiseSeed() + i))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Runs a candidate, unless it was tried before, and keeps it if it fails. */
+    private boolean failsAgain(Plan candidate) {
+        if (isStopped || !tried.add(candidate)) {
+            return false;
+        }
+        isStopped = !observer.beforeRun(best, runs);
+        if (isStopped) {
+            return false;
+        }
+        runs++;
+        Run run = new Run(candidate, simulator.apply(candidate));
+        if (run.shows(kind)) {
+            best = run.withFirst(kind);
+        }
+        return run.shows(kind);
+    }
+}

@@ -1,0 +1,45 @@
+package dev.seedlog.sim.replay;
+
+import dev.seedlog.sim.draw.Fault;
+import dev.seedlog.sim.draw.OptionalClient;
+import dev.seedlog.sim.draw.Plan;
+import dev.seedlog.sim.report.Report;
+import java.io.PrintWriter;
+import java.util.Comparator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Prints a small run in a few lines: its cluster, its clients, its faults, and then its report. */
+public final class Story {
+
+    private Story() {
+    }
+
+    /** Prints a run, indented by two spaces. */
+    public static void print(PrintWriter to, Run run) {
+        Plan plan = run.plan();
+        to.println("  cluster: " + plan.summary());
+        to.println("  topics: " + list(plan.workload().topics().stream().map(topic -> topic.name() + " with "
+                + topic.partitions() + (topic.partitions() == 1 ? " partition" : " partitions"))));
+        to.println("  clients: " + list(Stream.concat(plan.workload().clientIds().stream(),
+                OptionalClient.of(plan).stream().map(OptionalClient::id))));
+        to.println(plan.faults().isEmpty() ? "  no faults; the clients stop at " + end(plan)
+                : "  faults, which end at " + end(plan) + ":");
+        plan.faults().stream().sorted(Comparator.comparingInt(Story::beginMs))
+                .forEach(fault -> to.println("    " + fault));
+        Report.print(to, run.result().violations(), run.result().timelines());
+    }
+
+    private static String end(Plan plan) {
+        return Seconds.text(plan.settings().durationNanos());
+    }
+
+    private static int beginMs(Fault fault) {
+        return fault instanceof Fault.Scheduled scheduled ? scheduled.atMs() : -1;
+    }
+
+    private static String list(Stream<String> items) {
+        String text = items.collect(Collectors.joining(", "));
+        return text.isEmpty() ? "none" : text;
+    }
+}
