@@ -47,7 +47,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.instance }} has {{ $value }} damaged replicas that no other replica has repaired"
-          description: "The node's log names the offsets after 'cannot read'. See 'A damaged disk' in OPERATION.md."
+          description: "The node's log names the offsets after 'cannot read'. See 'A damaged disk' in specs/guides/repair.md."
       - alert: SeedlogIsrChanges
         expr: sum by (instance) (rate(kafka_server_replicamanager_isrshrinks_total[5m])) > 0.1
         for: 10m
@@ -67,7 +67,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.instance }} has truncated {{ $value }} committed records to follow a leader"
-          description: "They are in files named *.truncated-*-stray, which may be the only copy. See OPERATION.md."
+          description: "They are in files named *.truncated-*-stray, which may be the only copy. See specs/guides/repair.md."
       - alert: SeedlogDiskFull
         expr: kafka_log_logmanager_usablebytes / kafka_log_logmanager_totalbytes < 0.1
         for: 5m
@@ -105,7 +105,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} uses {{ $value | humanizePercentage }} of the budget {{ $labels.resource }}"
-          description: "The section Budgets of OPERATION.md names the setting of each budget."
+          description: "specs/reference/budgets.md names the setting of each budget."
       - alert: SeedlogBudgetRejects
         expr: increase(kafka_server_budget_rejections[10m]) > 0
         labels: {severity: warning}

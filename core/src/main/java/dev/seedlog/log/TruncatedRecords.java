@@ -64,7 +64,8 @@ final class TruncatedRecords {
         if (first < log.highWatermark) {
             log.setAsideCommittedRecords += log.highWatermark - first;
             LOGGER.error("Partition {}: truncating the committed offsets {} to {} to follow the leader. They are set"
-                    + " aside in {}/*.truncated-*-stray; check whether the leader has lost them (OPERATION.md)",
+                    + " aside in {}/*.truncated-*-stray; check whether the leader has lost them"
+                    + " (specs/guides/repair.md)",
                     log.partition, first, log.highWatermark - 1, log.directory);
         } else {
             LOGGER.warn("Partition {}: truncating the offsets {} to {}, which were written before the last start and"

@@ -160,6 +160,6 @@ final class MetadataRepair {
     static String withoutOtherVoter(String damage) {
         return "the metadata log is damaged, and no other voter has a copy: " + damage + ". All files are kept."
                 + " 'seedlog recover' shows what can be saved from them or from a broker's copy"
-                + " (specs/OPERATION.md, \"A lost quorum\")";
+                + " (specs/guides/repair.md, \"A lost quorum\")";
     }
 }

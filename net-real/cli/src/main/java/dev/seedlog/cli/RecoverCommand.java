@@ -24,7 +24,7 @@ import picocli.CommandLine.Spec;
             "Each controller and each broker has a copy of the metadata. This command compares the copy of this node"
                     + " with those of --from, and shows how it would make the newest one the log of this controller. It"
                     + " changes nothing without --execute, and keeps the files that it replaces."
-                    + " See specs/OPERATION.md."},
+                    + " See specs/guides/repair.md."},
         footer = {"Exit status: 0 shown or done, 2 usage, configuration or no usable copy, 5 a disk has failed."})
 public final class RecoverCommand implements Callable<Integer> {
 
