@@ -57,7 +57,7 @@ measure() {
     node_take_port; local broker_port=$port
     node_take_port
     node_start "$node" "$broker_port" "$port"
-    figures=$("$java" -Xmx1G -Dorg.slf4j.simpleLogger.defaultLogLevel=error -cp "$work/classes:$NODE_KAFKA_CLASSPATH" \
+    figures=$("$java" -Xmx1G -Dorg.slf4j.simpleLogger.defaultLogLevel=error -cp "$BENCH_CLASSPATH" \
         Curve localhost "$broker_port" "$(<"$node/pid")" "$curve" "$count" "$records" 2>"$node/client") \
         || node_fail "$node" "$target, $count $curve"
     node_end_if_alive "$node"
@@ -65,7 +65,7 @@ measure() {
     printf '%-8s %6s %-12s %8s us/record produced %8s produced and consumed\n' "$target" "$count" "$curve" $figures
 }
 
-bench_prepare "$work/classes" bin/seedlog
+bench_prepare
 for target in "${targets[@]}"; do
     for curve in "${curves[@]}"; do
         for count in $(counts_of "$curve"); do measure "$target" "$curve" "$count"; done

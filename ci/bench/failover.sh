@@ -49,7 +49,7 @@ trap 'exit 130' INT TERM
 bench_use_target "$target"
 launcher=bin/seedlog
 [[ $target == seedlog ]] || launcher=kafka
-bench_prepare "$work/classes" bin/seedlog
+bench_prepare
 three_configure "$work" "$launcher"
 for id in 1 2 3; do
     nodes+=("$work/node-$id")
@@ -59,7 +59,7 @@ three_await "$work"
 for ((round = 1; round <= rounds; round++)); do
     for each in "${cases[@]}"; do
         gap=$("$java" -Xmx256M -XX:+UseSerialGC -Dorg.slf4j.simpleLogger.defaultLogLevel=error \
-            -cp "$work/classes:$NODE_KAFKA_CLASSPATH" Failover "$bootstrap" "$each" "$work" "$each-$round" 2>"$work/client") \
+            -cp "$BENCH_CLASSPATH" Failover "$bootstrap" "$each" "$work" "$each-$round" 2>"$work/client") \
             || { cat "$work/client" >&2; for node in "${nodes[@]}"; do node_show "$node"; done; fail "$each"; }
         printf '%s\t%s\t%s\t%s\n' "$round" "$target" "$each" "$gap" >>"$out/failover.tsv"
         echo "round $round, $target, $each killed: no acknowledgement for $gap ms"

@@ -1,5 +1,4 @@
-# Apache Kafka and its tools, for the scripts of ci/bench. Source it after ci/lib/node.sh, from the root of the
-# checkout.
+# Apache Kafka and our tools, for the scripts of ci/bench. Source it after ci/lib.sh, from the root of the checkout.
 # shellcheck shell=bash
 
 java=${JAVA_HOME:+$JAVA_HOME/bin/}java
@@ -10,23 +9,25 @@ KAFKA_BROKER_OPTIONS=(-Xmx1G -Xms1G -server -XX:+UseG1GC -XX:MaxGCPauseMillis=20
     -XX:+ExplicitGCInvokesConcurrent -XX:MaxInlineLevel=15 -Djava.awt.headless=true
     -Dorg.slf4j.simpleLogger.defaultLogLevel=warn -Dorg.slf4j.simpleLogger.log.kafka.server.KafkaRaftServer=info)
 
-# bench_prepare CLASSES [LAUNCHERS...]: sets NODE_KAFKA_CLASSPATH to the class path of Kafka, compiles our tools into
-# the folder CLASSES, and builds Seedlog with its CDS archive. So nothing is built during a measurement.
+# Sets NODE_KAFKA_CLASSPATH to the class path of Kafka, and BENCH_CLASSPATH to that of our tools, which it compiles if
+# they have changed. It builds Seedlog and its class archive, so nothing is built during a measurement.
 bench_prepare() {
-    local tools=target/bench/tools.classpath classes=$1 launcher
-    shift
-    mkdir -p target/bench "$classes"
-    if [[ ! $tools -nt ci/clients/kafka-tools/pom.xml ]]; then
-        ./mvnw -q -B -ntp -f ci/clients/kafka-tools/pom.xml dependency:build-classpath "-Dmdep.outputFile=$PWD/$tools" \
-            >"$classes/mvn.log" 2>&1 || { cat "$classes/mvn.log" >&2; fail "the class path of Kafka"; }
+    local kafka=target/bench/tools.classpath classes=target/bench/classes
+    mkdir -p target/bench
+    if [[ ! $kafka -nt ci/clients/kafka-tools/pom.xml ]]; then
+        ./mvnw -q -B -ntp -f ci/clients/kafka-tools/pom.xml dependency:build-classpath "-Dmdep.outputFile=$PWD/$kafka" \
+            >target/bench/mvn.log 2>&1 || { cat target/bench/mvn.log >&2; fail "the class path of Kafka"; }
     fi
-    NODE_KAFKA_CLASSPATH=$(<"$tools")
+    NODE_KAFKA_CLASSPATH=$(<"$kafka")
     export NODE_KAFKA_CLASSPATH
-    "${java}c" -d "$classes" -cp "$NODE_KAFKA_CLASSPATH" ci/bench/java/*.java
-    for launcher in "$@"; do
-        SEEDLOG_LOG_LEVEL=warn "$launcher" start --stop-when-ready --dir "$classes/data-$RANDOM" \
-            --override listeners=PLAINTEXT://localhost:0,CONTROLLER://localhost:0 >/dev/null
-    done
+    BENCH_CLASSPATH=$PWD/$classes:$NODE_KAFKA_CLASSPATH
+    if [[ ! -d $classes || -n $(find ci/bench/java "$kafka" -newer "$classes") ]]; then
+        rm -rf "$classes" "$classes.new"
+        "${java}c" -J-XX:TieredStopAtLevel=1 -encoding UTF-8 -d "$classes.new" -cp "$NODE_KAFKA_CLASSPATH" \
+            ci/bench/java/*.java
+        mv "$classes.new" "$classes"
+    fi
+    bin/seedlog start --help >/dev/null
 }
 
 # bench_use_target kafka|seedlog: selects the system that ci/lib/node.sh runs from now on

@@ -49,7 +49,7 @@ figure() { printf '1\t%s\t%s\t%s\t%s\n' "$target" "$1" "$2" "$3" >>"$figures"; }
 # client create|await CASE
 client() {
     local name value
-    "$java" -Xmx1G -Dorg.slf4j.simpleLogger.defaultLogLevel=error -cp "$work/classes:$NODE_KAFKA_CLASSPATH" \
+    "$java" -Xmx1G -Dorg.slf4j.simpleLogger.defaultLogLevel=error -cp "$BENCH_CLASSPATH" \
         ManyPartitions "localhost:$broker_port" "$1" "$topics" "$partitions" 1 >"$node/client.out" 2>"$node/client" \
         || node_fail "$node" "$target, $1"
     while read -r name value; do figure "$2" "$name-ms" "$value"; done <"$node/client.out"
@@ -77,7 +77,7 @@ measure() {
     node_end_if_alive "$node"
 }
 
-bench_prepare "$work/classes" bin/seedlog
+bench_prepare
 for target in "${targets[@]}"; do measure; done
 echo "$topics topics of $partitions partitions; created: since they were asked for; back: ready since SIGKILL, the others"
 echo "since then; CPU time since the process began"

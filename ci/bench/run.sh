@@ -1,146 +1,54 @@
 #!/usr/bin/env bash
-# Compares Seedlog with Apache Kafka on this machine, with Kafka's own performance tools. The systems take turns: each
-# round starts one of them, measures every case and stops it, and then the other. Prints one table with the medians of
-# the rounds and their ratios.
+# Compares Seedlog with Apache Kafka and with the floor, in warm pairs on this machine. specs/BENCHMARKS.md has the
+# method. Prints a Markdown table, also if the run is cut off. Figures, table and chart stay in target/bench.
 #
-#   ci/bench/run.sh                        every case, three rounds
-#   ci/bench/run.sh --quick                produce-100, one round, a few seconds each: for use while developing
-#   ci/bench/run.sh CASE...                these cases
-#   ci/bench/run.sh transactions           the cases for transactions
-#   ci/bench/run.sh --rounds N             N rounds
-#   ci/bench/run.sh --pairs N              all targets run at the same time, and take turns N times after a warm-up: for
-#                                          small differences. The table also has the range of the ratios
-#   ci/bench/run.sh --nodes 3              three nodes, three replicas, min.insync.replicas=2: one round of shorter
-#                                          cases; CPU time and memory are the sums of all nodes
-#   ci/bench/run.sh --targets 'A B'        kafka, seedlog, flushed (Seedlog with seedlog.fsync.acks=true), authorized
-#                                          (Seedlog with ACLs), kafka-tls and seedlog-tls (clients use TLS), or the path
-#                                          of another checkout's bin/seedlog. The ratios refer to the first one.
-#                                          The default is 'kafka seedlog flushed', and 'kafka seedlog' for three
-#                                          nodes. With TLS, the table also has the cost of the JDK's SSLEngine alone
-#   ci/bench/run.sh --profile DIR          records each Seedlog under load with JFR into that directory
+#   ci/bench/run.sh [OPTIONS] [CASE...]
 #
-# On a busy machine, the throughput says little; the broker's CPU time per GB and per record says more. The figures of
-# all rounds stay in target/bench/figures.tsv: round, target, case, measure, value.
+#   --nodes '1 3'      the sizes of the clusters
+#   --targets 'kafka seedlog floor'
+#                      the systems; ratios refer to the first. Others: flushed (seedlog.fsync.acks=true), authorized
+#                      (ACLs), kafka-tls, seedlog-tls, or the path of another checkout's bin/seedlog
+#   --pairs 3          how often each system is started, and how often it has a turn at each case
+#   --seconds 3        the longest time of a load
+#   --warm-up 40       the longest warm-up of a system, in seconds for each node
+#   --profile DIR      records Seedlog's first node in each case with JFR
+#   --publish          also writes table and chart to specs/
+#   --report           measures nothing, and reports the figures of the last run
+#
+# The default cases are prepared-1024, sustained-1024 and produce-1024. SIZE is the bytes of a record. Batches have
+# 16 KiB, or 256 KiB with -large.
+#
+#   prepared-SIZE[-large]        the load generator, as fast as the system responds
+#   sustained-SIZE[-large]       the load generator, at the highest rate with p99 under 10 ms
+#   produce-SIZE[-large][-lz4]   Kafka's producer
+#   consume-SIZE[-large]         Kafka's consumer
+#   latency                      single records from Kafka's producer to its consumer
+#   all                          eleven of these
+#   txn-RECORDS-PRODUCERS        transactions of so many records, one after the other for each producer
+#   txn-transform                transactions that copy records and commit their offsets
+#   transactions                 seven of these
+#   ssl-engine                   the JDK's SSLEngine alone, as the floor of TLS
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 # shellcheck source=ci/lib.sh
 source ci/lib.sh
-# shellcheck source=ci/lib/node.sh
-source ci/lib/node.sh
 # shellcheck source=ci/bench/kafka.sh
 source ci/bench/kafka.sh
-# shellcheck source=ci/bench/three.sh
-source ci/bench/three.sh
-# shellcheck source=ci/bench/targets.sh
-source ci/bench/targets.sh
-# shellcheck source=ci/bench/cases.sh
-source ci/bench/cases.sh
 
-rounds='' scale=1 profile='' nodes=1 together=''
-targets=()
-cases=()
-while (($# > 0)); do
-    case $1 in
-        --quick) rounds=1 scale=4 ;;
-        --rounds) rounds=$2; shift ;;
-        --pairs) rounds=$2 together=true; shift ;;
-        --nodes) nodes=$2; shift ;;
-        --targets) read -r -a targets <<<"$2"; shift ;;
-        --profile) mkdir -p "$2"; profile=$(cd "$2" && pwd); shift ;;
-        -*) sed -n '2,/^set/s/^# \{0,1\}//p' "$0" >&2; exit 2 ;;
-        transactions) cases+=("${TRANSACTION_CASES[@]}") ;;
-        *) cases+=("$1") ;;
-    esac
-    shift
-done
-((nodes == 1 || nodes == 3)) || fail "clusters of 1 node and of 3 are measured"
-if ((nodes == 3)); then
-    rounds=${rounds:-1} scale=$((scale > 2 ? scale : 2))
-    ((${#cases[@]} > 0 || scale > 2)) || cases=("${CLUSTER_CASES[@]}")
-    ((${#targets[@]} > 0)) || targets=(kafka seedlog)
+if [[ " $* " == *' --help '* ]]; then
+    sed -n '2,/^set/s/^# \{0,1\}//p' "$0"
+    exit
 fi
-rounds=${rounds:-3}
-((${#targets[@]} > 0)) || targets=(kafka seedlog flushed)
-if ((${#cases[@]} == 0)); then
-    if ((scale > 1)); then cases=(produce-100); else cases=("${ALL_CASES[@]}"); fi
-fi
-
-out=target/bench
-figures=$out/figures.tsv
-mkdir -p "$out"
-: >"$figures"
+bench_prepare
 work=$(mktemp -d)
+trap 'rm -rf "$work"' EXIT
 
-clean_up() {
-    for node in "$work"/*/; do target_end; done
-    rm -rf "$work"
-}
-trap clean_up EXIT
-trap 'exit 130' INT TERM
-
-# Measures the cases with the current target.
-measure_cases() {
-    local each
-    for each in "${cases[@]}"; do
-        [[ $target_label != flushed ]] || case_makes_sense_flushed "$each" || continue
-        echo "round $round, $target_label, $each" >&2
-        case_run "$each"
-    done
-}
-
-# Starts the targets one after the other, in each round.
-measure_apart() {
-    local target
-    for ((round = 1; round <= rounds; round++)); do
-        for target in "${targets[@]}"; do
-            target_label=$(target_label_of "$target")
-            node=$work/$target_label
-            target_start_and_produce "$target"
-            measure_cases
-            figure resident MB "$(resident_mb "${pids[@]}")"
-            target_end
-            rm -rf "$node"
-        done
-    done
-}
-
-# Starts all targets, and lets them take turns. The first round is the warm-up. Odd rounds have the reverse order,
-# so that no target always runs after the same other one.
-measure_together() {
-    local target turn
-    local -A processes=() addresses=()
-    for ((round = 0; round <= rounds; round++)); do
-        for ((turn = 0; turn < ${#targets[@]}; turn++)); do
-            target=${targets[round % 2 ? ${#targets[@]} - 1 - turn : turn]}
-            target_label=$(target_label_of "$target")
-            node=$work/$target_label
-            if ((round == 0)); then
-                target_start_and_produce "$target"
-                processes[$target]=${pids[*]} addresses[$target]=$bootstrap
-            fi
-            read -r -a pids <<<"${processes[$target]}"
-            bootstrap=${addresses[$target]}
-            measure_cases
-        done
-        ((round > 0)) || : >"$figures"
-    done
-}
-
-# The first access to a page of memory is slow in a virtual machine. This touches the memory before the first target
-# starts, so that it has no disadvantage.
-touch_memory() {
-    local file=$work/memory
-    dd if=/dev/zero "of=$file" bs=1M count=$((6144 / scale)) status=none
-    rm "$file"
-}
-
-target_prepare
-touch_memory
-if [[ -n $together ]]; then measure_together; else measure_apart; fi
-labels=()
-for target in "${targets[@]}"; do labels+=("$(target_label_of "$target")"); done
-if [[ ${targets[*]} == *-tls* ]]; then
-    measure_tls_engine
-    labels+=(SSLEngine)
-fi
-awk -v labels="${labels[*]}" -v range="$together" -f ci/bench/table.awk "$figures"
+# A signal for this script alone must also reach the benchmark, which then prints what it has.
+setpriv --pdeathsig TERM "$java" -Xms512m -Xmx512m -XX:+UseG1GC -XX:MaxGCPauseMillis=20 -Dfile.encoding=UTF-8 \
+    -Dsun.stdout.encoding=UTF-8 -Dstdout.encoding=UTF-8 -Dorg.slf4j.simpleLogger.defaultLogLevel=off \
+    "-Dbench.work=$work" "-Dbench.kafka.options=${KAFKA_BROKER_OPTIONS[*]}" \
+    "-Dbench.commit=$(git describe --always --dirty 2>/dev/null || echo unknown)" \
+    -cp "$BENCH_CLASSPATH" Benchmark "$@" &
+benchmark=$!
+trap 'kill "$benchmark" 2>/dev/null || true; wait "$benchmark" || exit' INT TERM
+wait "$benchmark"

@@ -1,6 +1,6 @@
-# Prints the table: a line for each case and measure, with the median of each target's rounds, and its ratio to the
-# first target. Input: round, target, case, measure, value, separated by tabs. labels: the targets, in order. range: if
-# not empty, the least and the greatest ratio of a round follow.
+# Prints the table of partitions.sh: a line for each case and measure, with the median of each target's rounds, and its
+# ratio to the first target. Input: round, target, case, measure, value, separated by tabs.
+# labels: the targets, in order.
 BEGIN { FS = "\t"; targets = split(labels, label, " ") }
 
 {
@@ -17,18 +17,6 @@ function median(text,    n, v, i, j, t) {
         v[j + 1] = t
     }
     return n % 2 ? v[(n + 1) / 2] + 0 : (v[n / 2] + v[n / 2 + 1]) / 2
-}
-
-function range_of(first, second,    n, a, b, i, ratio, least, most) {
-    n = split(first, a, " ")
-    if (split(second, b, " ") != n || n == 1) return ""
-    for (i = 1; i <= n; i++) {
-        if (a[i] + 0 == 0) return ""
-        ratio = b[i] / a[i]
-        if (i == 1 || ratio < least) least = ratio
-        if (i == 1 || ratio > most) most = ratio
-    }
-    return sprintf(" (%.2f-%.2f)", least, most)
 }
 
 function shown(x) { return x >= 1000 ? sprintf("%d", x) : x >= 10 ? sprintf("%.1f", x) : sprintf("%.3f", x) }
@@ -48,8 +36,7 @@ END {
         }
         for (i = 2; i <= targets; i++) {
             comparable = has[1] && has[i] && (m[1] > 0)
-            spread = comparable && range ? range_of(values[rows[r], label[1]], values[rows[r], label[i]]) : ""
-            printf " %20s", comparable ? sprintf("%.2f", m[i] / m[1]) spread : "-"
+            printf " %20s", comparable ? sprintf("%.2f", m[i] / m[1]) : "-"
         }
         print ""
     }

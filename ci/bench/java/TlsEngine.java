@@ -1,8 +1,10 @@
+import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyStore;
+import java.util.List;
 import java.util.Random;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
@@ -12,10 +14,12 @@ import javax.net.ssl.SSLException;
 import javax.net.ssl.TrustManagerFactory;
 
 /**
- * Measures the JDK's SSLEngine alone: the seconds that a server needs to decrypt (read) and to encrypt (write) 1 GB.
- * No broker on this JDK needs less. Arguments: key store, its password.
+ * Measures the JDK's SSLEngine alone: the seconds that a server needs to decrypt and to encrypt 1 GB.
+ * No broker on this JDK needs less.
  */
-public final class TlsEngine {
+final class TlsEngine {
+
+    static final String PASSWORD = "benchmark";
 
     private static final int BYTES_OF_A_TURN = 16_000;
     private static final long BYTES = 1_000_000_000L;
@@ -36,10 +40,21 @@ public final class TlsEngine {
         new Random(1).nextBytes(plain.array());
     }
 
-    public static void main(String[] arguments) throws Exception {
-        char[] password = arguments[1].toCharArray();
+    /** The key store that all nodes and clients share. It is created on first use. */
+    static Path keyStore() throws IOException, InterruptedException {
+        Path store = Benchmark.WORK.resolve("store.p12");
+        if (!Files.exists(store)) {
+            NodeProcesses.run(List.of(Path.of(NodeProcesses.JAVA).resolveSibling("keytool").toString(), "-genkeypair",
+                    "-alias", "node", "-keyalg", "EC", "-groupname", "secp256r1", "-dname", "CN=localhost", "-ext",
+                    "san=ip:127.0.0.1", "-storetype", "PKCS12", "-keystore", store.toString(), "-storepass", PASSWORD));
+        }
+        return store;
+    }
+
+    static void measure(Measurement measurement) throws Exception {
+        char[] password = PASSWORD.toCharArray();
         KeyStore store = KeyStore.getInstance("PKCS12");
-        try (InputStream in = Files.newInputStream(Path.of(arguments[0]))) {
+        try (InputStream in = Files.newInputStream(keyStore())) {
             store.load(in, password);
         }
         KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
@@ -50,9 +65,8 @@ public final class TlsEngine {
         context.init(keys.getKeyManagers(), trust.getTrustManagers(), null);
         TlsEngine engine = new TlsEngine(context);
         engine.shakeHands();
-        engine.secondsToRead();
-        engine.secondsToWrite();
-        System.out.printf("read %.3f%nwrite %.3f%n", engine.secondsToRead(), engine.secondsToWrite());
+        measurement.record(Measure.DECRYPTION, engine.secondsToRead());
+        measurement.record(Measure.ENCRYPTION, engine.secondsToWrite());
     }
 
     private void shakeHands() throws SSLException {

@@ -1,0 +1,83 @@
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Iterator;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** The command line, which ci/bench/run.sh describes. */
+final class Options {
+
+    List<Target> targets = targets("kafka seedlog floor");
+    List<Integer> nodeCounts = List.of(1, 3);
+    final List<Case> cases = new ArrayList<>();
+    int pairs = 3;
+    double seconds = 3;
+    /** The limit of a cluster's warm-up, for each of its nodes. */
+    double warmUpSeconds = 40;
+    /** Null unless Seedlog is recorded with JFR. */
+    Path profiles;
+    boolean reportOnly;
+    boolean publish;
+
+    /**
+     * Parses the arguments.
+     *
+     * @throws IllegalArgumentException if they are invalid
+     */
+    Options(String[] arguments) {
+        for (Iterator<String> rest = List.of(arguments).iterator(); rest.hasNext();) {
+            String argument = rest.next();
+            switch (argument) {
+                case "--targets" -> targets = targets(valueOf(argument, rest));
+                case "--nodes" -> nodeCounts = words(valueOf(argument, rest)).map(Options::nodeCount).toList();
+                case "--pairs" -> pairs = (int) Math.ceil(positive(argument, rest));
+                case "--seconds" -> seconds = positive(argument, rest);
+                case "--warm-up" -> warmUpSeconds = positive(argument, rest);
+                case "--profile" -> profiles = Path.of(valueOf(argument, rest)).toAbsolutePath();
+                case "--report" -> reportOnly = true;
+                case "--publish" -> publish = true;
+                case "all" -> add(Case.ALL);
+                case "transactions" -> add(Case.TRANSACTIONS);
+                default -> add(List.of(argument));
+            }
+        }
+        if (cases.isEmpty()) {
+            add(Case.DEFAULT);
+        }
+    }
+
+    private void add(List<String> names) {
+        names.forEach(name -> cases.add(Case.named(name)));
+    }
+
+    private static List<Target> targets(String names) {
+        return words(names).distinct().map(Target::named).toList();
+    }
+
+    private static Stream<String> words(String text) {
+        return Arrays.stream(text.strip().split(" +"));
+    }
+
+    private static int nodeCount(String word) {
+        if (!word.equals("1") && !word.equals("3")) {
+            throw new IllegalArgumentException("--nodes takes 1, 3 or '1 3', not '" + word + "'");
+        }
+        return Integer.parseInt(word);
+    }
+
+    private static double positive(String option, Iterator<String> rest) {
+        String value = valueOf(option, rest);
+        if (!value.matches("\\d+(\\.\\d+)?") || Double.parseDouble(value) == 0) {
+            throw new IllegalArgumentException(option + " takes a positive number, not '" + value + "'");
+        }
+        return Double.parseDouble(value);
+    }
+
+    private static String valueOf(String option, Iterator<String> rest) {
+        if (!rest.hasNext()) {
+            throw new IllegalArgumentException(option + " needs a value");
+        }
+        return rest.next();
+    }
+}

@@ -1,0 +1,62 @@
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+
+/**
+ * A system to measure.
+ *
+ * @param name as on the command line
+ * @param label as in table and chart
+ * @param launcher Seedlog's launcher; null for the other kinds
+ * @param settings what it adds to the configuration that all targets share
+ */
+record Target(String name, String label, Kind kind, Path launcher, List<String> settings) {
+
+    /** The program that runs on the nodes. */
+    enum Kind { KAFKA, SEEDLOG, FLOOR }
+
+    static final String FLOOR_LABEL = "floor";
+
+    private static final Path OWN_LAUNCHER = Path.of("bin/seedlog");
+
+    static Target named(String name) {
+        return switch (name) {
+            case "kafka" -> new Target(name, "Kafka", Kind.KAFKA, null, List.of());
+            case "kafka-tls" -> new Target(name, "Kafka, TLS", Kind.KAFKA, null, List.of());
+            case "floor" -> new Target(name, FLOOR_LABEL, Kind.FLOOR, null, List.of());
+            case "seedlog" -> seedlog(name, "Seedlog");
+            case "seedlog-tls" -> seedlog(name, "Seedlog, TLS");
+            case "flushed" -> seedlog(name, "Seedlog, fsync", "seedlog.fsync.acks=true");
+            case "authorized" -> seedlog(name, "Seedlog, ACLs", "allow.everyone.if.no.acl.found=true",
+                    "authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer");
+            default -> otherCheckout(name);
+        };
+    }
+
+    private static Target seedlog(String name, String label, String... settings) {
+        return new Target(name, label, Kind.SEEDLOG, OWN_LAUNCHER, List.of(settings));
+    }
+
+    private static Target otherCheckout(String name) {
+        Path launcher = Path.of(name).toAbsolutePath();
+        if (!launcher.endsWith(OWN_LAUNCHER) || !Files.isExecutable(launcher)) {
+            throw new IllegalArgumentException("'" + name + "' is neither a target nor the path of a bin/seedlog");
+        }
+        return new Target(name, launcher.getParent().getParent().getFileName().toString(), Kind.SEEDLOG, launcher,
+                List.of());
+    }
+
+    boolean isFloor() {
+        return kind == Kind.FLOOR;
+    }
+
+    /** Whether Kafka's clients connect with TLS. */
+    boolean hasTls() {
+        return name.endsWith("-tls");
+    }
+
+    /** Whether ACLs decide what clients may do. */
+    boolean hasAcls() {
+        return name.equals("authorized");
+    }
+}
