@@ -58,6 +58,8 @@ public final class MemoryDisk implements Disk {
     public boolean failPrefetches;
     public int prefetches;
     public boolean failReads;
+    /** The bytes of each read. */
+    public final List<Integer> readSizes = new ArrayList<>();
     /** The flushed files and directories, with one entry for each flush. */
     public final List<String> flushed = new ArrayList<>();
 
@@ -369,6 +371,7 @@ public final class MemoryDisk implements Disk {
                 throw new DiskException(DiskException.Kind.IO_ERROR, path, "read", null);
             }
             int count = (int) Math.max(0, Math.min(length, inode.cached.length - position));
+            readSizes.add(count);
             if (count > 0) {
                 target.putBytes(offset, inode.cached, (int) position, count);
             }

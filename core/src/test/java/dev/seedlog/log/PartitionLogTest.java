@@ -18,6 +18,7 @@ import dev.seedlog.log.file.LogFileNames;
 import dev.seedlog.log.file.OffsetCheckpoint;
 import dev.seedlog.log.file.SmallFiles;
 import dev.seedlog.log.segment.AbortedTransaction;
+import dev.seedlog.record.RecordBatch;
 import java.util.ArrayList;
 import java.util.List;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -63,6 +64,32 @@ class PartitionLogTest {
         assertEquals(49, found.get(found.size() - 1).lastOffset());
         assertTrue(log.read(51, 100, true, Long.MAX_VALUE).outOfRange());
         assertFalse(log.read(50, 100, true, Long.MAX_VALUE).outOfRange());
+    }
+
+    @Test
+    void aReadOfTheNewestLargeBatchesCostsOneHeader() {
+        PartitionLog log = world.create();
+        for (int i = 0; i < 100; i++) {
+            LogWorld.append(log, Batches.at(i).records(10, 1_000), 0);
+            world.turn();
+        }
+        disk.readSizes.clear();
+        assertTrue(log.readWarm(970, 1_000_000, true, Long.MAX_VALUE).sizeBytes() > 30_000);
+        assertEquals(List.of(RecordBatch.HEADER_SIZE_BYTES), disk.readSizes);
+    }
+
+    @Test
+    void eachOffsetIsFoundAmongLargeAndSmallBatches() {
+        PartitionLog log = world.create();
+        for (int i = 0; i < 12; i++) {
+            LogWorld.append(log, Batches.at(i).records(2, i % 3 == 0 ? 5_000 : 10), 0);
+            world.turn();
+        }
+        for (long offset = 0; offset < log.logEndOffset(); offset++) {
+            List<Read> found = new ArrayList<>();
+            LogWorld.decode(log.read(offset, 1, true, Long.MAX_VALUE), found);
+            assertEquals(offset - offset % 2, found.get(0).baseOffset());
+        }
     }
 
     @Test

@@ -76,6 +76,15 @@ public final class BatchScan {
         return this;
     }
 
+    /** Moves to the next batch like {@link #next()}, but reads no more than its header. */
+    Step nextHeader() {
+        int usualBytes = readAheadBytes;
+        readAheadBytes = RecordBatch.HEADER_SIZE_BYTES;
+        Step step = next();
+        readAheadBytes = usualBytes;
+        return step;
+    }
+
     /** Moves to the next batch. */
     public Step next() {
         position = skipped == null ? nextPosition : skipped.skip(nextPosition);

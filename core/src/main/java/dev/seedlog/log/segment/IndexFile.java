@@ -62,6 +62,11 @@ final class IndexFile {
         return entries;
     }
 
+    /** The first entry that is in memory; {@link #entries()} if none is. */
+    int firstInMemory() {
+        return firstNewest;
+    }
+
     /** Adds an entry. The caller sets its fields in the returned buffer, from {@link #newEntryAt()} on. */
     UnsafeBuffer append() {
         int used = entries - firstNewest;

@@ -50,6 +50,19 @@ public final class OffsetIndex {
         return slot < 0 ? 0 : position(slot);
     }
 
+    /**
+     * The position of the first known batch that ends at {@code offset} or later. -1 unless it is in memory, and more
+     * than {@code bytes} after the known batch before it.
+     */
+    int ceilingAfterGap(long offset, int bytes) {
+        if (!isInMemory(offset - 1)) {
+            return -1;
+        }
+        int before = slotFor(offset - 1);
+        boolean hasGap = before + 1 < index.entries() && position(before + 1) - position(before) > bytes;
+        return hasGap ? position(before + 1) : -1;
+    }
+
     /** The position of a known batch more than {@code bytes} before {@code offset}; 0 if there is none. */
     public int lookupBefore(long offset, int bytes) {
         return lookup(boundAt(lookup(offset) - bytes) - 1);
@@ -85,9 +98,14 @@ public final class OffsetIndex {
         index.truncateTo(slotFor(offset - 1) + 1);
     }
 
-    /** The last entry up to this offset; -1 if there is none. */
+    /** Whether the last entry up to this offset is in memory, as it is for readers near the end of the log. */
+    private boolean isInMemory(long offset) {
+        return index.firstInMemory() < index.entries() && baseOffset + relativeOffset(index.firstInMemory()) <= offset;
+    }
+
+    /** The last entry up to this offset; -1 if there is none. Each step outside of the memory is a system call. */
     private int slotFor(long offset) {
-        int low = 0;
+        int low = isInMemory(offset) ? index.firstInMemory() : 0;
         int high = index.entries() - 1;
         while (low <= high) {
             int middle = (low + high) >>> 1;

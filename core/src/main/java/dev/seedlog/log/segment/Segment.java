@@ -267,6 +267,9 @@ public final class Segment {
      * @throws CorruptFileException if it finds invalid bytes
      */
     public boolean locate(long offset, int from) {
+        if (locateLargeBatch(offset, from)) {
+            return true;
+        }
         int start = Math.max(from, offsetIndex.lookup(offset));
         BatchScan scan = scan(start, BatchScan.LOOKUP_BYTES);
         while (true) {
@@ -281,6 +284,13 @@ public final class Segment {
                 return true;
             }
         }
+    }
+
+    /** Large batches all have an index entry, so one header shows whether the entry is the batch with the offset. */
+    private boolean locateLargeBatch(long offset, int from) {
+        int position = offsetIndex.ceilingAfterGap(offset, BatchScan.LOOKUP_BYTES);
+        return position >= from && scan(position, BatchScan.LOOKUP_BYTES).nextHeader() == BatchScan.Step.BATCH
+                && context.scan().batch().baseOffset() <= offset && offset <= context.scan().batch().lastOffset();
     }
 
     /**
