@@ -77,6 +77,7 @@ class TopicCommandTest {
                 .run("produce trimmed -f '%p %v\\n'").succeeds();
         run("topic trim trimmed --before 2").fails(ExitStatus.USAGE, "after the end of trimmed-1 at 1");
         run("topic trim trimmed --before 2999-01-01").fails(ExitStatus.USAGE, "is in the future");
+        run("topic trim trimmed --before end -p ,").fails(ExitStatus.USAGE, "names no partition");
         run("topic trim trimmed --before end --dry-run").succeeds();
         assertEquals("""
                 PARTITION  OLD-START  NEW-START  END

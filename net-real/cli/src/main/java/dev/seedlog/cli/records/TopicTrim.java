@@ -1,5 +1,7 @@
 package dev.seedlog.cli.records;
 
+import static java.util.Objects.requireNonNullElse;
+
 import dev.seedlog.base.LateInit;
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.cli.client.ClientCommand;
@@ -12,6 +14,7 @@ import dev.seedlog.client.RecordCalls;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -30,15 +33,22 @@ final class TopicTrim extends ClientCommand {
     private Position before;
 
     @Option(names = {"-p", "--partitions"}, split = ",", paramLabel = "N", description = "Only these partitions.")
-    private List<Integer> partitions = new ArrayList<>();
+    private @Nullable List<Integer> partitions;
 
     @Option(names = "--dry-run", description = "Shows the new start offsets, and deletes nothing.")
     private boolean dryRun;
 
     @Override
+    protected void validate() {
+        if (partitions != null && partitions.isEmpty()) {
+            throw CommandFailure.usage("--partitions names no partition");
+        }
+    }
+
+    @Override
     protected void run(ClientSession session) {
         SortedMap<TopicPartition, Position.Resolved> positions = before.resolve(session,
-                Topics.partitions(Topics.find(session, topic), partitions), false);
+                Topics.partitions(Topics.find(session, topic), requireNonNullElse(partitions, List.of())), false);
         positions.forEach((partition, position) -> {
             if (position.offset() > position.logEnd()) {
                 throw CommandFailure.usage("offset " + position.offset() + " is after the end of " + partition + " at "
