@@ -139,6 +139,15 @@ class ImageEnvironmentTest {
     }
 
     @Test
+    void oneOfBitnamisListenersCanRequireCertificates() {
+        Config config = configure("KAFKA_TLS_CLIENT_AUTH=none", "KAFKA_TLS_CONTROLLER_CLIENT_AUTH=required").config();
+
+        assertEquals("required", value(config, "listener.name.controller.ssl.client.auth"));
+        assertEquals("", warnings.toString());
+        assertRejected("there is no listener CLIENTS", "KAFKA_TLS_CLIENTS_CLIENT_AUTH=required");
+    }
+
+    @Test
     void bitnamisUsersLogInWithPlain() {
         Config config = configure("KAFKA_CFG_LISTENERS=SASL_PLAINTEXT://:9092,CONTROLLER://:9093",
                 "KAFKA_CFG_LISTENER_SECURITY_PROTOCOL_MAP=SASL_PLAINTEXT:SASL_PLAINTEXT,CONTROLLER:PLAINTEXT",

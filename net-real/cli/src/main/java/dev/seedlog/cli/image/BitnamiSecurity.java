@@ -10,6 +10,7 @@ import static dev.seedlog.base.config.BrokerConfigKeys.SECURITY_INTER_BROKER_PRO
 import dev.seedlog.base.config.ConfigEntry;
 import dev.seedlog.base.config.ConfigException;
 import dev.seedlog.base.config.ConfigKey;
+import dev.seedlog.base.config.ListenerKey;
 import dev.seedlog.base.config.SslConfigKeys;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,6 +19,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -28,6 +31,7 @@ final class BitnamiSecurity {
 
     private static final String TLS_TYPE = "KAFKA_TLS_TYPE";
     private static final String CLIENT_AUTH = "KAFKA_TLS_CLIENT_AUTH";
+    private static final Pattern CLIENT_AUTH_OF_LISTENER = Pattern.compile("KAFKA_TLS_(.+)_CLIENT_AUTH");
     private static final String TRUST_STORE = "KAFKA_TLS_TRUSTSTORE_FILE";
     private static final String STORE_PASSWORD = "KAFKA_CERTIFICATE_PASSWORD";
     private static final Accounts CLIENTS = new Accounts("KAFKA_CLIENT_USERS", "KAFKA_CLIENT_PASSWORDS");
@@ -36,9 +40,8 @@ final class BitnamiSecurity {
     private static final List<String> CERTIFICATES =
             List.of("/bitnami/kafka/config/certs", "/opt/bitnami/kafka/config/certs");
 
-    /** The variables that this class reads. */
-    static final List<String> VARIABLES = List.of(TLS_TYPE, CLIENT_AUTH, TRUST_STORE, STORE_PASSWORD, CLIENTS.users,
-            CLIENTS.passwords, BROKER.users, BROKER.passwords, CONTROLLER.users, CONTROLLER.passwords);
+    private static final List<String> VARIABLES = List.of(TLS_TYPE, CLIENT_AUTH, TRUST_STORE, STORE_PASSWORD,
+            CLIENTS.users, CLIENTS.passwords, BROKER.users, BROKER.passwords, CONTROLLER.users, CONTROLLER.passwords);
 
     /** The names of two variables, which have equally many items. */
     private record Accounts(String users, String passwords) {
@@ -52,13 +55,26 @@ final class BitnamiSecurity {
         this.settings = settings;
     }
 
+    /** Whether this class reads a variable. */
+    static boolean reads(String variable) {
+        return VARIABLES.contains(variable) || CLIENT_AUTH_OF_LISTENER.matcher(variable).matches();
+    }
+
     void addDefaults() {
         String type = container.variable(TLS_TYPE).orElse("JKS");
         String ending = type.toLowerCase(Locale.ROOT);
         CERTIFICATES.stream().map(directory -> container.path(directory).resolve("kafka.keystore." + ending))
                 .filter(Files::exists).findFirst().ifPresent(keyStore -> addTls(type, keyStore));
         container.entry(SslConfigKeys.CLIENT_AUTH.name(), CLIENT_AUTH).ifPresent(settings::addDefault);
+        container.environment().keySet().stream().sorted().map(CLIENT_AUTH_OF_LISTENER::matcher)
+                .filter(Matcher::matches)
+                .forEach(variable -> container.entry(ofListener(variable.group(1), SslConfigKeys.CLIENT_AUTH.name()),
+                        variable.group()).ifPresent(settings::addDefault));
         saslListeners().forEach(this::addUsers);
+    }
+
+    private static String ofListener(String listener, String key) {
+        return ListenerKey.PREFIX + listener.toLowerCase(Locale.ROOT) + "." + key;
     }
 
     private void addTls(String type, Path keyStore) {
@@ -112,8 +128,8 @@ final class BitnamiSecurity {
                     + " which " + SASL_ENABLED_MECHANISMS + " lacks. For SCRAM, add them with 'seedlog format"
                     + " --add-scram' instead");
         }
-        settings.addDefault(new ConfigEntry("listener.name." + listener.toLowerCase(Locale.ROOT)
-                + ".plain.sasl.jaas.config", jaas + ";", "the variables with users and passwords"));
+        settings.addDefault(new ConfigEntry(ofListener(listener, "plain.sasl.jaas.config"), jaas + ";",
+                "the variables with users and passwords"));
     }
 
     private static String option(String name, String value) {

@@ -58,8 +58,9 @@ public final class ImageEnvironment {
         Map<String, String> others = new TreeMap<>();
         container.environment().forEach((name, value) -> others.put(
                 name.replaceFirst("^(KAFKA_CFG_LISTENER_NAME_\\w*SASL)_(SSL|PLAINTEXT)_", "$1__$2_"), value));
-        Stream.of(CLUSTER_IDS, KEYS_OF_STORES.keySet(), KEYS_OF_PASSWORDS.keySet(), WITHOUT_KEY,
-                BitnamiSecurity.VARIABLES).forEach(names -> names.forEach(others::remove));
+        Stream.of(CLUSTER_IDS, KEYS_OF_STORES.keySet(), KEYS_OF_PASSWORDS.keySet(), WITHOUT_KEY)
+                .forEach(names -> names.forEach(others::remove));
+        others.keySet().removeIf(BitnamiSecurity::reads);
         return others;
     }
 
