@@ -9,7 +9,6 @@ import dev.seedlog.base.config.ConfigKey;
 import dev.seedlog.base.config.ConfigLimits;
 import dev.seedlog.base.config.ConfigType;
 import dev.seedlog.base.config.CordonedLogDirs;
-import dev.seedlog.base.config.ListenerKey;
 import dev.seedlog.base.config.NodeConfig;
 import dev.seedlog.base.config.TlsConfig;
 import dev.seedlog.controller.ConfigOperation;
@@ -22,6 +21,7 @@ import dev.seedlog.machine.Reply;
 import dev.seedlog.metadata.ConfigResource;
 import dev.seedlog.metadata.ConfigsImage;
 import dev.seedlog.metadata.MetadataView;
+import dev.seedlog.server.config.DynamicBrokerKeys;
 import dev.seedlog.server.config.EffectiveBrokerConfigs;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.WireMessage;
@@ -119,23 +119,13 @@ final class ListenerChangeGate implements ControllerGateway {
             return;
         }
         node.requireEffect(new ConfigEntry(name, value, "this request"));
-        ListenerKey.parse(name).filter(override -> override.key().isOfLogins() && override.key().implemented())
-                .flatMap(this::whyNotFollowed).ifPresent(why -> {
-                    throw new ConfigException("Cannot update " + name + " dynamically: " + why);
-                });
+        DynamicBrokerKeys.ofLogins(name).flatMap(node::whyIgnored).ifPresent(why -> {
+            throw new ConfigException("Cannot update " + name + " dynamically: " + why);
+        });
         if (node.config().getList(PROVIDERS).stream().anyMatch(provider -> value.contains("${" + provider + ":"))) {
             throw new ConfigException("Cannot update " + name + " dynamically with a reference to " + PROVIDERS
                     + ", which are only resolved at the start; write the value itself");
         }
-    }
-
-    /** A change of logins must not be accepted without an effect, because a withdrawn password would stay valid. */
-    private Optional<String> whyNotFollowed(ListenerKey override) {
-        if (node.controllerListenerNames().stream().anyMatch(override.listener()::equalsIgnoreCase)) {
-            return Optional.of("nodes log in at controllers before they can read it; change it in the node's own"
-                    + " configuration and restart it");
-        }
-        return node.whyIgnored(override);
     }
 
     private void checkLogins(Config config) {

@@ -45,6 +45,7 @@ public final class BrokerConfigSchema implements ConfigSchema {
                 effective.validate(after, before);
             } else if (resource.type() == ConfigResource.BROKER) {
                 DynamicBrokerKeys.validate(after, before, !resource.name().isEmpty());
+                requireSameControllerLogins(after, before);
                 effective.validateDefaults(after, before);
             } else if (resource.type() == ConfigResource.GROUP) {
                 GroupKeys.validate(after, node.config());
@@ -61,6 +62,16 @@ public final class BrokerConfigSchema implements ConfigSchema {
                     e.getMessage());
         }
         warnOfNoEffect(resource, after, before);
+    }
+
+    private void requireSameControllerLogins(TreePMap<String, String> after, TreePMap<String, String> before) {
+        after.forEach((name, value) -> DynamicBrokerKeys.ofLogins(name).ifPresent(override -> {
+            if (!value.equals(before.get(name))
+                    && node.controllerListenerNames().stream().anyMatch(override.listener()::equalsIgnoreCase)) {
+                throw new ConfigException("Cannot update " + name + " dynamically: nodes log in at controllers before"
+                        + " they can read it; change it in the node's own configuration and restart it");
+            }
+        }));
     }
 
     /** Kafka's tools always set such keys, so they are accepted with a warning in the log. */

@@ -71,6 +71,14 @@ public final class DynamicBrokerKeys {
                 changed.stream().map(ConfigEntry::name).filter(DynamicBrokerKeys::needsRestart).toList());
     }
 
+    /**
+     * The override with this name, if it configures the logins of a listener. Its change must not be accepted without
+     * an effect, because a withdrawn password would stay valid.
+     */
+    public static Optional<ListenerKey> ofLogins(String name) {
+        return ListenerKey.parse(name).filter(override -> override.key().isOfLogins() && override.key().implemented());
+    }
+
     /** Whether a broker accepts and follows a change of this name, which can have the prefix of a listener. */
     public static boolean canChange(String name) {
         return isDynamic(name) && !needsRestart(name) && OF_LISTENERS.stream().noneMatch(name::startsWith)

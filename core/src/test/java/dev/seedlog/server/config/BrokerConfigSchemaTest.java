@@ -46,6 +46,17 @@ class BrokerConfigSchemaTest {
         assertTrue(rejected.getMessage().contains("restart it: [" + name + "]"), rejected.getMessage());
     }
 
+    /** A request that is sent to a controller passes no broker's checks. */
+    @Test
+    void theUsersOfAControllerListenerAreNotChanged() {
+        TreePMap<String, String> changed = NOTHING.plus("listener.name.controller.plain.sasl.jaas.config",
+                "org.apache.kafka.common.security.plain.PlainLoginModule required user_node=new;");
+        RejectedException rejected = assertThrows(RejectedException.class,
+                () -> schema.validate(ConfigResource.broker(1), changed, NOTHING));
+        assertTrue(rejected.getMessage().contains("nodes log in at controllers before"), rejected.getMessage());
+        schema.validate(ConfigResource.broker(1), changed.plus("max.connections", "9"), changed);
+    }
+
     @Test
     void allOtherKeysThatKafkaUpdatesAreAccepted() {
         for (ConfigKey key : ConfigDefinition.BROKER.keys()) {
