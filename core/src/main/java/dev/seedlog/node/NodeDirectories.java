@@ -230,9 +230,15 @@ final class NodeDirectories implements LogDirectory.Listener {
         }
     }
 
+    /** Whether a directory has a log other than the metadata log. */
+    boolean hasPartitions() {
+        return paths.stream().anyMatch(this::hasPartitions);
+    }
+
     private boolean hasPartitions(String path) {
         try {
             return env.disk().exists(path) && env.disk().list(path).stream().anyMatch(entry -> entry.directory()
+                    && !entry.name().equals(METADATA_LOG.toString())
                     && (LogFileNames.partitionOf(entry.name()) != null
                             || LogFileNames.copiedPartitionOf(entry.name()) != null));
         } catch (DiskException e) {

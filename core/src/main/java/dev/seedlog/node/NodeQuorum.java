@@ -70,7 +70,7 @@ final class NodeQuorum {
     /** Starts to follow the metadata, as a node without the controller role. */
     void start() {
         create(QuorumSettings.of(config, node.directories().requireClusterId(), Endpoints.NONE));
-        requireQuorum().start();
+        requireQuorum().start(hasPartitions());
     }
 
     /** Starts with the controller role, which serves requests from then on. */
@@ -81,7 +81,7 @@ final class NodeQuorum {
                 InitialMetadata.atStart(config, settings, directory.requireDirectoryId()), first -> {
                     create(settings);
                     ControllerHost controller = requireQuorum().addController(role.controller(first), lingerNanos());
-                    requireQuorum().start();
+                    requireQuorum().start(hasPartitions());
                     role.start(requireQuorum(), controller, requireChannels(), settings.endpoints());
                     if (config.config().getBoolean(BrokerConfigKeys.CONTROLLER_QUORUM_AUTO_JOIN_ENABLE)) {
                         autoJoin = new QuorumAutoJoin(env, requireQuorum(), requireChannels().requests(), settings,
@@ -89,6 +89,11 @@ final class NodeQuorum {
                         autoJoin.schedule();
                     }
                 }, onFatal);
+    }
+
+    /** The directories are only searched if the node formats them itself; otherwise an operator has decided. */
+    private boolean hasPartitions() {
+        return config.clusterId().isPresent() && node.directories().hasPartitions();
     }
 
     private void create(QuorumSettings settings) {

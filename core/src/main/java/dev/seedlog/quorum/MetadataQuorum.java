@@ -92,9 +92,13 @@ public final class MetadataQuorum implements ControllerLocation {
         return host;
     }
 
-    /** Opens the log and loads committed metadata. */
-    public void start() {
-        driver.start();
+    /**
+     * Opens the log and loads committed metadata.
+     *
+     * @param hasPartitions whether this node has other logs; as a voter without metadata, it then founds no cluster
+     */
+    public void start(boolean hasPartitions) {
+        driver.start(hasPartitions);
     }
 
     /** Writes the appends of this turn and requests a flush. */

@@ -99,6 +99,7 @@ public final class RaftDriver implements PartitionLog.Listener, RaftEffects.Driv
     private boolean stepping;
     private boolean notifying;
     private boolean hasRejectedJoin;
+    private boolean hasPartitions;
     private long appendedAt = NO_OFFSET;
     private long nextHandle;
     private @Nullable Runnable onShutdown;
@@ -134,7 +135,8 @@ public final class RaftDriver implements PartitionLog.Listener, RaftEffects.Driv
     }
 
     /** Starts to open the log. The replica joins the quorum in a later turn. */
-    public void start() {
+    public void start(boolean nodeHasPartitions) {
+        hasPartitions = nodeHasPartitions;
         beginOpening();
         whileOpening(opening::start);
     }
@@ -172,7 +174,8 @@ public final class RaftDriver implements PartitionLog.Listener, RaftEffects.Driv
         effects =
                 new RaftEffects(this, settings, listener, env, builder, recordReader, observer, log, snapshots, peers);
         become(State.RUNNING);
-        give(new RaftInput.Start(opening.committedOffset(), MetadataRepair.isPending(env.disk(), log.directory())));
+        give(new RaftInput.Start(opening.committedOffset(), MetadataRepair.isPending(env.disk(), log.directory()),
+                hasPartitions));
     }
 
     /** Drops the kernel. The repair begins in a later turn, because the controller may be among the callers. */

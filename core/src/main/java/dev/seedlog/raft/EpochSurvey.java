@@ -12,7 +12,7 @@ import java.util.TreeSet;
  * epoch or a later one. So it never votes twice in an epoch, nor for a candidate that lacks committed records.
  *
  * <p>Before it finds the cluster new, the voter listens until observers have had time to give up a lost request and to
- * fetch again. Their epochs are the only evidence if all voters have lost their disks.
+ * fetch again. Their epochs and this node's partitions are the only evidence if all voters have lost their metadata.
  *
  * <p>The voter stays in epoch 0 until the survey ends, so a restart repeats the survey.
  */
@@ -29,7 +29,9 @@ final class EpochSurvey {
         this.changes = changes;
     }
 
-    void start() {
+    /** Partitions on this node were created by a leader, so the quorum has left epoch 0. */
+    void start(boolean hasPartitions) {
+        maxEpoch = hasPartitions ? 1 : 0;
         listenDeadline = state.now + state.timeouts.requestNanos() + state.timeouts.fetchNanos();
     }
 

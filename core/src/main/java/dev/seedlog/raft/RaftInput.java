@@ -11,12 +11,13 @@ public sealed interface RaftInput {
      * @param committedOffset the log is known to be committed below this offset
      * @param underRepair whether the log has lost records that this replica may have acknowledged. It then neither
      *     votes nor starts elections until {@link RaftEffect.RepairCompleted}
+     * @param hasPartitions whether the node has other logs, which proves that its cluster is not new
      */
-    record Start(long committedOffset, boolean underRepair) implements RaftInput {
+    record Start(long committedOffset, boolean underRepair, boolean hasPartitions) implements RaftInput {
 
         /** The start with a whole log, of which only the snapshot is known to be committed. */
         public Start() {
-            this(0, false);
+            this(0, false, false);
         }
     }
 

@@ -239,7 +239,7 @@ public final class RaftKernel {
             state.commit(committed);
         }
         changes.initialize();
-        survey.start();
+        survey.start(start.hasPartitions());
     }
 
     private void request(long requestId, RaftRequest request) {

@@ -159,6 +159,32 @@ class EmptyVolumesTest {
         recoverFrom(cluster.node(2));
     }
 
+    @Test
+    void votersFoundNoSecondClusterBesideTheirPartitions() {
+        start(SeedlogCluster.simulated(9).brokers(3).config("log.dirs", "/data")
+                .config("metadata.log.dir", "/metadata"));
+        createTopic();
+        cluster.nodes().forEach(SimulatedNode::stop);
+        List<Runnable> backups = cluster.nodes().stream().map(node -> node.disk().backUp("/metadata")).toList();
+        var last = cluster.lastElection();
+        for (SimulatedNode node : cluster.nodes()) {
+            node.disk().loseDirectory("/metadata");
+            node.disk().provide("/metadata");
+            node.start();
+        }
+        cluster.runFor(MANY_ELECTION_TIMEOUTS);
+        assertEquals(last, cluster.lastElection());
+
+        // A majority gets its metadata back, and the third voter fetches it.
+        for (int id = 1; id <= 2; id++) {
+            cluster.node(id).stop();
+            backups.get(id - 1).run();
+            cluster.node(id).start();
+        }
+        cluster.awaitServing();
+        awaitKnownToAllBrokers(cluster, TOPIC);
+    }
+
     private void recoverFrom(SimulatedNode survivor) {
         cluster.nodes().forEach(SimulatedNode::kill);
         for (SimulatedNode voter : cluster.controllers()) {
