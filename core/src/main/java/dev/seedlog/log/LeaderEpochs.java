@@ -1,7 +1,9 @@
 package dev.seedlog.log;
 
+import dev.seedlog.env.DiskDone;
 import dev.seedlog.log.file.CheckpointText;
 import dev.seedlog.log.file.CorruptFileException;
+import dev.seedlog.log.file.FileReplacement;
 import dev.seedlog.log.file.LogFileNames;
 import dev.seedlog.log.file.SmallFiles;
 import dev.seedlog.log.segment.LogContext;
@@ -41,6 +43,11 @@ public final class LeaderEpochs {
             context.probes().hit("log.epochs.corrupt");
         }
         return false;
+    }
+
+    /** Replaces the file of a partition's directory durably. */
+    public void store(LogContext context, String directory, DiskDone done) {
+        FileReplacement.start(context.disk(), directory, LogFileNames.LEADER_EPOCHS, encode(entries), done);
     }
 
     /** The entries in a checkpoint. */

@@ -128,9 +128,14 @@ final class DamageRecovery {
         }
     }
 
+    /** Whether the last process has left markers of damage. */
+    boolean hasMarkers() {
+        return !markers.isEmpty();
+    }
+
     /** Removes the markers of damage that is gone, once the rebuilt indexes are in place. */
     void removeOutdatedMarkers() {
-        if (!markers.isEmpty()) {
+        if (hasMarkers()) {
             log.damage.markersFound(markers);
             log.damage.refresh();
         }

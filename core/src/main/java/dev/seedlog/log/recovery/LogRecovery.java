@@ -272,6 +272,11 @@ public final class LogRecovery {
             flushing++;
             log.context.checkpoints().checkpoint(log.partition, loaded.checkpointedOffsets(), this::onFlushed);
         }
+        if (damage.hasMarkers()) {
+            // Restored batches may have corrected the epochs. Without the markers, no later start reads them again.
+            flushing++;
+            log.epochs.store(log.context, log.directory, this::onFlushed);
+        }
         if (changes.isDirectoryChanged()) {
             flushing++;
             log.context.disk().flushDirectory(log.directory, this::onFlushed);

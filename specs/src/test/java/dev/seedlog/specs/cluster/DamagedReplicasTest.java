@@ -1,5 +1,6 @@
 package dev.seedlog.specs.cluster;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -336,6 +337,30 @@ class DamagedReplicasTest {
         assertEquals(topic.acknowledged(), topic.awaitAllRead());
         assertEquals(0, cluster.node(1).metric(DAMAGED));
         assertEquals(List.of(), files(1, "seedlog_unreplayed"));
+    }
+
+    /** Without their checkpoint, the epochs are rebuilt from the batches, and a damaged one hides where its own begins. */
+    @Test
+    void epochsThatWereRebuiltAroundDamageAreCorrectedDurably() {
+        start("delete", 1);
+        cluster.node(1).kill();
+        startAgain(1);
+        topic.produceAll(1, 2 * SEGMENT_BATCHES);
+        cluster.runFor(Duration.ofSeconds(3));
+        String epochs = LOG + "/" + LogFileNames.LEADER_EPOCHS;
+        byte[] right = disk(1).content(epochs);
+        cluster.node(1).kill();
+        Runnable restore = flip(1, BATCHES, IN_RECORD);
+        disk(1).lose(epochs);
+        startAgain(1);
+        cluster.runFor(Duration.ofSeconds(3));
+
+        cluster.node(1).kill();
+        restore.run();
+        cluster.node(1).start();
+        cluster.awaitUntil("the damage marker is gone", () -> files(1, "seedlog_unreplayed").isEmpty());
+
+        assertEquals(new String(right, UTF_8), new String(disk(1).content(epochs), UTF_8));
     }
 
     @Test
