@@ -33,8 +33,11 @@ final class ClusterGreeting implements LocalCluster.Listener {
 
     @Override
     public synchronized void ended(int node, int status) {
-        out.println("node " + node + " ended with status " + status + "; its log is "
-                + folder.resolve("node-" + node).resolve("node.log"));
+        Path own = folder.resolve("node-" + node);
+        out.println("node " + node + " ended with status " + status + "; its log is " + own.resolve("node.log"));
+        if (status != ExitStatus.OK) {
+            out.println("to start it again: " + Launcher.command() + " start " + own.resolve("server.properties"));
+        }
         out.flush();
     }
 }

@@ -36,6 +36,9 @@ class SeedlogCommandTest {
         "help topic lsit | seedlog topic: there is no command 'lsit'; did you mean 'list'? (",
         "start --overide=a=b | seedlog start: there is no option '--overide'; did you mean '--override'? (",
         "start --stop-when | seedlog start: there is no option '--stop-when' (",
+        "group lag billing | seedlog group: there is no command 'lag'; did you mean 'describe'? (",
+        "consume t --from-beginning | seedlog consume: there is no option '--from-beginning'; did you mean '--from s",
+        "config set orders a=b | seedlog config set: 'orders' is not KEY=VALUE; a topic is named with --topic",
         "cluster 3 | seedlog cluster: the argument '3' is not expected ("})
     void suggestsWhatWasProbablyMeant(String arguments, String error) {
         assertEquals(ExitStatus.USAGE, execute(arguments.split(" ")));

@@ -339,7 +339,9 @@ class DamagedReplicasTest {
         assertEquals(List.of(), files(1, "seedlog_unreplayed"));
     }
 
-    /** Without their checkpoint, the epochs are rebuilt from the batches, and a damaged one hides where its own begins. */
+    /**
+     * Without their checkpoint, the epochs are rebuilt from the batches, and a damaged one hides where its own begins.
+     */
     @Test
     void epochsThatWereRebuiltAroundDamageAreCorrectedDurably() {
         start("delete", 1);

@@ -1,6 +1,9 @@
 package dev.seedlog.cli.admin;
 
+import dev.seedlog.cli.client.CommandFailure;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -13,16 +16,30 @@ import picocli.CommandLine.Parameters;
 final class ConfigSet extends ConfigSubcommand {
 
     @Parameters(paramLabel = "KEY=VALUE", arity = "1..*", description = "The new values.")
-    private Map<String, String> values = new LinkedHashMap<>();
+    private List<String> entries = new ArrayList<>();
 
     @Option(names = "--force", description = "Also sends keys that are unknown, such as those of a plugin.")
     private boolean force;
+
+    private final Map<String, @Nullable String> values = new LinkedHashMap<>();
+
+    @Override
+    protected void validate() {
+        for (String entry : entries) {
+            String[] parts = entry.split("=", 2);
+            if (parts.length < 2) {
+                throw CommandFailure.usage("'" + entry + "' is not KEY=VALUE; a topic is named with --topic");
+            }
+            values.put(parts[0], parts[1]);
+        }
+        super.validate();
+    }
 
     @Override
     void run(ResourceConfigs configs) {
         if (!force) {
             configs.requireKnown(values.keySet());
         }
-        print(configs.alter(new LinkedHashMap<String, @Nullable String>(values)));
+        print(configs.alter(values));
     }
 }

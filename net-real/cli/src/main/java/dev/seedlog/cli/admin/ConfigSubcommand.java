@@ -27,7 +27,7 @@ abstract class ConfigSubcommand extends ClientCommand {
     private boolean cluster;
 
     @Override
-    protected final void validate() {
+    protected void validate() {
         if (Stream.of(topic != null, brokerId != null, cluster).filter(isSet -> isSet).count() != 1) {
             throw CommandFailure.usage("name one of --topic NAME, --broker ID and --cluster");
         }

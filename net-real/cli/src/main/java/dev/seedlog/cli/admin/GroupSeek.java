@@ -77,7 +77,9 @@ final class GroupSeek extends ClientCommand {
         offsets.forEach((partition, offset) -> table.add(partition.topic(), partition.partition(),
                 committed.get(partition), offset));
         print(table);
-        if (!execute) {
+        if (execute) {
+            warn("the new offsets are committed");
+        } else {
             warn("nothing was changed; --execute commits these offsets"
                     + (group == null && committed.isEmpty() ? " and creates the group" : ""));
         }

@@ -12,5 +12,8 @@ final class UserList extends ClientCommand {
     @Override
     protected void run(ClientSession session) {
         print(UserCommand.table(UserCommand.all(session)));
+        if (!isJson()) {
+            warn("only SCRAM users are listed; those of PLAIN are in the brokers' configuration");
+        }
     }
 }

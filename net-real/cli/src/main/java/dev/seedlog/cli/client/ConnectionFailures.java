@@ -72,7 +72,7 @@ final class ConnectionFailures implements ClientChannel.Observer {
             case AUTHENTICATION_FAILED -> "the login to " + broker + " with " + settings.security().login()
                     + " failed: " + rejection;
             case IDLE, STALLED -> broker + " does not respond";
-            case PROTOCOL_ERROR, OVER_LIMIT -> broker + " does not speak the Kafka protocol" + hint(broker);
+            case PROTOCOL_ERROR, OVER_LIMIT -> broker + " responds in another protocol" + hint(broker);
             default -> broker + " closed the connection" + hint(broker);
         };
     }

@@ -58,13 +58,16 @@ public final class Position {
     }
 
     /**
-     * Parses one of the {@link #FORMS}.
+     * Parses one of the {@link #FORMS}, or Kafka's {@code earliest} and {@code latest}.
      *
      * @throws TypeConversionException if it is none, or a time in the future, whose offset is not known yet
      */
     public static Position parse(String text, long nowMs) {
-        if (text.equals("start") || text.equals("end")) {
-            return new Position(text.equals("start") ? Kind.START : Kind.BEFORE_END, 0);
+        if (text.equals("start") || text.equals("earliest")) {
+            return new Position(Kind.START, 0);
+        }
+        if (text.equals("end") || text.equals("latest")) {
+            return new Position(Kind.BEFORE_END, 0);
         }
         if (text.matches("-?\\d{1,18}")) {
             return new Position(text.startsWith("-") ? Kind.BEFORE_END : Kind.OFFSET, Math.abs(Long.parseLong(text)));

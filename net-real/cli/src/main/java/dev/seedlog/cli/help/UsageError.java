@@ -2,12 +2,22 @@ package dev.seedlog.cli.help;
 
 import dev.seedlog.base.Spelling;
 import java.util.List;
+import java.util.Map;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.UnmatchedArgumentException;
 
 /** The line that reports wrong usage. It suggests the command or option that was probably meant. */
 public final class UsageError {
+
+    /** The words of Kafka's tools after a command, with what to write instead. */
+    private static final Map<String, String> HABITS = Map.of(
+            "topic alter", "seedlog config set --topic NAME KEY=VALUE",
+            "group reset", "seek",
+            "group reset-offsets", "seek",
+            "group lag", "describe",
+            "consume --from-beginning", "--from start",
+            "consume --max-messages", "-n");
 
     private UsageError() {
     }
@@ -28,17 +38,21 @@ public final class UsageError {
             String typed = word.split("=", 2)[0];
             List<String> known = Syntax.options(command).stream().flatMap(option -> List.of(option.names()).stream())
                     .filter(name -> name.length() > 2).toList();
-            return "there is no option '" + typed + "'" + hint(typed, known);
+            return "there is no option '" + typed + "'" + hint(command, typed, known);
         }
         if (command.subcommands().isEmpty()) {
             return "the argument '" + word + "' is not expected";
         }
         return "there is no command '" + word + "'"
-                + hint(word, Syntax.subcommands(command).stream().map(CommandSpec::name).toList());
+                + hint(command, word, Syntax.subcommands(command).stream().map(CommandSpec::name).toList());
     }
 
-    /** Suggests the only name that begins with the typed word, or else one that is spelled almost like it. */
-    private static String hint(String typed, List<String> known) {
+    /** Suggests our word for one of Kafka's, the only name that begins with the typed word, or a similar name. */
+    private static String hint(CommandSpec command, String typed, List<String> known) {
+        String ours = HABITS.get(command.name() + " " + typed);
+        if (ours != null) {
+            return Spelling.hint(ours);
+        }
         List<String> longer = known.stream().filter(name -> name.startsWith(typed)).toList();
         return longer.size() == 1 ? Spelling.hint(longer.get(0)) : Spelling.hint(typed, known);
     }
