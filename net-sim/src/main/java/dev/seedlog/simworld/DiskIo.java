@@ -44,6 +44,22 @@ final class DiskIo {
         return trace;
     }
 
+    long nowNanos() {
+        return disk.context().nowNanos();
+    }
+
+    void reportWrite(String path) {
+        disk.context().ioObserver().onWrite(process.name(), path);
+    }
+
+    void reportReplace(String path) {
+        disk.context().ioObserver().onReplace(process.name(), path);
+    }
+
+    void reportFlushed(String path, long beganNanos, boolean failed) {
+        disk.context().ioObserver().onFlushed(process.name(), path, beganNanos, failed);
+    }
+
     TurnJournal journal() {
         return journal;
     }

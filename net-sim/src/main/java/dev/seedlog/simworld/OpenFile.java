@@ -91,6 +91,7 @@ final class OpenFile implements DiskFile {
         for (int i = 0; done < length; i++) {
             int part = Math.min(length - done, parts[i].lengthBytes());
             io.trace().note(Trace.Kind.WRITE, position + done, parts[i].buffer(), parts[i].offset(), part, path);
+            io.reportWrite(path);
             file.write(position + done, parts[i].buffer(), parts[i].offset(), part);
             done += part;
         }
@@ -104,6 +105,7 @@ final class OpenFile implements DiskFile {
             throw new IllegalArgumentException("cannot truncate " + path + " of " + file.size() + " bytes to " + size);
         }
         io.trace().note(Trace.Kind.TRUNCATE, size, file.size(), path);
+        io.reportReplace(path);
         long cut = file.size() - size;
         long number = disk.nextOperation();
         SimFile.Truncation before = file.truncate(size);
@@ -130,6 +132,7 @@ final class OpenFile implements DiskFile {
         long end = file.size();
         long baseline = file.beginFlush();
         io.trace().note(Trace.Kind.FLUSH, end, generation, path);
+        long beganNanos = io.nowNanos();
         io.whenReleased(() -> {
             DiskException failure = io.failureOfFlush(path);
             if (failure == null) {
@@ -137,6 +140,7 @@ final class OpenFile implements DiskFile {
             } else {
                 file.flushFailed(baseline);
             }
+            io.reportFlushed(path, beganNanos, failure != null);
             return () -> done.onFlushed(generation, end, failure);
         });
     }

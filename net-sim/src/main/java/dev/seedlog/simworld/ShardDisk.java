@@ -80,6 +80,8 @@ final class ShardDisk implements Disk {
         source.change(operation, SimDisk.lastName(from), null);
         target.change(operation, SimDisk.lastName(to), moved);
         io.trace().note(Trace.Kind.RENAME, number, to.length(), to);
+        io.reportReplace(from);
+        io.reportReplace(to);
         long freed = replaced instanceof SimFile file ? file.size() : 0;
         disk.used(-freed);
         if (source == target) {
@@ -103,6 +105,7 @@ final class ShardDisk implements Disk {
         SimDirectory.Operation operation = new SimDirectory.Operation(number);
         parent.change(operation, SimDisk.lastName(path), null);
         io.trace().note(Trace.Kind.DELETE, number, 0, path);
+        io.reportReplace(path);
         disk.used(gone instanceof SimFile file ? -file.size() : 0);
         journalNames(number, operation, parent);
     }

@@ -321,6 +321,8 @@ final class SimConnection implements Connection, Endpoint {
             byte[] bytes = queue.take(piece(options.windowBytes() - unacknowledged));
             if (bytes.length > 0) {
                 unacknowledged += bytes.length;
+                context.ioObserver().onSent(Math.min(id, peer.id), id < peer.id, process.name(), peer.process.name(),
+                        bytes);
                 carry(bytes.length, () -> requirePeer().arrived(bytes));
             }
         }
@@ -401,6 +403,8 @@ final class SimConnection implements Connection, Endpoint {
         }
         UnsafeBuffer buffer = new UnsafeBuffer(bytes);
         trace.note(Trace.Kind.BYTES, id, buffer);
+        long peerId = requirePeer().id;
+        context.ioObserver().onRead(Math.min(id, peerId), peerId < id, bytes.length);
         io.received(bytes);
         int at = 0;
         while (at < bytes.length && state == State.OPEN) {

@@ -17,6 +17,7 @@ final class SimContext {
     private final RandomSource root;
     private final SimFaults faults;
     private WorldObserver observer = WorldObserver.NONE;
+    private IoObserver ioObserver = IoObserver.NONE;
     private int runningNode = NO_NODE;
     private long messages;
     private @Nullable SimFailure failure;
@@ -64,6 +65,14 @@ final class SimContext {
 
     void observe(WorldObserver other) {
         observer = other;
+    }
+
+    void observeIo(IoObserver other) {
+        ioObserver = other;
+    }
+
+    IoObserver ioObserver() {
+        return ioObserver;
     }
 
     WorldObserver observer() {

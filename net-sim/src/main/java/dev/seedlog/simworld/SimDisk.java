@@ -247,8 +247,13 @@ public final class SimDisk {
 
     /** The content of a file in the page cache. */
     public byte[] content(String path) {
+        return content(path, 0);
+    }
+
+    /** The content of a file in the page cache, from a position on. */
+    public byte[] content(String path, int position) {
         SimFile file = file(path);
-        return file.bytes(0, (int) file.size());
+        return file.bytes(position, (int) file.size() - position);
     }
 
     /** The content of a file without its damage. */
@@ -309,6 +314,10 @@ public final class SimDisk {
             }
         });
         return names;
+    }
+
+    SimContext context() {
+        return context;
     }
 
     private void report(String what) {

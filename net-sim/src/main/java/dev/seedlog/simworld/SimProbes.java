@@ -20,6 +20,11 @@ public final class SimProbes {
         logs = observer;
     }
 
+    /** The observer of all logs. */
+    public LogObserver logObserver() {
+        return logs;
+    }
+
     /** Sets the observer of all memory budgets. */
     public void observeMemory(MemoryObserver observer) {
         memory = observer;

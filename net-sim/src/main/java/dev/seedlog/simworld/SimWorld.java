@@ -73,6 +73,11 @@ public final class SimWorld {
         context.observe(other);
     }
 
+    /** Sets the observer of connections and files. */
+    public void observeIo(IoObserver other) {
+        context.observeIo(other);
+    }
+
     /** The node whose program is running. */
     public @Nullable SimNode running() {
         int running = context.runningNode();
@@ -136,6 +141,7 @@ public final class SimWorld {
         }
         events++;
         context.queue().fireNext();
+        context.ioObserver().afterEvent();
         throwFailure();
         return true;
     }

@@ -2,8 +2,10 @@
  * Runs whole clusters in the simulated world. {@code run.SeedRun} runs a plan to its verdict: {@code draw}
  * has plans and draws them, {@code cluster} has the nodes, {@code workload} the clients, {@code fault} injects faults
  * into both, {@code oracle} checks the run, {@code report} explains it. {@code replay} saves and shrinks plans.
+ * {@code page} draws a run as a web page.
  *
- * <p>Each package uses only those to its left: {@code workload, draw, report, cluster, oracle, fault, run, replay}.
+ * <p>Each package uses only those to its left: {@code workload, draw, report, cluster, oracle, fault, run, replay,
+ * page}.
  *
  * <p>Tests start their clusters with {@code dev.seedlog.testkit.SeedlogCluster}, which builds on these packages. {@code
  * scenario} adds the verbs of stories to it.

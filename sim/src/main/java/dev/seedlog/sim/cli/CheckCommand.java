@@ -14,6 +14,8 @@ import dev.seedlog.histories.check.HistoryChecker;
 import dev.seedlog.histories.edn.HistoryReader;
 import dev.seedlog.histories.edn.HistorySplitter;
 import dev.seedlog.histories.edn.UnreadableHistoryException;
+import dev.seedlog.sim.page.OperationLanes;
+import dev.seedlog.sim.page.Page;
 import dev.seedlog.sim.report.RecordedTimeline;
 import dev.seedlog.sim.report.Report;
 import dev.seedlog.sim.report.ReportJson;
@@ -33,6 +35,7 @@ import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -70,6 +73,9 @@ final class CheckCommand implements Callable<Integer> {
                     + " history has.")
     private boolean json;
 
+    @Mixin
+    private final TimelineOption page = new TimelineOption();
+
     @Parameters(paramLabel = "FILE", arity = "1..*", description = "The histories to check.")
     @LateInit
     private List<Path> files;
@@ -79,6 +85,10 @@ final class CheckCommand implements Callable<Integer> {
         if (splitDirectory != null && files.size() > 1) {
             throw new ParameterException(spec.commandLine(), "--split takes one FILE");
         }
+        if (page.isGiven() && files.size() > 1) {
+            throw new ParameterException(spec.commandLine(), "--timeline takes one FILE");
+        }
+        page.validate();
         int worst = ExitStatus.OK;
         for (Path file : files) {
             int status = check(file);
@@ -155,7 +165,16 @@ final class CheckCommand implements Callable<Integer> {
                 result = checker.finish();
             }
         }
-        int status = print(name, result, violations(file, result.findings()), timeline);
+        List<Violation> violations = violations(file, result.findings());
+        int status = print(name, result, violations, timeline);
+        page.write(() -> {
+            Page drawn = new Page(name.toString(), result.outcome().word(), result.operations() + " entries",
+                    violations);
+            try (InputStream in = Files.newInputStream(file)) {
+                HistoryReader.read(in, new OperationLanes(drawn));
+            }
+            return drawn;
+        });
         if (splitDirectory != null) {
             split(file);
         }

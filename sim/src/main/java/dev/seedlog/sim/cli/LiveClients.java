@@ -8,6 +8,9 @@ import dev.seedlog.real.RealNode;
 import dev.seedlog.real.RealNodeOptions;
 import dev.seedlog.sim.live.FaultInjector;
 import dev.seedlog.sim.live.LiveRun;
+import dev.seedlog.sim.page.NodeLanes;
+import dev.seedlog.sim.page.OperationLanes;
+import dev.seedlog.sim.page.Page;
 import dev.seedlog.sim.report.Excerpt;
 import dev.seedlog.sim.report.RecordedTimeline;
 import dev.seedlog.sim.report.Report;
@@ -35,6 +38,7 @@ final class LiveClients {
     private final HistoryFile history;
     private final boolean json;
     private Map<Integer, Path> logs = Map.of();
+    private TimelineOption page = new TimelineOption();
 
     /**
      * @param history receives the history
@@ -49,6 +53,12 @@ final class LiveClients {
     /** Adds the log files of the nodes, by id. */
     LiveClients withLogs(Map<Integer, Path> files) {
         logs = files;
+        return this;
+    }
+
+    /** Adds the option that draws the run. */
+    LiveClients withPage(TimelineOption option) {
+        page = option;
         return this;
     }
 
@@ -104,7 +114,17 @@ final class LiveClients {
             out.println(violations.isEmpty() ? "valid" : "invalid");
         }
         out.flush();
+        page.write(() -> draw(live, violations));
         return stuck ? ExitStatus.NO_PROGRESS : violations.isEmpty() ? ExitStatus.OK : ExitStatus.VIOLATION;
+    }
+
+    private Page draw(LiveRun live, List<Violation> violations) throws IOException {
+        Page drawn = new Page(spec.name() + " with seed " + live.seed(), violations.isEmpty() ? "valid" : "invalid",
+                live.history().size() + " entries", violations);
+        NodeLanes nodes = new NodeLanes(drawn);
+        timeline(live).logLines().forEach(line -> nodes.addLogLine(line.nanos(), line.node(), line.text()));
+        live.history().forEach(new OperationLanes(drawn)::accept);
+        return drawn;
     }
 
     private RecordedTimeline timeline(LiveRun live) throws IOException {

@@ -2,6 +2,7 @@ package dev.seedlog.sim.cli;
 
 import dev.seedlog.base.LateInit;
 import dev.seedlog.sim.draw.Plan;
+import dev.seedlog.sim.page.RunRecording;
 import dev.seedlog.sim.replay.JavaScenario;
 import dev.seedlog.sim.replay.PlanFile;
 import dev.seedlog.sim.replay.PlanSize;
@@ -17,12 +18,13 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import javax.lang.model.SourceVersion;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** The options of {@code sim} and {@code replay} that write the plan of a run, and shrink it. */
+/** The options of {@code sim} and {@code replay} that write the plan of a run, shrink it, and draw it. */
 final class PlanOptions {
 
     private static final String JAVA = ".java";
@@ -42,11 +44,14 @@ final class PlanOptions {
     @Option(names = "--java", paramLabel = "FILE.java", description = "Writes the plan as a JUnit test.")
     private @Nullable Path javaFile;
 
+    @Mixin
+    private final TimelineOption page = new TimelineOption();
+
     private @Nullable Run saved;
 
     /** Whether one of the options is given. Each needs a single run. */
     boolean isGiven() {
-        return planFile != null || shrink || javaFile != null;
+        return planFile != null || shrink || javaFile != null || page.isGiven();
     }
 
     /** Whether a failing run is shrunk. The report of the shrunk run then replaces its own. */
@@ -56,6 +61,7 @@ final class PlanOptions {
 
     /** Rejects a wrong option before the run, so that a long one is not in vain. */
     void validate() {
+        page.validate();
         if (javaFile != null && !SourceVersion.isName(className(javaFile))) {
             throw usage("--java " + javaFile + ": name the file after its class, such as LostWriteTest.java");
         }
@@ -90,6 +96,8 @@ final class PlanOptions {
                 throw usage(javaFile + " cannot be written (" + e + ")");
             }
         }
+        Run shown = kept;
+        page.write(() -> RunRecording.pageOf(shown == run ? name : name + ", shrunk", shown));
     }
 
     private Run shrink(Run failed, Function<Plan, SeedResult> simulator, Path file) {

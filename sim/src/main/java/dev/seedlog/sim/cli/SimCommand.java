@@ -325,7 +325,7 @@ final class SimCommand implements Callable<Integer> {
             throw usage("--compare-trace needs --seed");
         }
         if (!choice.single() && plans.isGiven()) {
-            throw usage("--plan, --shrink and --java need --seed");
+            throw usage("--plan, --shrink, --java and --timeline need --seed");
         }
         plans.validate();
         if (traceFile != null && comparedFile != null) {

@@ -28,6 +28,7 @@ import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -89,6 +90,9 @@ final class StormCommand implements Callable<Integer> {
             description = "Sets a configuration of all nodes; repeatable.")
     private List<String> overrides = new ArrayList<>();
 
+    @Mixin
+    private final TimelineOption page = new TimelineOption();
+
     @Override
     public Integer call() throws IOException, InterruptedException {
         SeedChoice choice;
@@ -103,6 +107,7 @@ final class StormCommand implements Callable<Integer> {
         } catch (IllegalArgumentException | IllegalStateException e) {
             throw new ParameterException(spec.commandLine(), e.getMessage());
         }
+        page.validate();
         boolean temporary = folder == null;
         if (temporary) {
             folder = Files.createTempDirectory("seedlog-storm-");
@@ -152,7 +157,7 @@ final class StormCommand implements Callable<Integer> {
             StormPlan plan = withDisk(cluster, choice, kinds, settings);
             cluster.start();
             Storm storm = new Storm(cluster, plan);
-            LiveClients clients = new LiveClients(spec, history, json).withLogs(cluster.logs(nodes));
+            LiveClients clients = new LiveClients(spec, history, json).withLogs(cluster.logs(nodes)).withPage(page);
             int status = clients.run(new LiveRun.Plan(cluster.bootstrap(), choice.first(),
                     nanos, Math.toIntExact(choice.limit().toSeconds() * LiveClients.BATCHES_PER_SECOND), "storm-",
                     Math.min(nodes, REPLICAS)), storm, () -> {

@@ -123,7 +123,7 @@ public record ReplicaLog(long firstOffset, long endOffset, TreeMap<Long, Entry> 
     }
 
     /** Whether the next batch belongs to the log. After a power failure, the end may have torn or outdated batches. */
-    private static boolean isNext(BatchCursor cursor, long endOffset) {
+    public static boolean isNext(BatchCursor cursor, long endOffset) {
         return cursor.next() == BatchCursor.Step.BATCH && cursor.batch().baseOffset() >= endOffset
                 && cursor.batch().isCrcValid();
     }

@@ -64,6 +64,11 @@ public final class RecordedTimeline implements OpSink {
         }
     }
 
+    /** The lines of the nodes' logs. */
+    public List<Event> logLines() {
+        return List.copyOf(logged);
+    }
+
     /** The events that explain violations, as in {@link Timeline#explain}. */
     public List<Excerpt> explain(List<Violation> violations) {
         long[] now = new long[1];

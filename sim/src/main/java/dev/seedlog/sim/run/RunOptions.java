@@ -13,25 +13,31 @@ import org.jspecify.annotations.Nullable;
  * @param without disabled kinds of faults
  * @param trace receives each line of the trace
  * @param history receives the history at the end
+ * @param observer observes the nodes, the network and the disks
  */
 public record RunOptions(Set<FaultKind> without, @Nullable Consumer<String> trace,
-        @Nullable Consumer<List<Op>> history) {
+        @Nullable Consumer<List<Op>> history, RunObserver observer) {
 
     /** The defaults. */
     public static final RunOptions USUAL = new RunOptions(Set.of(), null);
 
     /** Options without a receiver of the history. */
     public RunOptions(Set<FaultKind> without, @Nullable Consumer<String> trace) {
-        this(without, trace, ops -> {});
+        this(without, trace, ops -> {}, RunObserver.NONE);
     }
 
     /** These options with a receiver of the trace. */
     public RunOptions tracedBy(Consumer<String> lines) {
-        return new RunOptions(without, lines, history);
+        return new RunOptions(without, lines, history, observer);
     }
 
     /** These options with a receiver of the history. */
     public RunOptions recordedBy(Consumer<List<Op>> ops) {
-        return new RunOptions(without, trace, ops);
+        return new RunOptions(without, trace, ops, observer);
+    }
+
+    /** These options with an observer. */
+    public RunOptions observedBy(RunObserver other) {
+        return new RunOptions(without, trace, history, other);
     }
 }

@@ -82,7 +82,10 @@ public final class SeedRun {
         Map<Integer, String> servers = new TreeMap<>();
         cluster.nodes().forEach(server -> servers.put(server.id(), server.node().name()));
         this.timeline = new Timeline(world::nowNanos, servers);
-        world.observe(timeline::add);
+        world.observe((node, what) -> {
+            timeline.add(node, what);
+            options.observer().onEvent(node, what);
+        });
         metadata.whenNewer(timeline::add);
         metadata.whenNewer(new PartitionCounts(totals)::look);
         new QuorumWatch(metadata, (broker, partition) -> cluster.broker(broker)
@@ -124,7 +127,8 @@ public final class SeedRun {
      */
     public static SeedResult run(Plan plan, NodeFactory factory, RunOptions options) {
         SeedRun run = new SeedRun(plan, factory, options);
-        try (WorldLog log = new WorldLog(run.world, run.timeline)) {
+        options.observer().onStart(run.world, run.cluster, run.recorder);
+        try (WorldLog log = new WorldLog(run.world, run.timeline, options.observer())) {
             return run.run();
         } finally {
             run.workload.close();

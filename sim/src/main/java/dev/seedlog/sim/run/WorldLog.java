@@ -15,11 +15,13 @@ final class WorldLog implements ThreadLog, AutoCloseable {
 
     private final SimWorld world;
     private final Timeline timeline;
+    private final RunObserver observer;
 
     /** Collects the log lines of this thread until it is closed. */
-    WorldLog(SimWorld world, Timeline timeline) {
+    WorldLog(SimWorld world, Timeline timeline, RunObserver observer) {
         this.world = world;
         this.timeline = timeline;
+        this.observer = observer;
         LogOutput.onThisThread(this);
     }
 
@@ -43,6 +45,7 @@ final class WorldLog implements ThreadLog, AutoCloseable {
     @Override
     public void onLine(Level level, String loggerName, String message) {
         timeline.add(node(), message);
+        observer.onLogLine(node(), message);
     }
 
     @Override

@@ -90,7 +90,9 @@ class ReplayCommandTest {
         assertPrinted("plan.edn cannot be written");
         assertEquals(2, execute(new ReplayCommand(PASSES), plan, "--java", dir.resolve("my-test.java")));
         assertPrinted("name the file after its class");
+        assertEquals(2, execute(new ReplayCommand(PASSES), plan, "--timeline", dir.resolve("none/run.html")));
+        assertPrinted("run.html: it cannot be written");
         assertEquals(2, execute(new SimCommand(), "--seeds", "1..2", "--shrink"));
-        assertPrinted("--plan, --shrink and --java need --seed");
+        assertPrinted("--plan, --shrink, --java and --timeline need --seed");
     }
 }

@@ -13,6 +13,7 @@ import dev.seedlog.histories.Invocation;
 import dev.seedlog.histories.KeyProfile;
 import dev.seedlog.histories.LaneGroup;
 import dev.seedlog.histories.Op;
+import dev.seedlog.histories.OpSink;
 import dev.seedlog.histories.OpValue;
 import dev.seedlog.histories.ProducerProfile;
 import dev.seedlog.histories.Seen;
@@ -39,7 +40,8 @@ public final class Recorder {
     /** A partition's topic is about to be deleted. */
     public static final F DELETE_TOPIC = F.of("delete-topic");
 
-    private static final int MAX_LANES = 10_000;
+    /** The number of a process grows by this much after an operation with an unknown outcome. */
+    public static final int MAX_LANES = 10_000;
 
     /** A partition of one topic. A topic that is created again has the same name, but another id. */
     private record Partition(Uuid topicId, TopicPartition name) {
@@ -59,6 +61,7 @@ public final class Recorder {
     private final Map<Integer, Long> deletedBefore = new HashMap<>();
     private final Map<TopicPartition, Long> damagedUntilNanos = new TreeMap<>();
     private Function<String, Uuid> topicIds = name -> Uuid.ZERO;
+    private OpSink entries = op -> {};
     private ReadObserver reads = (partition, topicId, record) -> {};
     private final TransactionalIds transactionalIds = new TransactionalIds();
     private LongSupplier timeouts;
@@ -82,6 +85,7 @@ public final class Recorder {
     private void take(Op op) {
         ops.add(op);
         counts.count(op);
+        entries.accept(op);
     }
 
     /** Sets the replication factor of all partitions. */
@@ -120,6 +124,11 @@ public final class Recorder {
     /** Reports each record that a client reads to an observer. */
     public void observeReads(ReadObserver observer) {
         reads = observer;
+    }
+
+    /** Reports each further entry to an observer, while the client that records it is running. */
+    public void observeEntries(OpSink observer) {
+        entries = observer;
     }
 
     ReadObserver reads() {

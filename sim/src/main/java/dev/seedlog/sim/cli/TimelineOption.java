@@ -1,0 +1,53 @@
+package dev.seedlog.sim.cli;
+
+import dev.seedlog.base.LateInit;
+import dev.seedlog.sim.page.Page;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/** The option {@code --timeline}, which writes a run or a history as a web page. */
+final class TimelineOption {
+
+    /** Builds the page. It is not called without the option. */
+    @FunctionalInterface
+    interface Source {
+        Page page() throws IOException;
+    }
+
+    @Spec(Spec.Target.MIXEE)
+    @LateInit
+    private CommandSpec spec;
+
+    @Option(names = "--timeline", paramLabel = "FILE.html",
+            description = "Writes a page with a lane for each node and client. It needs no network.")
+    private @Nullable Path file;
+
+    boolean isGiven() {
+        return file != null;
+    }
+
+    /** Rejects a wrong file before the run, so that a long one is not in vain. */
+    void validate() {
+        if (file != null && (Files.isDirectory(file) || !Files.isWritable(file.toAbsolutePath().resolveSibling("")))) {
+            throw new ParameterException(spec.commandLine(), "--timeline " + file + ": it cannot be written");
+        }
+    }
+
+    /** Writes the page, if the option is given. */
+    void write(Source source) {
+        if (file != null) {
+            try {
+                source.page().write(file);
+            } catch (IOException e) {
+                throw new ParameterException(spec.commandLine(), "--timeline " + file + ": it cannot be written (" + e
+                        + ")");
+            }
+        }
+    }
+}

@@ -1,0 +1,147 @@
+package dev.seedlog.sim.page;
+
+import dev.seedlog.histories.Extras;
+import dev.seedlog.histories.F;
+import dev.seedlog.histories.KeyProfile;
+import dev.seedlog.histories.Mop;
+import dev.seedlog.histories.Op;
+import dev.seedlog.histories.OpSink;
+import dev.seedlog.histories.OpType;
+import dev.seedlog.histories.OpValue;
+import dev.seedlog.histories.edn.HistoryWriter;
+import dev.seedlog.sim.workload.history.Recorder;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** Adds the operations and the faults of a history to a page. */
+public final class OperationLanes implements OpSink {
+
+    private static final String FAULTS = "faults";
+    private static final String START = "start-";
+    private static final String STOP = "stop-";
+    private static final List<F> NO_FAULTS =
+            List.of(F.HISTORY_BEGIN, F.HISTORY_END, F.KEY_PROFILE, F.PRODUCER_PROFILE, F.VIOLATION);
+    private static final Pattern VALUE = Pattern.compile(":value (.*?), :index ");
+    private static final int MAX_LABEL_CHARACTERS = 60;
+
+    private final Page page;
+    private final Set<String> evidence = new HashSet<>();
+    private final Map<Integer, String> partitions = new HashMap<>();
+    private final Map<Integer, Mark> openOperations = new HashMap<>();
+    private final Map<String, Deque<Mark>> openFaults = new HashMap<>();
+
+    /** Creates the lanes of a page. */
+    public OperationLanes(Page page) {
+        this.page = page;
+        page.violations().forEach(violation -> evidence.addAll(violation.operations()));
+    }
+
+    /** Adds an entry to the lane of its process. A process that continues a crashed one of ours shares its lane. */
+    @Override
+    public void accept(Op op) {
+        add(op, null);
+    }
+
+    /** Adds an entry to the lane of a client, if that is known. */
+    void add(Op op, @Nullable String client) {
+        if (op.value() instanceof KeyProfile profile) {
+            partitions.put(profile.key(), profile.topicPartition());
+        } else if (!op.isNemesis()) {
+            addOperation(op, client == null ? "process " + op.process() % Recorder.MAX_LANES : client);
+        } else if (!NO_FAULTS.contains(op.f())) {
+            addFault(op);
+        }
+    }
+
+    private void addOperation(Op op, String lane) {
+        Mark mark = openOperations.remove(op.process());
+        if (mark == null || op.type() == OpType.INVOKE) {
+            mark = page.add(new Mark(Mark.Kind.OPERATION, lane, op.timeNanos(), ""));
+        }
+        if (op.type() == OpType.INVOKE) {
+            openOperations.put(op.process(), mark.until(Mark.OPEN).status(OpType.INFO.word()));
+        } else {
+            mark.until(op.timeNanos()).status(op.type().word());
+        }
+        String text = HistoryWriter.text(op).strip();
+        mark.label(op.f() + value(text)).addDetail(text);
+        addSubjects(op, mark);
+        if (evidence.contains(text)) {
+            page.keep(mark);
+        }
+    }
+
+    private void addFault(Op op) {
+        String name = op.f().name();
+        String text = HistoryWriter.text(op).strip();
+        String target = op.value() instanceof OpValue.Free free && free.data() instanceof String named ? named : "";
+        Deque<Mark> open = name.startsWith(STOP) ? openFaults.get(name.substring(STOP.length()) + target) : null;
+        if (open != null && !open.isEmpty()) {
+            open.remove().until(op.timeNanos()).addDetail(text);
+            return;
+        }
+        String kind = name.startsWith(START) ? name.substring(START.length()) : name;
+        Mark mark = page.add(new Mark(Mark.Kind.FAULT, page.hasNode(target) ? target : FAULTS, op.timeNanos(),
+                kind + value(text)).addDetail(text));
+        if (name.startsWith(START)) {
+            openFaults.computeIfAbsent(kind + target, unseen -> new ArrayDeque<>()).add(mark.until(Mark.OPEN));
+        }
+    }
+
+    /** The beginning of an entry's value, after a blank. */
+    private static String value(String entry) {
+        Matcher value = VALUE.matcher(entry);
+        if (!value.find() || value.group(1).equals("nil") && !entry.contains(":f :read")) {
+            return "";
+        }
+        String text = value.group(1).replaceAll("^\\[\\[:(?:send|poll) ?(.*)]]$", "$1").replace("] [:send", ",");
+        return " " + (text.length() <= MAX_LABEL_CHARACTERS ? text : text.substring(0, MAX_LABEL_CHARACTERS) + "...");
+    }
+
+    private void addSubjects(Op op, Mark mark) {
+        if (op.value() instanceof OpValue.Mops mops) {
+            mops.steps().forEach(step -> addSubjects(step, mark));
+        } else if (op.value() instanceof OpValue.Numbers keys) {
+            addPartitions(keys.values(), mark);
+        } else if (op.value() instanceof OpValue.Bounds bounds) {
+            mark.about(partition(bounds.key()));
+        } else if (op.value() instanceof OpValue.Membership membership) {
+            addPartitions(membership.keys(), mark.about(Mark.group(membership.group())));
+        } else if (op.value() instanceof OpValue.Offsets offsets) {
+            addPartitions(offsets.keys(), mark.about(Mark.group(offsets.group())));
+        }
+        if (op.extras().get(Extras.GROUP) instanceof String group) {
+            mark.about(Mark.group(group));
+        }
+        Object register = op.extras().get(Extras.KEY);
+        if (register != null) {
+            mark.about("register " + register);
+        }
+    }
+
+    private void addSubjects(Mop step, Mark mark) {
+        if (step instanceof Mop.Send send) {
+            mark.about(partition(send.key()));
+        } else if (step instanceof Mop.Poll poll && poll.response() != null) {
+            poll.response().forEach(polled -> mark.about(partition(polled.key())));
+        }
+    }
+
+    private void addPartitions(@Nullable List<Long> keys, Mark mark) {
+        if (keys != null) {
+            keys.forEach(key -> mark.about(partition(key.intValue())));
+        }
+    }
+
+    private String partition(int key) {
+        return Mark.partition(partitions.getOrDefault(key, "key " + key));
+    }
+}

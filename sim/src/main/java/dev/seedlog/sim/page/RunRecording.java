@@ -1,0 +1,146 @@
+package dev.seedlog.sim.page;
+
+import dev.seedlog.base.LateInit;
+import dev.seedlog.base.Uuid;
+import dev.seedlog.sim.cluster.SeedlogNodes;
+import dev.seedlog.sim.cluster.ServerCluster;
+import dev.seedlog.sim.cluster.ServerNode;
+import dev.seedlog.sim.replay.Run;
+import dev.seedlog.sim.report.Report;
+import dev.seedlog.sim.report.SeedResult;
+import dev.seedlog.sim.run.RunObserver;
+import dev.seedlog.sim.run.RunOptions;
+import dev.seedlog.sim.run.SeedRun;
+import dev.seedlog.sim.workload.history.Recorder;
+import dev.seedlog.simworld.IoObserver;
+import dev.seedlog.simworld.LogObserver;
+import dev.seedlog.simworld.SimNode;
+import dev.seedlog.simworld.SimWorld;
+import java.util.HashMap;
+import java.util.Map;
+
+/** Fills a page by running a plan once more. The first run has found the violations, and pays nothing for the page. */
+public final class RunRecording implements RunObserver, IoObserver, LogObserver {
+
+    private final Page page;
+    private final NodeLanes nodes;
+    private final ReplicaTracks replicas = new ReplicaTracks();
+    private final MessageText texts = new MessageText();
+    private final Map<Long, Conversation> conversations = new HashMap<>();
+    private LogObserver oracle = LogObserver.NONE;
+
+    @LateInit
+    private SimWorld world;
+
+    @LateInit
+    private ServerCluster cluster;
+
+    private RunRecording(Page page) {
+        this.page = page;
+        this.nodes = new NodeLanes(page);
+    }
+
+    /** The page of a run. */
+    public static Page pageOf(String title, Run run) {
+        SeedResult first = run.result();
+        Page page = new Page(title, first.verdict().word(), run.plan().summary() + "; "
+                + Report.seconds(first.virtualNanos()) + ", hash " + first.trace().hex(), first.violations());
+        SeedResult again =
+                SeedRun.run(run.plan(), new SeedlogNodes(), RunOptions.USUAL.observedBy(new RunRecording(page)));
+        if (!again.trace().hex().equals(first.trace().hex())) {
+            page.addNote("The lanes show a second run, which differed from the first: " + Report.outcome(again) + ".");
+        }
+        return page;
+    }
+
+    @Override
+    public void onStart(SimWorld started, ServerCluster servers, Recorder recorder) {
+        world = started;
+        cluster = servers;
+        for (ServerNode server : servers.nodes()) {
+            page.addNode(server.node().name(),
+                    !server.isController() ? "broker" : server.isBroker() ? "broker, controller" : "controller");
+            replicas.addNode(server.node().name(), server.node().disk());
+        }
+        OperationLanes operations = new OperationLanes(page);
+        recorder.observeEntries(op -> {
+            SimNode client = world.running();
+            operations.add(op, client == null ? null : client.name());
+        });
+        MetadataLane metadata = new MetadataLane(page);
+        servers.metadata().whenNewer((before, after) -> {
+            texts.learn(after);
+            metadata.add(world.nowNanos(), before, after);
+        });
+        oracle = world.probes().logObserver();
+        world.probes().observeLogs(this);
+        world.observeIo(this);
+    }
+
+    @Override
+    public void onEvent(String node, String what) {
+        nodes.addEvent(world.nowNanos(), node, what);
+        replicas.changeAll(node, ReplicaTrack::invalidate);
+        if (what.startsWith("started")) {
+            replicas.changeAll(node, ReplicaTrack::forgetHighWatermark);
+        }
+    }
+
+    @Override
+    public void onLogLine(String node, String message) {
+        if (cluster.has(node)) {
+            nodes.addLogLine(world.nowNanos(), node, message);
+        }
+    }
+
+    @Override
+    public void onSent(long connection, boolean byOpener, String from, String to, byte[] bytes) {
+        conversation(connection).onSent(world.nowNanos(), byOpener, from, to, bytes);
+    }
+
+    @Override
+    public void onRead(long connection, boolean byOpener, int lengthBytes) {
+        conversation(connection).onRead(world.nowNanos(), byOpener, lengthBytes);
+    }
+
+    private Conversation conversation(long connection) {
+        return conversations.computeIfAbsent(connection, id -> new Conversation(page, texts, id));
+    }
+
+    @Override
+    public void onWrite(String node, String path) {
+        replicas.change(node, path, track -> {});
+    }
+
+    @Override
+    public void onReplace(String node, String path) {
+        replicas.change(node, path, ReplicaTrack::invalidate);
+    }
+
+    @Override
+    public void onFlushed(String node, String path, long beganNanos, boolean failed) {
+        nodes.addFlush(beganNanos, world.nowNanos(), node, path, failed);
+    }
+
+    @Override
+    public void afterEvent() {
+        replicas.sample(world.nowNanos(), page);
+    }
+
+    @Override
+    public void leads(SimNode node, Uuid topicId, String directory, int leaderEpoch) {
+        oracle.leads(node, topicId, directory, leaderEpoch);
+    }
+
+    @Override
+    public void committed(SimNode node, Uuid topicId, String directory, long highWatermark, long lastStableOffset) {
+        oracle.committed(node, topicId, directory, highWatermark, lastStableOffset);
+        replicas.change(node.name(), directory, track -> track.setHighWatermark(highWatermark));
+    }
+
+    @Override
+    public void deleted(SimNode node, Uuid topicId, String directory, long logStartOffset) {
+        oracle.deleted(node, topicId, directory, logStartOffset);
+        replicas.change(node.name(), directory, track -> track.setStartOffset(logStartOffset));
+    }
+}

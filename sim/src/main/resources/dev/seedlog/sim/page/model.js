@@ -1,0 +1,169 @@
+// The content of the page, and the part of it that the filters leave. Times are in nanoseconds.
+
+const METADATA_LOG = 'partition __cluster_metadata-0';
+
+/** Reads what Page.java has written. */
+async function loadModel(base64) {
+  const binary = atob(base64);
+  const bytes = new Uint8Array(binary.length);
+  for (let i = 0; i < bytes.length; i++) bytes[i] = binary.charCodeAt(i);
+  const text = await new Response(new Blob([bytes]).stream().pipeThrough(new DecompressionStream('gzip'))).text();
+  const [head, ...lines] = text.split('\n');
+  return new Model(JSON.parse(head), lines.flatMap(line => JSON.parse(line).marks.map(toMark)));
+}
+
+function toMark([kind, lane, begin, end, label, status, subjects, detail, data]) {
+  const mark = {kind, lane, begin, end, label, status, subjects, detail, isOpen: end === -1, isEvidence: false};
+  if (kind === 'message') [mark.to, mark.isRequest, mark.exchange, mark.sizeBytes] = data;
+  if (kind === 'replica' && data.length) {
+    const [start, highWatermark, logEnd, epochs] = data;
+    mark.log = {start, highWatermark, end: logEnd, epochs};
+  }
+  return mark;
+}
+
+/** The index of the first element that passes a test, which all later ones pass too. */
+function firstIndex(list, test) {
+  let low = 0;
+  for (let high = list.length; low < high;) {
+    const middle = (low + high) >> 1;
+    if (test(list[middle])) high = middle; else low = middle + 1;
+  }
+  return low;
+}
+
+function entryOf(map, key, create) {
+  if (!map.has(key)) map.set(key, create());
+  return map.get(key);
+}
+
+const byName = new Intl.Collator('en', {numeric: true}).compare;
+
+function seconds(nanos, digits = 3) {
+  return `${(nanos / 1e9).toFixed(digits)} s`;
+}
+
+function duration(nanos) {
+  return nanos >= 1e9 ? seconds(nanos) : nanos >= 1e6 ? `${(nanos / 1e6).toFixed(1)} ms` : `${Math.round(nanos / 1e3)} µs`;
+}
+
+class Model {
+  constructor(head, all) {
+    Object.assign(this, head);
+    all.sort((a, b) => a.begin - b.begin);
+    this.begin = all.length ? all[0].begin : 0;
+    this.end = [...all, ...this.violations].reduce((max, each) => Math.max(max, each.begin, each.end), this.begin + 1);
+    this.marks = all.filter(mark => mark.kind !== 'replica');
+    this.subjects = new Set();
+    this.logs = new Map(); // The samples, by partition and node.
+    for (const mark of all) {
+      if (mark.isOpen) mark.end = mark.kind === 'message' ? mark.begin : this.end;
+      if (mark.kind !== 'message') mark.subjects.forEach(subject => this.subjects.add(subject));
+      if (mark.kind === 'replica') {
+        entryOf(entryOf(this.logs, mark.subjects[0], () => new Map()), mark.lane, () => []).push(mark);
+      }
+    }
+    this.states = this.marks.filter(mark => mark.kind === 'role' || mark.kind === 'outage');
+    this.endRolesOfDeletedLogs();
+    this.findEvidence();
+    this.findLanes();
+  }
+
+  endRolesOfDeletedLogs() {
+    for (const role of this.states) {
+      const samples = this.logs.get(role.subjects[0])?.get(role.lane) ?? [];
+      const deleted = samples.find(sample => !sample.log && sample.begin > role.begin && sample.begin < role.end);
+      if (deleted) Object.assign(role, {end: deleted.begin, isOpen: false});
+    }
+  }
+
+  findLanes() {
+    const names = new Set();
+    for (const mark of this.marks) names.add(mark.lane).add(mark.to ?? mark.lane);
+    names.delete('network');
+    this.lanes = ['faults', 'metadata'].filter(name => names.delete(name)).map(name => ({name, type: name}));
+    for (const [name, roles] of this.nodes.sort((a, b) => byName(a[0], b[0]))) {
+      names.delete(name);
+      this.lanes.push({name, roles, type: 'node'});
+    }
+    this.clients = [...names].sort(byName);
+    // The clients that show the first violation are drawn first.
+    const clients = new Set([...this.violations[0]?.evidence.map(mark => mark.lane) ?? [], ...this.clients]);
+    this.lanes = this.lanes.concat([...clients].map(name => ({name, type: 'client'})));
+  }
+
+  /** A violation quotes the entries that show it. */
+  findEvidence() {
+    const quoting = new Map();
+    for (const violation of this.violations) {
+      violation.evidence = [];
+      violation.lines.forEach(line => entryOf(quoting, line, () => []).push(violation));
+    }
+    for (const mark of quoting.size ? this.marks : []) {
+      if (mark.kind !== 'operation') continue;
+      for (const violation of new Set(mark.detail.split('\n').flatMap(line => quoting.get(line) ?? []))) {
+        violation.evidence.push(mark);
+        mark.isEvidence = true;
+      }
+    }
+  }
+
+  /** The names of the partitions or of the groups. */
+  namesOf(type) {
+    return [...this.subjects].filter(each => each.startsWith(`${type} `)).map(each => each.slice(type.length + 1)).sort(byName);
+  }
+
+  /** The response to a request, or the reverse. */
+  counterpart(message) {
+    return message.exchange ? this.marks.find(other => other.exchange === message.exchange && other !== message) : undefined;
+  }
+
+  /** The role of a node for a partition, or its outage. */
+  stateAt(lane, subject, time) {
+    const found = this.states.filter(mark => mark.lane === lane && mark.begin <= time && (time < mark.end || mark.isOpen));
+    return found.find(mark => mark.kind === 'outage') ?? found.find(mark => mark.subjects.includes(subject));
+  }
+
+  /** Applies the filters. Faults, outages and log lines without a subject concern everything. */
+  filtered({partition, group, client}) {
+    const wanted = [partition && `partition ${partition}`, group && `group ${group}`].filter(Boolean);
+    const passes = mark => {
+      if (mark.kind === 'role') return mark.subjects[0] === (partition ? wanted[0] : METADATA_LOG);
+      const isTraffic = mark.kind === 'operation' || mark.kind === 'message';
+      if (client && isTraffic && mark.lane !== client && mark.to !== client) return false;
+      if (!mark.subjects.length) return !wanted.length || !(isTraffic || mark.kind === 'flush');
+      return !wanted.length || wanted.some(subject => mark.subjects.includes(subject));
+    };
+    const lanes = new Map(this.lanes.map(lane => [lane.name, {...lane, marks: [], rows: 1, isUsed: false}]));
+    const view = {marks: this.marks.filter(passes), messages: [], story: []};
+    for (const mark of view.marks) {
+      const lane = lanes.get(mark.lane) ?? lanes.get('faults');
+      lane?.marks.push(mark);
+      if (mark.kind === 'message') {
+        view.messages.push(mark);
+        lane.isUsed = lanes.get(mark.to).isUsed = true;
+      } else if (mark.kind === 'operation') {
+        lane.isUsed = true;
+      } else if (mark.kind !== 'flush' && mark.kind !== 'role') {
+        view.story.push(mark);
+      }
+    }
+    view.lanes = [...lanes.values()].filter(lane => lane.type !== 'client' || lane.isUsed);
+    view.lanes.forEach(stack);
+    return view;
+  }
+}
+
+/** Puts the overlapping operations or faults of a lane into rows. */
+function stack(lane) {
+  const maxRows = 4;
+  const kind = lane.type === 'faults' ? 'fault' : 'operation';
+  const ends = [];
+  for (const mark of lane.marks) {
+    if (mark.kind !== kind) continue;
+    const free = ends.findIndex(end => end < mark.begin);
+    mark.row = free >= 0 ? free : ends.length < maxRows ? ends.length : ends.indexOf(Math.min(...ends));
+    ends[mark.row] = Math.max(ends[mark.row] ?? mark.end, mark.end);
+  }
+  lane.rows = Math.max(1, ends.length);
+}
