@@ -58,7 +58,8 @@ def run(commands, folder):
     script = PRELUDE + ''.join(f'exec >{folder}/{number}.out 2>&1\n' + SERVER.sub(r'serve \1', text)
                                for number, text in enumerate(commands))
     (folder / 'bin').symlink_to(ROOT / 'bin')
-    shell = subprocess.Popen(['bash', '-c', script], cwd=folder, stdin=subprocess.DEVNULL, start_new_session=True,
+    (folder / 'examples.sh').write_text(script)
+    shell = subprocess.Popen(['bash', 'examples.sh'], cwd=folder, stdin=subprocess.DEVNULL, start_new_session=True,
                              env={**os.environ, 'PATH': f"{ROOT / 'bin'}:{os.environ['PATH']}"})
     try:
         return shell.wait(TIMEOUT_S)

@@ -7,9 +7,12 @@ import static dev.seedlog.specs.cluster.TopicRequests.metadataOf;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.node.FormatOptions;
 import dev.seedlog.node.InitialVoters;
+import dev.seedlog.testkit.ClusterFailure;
 import dev.seedlog.testkit.SeedlogCluster;
 import dev.seedlog.testkit.SimulatedCluster;
 import dev.seedlog.testkit.SimulatedNode;
@@ -191,10 +194,15 @@ class SeveralNodesTest {
     }
 
     @Test
-    void aSingleNodeStartsAfterFormattingWithoutStandalone() {
+    void aSingleDynamicVoterIsOnlyFormattedWithStandalone() {
         try (SimulatedCluster cluster =
                 SeedlogCluster.simulated(1).config("controller.quorum.bootstrap.servers", "broker:9093").build()) {
-            cluster.node(1).format(new FormatOptions(cluster.clusterId(), InitialVoters.NONE)).start().awaitServing();
+            ClusterFailure rejected = assertThrows(ClusterFailure.class,
+                    () -> cluster.node(1).format(new FormatOptions(cluster.clusterId(), InitialVoters.NONE)));
+            assertTrue(rejected.getMessage().contains("use --standalone"), rejected.getMessage());
+
+            cluster.node(1).format(new FormatOptions(cluster.clusterId(), InitialVoters.STANDALONE)).start()
+                    .awaitServing();
         }
     }
 }
