@@ -2,6 +2,8 @@ package dev.seedlog.coordinator;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotSame;
+import static org.junit.jupiter.api.Assertions.assertSame;
 
 import dev.seedlog.base.BufferSlice;
 import dev.seedlog.log.Batches;
@@ -83,6 +85,35 @@ class ProducerIdFloodTest {
         abortAtTheLimitAndExpireAll();
         verification.decide(ErrorCode.NONE, false);
         assertEquals(List.of(ErrorCode.NONE), outcomes);
+    }
+
+    /** The client sends Produce v12, and an EndTxn that keeps the epoch. */
+    @Test
+    void aMarkerWithTheSameEpochVoidsAVerification() {
+        TransactionVerification verification = partition.leader().verificationOf(firstBatch(0), true);
+        verification.decide(ErrorCode.NONE, false);
+        partition.leader().endTransaction(new TransactionMarker(5, (short) 0, false, 0, 0));
+
+        assertNotSame(verification, partition.leader().verificationOf(firstBatch(0), true));
+        assertEquals(ErrorCode.NOT_ENOUGH_REPLICAS, append(firstBatch(0), verification));
+    }
+
+    @Test
+    void verificationsWithoutAMarkerAreEvicted() {
+        TransactionVerification oldest = partition.leader().verificationOf(firstBatch(0), false);
+        oldest.beginAsking();
+        failVerificationsOf(100, 2_000);
+        assertSame(oldest, partition.leader().verificationOf(firstBatch(0), false), "it waits for its response");
+
+        oldest.decide(ErrorCode.NONE, false);
+        failVerificationsOf(2_000, 3_000);
+        assertEquals(ErrorCode.NOT_ENOUGH_REPLICAS, append(firstBatch(0), oldest));
+    }
+
+    private void failVerificationsOf(long firstProducerId, long endProducerId) {
+        for (long id = firstProducerId; id < endProducerId; id++) {
+            partition.leader().verificationOf(id, (short) 0, false).decide(ErrorCode.NOT_ENOUGH_REPLICAS, true);
+        }
     }
 
     /** Aborts the transaction of producer 5 in epoch 0. */

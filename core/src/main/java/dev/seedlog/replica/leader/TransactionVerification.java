@@ -80,6 +80,19 @@ public final class TransactionVerification {
         decided.forEach(waiter -> waiter.accept(outcome));
     }
 
+    boolean hasOwnEpoch() {
+        return hasOwnEpoch;
+    }
+
+    boolean isAsked() {
+        return isAsked;
+    }
+
+    /** Voids this verification with a retriable error, so that its batches are verified again. */
+    void discard() {
+        voidWith(ErrorCode.NOT_ENOUGH_REPLICAS);
+    }
+
     private void voidWith(ErrorCode error) {
         voidedWith = error;
         onVoid.accept(this);

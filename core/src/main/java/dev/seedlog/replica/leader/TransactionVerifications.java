@@ -3,17 +3,21 @@ package dev.seedlog.replica.leader;
 import static java.util.Objects.requireNonNull;
 
 import dev.seedlog.log.producer.ProducerStates;
-import java.util.TreeMap;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The verifications of a partition, one for each producer, each from the first batch of a transaction to its marker.
+ * No marker follows if the coordinator was unavailable and the producer gives up, so the oldest ones are evicted.
  */
 final class TransactionVerifications {
 
+    private static final int MAX_VERIFICATIONS = 256;
+
     private final ProducerStates producers;
-    /** Null until the first transaction: most partitions have none. */
-    private @Nullable TreeMap<Long, TransactionVerification> byProducer;
+    /** The oldest first. Null until the first transaction: most partitions have none. */
+    private @Nullable Map<Long, TransactionVerification> byProducer;
 
     TransactionVerifications(ProducerStates producers) {
         this.producers = producers;
@@ -25,7 +29,7 @@ final class TransactionVerifications {
             return null;
         }
         if (byProducer == null) {
-            byProducer = new TreeMap<>();
+            byProducer = new LinkedHashMap<>();
         }
         TransactionVerification known = byProducer.get(producerId);
         if (known != null && known.producerEpoch() > producerEpoch) {
@@ -36,11 +40,26 @@ final class TransactionVerifications {
             if (known != null) {
                 known.onTransactionEnded(producerEpoch);
             }
+            makeRoom(byProducer);
             known = new TransactionVerification(producerId, producerEpoch, baseSequence, hasOwnEpoch, this::remove);
             byProducer.put(producerId, known);
         }
         known.saw(baseSequence);
         return known;
+    }
+
+    /** A verification that waits for the coordinator stays, so that a burst of producers makes progress. */
+    private static void makeRoom(Map<Long, TransactionVerification> verifications) {
+        while (verifications.size() >= MAX_VERIFICATIONS) {
+            TransactionVerification oldest = verifications.values().iterator().next();
+            if (oldest.isAsked()) {
+                // It moves to the end, so that it does not shield the others.
+                verifications.remove(oldest.producerId());
+                verifications.put(oldest.producerId(), oldest);
+                return;
+            }
+            oldest.discard();
+        }
     }
 
     private void remove(TransactionVerification voided) {
@@ -50,7 +69,13 @@ final class TransactionVerifications {
     /** The transaction of a marker has ended in this partition, whether or not the log knows its producer. */
     void onMarker(TransactionMarker marker) {
         TransactionVerification known = byProducer == null ? null : byProducer.get(marker.producerId());
-        if (known != null) {
+        if (known == null) {
+            return;
+        }
+        if (known.hasOwnEpoch() && !marker.raisesEpoch() && marker.producerEpoch() == known.producerEpoch()) {
+            // The client mixes both protocols, so the marker may be that of this transaction or of the previous one.
+            known.discard();
+        } else {
             known.onTransactionEnded(marker.producerEpoch());
         }
     }
