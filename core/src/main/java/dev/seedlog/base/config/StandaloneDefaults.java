@@ -29,8 +29,8 @@ public final class StandaloneDefaults {
     }
 
     /**
-     * The entries that suit those of other sources. A node that may belong to a cluster gets no replication factors,
-     * so that Kafka's defaults apply.
+     * The entries that suit those of other sources. A node that names its quorum or has a single role gets no
+     * replication factors, so that Kafka's defaults apply: other brokers may join even a sole voter.
      *
      * @param others the entries of all other sources
      */
@@ -46,10 +46,14 @@ public final class StandaloneDefaults {
         return entries;
     }
 
+    /** The entries that give internal topics one replica. */
+    public static List<ConfigEntry> ofSingleNode() {
+        return OF_SINGLE_NODE;
+    }
+
     private static boolean isOfCluster(ConfigEntry entry) {
         return switch (entry.name()) {
-            case "controller.quorum.voters" -> entry.value().contains(",");
-            case "controller.quorum.bootstrap.servers" -> !entry.value().startsWith("localhost:");
+            case "controller.quorum.voters", "controller.quorum.bootstrap.servers" -> !entry.value().isBlank();
             case "process.roles" -> !(entry.value().contains("broker") && entry.value().contains("controller"));
             default -> false;
         };

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.seedlog.base.config.BrokerConfigKeys;
 import dev.seedlog.base.config.Config;
 import dev.seedlog.base.config.ConfigException;
 import dev.seedlog.base.config.NodeConfig;
@@ -90,6 +91,28 @@ class ImageEnvironmentTest {
         write("proc/self/mountinfo", "1 0 8:1 /a /var/lib/kafka/data rw\n2 0 8:1 /b " + mountPoint + " rw\n");
 
         assertEquals(List.of(root.resolve(directory).toString()), configure().logDirs());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"/tmp, ext4, true, tmp/kraft-combined-logs", "/var/lib/kafka, ext4, true, var/lib/kafka/kafka-logs",
+        "/tmp, tmpfs, true, var/lib/kafka/data", "/tmp, ext4, false, var/lib/kafka/data"})
+    void aVolumeAtAParentPrevailsOverTheAnonymousOne(String mountPoint, String type, boolean isDataAnonymous,
+            String directory) throws IOException {
+        String volume = isDataAnonymous ? "0f".repeat(32) : "data";
+        write("proc/self/mountinfo", "1 0 8:1 /b " + mountPoint + " rw - " + type + " b rw\n"
+                + "2 0 8:1 /var/lib/docker/volumes/" + volume + "/_data /var/lib/kafka/data rw - ext4 a rw\n");
+
+        assertEquals(List.of(root.resolve(directory).toString()), configure().logDirs());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"KAFKA_CONTROLLER_QUORUM_VOTERS=1@a:9093, 3", "KAFKA_CONTROLLER_QUORUM_VOTERS=1@localhost:9093, 3",
+        "KAFKA_CONTROLLER_QUORUM_BOOTSTRAP_SERVERS=localhost:9093, 3", "KAFKA_NUM_PARTITIONS=2, 1",
+        "KAFKA_CFG_CONTROLLER_QUORUM_VOTERS=1@a:9093, 1", "'KAFKA_CFG_CONTROLLER_QUORUM_VOTERS=1@a:9093,2@b:9093', 3"})
+    void aSoleVoterHasTheReplicationFactorsOfTheOtherImage(String variable, int replicas) {
+        Config config = configure(variable).config();
+
+        assertEquals(replicas, config.getInt(BrokerConfigKeys.OFFSETS_TOPIC_REPLICATION_FACTOR));
     }
 
     @Test

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * The files and variables of a container.
@@ -18,8 +19,11 @@ import java.util.Optional;
  */
 record Container(Path root, Map<String, String> environment) {
 
-    /** The field of a line in {@code mountinfo} that has the mount point; see proc(5). */
+    /** The fields of a line in {@code mountinfo}; see proc(5). */
+    private static final int MOUNT_ROOT = 3;
     private static final int MOUNT_POINT = 4;
+    /** Docker, podman and containerd name an anonymous volume by 64 hexadecimal digits. */
+    private static final Pattern ANONYMOUS_VOLUME = Pattern.compile(".*/[0-9a-f]{64}(/_data)?");
 
     /** The place of an absolute path of the image. */
     Path path(String absolute) {
@@ -40,11 +44,17 @@ record Container(Path root, Map<String, String> environment) {
         return "environment variable " + variable;
     }
 
-    /** The directories at which volumes are mounted; none if the kernel does not tell. */
+    /**
+     * The directories at which the user has mounted a volume; none if the kernel does not tell. Anonymous volumes are
+     * left out, and so is a tmpfs at /tmp, which comes with a read-only root.
+     */
     List<String> mountPoints() {
         try {
             return Files.readAllLines(path("/proc/self/mountinfo"), StandardCharsets.ISO_8859_1).stream()
-                    .map(line -> line.split(" ")[MOUNT_POINT]).toList();
+                    .filter(line -> !(line.contains(" /tmp ") && line.contains(" - tmpfs ")))
+                    .map(line -> line.split(" "))
+                    .filter(fields -> !ANONYMOUS_VOLUME.matcher(fields[MOUNT_ROOT]).matches())
+                    .map(fields -> fields[MOUNT_POINT]).toList();
         } catch (IOException e) {
             return List.of();
         }

@@ -4,6 +4,7 @@ import dev.seedlog.base.config.BrokerConfigKeys;
 import dev.seedlog.base.config.ConfigEntry;
 import dev.seedlog.base.config.ConfigException;
 import dev.seedlog.base.config.SslConfigKeys;
+import dev.seedlog.base.config.StandaloneDefaults;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -33,6 +34,8 @@ public final class ImageEnvironment {
             "KAFKA_SSL_KEY_CREDENTIALS", SslConfigKeys.KEY_PASSWORD.name(),
             "KAFKA_SSL_KEYSTORE_CREDENTIALS", SslConfigKeys.KEYSTORE_PASSWORD.name(),
             "KAFKA_SSL_TRUSTSTORE_CREDENTIALS", SslConfigKeys.TRUSTSTORE_PASSWORD.name());
+    private static final List<String> BITNAMI_QUORUMS =
+            List.of("KAFKA_CFG_CONTROLLER_QUORUM_VOTERS", "KAFKA_CFG_CONTROLLER_QUORUM_BOOTSTRAP_SERVERS");
     /** The start script reads the first. The second says what is always so. */
     private static final List<String> WITHOUT_KEY = List.of("KAFKA_JMX_HOSTNAME", "KAFKA_ENABLE_KRAFT");
 
@@ -95,6 +98,19 @@ public final class ImageEnvironment {
         ImageListeners.addTo(settings);
         new ImageVolumes(container, settings).addDefaults();
         new BitnamiSecurity(container, settings).addDefaults();
+        if (isBitnamisSoleVoter(settings)) {
+            StandaloneDefaults.ofSingleNode().forEach(settings::addDefault);
+        }
         return settings.defaults();
+    }
+
+    /**
+     * Bitnami's image applies variables to a file with one replica for internal topics, and its set-ups of one node
+     * rely on that. {@code apache/kafka} drops its file if a variable is set.
+     */
+    private boolean isBitnamisSoleVoter(ImageSettings settings) {
+        return mountedConfig().isEmpty() && settings.list(BrokerConfigKeys.PROCESS_ROLES).size() != 1
+                && BITNAMI_QUORUMS.stream().flatMap(name -> container.variable(name).stream())
+                        .anyMatch(quorum -> !quorum.contains(","));
     }
 }

@@ -19,9 +19,23 @@ final class ImageVolumes {
     private static final String DEFAULT_CLUSTER_ID = "5L6g3nShT-eMCtK--X86sw";
     private static final String DATA = "/var/lib/kafka/data";
     private static final String BITNAMI_DATA = "/bitnami/kafka/data";
-    /** Those in /tmp are the defaults of {@code apache/kafka}, without and with settings. */
-    private static final List<String> KNOWN =
-            List.of(BITNAMI_DATA, "/tmp/kraft-combined-logs", "/tmp/kafka-logs", DATA);
+    /** The defaults of {@code apache/kafka}, without and with settings. */
+    private static final String COMBINED_LOGS = "/tmp/kraft-combined-logs";
+    private static final String KAFKA_LOGS = "/tmp/kafka-logs";
+    /** In descending precedence. The image's anonymous volume hides {@link #DATA} in a volume at its parent. */
+    private static final List<Place> KNOWN = List.of(
+            new Place(BITNAMI_DATA, BITNAMI_DATA),
+            new Place("/bitnami/kafka", BITNAMI_DATA),
+            new Place("/bitnami", BITNAMI_DATA),
+            new Place(COMBINED_LOGS, COMBINED_LOGS),
+            new Place(KAFKA_LOGS, KAFKA_LOGS),
+            new Place(DATA, DATA),
+            new Place("/var/lib/kafka", "/var/lib/kafka/kafka-logs"),
+            new Place("/tmp", COMBINED_LOGS));
+
+    /** The log directory for a volume at a mount point. */
+    private record Place(String mountPoint, String directory) {
+    }
 
     private final Container container;
     private final ImageSettings settings;
@@ -53,9 +67,9 @@ final class ImageVolumes {
     private String defaultDirectory() {
         List<String> mounts = container.mountPoints();
         return Stream.concat(
-                KNOWN.stream().filter(each -> Files.exists(container.path(each).resolve(LogFileNames.META_PROPERTIES))),
-                KNOWN.stream().filter(each -> mounts.contains(each) || each.equals(BITNAMI_DATA)
-                        && (mounts.contains("/bitnami") || mounts.contains("/bitnami/kafka"))))
+                KNOWN.stream().map(Place::directory)
+                        .filter(each -> Files.exists(container.path(each).resolve(LogFileNames.META_PROPERTIES))),
+                KNOWN.stream().filter(each -> mounts.contains(each.mountPoint())).map(Place::directory))
                 .findFirst().orElse(DATA);
     }
 }
