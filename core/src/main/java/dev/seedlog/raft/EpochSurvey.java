@@ -21,6 +21,7 @@ final class EpochSurvey {
     private final KernelState state;
     private final RoleChanges changes;
     private final TreeSet<Integer> responded = new TreeSet<>();
+    private boolean hasPartitions;
     private long listenDeadline;
     private int maxEpoch;
 
@@ -30,9 +31,18 @@ final class EpochSurvey {
     }
 
     /** Partitions on this node were created by a leader, so the quorum has left epoch 0. */
-    void start(boolean hasPartitions) {
+    void start(boolean nodeHasPartitions) {
+        hasPartitions = nodeHasPartitions;
         maxEpoch = hasPartitions ? 1 : 0;
         listenDeadline = state.now + state.timeouts.requestNanos() + state.timeouts.fetchNanos();
+    }
+
+    /**
+     * The epoch in responses to fetches. A voter with partitions reports epoch 1 even before its survey ends, because
+     * the others would otherwise find the cluster new.
+     */
+    LeaderInfo reported(LeaderInfo known) {
+        return hasPartitions && state.isSurveying() ? new LeaderInfo(1, known.leaderId(), known.endpoints()) : known;
     }
 
     /** Notes the epoch of a replica that fetches from this one. */

@@ -18,10 +18,12 @@ final class Leading {
     private final Fencing fencing;
     private final EpochAnnouncements announcements;
     private final VoterChanges voterChanges;
+    private final EpochSurvey survey;
 
     Leading(KernelState state, RoleChanges changes, Fencing fencing, EpochAnnouncements announcements,
-            VoterChanges voterChanges) {
+            VoterChanges voterChanges, EpochSurvey survey) {
         this.voterChanges = voterChanges;
+        this.survey = survey;
         this.state = state;
         this.changes = changes;
         this.fencing = fencing;
@@ -142,8 +144,8 @@ final class Leading {
     private RaftResponse.Fetch header(ErrorCode error, OffsetAndEpoch diverging, SnapshotId snapshot) {
         long highWatermark = error == ErrorCode.NONE && state.role instanceof LeaderState leader
                 ? leader.highWatermark : -1;
-        return new RaftResponse.Fetch(error, state.leaderInfo(), highWatermark, state.view.startOffset(), diverging,
-                snapshot, FetchedBatches.NONE);
+        return new RaftResponse.Fetch(error, survey.reported(state.leaderInfo()), highWatermark,
+                state.view.startOffset(), diverging, snapshot, FetchedBatches.NONE);
     }
 
     void fetchSnapshot(long requestId, RaftRequest.FetchSnapshot request) {

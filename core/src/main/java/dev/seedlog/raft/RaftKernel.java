@@ -84,9 +84,9 @@ public final class RaftKernel {
         elections = new Elections(state, changes, fencing);
         announcements = new EpochAnnouncements(state, changes, fencing);
         voterChanges = new VoterChanges(state, changes, fencing);
-        leading = new Leading(state, changes, fencing, announcements, voterChanges);
-        following = new Following(state, changes, fencing);
         survey = new EpochSurvey(state, changes);
+        leading = new Leading(state, changes, fencing, announcements, voterChanges, survey);
+        following = new Following(state, changes, fencing);
     }
 
     /**

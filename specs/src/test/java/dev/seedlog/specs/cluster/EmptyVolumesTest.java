@@ -185,6 +185,42 @@ class EmptyVolumesTest {
         awaitKnownToAllBrokers(cluster, TOPIC);
     }
 
+    @Test
+    void votersFoundNoSecondClusterIfOnlyTheLastToStartHasPartitions() {
+        start(SeedlogCluster.simulated(10).brokers(3).config("log.dirs", "/data")
+                .config("metadata.log.dir", "/metadata"));
+        createTopic();
+        cluster.nodes().forEach(SimulatedNode::stop);
+        List<Runnable> backups = cluster.nodes().stream().map(node -> node.disk().backUp("/metadata")).toList();
+        var last = cluster.lastElection();
+        for (SimulatedNode node : cluster.nodes()) {
+            for (String lost : node.id() == 3 ? List.of("/metadata") : List.of("/metadata", "/data")) {
+                node.disk().loseDirectory(lost);
+                node.disk().provide(lost);
+            }
+        }
+        cluster.node(1).start();
+        cluster.node(2).start();
+        cluster.runFor(MANY_ELECTION_TIMEOUTS);
+        // The last voter responds to each of the others while its own survey waits for the paused one.
+        for (int id = 1; id <= 2; id++) {
+            cluster.node(id).pause();
+            cluster.node(3).start();
+            cluster.runFor(Duration.ofSeconds(5));
+            cluster.node(3).kill();
+            cluster.node(id).resume();
+        }
+        cluster.runFor(MANY_ELECTION_TIMEOUTS);
+        assertEquals(last, cluster.lastElection());
+
+        cluster.node(1).kill();
+        cluster.node(2).kill();
+        backups.forEach(Runnable::run);
+        cluster.nodes().forEach(SimulatedNode::start);
+        cluster.awaitServing();
+        awaitKnownToAllBrokers(cluster, TOPIC);
+    }
+
     private void recoverFrom(SimulatedNode survivor) {
         cluster.nodes().forEach(SimulatedNode::kill);
         for (SimulatedNode voter : cluster.controllers()) {
