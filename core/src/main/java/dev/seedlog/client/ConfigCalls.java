@@ -49,7 +49,7 @@ public final class ConfigCalls {
 
     /**
      * Changes dynamic configurations of a broker, all or none. A null value restores the value from its properties
-     * file.
+     * file. Any broker receives the request, so SASL settings need {@link #alter} with the broker as the target.
      */
     public static AdminCall<Void> alterBroker(int brokerId, Map<String, @Nullable String> changes) {
         return alter(ConfigResource.broker(brokerId), changes, SimpleCall.ANY);

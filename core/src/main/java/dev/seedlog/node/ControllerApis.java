@@ -19,6 +19,7 @@ import dev.seedlog.server.security.StandardAuthorizer;
 import dev.seedlog.server.service.ApiVersionsHandler;
 import dev.seedlog.server.service.FeatureFacts;
 import dev.seedlog.server.service.SaslHandlers;
+import java.util.function.Function;
 
 /** The APIs on controller listeners: those of the quorum, and those that the controller decides. */
 final class ControllerApis {
@@ -26,17 +27,23 @@ final class ControllerApis {
     private ControllerApis() {
     }
 
-    /** Registers the APIs. The listeners are open already, because other voters must know their ports. */
-    static void register(ApiTable apis, AdminApis admin, NodeConfig node, MetadataQuorum quorum,
-            ControllerGateway controller, BrokerWatches watches, Probes probes,
+    /**
+     * Registers the APIs. The listeners are open already, because other voters must know their ports.
+     *
+     * @param admin creates the administrative APIs that submit their changes to a gateway
+     */
+    static void register(ApiTable apis, Function<ControllerGateway, AdminApis> admin, NodeConfig node,
+            MetadataQuorum quorum, ControllerGateway controller, BrokerWatches watches, Probes probes,
             RequestFailures failures, MemoryBudget memory) {
         Authorizer authorizer = StandardAuthorizer.of(node, quorum::image, quorum.driver().clock(), memory);
         RequestStage[] stages = RequestStages.inOrder(ClientQuotas.NONE, quorum.driver().clock(), authorizer,
                 quorum::image, RequestStage.NONE, RequestStage.NONE);
-        ApiTable here = new ApiTable();
-        admin.register(here);
+        ApiTable ofBrokers = new ApiTable();
+        admin.apply(controller).register(ofBrokers);
         ApiTable forwarded = new ApiTable();
-        forwarded.addAll(here.definitions(), here, stages);
+        forwarded.addAll(ofBrokers.definitions(), ofBrokers, stages);
+        ApiTable here = new ApiTable();
+        admin.apply(new LoginChangeGate(controller, null)).register(here);
         QuorumApis internal = new QuorumApis(here);
         internal.registerReplication(new QuorumHandlers(quorum.driver(), probes));
         internal.registerNodes(controller, watches::heard);

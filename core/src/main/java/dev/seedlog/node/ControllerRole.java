@@ -15,6 +15,7 @@ import dev.seedlog.env.LogLevels;
 import dev.seedlog.env.RequestFailures;
 import dev.seedlog.env.ShardEnv;
 import dev.seedlog.forwarding.ControllerChannels;
+import dev.seedlog.forwarding.ControllerGateway;
 import dev.seedlog.machine.Rejection;
 import dev.seedlog.machine.Reply;
 import dev.seedlog.metadata.MetadataImage;
@@ -39,6 +40,7 @@ import dev.seedlog.server.sasl.SaslListeners;
 import dev.seedlog.server.security.CertificatePrincipals;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -120,8 +122,9 @@ final class ControllerRole {
         quorum = started;
         controller = host;
         quorum.whenLeaderChanges(watches::leadershipChanged);
-        AdminApis admin = new AdminApis(ProcessRole.CONTROLLER, config, new ClusterIdentity(clusterId, config.nodeId()),
-                quorum, controller, new BrokerLoggers(logLevels, config.nodeId()), turns);
+        Function<ControllerGateway, AdminApis> admin = gateway -> new AdminApis(ProcessRole.CONTROLLER, config,
+                new ClusterIdentity(clusterId, config.nodeId()), started, gateway,
+                new BrokerLoggers(logLevels, config.nodeId()), turns);
         ControllerApis.register(apis, admin, config, quorum, controller, watches, env.probes(), failures, memory);
         connections.serve();
         registration = new ControllerRegistration(env, channels.lifecycle(), config.nodeId(), endpoints);

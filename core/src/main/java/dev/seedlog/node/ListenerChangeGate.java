@@ -50,11 +50,11 @@ final class ListenerChangeGate implements ControllerGateway {
     private final ConfigResource thisBroker;
 
     ListenerChangeGate(ControllerGateway controller, NodeConfig node, Network network, MetadataView metadata) {
-        this.controller = controller;
         this.node = node;
         this.network = network;
         this.metadata = metadata;
         this.thisBroker = ConfigResource.broker(node.nodeId());
+        this.controller = new LoginChangeGate(controller, thisBroker);
     }
 
     @Override

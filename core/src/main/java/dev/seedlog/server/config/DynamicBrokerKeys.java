@@ -86,7 +86,7 @@ public final class DynamicBrokerKeys {
     }
 
     /** The key of a name, also of one with the prefix of a listener. */
-    static Optional<ConfigKey> keyOf(String name) {
+    public static Optional<ConfigKey> keyOf(String name) {
         return ListenerKey.parse(name).map(ListenerKey::key).or(() -> ConfigDefinition.BROKER.find(name));
     }
 

@@ -4,9 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.seedlog.base.BufferSlice;
 import dev.seedlog.base.config.SaslMechanism;
+import dev.seedlog.client.AdminCall;
 import dev.seedlog.client.ConfigCalls;
 import dev.seedlog.env.SeededRandom;
 import dev.seedlog.metadata.ClusterFeatures;
+import dev.seedlog.metadata.ConfigResource;
 import dev.seedlog.metadata.MetadataRecord;
 import dev.seedlog.metadata.ScramCredentialText;
 import dev.seedlog.node.FormatOptions;
@@ -133,7 +135,8 @@ class NodesLogInTest {
             setPassword(cluster, 2, "node-2027", "second");
             for (int id = 2; id <= 3; id++) {
                 Map<String, String> login = Map.of(NODES_LOGIN, SCRAM + "username=node-2027 password=second;");
-                assertEquals(ErrorCode.NONE, cluster.call(ConfigCalls.alterBroker(id, login)).error());
+                assertEquals(ErrorCode.NONE, cluster.call(ConfigCalls.alter(ConfigResource.broker(id), login,
+                        new AdminCall.BrokerAt(cluster.node(id).address()))).error());
             }
             setPassword(cluster, 2, "node", "withdrawn");
             cluster.runFor(Duration.ofSeconds(15));

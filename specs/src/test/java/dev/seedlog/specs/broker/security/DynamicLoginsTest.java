@@ -100,6 +100,20 @@ class DynamicLoginsTest extends SingleNodeTest {
         assertTrue(logIn(node.connect(), "alice", "old"));
     }
 
+    @Test
+    void otherNodesOnlyAcceptDeletions() {
+        assertTrue(logIn(client, "admin", "admin"));
+        set(USERS, MODULE + "user_admin=admin user_alice=new;");
+        assertRejected(alter(client, 2, ConfigOperation.SET, USERS, MODULE + ";"), "to the broker itself");
+
+        client = cluster.connect(node.controllerAddress());
+        assertRejected(USERS, MODULE + "user_admin=\"${env:PASSWORD}\";", "to the broker itself");
+        assertRejected(MECHANISMS, "SCRAM-SHA-256", "to the broker itself");
+        assertEquals(0, alter(ConfigOperation.DELETE, USERS, null).errorCode());
+        cluster.runFor(Duration.ofSeconds(1));
+        assertTrue(logIn(node.connect(), "alice", "old"));
+    }
+
     private static SaslHandshakeResponse choose(WireClient connection) {
         return connection.call(Api.SASL_HANDSHAKE, 1, SaslHandshakeRequest.builder().mechanism("PLAIN").build(),
                 SaslHandshakeResponse::read);
@@ -123,18 +137,26 @@ class DynamicLoginsTest extends SingleNodeTest {
     }
 
     private void assertRejected(String name, String value, String why) {
-        AlterConfigsResourceResponse response = alter(ConfigOperation.SET, name, value);
-        assertEquals(ErrorCode.INVALID_REQUEST.code(), response.errorCode(), value);
+        assertRejected(alter(ConfigOperation.SET, name, value), why);
+    }
+
+    private static void assertRejected(AlterConfigsResourceResponse response, String why) {
+        assertEquals(ErrorCode.INVALID_REQUEST.code(), response.errorCode(), why);
         assertTrue(response.errorMessage().contains(why) && !response.errorMessage().contains("secret"),
                 response.errorMessage());
     }
 
     private AlterConfigsResourceResponse alter(ConfigOperation operation, String name, String value) {
+        return alter(client, node.id(), operation, name, value);
+    }
+
+    private static AlterConfigsResourceResponse alter(WireClient connection, int brokerId, ConfigOperation operation,
+            String name, String value) {
         AlterableConfig change =
                 AlterableConfig.builder().name(name).value(value).configOperation((byte) operation.ordinal()).build();
-        return client.call(Api.INCREMENTAL_ALTER_CONFIGS, 1, IncrementalAlterConfigsRequest.builder()
-                .resources(List.of(AlterConfigsResource.builder().resourceType(ConfigResource.BROKER).resourceName("1")
-                        .configs(List.of(change)).build()))
+        return connection.call(Api.INCREMENTAL_ALTER_CONFIGS, 1, IncrementalAlterConfigsRequest.builder()
+                .resources(List.of(AlterConfigsResource.builder().resourceType(ConfigResource.BROKER)
+                        .resourceName(Integer.toString(brokerId)).configs(List.of(change)).build()))
                 .build(), IncrementalAlterConfigsResponse::read).responses().get(0);
     }
 }
