@@ -14,6 +14,8 @@ import dev.seedlog.record.RecordBatch;
 import dev.seedlog.record.RecordReader;
 import java.util.ArrayList;
 import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Applies the committed records of the metadata log, publishes the images, and writes snapshots after a number of bytes
@@ -21,6 +23,7 @@ import java.util.List;
  */
 public final class MetadataLoader {
 
+    private static final Logger LOG = LoggerFactory.getLogger(MetadataLoader.class);
     private static final long NANOS_PER_MS = 1_000_000L;
 
     private final ShardEnv env;
@@ -62,6 +65,9 @@ public final class MetadataLoader {
         SnapshotReader.Content content = new SnapshotReader(env.disk(), recordReader)
                 .read(driver.snapshots().path(id), Math.max(0, id.endOffset() - 1));
         loader.snapshot(id.endOffset(), id.epoch(), content.lastContainedTimestampMs(), content.records());
+        if (id.endOffset() > 0) {
+            LOG.info("Metadata: loaded a snapshot up to offset {}, epoch {}", id.endOffset(), id.epoch());
+        }
         metrics.loaded();
         lastSnapshot = id;
         bytesSinceSnapshot = 0;
@@ -148,6 +154,7 @@ public final class MetadataLoader {
                 driver.controls().votersBefore(id.endOffset()), ImageSnapshot.records(loader.published()));
         writing = true;
         env.probes().hit("quorum.snapshot.written");
+        LOG.info("Metadata: writing a snapshot up to offset {}, epoch {}", id.endOffset(), id.epoch());
         metrics.written(bytes.length);
         lastSnapshot = id;
         bytesSinceSnapshot = 0;

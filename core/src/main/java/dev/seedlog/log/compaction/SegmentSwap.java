@@ -8,6 +8,8 @@ import dev.seedlog.log.segment.Segment;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Replaces segments by the compacted one. After a crash the log has either the old segments or the new one. The
@@ -31,6 +33,8 @@ final class SegmentSwap {
         /** The swap is complete. */
         DONE
     }
+
+    private static final Logger LOGGER = LoggerFactory.getLogger(SegmentSwap.class);
 
     private final CompactableLog log;
     private final List<Segment> replaced;
@@ -110,6 +114,7 @@ final class SegmentSwap {
                     return false;
                 }
                 log.replaceSegments(replaced, cleaned, endOffset);
+                logReplacement();
                 flushDirectory(State.RETIRING);
             }
             case RETIRING -> {
@@ -129,6 +134,14 @@ final class SegmentSwap {
             }
         }
         return true;
+    }
+
+    private void logReplacement() {
+        // The active segment is never compacted, so another one follows.
+        List<Segment> segments = log.segments();
+        long nextOffset = segments.get(segments.indexOf(cleaned) + 1).baseOffset();
+        LOGGER.info("Partition {}: compacted offsets {} to {}, {} -> {} bytes", log.partition(), cleaned.baseOffset(),
+                nextOffset - 1, replaced.stream().mapToLong(Segment::sizeBytes).sum(), cleaned.sizeBytes());
     }
 
     /** Whether the log still has the compacted segment: a truncation or retention may have removed it. */

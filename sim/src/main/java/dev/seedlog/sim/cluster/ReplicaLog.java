@@ -76,8 +76,16 @@ public record ReplicaLog(long firstOffset, long endOffset, TreeMap<Long, Entry> 
 
     /** Reads a log, from the batch that contains {@code offset}. */
     public static ReplicaLog read(SimDisk disk, String directory, long offset) {
+        return read(disk, directory, offset, record -> {});
+    }
+
+    /** Reads a log, from the batch that contains {@code offset}, and passes on each record. */
+    public static ReplicaLog read(SimDisk disk, String directory, long offset, Consumer<RecordReader> action) {
         TreeMap<Long, Entry> records = new TreeMap<>();
-        long end = forEachRecord(disk, directory, offset, record -> records.put(record.offset(), Entry.of(record)));
+        long end = forEachRecord(disk, directory, offset, record -> {
+            records.put(record.offset(), Entry.of(record));
+            action.accept(record);
+        });
         return new ReplicaLog(firstOffset(disk, directory), end, records);
     }
 

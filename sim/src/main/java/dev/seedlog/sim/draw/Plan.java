@@ -96,18 +96,24 @@ public record Plan(
                 && !settings.features().equals(ClusterFeatures.LATEST);
     }
 
-    /** The settings that decide what may be lost, in one line. */
+    /** The cluster and the settings that decide what may be lost, in one line. */
     public String summary() {
-        long controllers = topology.members().stream().filter(each -> each.is(ProcessRole.CONTROLLER)).count();
-        long brokers = topology.members().stream().filter(each -> each.is(ProcessRole.BROKER)).count();
         String segments = workload.topics().stream()
                 .map(topic -> topic.name() + " " + topic.configs().getOrDefault(SEGMENT_BYTES, "default"))
                 .collect(Collectors.joining(", "));
-        return "controllers " + controllers + ", brokers " + brokers + ", replicas " + topology.replicas()
-                + ", min.insync.replicas " + topology.replication().getOrDefault(MIN_ISR, "1") + ", "
-                + RunSettings.FLUSHED_ACKS
-                + " " + settings.flushedAcks() + ", " + (settings.beyondBudget() ? "beyond" : "within")
-                + " the fault budget, "
-                + SEGMENT_BYTES + " " + segments;
+        return describeCluster() + ", " + describeDurability() + ", " + SEGMENT_BYTES + " " + segments;
+    }
+
+    /** The numbers of controllers, brokers and replicas. */
+    public String describeCluster() {
+        long controllers = topology.members().stream().filter(each -> each.is(ProcessRole.CONTROLLER)).count();
+        long brokers = topology.members().stream().filter(each -> each.is(ProcessRole.BROKER)).count();
+        return "controllers " + controllers + ", brokers " + brokers + ", replicas " + topology.replicas();
+    }
+
+    /** The settings that decide what may be lost. */
+    public String describeDurability() {
+        return MIN_ISR + " " + topology.replication().getOrDefault(MIN_ISR, "1") + ", " + RunSettings.FLUSHED_ACKS + " "
+                + settings.flushedAcks() + ", " + (settings.beyondBudget() ? "beyond" : "within") + " the fault budget";
     }
 }

@@ -10,12 +10,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The ids of all rare paths and probes, as in specs/FAULTS.md. */
+/** The ids of all rare paths and probes, as in specs/FAULTS.md, without the probes that mark a violation. */
 public final class RarePaths {
 
     private static final String RESOURCE = "rare-paths.txt";
     private static final String PATH = "path";
     private static final String EXPECTED = "expected";
+    private static final String VIOLATION = "violation";
 
     private final Map<String, Boolean> paths = new TreeMap<>();
     private final Map<String, Boolean> probes = new TreeMap<>();
@@ -30,7 +31,9 @@ public final class RarePaths {
                 RarePaths.class.getResourceAsStream(RESOURCE), StandardCharsets.UTF_8))) {
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {
                 String[] words = line.split(" ");
-                (words[0].equals(PATH) ? all.paths : all.probes).put(words[1], words[2].equals(EXPECTED));
+                if (!words[2].equals(VIOLATION)) {
+                    (words[0].equals(PATH) ? all.paths : all.probes).put(words[1], words[2].equals(EXPECTED));
+                }
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -37,6 +37,10 @@ final class MarkerCheck {
     }
 
     private record Marker(short producerEpoch, boolean isCommit) {
+        String describe(Writer writer) {
+            return (isCommit ? "commit" : "abort") + " marker of producer " + writer.producerId + ", epoch "
+                    + producerEpoch;
+        }
     }
 
     /** Reads the next committed record of a transactional partition, or of the coordinator's topic. */
@@ -84,24 +88,30 @@ final class MarkerCheck {
         Stream.concat(written.keySet().stream(), decided.keySet().stream()).distinct().forEach(writer -> {
             List<Marker> found = written.getOrDefault(writer, List.of());
             List<Marker> expected = decided.getOrDefault(writer, List.of());
-            if (recorder.isTransactional(writer.partition.topic()) && !accountsFor(writer.partition, found, expected)) {
-                recorder.broken("wrong-marker", writer.partition + " has these markers of producer "
-                        + writer.producerId + ": " + found + ", and its coordinator decided " + expected);
+            String difference =
+                    recorder.isTransactional(writer.partition.topic()) ? difference(writer, found, expected) : null;
+            if (difference != null) {
+                recorder.broken("wrong-marker", writer.partition + " " + difference);
             }
         });
     }
 
-    /** Whether the found markers are the expected ones. Each that is missing uses up a marker without a producer. */
-    private boolean accountsFor(TopicPartition partition, List<Marker> found, List<Marker> expected) {
-        List<Boolean> unused = withoutProducer.getOrDefault(partition, new ArrayList<>());
+    /**
+     * Describes the first marker that differs from the expected ones; null if there is none. Each that is missing uses
+     * up a marker without a producer.
+     */
+    private @Nullable String difference(Writer writer, List<Marker> found, List<Marker> expected) {
+        List<Boolean> unused = withoutProducer.getOrDefault(writer.partition, new ArrayList<>());
         int matched = 0;
         for (Marker marker : expected) {
             if (matched < found.size() && found.get(matched).equals(marker)) {
                 matched++;
             } else if (!unused.remove(Boolean.valueOf(marker.isCommit))) {
-                return false;
+                return "lacks the " + marker.describe(writer) + ", which its coordinator decided"
+                        + (matched < found.size() ? "; instead it has the " + found.get(matched).describe(writer) : "");
             }
         }
-        return matched == found.size();
+        return matched == found.size() ? null
+                : "has the " + found.get(matched).describe(writer) + ", which its coordinator did not decide";
     }
 }

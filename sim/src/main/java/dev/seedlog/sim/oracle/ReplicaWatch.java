@@ -49,7 +49,18 @@ public final class ReplicaWatch implements LogObserver {
     private final List<ConfigsImage> configs = new ArrayList<>(List.of(ConfigsImage.EMPTY));
     private final Set<Leader> leaders = new HashSet<>();
     private final Set<String> deletableTopics = new HashSet<>();
+    private final List<Observer> observers = new ArrayList<>();
     private boolean broken;
+
+    /** Observes the contents of all logs. */
+    public interface Observer {
+
+        /** A node has a committed record, which may have been reported before. */
+        void committed(String node, Uuid topicId, TopicPartition partition, RecordReader record);
+
+        /** A node deletes the records below an offset. */
+        void deleted(String node, Uuid topicId, TopicPartition partition, long logStartOffset);
+    }
 
     private record Leader(SimNode node, int incarnation, Uuid topicId, TopicPartition partition) {
     }
@@ -78,6 +89,11 @@ public final class ReplicaWatch implements LogObserver {
             }
             ChangedPartition.forEach(before, after, this::findJoiners);
         });
+    }
+
+    /** Adds an observer. */
+    public void observe(Observer observer) {
+        observers.add(observer);
     }
 
     @Override
@@ -131,6 +147,7 @@ public final class ReplicaWatch implements LogObserver {
         if (partition == null || cluster.metadata().newest().topics().topic(topicId) == null) {
             return;
         }
+        observers.forEach(each -> each.deleted(node.name(), topicId, partition, logStartOffset));
         CommittedLog log = log(topicId, partition);
         if (!deletableTopics.contains(partition.topic())
                 && logStartOffset > Math.max(log.startOffset, recorder.deletedBefore(partition, topicId))) {
@@ -202,7 +219,13 @@ public final class ReplicaWatch implements LogObserver {
         // A broker may start to lead after newer leaders were elected. Then it may lack their committed records.
         boolean isElected = change.electedInEpoch == leaderEpoch;
         boolean mustHaveAll = isElected || change.joinedIsr;
-        ReplicaLog content = ReplicaLog.read(replica.node.disk(), replica.directory, mustHaveAll ? 0 : knownEndOffset);
+        ReplicaLog content =
+                ReplicaLog.read(replica.node.disk(), replica.directory, mustHaveAll ? 0 : knownEndOffset, record -> {
+                    if (record.offset() < change.highWatermark) {
+                        observers.forEach(
+                                each -> each.committed(replica.node.name(), replica.topicId, partition, record));
+                    }
+                });
         String subject = replica.node.name() + ", which ";
         if (mustHaveAll && recorder.isBeyondBudget()) {
             log.endOffset = 0;

@@ -18,7 +18,8 @@ public final class Story {
     /** Prints a run, indented by two spaces. */
     public static void print(PrintWriter to, Run run) {
         Plan plan = run.plan();
-        to.println("  cluster: " + plan.summary());
+        to.println("  cluster: " + plan.describeCluster());
+        to.println("  durability: " + plan.describeDurability());
         to.println("  topics: " + list(plan.workload().topics().stream().map(topic -> topic.name() + " with "
                 + topic.partitions() + (topic.partitions() == 1 ? " partition" : " partitions"))));
         to.println("  clients: " + list(Stream.concat(plan.workload().clientIds().stream(),

@@ -6,7 +6,7 @@ import java.util.Locale;
  * An event, perhaps repeated.
  *
  * @param nanos the virtual time of the first one
- * @param node the node; empty for a change of the metadata
+ * @param node the node or client; empty for a change of the metadata
  * @param text the description
  * @param times the number of repetitions
  */
@@ -16,7 +16,7 @@ public record Event(long nanos, String node, String text, int times) {
 
     /** The line for the report. */
     public String line() {
-        return String.format(Locale.ROOT, "%9.3fs  %-8s  %s", nanos / NANOS_PER_SECOND, node.isEmpty() ? "metadata"
+        return String.format(Locale.ROOT, "%9.3fs  %-10s  %s", nanos / NANOS_PER_SECOND, node.isEmpty() ? "metadata"
                 : node, whole());
     }
 

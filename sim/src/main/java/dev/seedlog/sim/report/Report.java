@@ -1,14 +1,14 @@
 package dev.seedlog.sim.report;
 
 import java.io.PrintWriter;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 
-/** Prints a line for each violation, then the timelines of their partitions and groups. */
+/** Prints a line for each violation, the earliest first, then the timelines of their subjects. */
 public final class Report {
 
     private static final int MAX_VIOLATIONS = 10;
-    private static final int MAX_OPERATIONS = 4;
     private static final int MAX_FRAMES = 14;
     private static final int MAX_CHARACTERS = 200;
     private static final double NANOS_PER_SECOND = 1e9;
@@ -18,14 +18,14 @@ public final class Report {
 
     /** Prints violations and timelines. */
     public static void print(PrintWriter to, List<Violation> violations, List<Excerpt> timelines) {
-        for (Violation violation : violations.subList(0, Math.min(MAX_VIOLATIONS, violations.size()))) {
-            to.println("  " + violation.kind() + " at " + seconds(violation.nanos()) + ": " + violation.what());
-        }
+        violations.stream().limit(MAX_VIOLATIONS).sorted(Comparator.comparingLong(Violation::nanos))
+                .forEach(violation -> to.println("  " + violation.kind() + " at " + seconds(violation.nanos()) + ": "
+                        + Abbreviations.apply(violation.what())));
         if (violations.size() > MAX_VIOLATIONS) {
             to.println("  and " + (violations.size() - MAX_VIOLATIONS) + " more, on other partitions");
         }
         if (!violations.isEmpty()) {
-            printOperations(to, violations.get(0).operations());
+            printOperations(to, violations.get(0).operations(), !timelines.isEmpty());
         }
         String happened = "  what happened to ";
         for (Excerpt timeline : timelines) {
@@ -44,14 +44,13 @@ public final class Report {
         timeline.events().forEach(event -> to.println("  " + cut(event.line())));
     }
 
-    /** Prints the first operations, or the stack trace of a failure. */
-    private static void printOperations(PrintWriter to, List<String> operations) {
+    /** Prints the stack trace of a failure, or the operations if no timeline has them. */
+    private static void printOperations(PrintWriter to, List<String> operations, boolean hasTimeline) {
         boolean thrown = operations.stream().anyMatch(line -> line.startsWith(StackTraces.FRAME));
-        if (!operations.isEmpty()) {
+        if (thrown || !hasTimeline && !operations.isEmpty()) {
             to.println(thrown ? "  thrown:" : "  the first as clients saw it:");
+            operations.stream().limit(MAX_FRAMES).forEach(operation -> to.println("    " + cut(operation)));
         }
-        operations.stream().limit(thrown ? MAX_FRAMES : MAX_OPERATIONS)
-                .forEach(operation -> to.println("    " + cut(operation)));
     }
 
     /** The verdict of a run, its virtual time, its number of events and the hash of its trace. */

@@ -14,16 +14,23 @@ import java.util.List;
  * @param what the description in one line, with names and counts
  * @param fromNanos the virtual time of the first operation that shows it
  * @param nanos the virtual time of the first occurrence
- * @param operations the client operations that show it, in order
+ * @param operations the client operations that show it, in order and in EDN; or the lines of a stack trace
+ * @param calls the same client operations as events of a timeline
  */
 public record Violation(String kind, String subject, String what, long fromNanos, long nanos,
-        List<String> operations) {
+        List<String> operations, List<Event> calls) {
 
     private static final int MAX_OPERATIONS = 10;
 
-    /** Copies the list. */
+    /** Copies the lists. */
     public Violation {
         operations = List.copyOf(operations);
+        calls = List.copyOf(calls);
+    }
+
+    /** A violation that no client operation shows. */
+    public Violation(String kind, String subject, String what, long fromNanos, long nanos, List<String> operations) {
+        this(kind, subject, what, fromNanos, nanos, operations, List.of());
     }
 
     /** A violation without a partition or group. */
@@ -48,6 +55,8 @@ public record Violation(String kind, String subject, String what, long fromNanos
         return new Violation(finding.anomaly(), finding.subject(), finding.text(),
                 operations.stream().mapToLong(Op::timeNanos).min().orElse(0),
                 operations.stream().mapToLong(Op::timeNanos).max().orElse(0),
-                operations.stream().map(op -> HistoryWriter.text(op).strip()).toList());
+                operations.stream().map(op -> HistoryWriter.text(op).strip()).toList(),
+                operations.stream().filter(op -> !op.isNemesis()).limit(MAX_OPERATIONS).map(new Calls(finding)::event)
+                        .toList());
     }
 }

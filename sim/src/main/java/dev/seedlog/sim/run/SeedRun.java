@@ -65,6 +65,8 @@ public final class SeedRun {
     private final Timeline timeline;
     private final Nemesis faults;
     private final ClientMachines clients;
+    /** Formats and first starts explain nothing, so the timeline begins after them. */
+    private boolean hasStarted;
 
     private SeedRun(Plan plan, NodeFactory factory, RunOptions options) {
         this.history = options.history();
@@ -83,7 +85,9 @@ public final class SeedRun {
         cluster.nodes().forEach(server -> servers.put(server.id(), server.node().name()));
         this.timeline = new Timeline(world::nowNanos, servers);
         world.observe((node, what) -> {
-            timeline.add(node, what);
+            if (hasStarted) {
+                timeline.add(node, what);
+            }
             options.observer().onEvent(node, what);
         });
         metadata.whenNewer(timeline::add);
@@ -91,6 +95,7 @@ public final class SeedRun {
         new QuorumWatch(metadata, (broker, partition) -> cluster.broker(broker)
                 .filter(server -> DamagedFiles.isDamaged(server, partition)).isPresent());
         this.replicas = new ReplicaWatch(world, cluster, recorder);
+        replicas.observe(new RecordEvents(timeline));
         this.workload = new Workload(cluster.bootstrap(), plan.workload(), recorder,
                 CodecInstances.pureJava());
         if (!plan.topology().isSole()) {
@@ -160,6 +165,7 @@ public final class SeedRun {
         cluster.start();
         programs.all().forEach(clients::start);
         OptionalClient.of(plan).forEach(each -> clients.start(each.id(), each.create(plan, workload, CALM_CLIENT)));
+        hasStarted = true;
         faults.begin();
     }
 

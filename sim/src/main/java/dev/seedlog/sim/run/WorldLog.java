@@ -38,14 +38,17 @@ final class WorldLog implements ThreadLog, AutoCloseable {
 
     @Override
     public boolean collects(String loggerName) {
-        // The timeline gets changes of the cluster from committed metadata.
-        return !loggerName.endsWith("ClusterChanges");
+        return true;
     }
 
     @Override
     public void onLine(Level level, String loggerName, String message) {
-        timeline.add(node(), message);
-        observer.onLogLine(node(), message);
+        // Changes of brokers and partitions are taken from committed metadata.
+        if (!loggerName.endsWith("ClusterChanges")
+                || !message.startsWith("Partition ") && !message.startsWith("Broker ")) {
+            timeline.add(node(), message);
+            observer.onLogLine(node(), message);
+        }
     }
 
     @Override

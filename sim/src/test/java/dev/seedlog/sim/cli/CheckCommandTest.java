@@ -70,10 +70,9 @@ class CheckCommandTest {
         assertTrue(out.toString().contains("wrong.edn: invalid"), out.toString());
         List<String> told = err.toString().lines().toList();
         assertEquals("  nonlinearizable at 0.000s: value 2 was read, but never written", told.get(0));
-        assertEquals("  the first as clients saw it:", told.get(1));
-        assertEquals("    " + READ_2.lines().toList().get(2), told.get(2));
-        assertEquals("    " + READ_2.lines().toList().get(3), told.get(3));
-        assertEquals(4, told.size());
+        assertEquals("  what happened to the cluster:", told.get(1));
+        assertEquals("      0.000s  process 0   read begins [entry 2]; read succeeded: value 2 [entry 3]", told.get(2));
+        assertEquals(3, told.size());
     }
 
     @Test
@@ -85,7 +84,7 @@ class CheckCommandTest {
         assertEquals(1, check(pipe.toString()), err.toString());
         assertEquals(0, writer.waitFor());
         assertTrue(out.toString().contains("pipe: invalid"), out.toString());
-        assertTrue(err.toString().contains(READ_2.lines().toList().get(3)), err.toString());
+        assertTrue(err.toString().contains("read succeeded: value 2 [entry 3]"), err.toString());
     }
 
     @Test

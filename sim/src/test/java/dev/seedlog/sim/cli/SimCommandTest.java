@@ -75,6 +75,12 @@ class SimCommandTest {
     }
 
     @Test
+    void aProbeThatMarksAViolationIsNoMissingPath() {
+        List<String> missing = RarePaths.ofThisBuild().never(Map.of(), Map.of());
+        assertTrue(missing.contains("log.producer.duplicate") && !missing.contains("replica.gap"), missing.toString());
+    }
+
+    @Test
     void aSeedIsOneLine() {
         assertEquals(0, execute(seed -> result(seed, Verdict.OK), "--seed", "7"));
         assertEquals("seed 7 ok 61.500s 1234 00000000000000ab\n", out.toString());

@@ -91,16 +91,78 @@ class TimelineTest {
     }
 
     @Test
-    void aViolationOfAGroupIsExplainedByItsPartitionOfCommittedOffsets() {
+    void aGroupIsExplainedByItsCoordinatorsAndMembersButNotByReplication() {
         at(1, "node-1", "Partition __consumer_offsets-0: broker 1 becomes leader in epoch 0; log from 0 to 9");
-        at(2, "node-1", "Group g: generation 0 -> 1, members 2, protocol range (member a joined)");
-        at(3, "node-1", "Partition orders-0: broker 1 becomes leader in epoch 0; log from 0 to 9");
-        at(4, "node-1", "Partition __consumer_offsets-0: coordinator loaded records up to offset 5");
-        Excerpt excerpt = explain("orders-0", "group g committed offset 3, and had committed offset 5", 1, 9);
-        assertEquals("g and __consumer_offsets-0", excerpt.subject());
-        assertEquals(List.of("broker 1 becomes leader in epoch 0; log from 0 to 9",
-                "generation 0 -> 1, members 2, protocol range (member a joined)",
-                "coordinator loaded records up to offset 5"), texts(excerpt));
+        at(1, "node-2", "Partition __consumer_offsets-0: broker 2 follows leader 1 in epoch 0; log from 0 to 9");
+        at(3, "node-1", "Group g: generation 1 assigns reader-1-6806d92d-aa05-4b4d-bf43-c223657108d5 [orders-0]");
+        at(4, "node-1", "Partition orders-0: broker 1 becomes leader in epoch 0; log from 0 to 9");
+        at(5, "node-1", "Group g: committed offset 5 of orders-0");
+        at(6, "node-1", "Group g: committed offset 7 of orders-1");
+        at(7, "node-2", "killed");
+        at(8, "reader-1", "paused");
+        at(8, "reader-2", "paused");
+        at(9, "node-1", "lost its power");
+        at(10, "node-2", "Partition __consumer_offsets-0: broker 2 becomes leader in epoch 1");
+        at(11, "node-1", "started again");
+        Excerpt excerpt = explain("orders-0", "group g committed offset 3, and had committed offset 5", 1, 20);
+        assertEquals("group g", excerpt.subject());
+        assertEquals(List.of("__consumer_offsets-0: broker 1 becomes leader in epoch 0; log from 0 to 9",
+                "generation 1 assigns reader-1-6806 [orders-0]", "committed offset 5 of orders-0", "paused",
+                "lost its power", "__consumer_offsets-0: broker 2 becomes leader in epoch 1"), texts(excerpt));
+    }
+
+    @Test
+    void aWrongMarkerIsShownAtTheTimeOfItsTransaction() {
+        at(0, "node-1", "Partition a-0: created");
+        for (int epoch = 1; epoch < 100; epoch++) {
+            at(3 * epoch, "node-2", "Transaction of w: PrepareAbort, producer 7, epoch " + epoch + ", [a-0]");
+            at(3 * epoch + 1, "node-1", "Transaction of w: commit marker of producer 7, epoch " + epoch + " in a-0");
+            at(3 * epoch + 2, "node-2", "Transaction of other: Ongoing, producer 8, epoch 5, [a-0]");
+        }
+        List<String> texts = texts(explain("", "a-0 lacks the abort marker of producer 7, epoch 5", 500, 500));
+        assertEquals(8, texts.size(), texts.toString());
+        assertEquals(List.of("transactional id w: PrepareAbort, producer 7, epoch 5, [a-0]",
+                "transactional id w: commit marker of producer 7, epoch 5 in a-0"), texts.subList(6, 8));
+    }
+
+    @Test
+    void aPartitionIsExplainedByItsSettingsItsAclsAndTheCompactionOfTheOffset() {
+        at(1, "node-1", "Topic a: cleanup.policy default -> compact");
+        at(2, "node-1", "Topic b: cleanup.policy default -> compact");
+        at(3, "node-1", "ACL deleted: allow READ on TOPIC a to User:guest from host *");
+        at(4, "node-1", "ACL deleted: allow READ on TOPIC b to User:guest from host *");
+        for (int i = 0; i < 10; i++) {
+            at(10 + i, "node-1", "Partition a-0: compacted offsets " + 10 * i + " to " + (10 * i + 9));
+        }
+        assertEquals(List.of("topic a: cleanup.policy default -> compact",
+                "ACL deleted: allow READ on TOPIC a to User:guest from host *", "compacted offsets 0 to 9",
+                "compacted offsets 40 to 49",
+                "compacted offsets 90 to 99"), texts(explain("a-0", "the value at offset 42 is lost", 5, 50)));
+    }
+
+    @Test
+    void omitsTheLinesOfEveryStartAndRestartsBeforeANodeHasAReplica() {
+        at(1, "node-1", "killed");
+        at(2, "node-1", "Partition a-0: broker 1 becomes leader in epoch 0");
+        at(3, "node-1", "Node 1 of cluster c: [BROKER], log directories [/data]");
+        at(4, "node-1", "Memory budget for clients: 1 bytes on each of 1 shard(s)");
+        at(5, "node-1", "Serves clients at {PLAINTEXT=node-1:9092}");
+        at(6, "node-1", "Denied READ on GROUP g to User:guest from guest (OFFSET_COMMIT of client c)");
+        assertEquals(List.of("broker 1 becomes leader in epoch 0"), texts(explain("a-0", 9)));
+    }
+
+    @Test
+    void aWrongDenialIsExplainedByTheAclsAndTheDenialsOfItsApi() {
+        at(1, "node-1", "ACL created: allow WRITE on TOPIC a to User:guest from host *");
+        at(2, "node-1", "Credential created: SCRAM-SHA-256 of user other");
+        at(3, "node-2", "Metadata: loaded a snapshot up to offset 9, epoch 1");
+        at(4, "node-2", "Denied READ on TOPIC a to User:guest from guest (FETCH of client c)");
+        at(5, "node-2", "Denied WRITE on TOPIC a to User:guest from guest (PRODUCE of client c)");
+        Violation denied = new Violation("denied-wrongly", "PRODUCE was denied", now[0], List.of());
+        assertEquals(List.of("ACL created: allow WRITE on TOPIC a to User:guest from host *",
+                "__cluster_metadata-0: loaded a snapshot up to offset 9, epoch 1",
+                "Denied WRITE on TOPIC a to User:guest from guest (PRODUCE of client c)"),
+                texts(timeline.explain(List.of(denied)).get(0)));
     }
 
     @Test

@@ -24,7 +24,7 @@ class RarePathsAreListedTest {
     private static final Pattern ID = Pattern.compile("\"([a-z-]+(?:\\.[a-z-]+)+)\"");
     private static final Pattern FLUSHED_ROW = Pattern.compile("\\| `([a-z.-]+)` \\|[^|]*\\| `(\\w+)` \\|\n");
     private static final Pattern PROBE_ROW =
-            Pattern.compile("\\| `([a-z.-]+)` \\|[^|]*\\| `(\\w+)` \\| (expected|rare) \\|\n");
+            Pattern.compile("\\| `([a-z.-]+)` \\|[^|]*\\| `(\\w+)` \\| (expected|rare|violation) \\|\n");
 
     private final String document = read(Project.ROOT.resolve("specs/FAULTS.md"));
     private final String known =

@@ -266,14 +266,15 @@ public final class Recorder {
      *
      * @param mayBeFenced whether another producer or a timeout explains it
      */
-    public void stopped(ErrorCode why, boolean mayBeFenced) {
+    public void stopped(String transactionalId, ErrorCode why, boolean mayBeFenced) {
         Set<ErrorCode> fenced = EnumSet.of(ErrorCode.PRODUCER_FENCED, ErrorCode.INVALID_PRODUCER_EPOCH,
                 ErrorCode.INVALID_TXN_STATE);
         if (!fenced.contains(why)) {
-            broken("transaction-rejected", "a transactional producer was rejected with " + why);
+            broken("transaction-rejected",
+                    "the producer with transactional id " + transactionalId + " was rejected with " + why);
         } else if (!mayBeFenced) {
-            broken("fenced-wrongly", "a transactional producer was fenced with " + why + ", but no other one had its "
-                    + "transactional id, and no transaction had timed out");
+            broken("fenced-wrongly", "the producer with transactional id " + transactionalId + " was fenced with " + why
+                    + ", but no other one had this id, and no transaction had timed out");
         } else {
             counts.fenced();
         }

@@ -33,7 +33,7 @@ public final class Derivations {
                 if (count != 1) {
                     workload.recorder().broken(count == 0 ? "unprocessed" : "processed-twice", "record "
                             + Values.text(source) + " of " + pipeline.input() + " was transformed " + count
-                            + " times");
+                            + " times by group " + pipeline.settings().group().groupId());
                 }
             });
         }

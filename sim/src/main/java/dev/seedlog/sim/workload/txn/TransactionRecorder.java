@@ -31,6 +31,7 @@ final class TransactionRecorder implements ProducerListener {
     private final Lane lane;
     private final ClusterClient cluster;
     private final int producer;
+    private final String transactionalId;
     private final TransactionalIds.Owner owner;
     private final Map<ProducerBatch, Long> offsets = new IdentityHashMap<>();
     private List<ProducerBatch> batches = List.of();
@@ -49,6 +50,7 @@ final class TransactionRecorder implements ProducerListener {
         this.lane = lane;
         this.cluster = cluster;
         this.producer = recorder.producer(settings);
+        this.transactionalId = transactionalId;
         this.owner = recorder.transactionalIds().add(transactionalId);
     }
 
@@ -112,7 +114,8 @@ final class TransactionRecorder implements ProducerListener {
      * failover, the coordinator rejects a repetition of that request (KIP-360).
      */
     void stopped(ErrorCode why) {
-        recorder.stopped(why, owner.hasRival() || open == null || recorder.timeouts() != timeoutsBefore);
+        recorder.stopped(transactionalId, why,
+                owner.hasRival() || open == null || recorder.timeouts() != timeoutsBefore);
     }
 
     /**

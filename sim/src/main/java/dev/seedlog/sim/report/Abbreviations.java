@@ -1,0 +1,25 @@
+package dev.seedlog.sim.report;
+
+import dev.seedlog.sim.workload.history.Values;
+import java.util.regex.Pattern;
+
+/** Shortens the long numbers in the lines of a report. */
+final class Abbreviations {
+
+    private static final Pattern UUID =
+            Pattern.compile("(\\p{XDigit}{4})\\p{XDigit}{4}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
+    private static final Pattern LARGE_NUMBER = Pattern.compile("\\b\\d{13,16}\\b");
+    /** Other large numbers, such as timestamps, would have a much larger counter. */
+    private static final long MAX_COUNTER = 1 << 24;
+
+    private Abbreviations() {
+    }
+
+    /** Writes the values of records as {@code producer:counter}, and four digits of the UUID in a member id. */
+    static String apply(String text) {
+        return LARGE_NUMBER.matcher(UUID.matcher(text).replaceAll("$1")).replaceAll(number -> {
+            long value = Long.parseLong(number.group());
+            return Values.counter(value) < MAX_COUNTER ? Values.text(value) : number.group();
+        });
+    }
+}
