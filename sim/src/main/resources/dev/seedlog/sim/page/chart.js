@@ -89,7 +89,7 @@ class Chart {
     for (const lane of lanes) {
       lane.top = top;
       lane.height = minHeight(lane) + (lane.type === 'node' || lane.type === 'client' ? extra : 0);
-      lane.middle = top + (lane.type === 'node' ? lane.height - 13 : lane.type === 'metadata' ? 27 : lane.height / 2);
+      lane.middle = top + (lane.type === 'node' ? lane.height - 13 : lane.height - 7);
       top += lane.height;
     }
     this.pixelsPerNano = (this.width - GUTTER) / this.span;
@@ -179,7 +179,7 @@ class Chart {
 
   /** The color of a mark, and its top and height in its lane. */
   shapeOf(mark, lane) {
-    const rowTop = lane.top + (lane.height - lane.rows * ROW) / 2 + mark.row * ROW;
+    const rowTop = lane.top + (lane.height - 6 - lane.rows * ROW) / 2 + mark.row * ROW;
     switch (mark.kind) {
       case 'operation': return [mark.status, rowTop, ROW - 1];
       case 'role': return [STATUS_COLORS[mark.status] ?? mark.status, lane.top + 4, ROW];
@@ -244,7 +244,7 @@ class Chart {
   }
 
   drawArrows(messages) {
-    const labels = [];
+    const taken = this.hits.filter(hit => hit.mark.kind === 'operation' || hit.mark.kind === 'role');
     for (const mark of messages) {
       const y0 = this.lanes.get(mark.lane).middle;
       const y1 = this.lanes.get(mark.to).middle;
@@ -255,10 +255,11 @@ class Chart {
       this.hits.push(hit);
       const x = (2 * hit.x0 + hit.x1) / 3 + 6;
       const y = (2 * hit.y0 + hit.y1) / 3;
-      const width = mark.label.length * 6;
-      if (messages.length <= MAX_LABELS && !labels.some(other => Math.abs(other.y - y) < 12 && x < other.x + other.width && other.x < x + width)) {
-        labels.push({x, y, width});
-        this.box('paper', x - 1, y - 6, this.pen.measureText(mark.label).width + 2, 12, 0.8);
+      const width = this.pen.measureText(mark.label).width;
+      const overlaps = other => x < other.x1 && other.x0 < x + width && y - 6 < other.y1 && other.y0 < y + 6;
+      if (messages.length <= MAX_LABELS && !taken.some(overlaps)) {
+        taken.push({x0: x, x1: x + width, y0: y - 6, y1: y + 6});
+        this.box('paper', x - 1, y - 6, width + 2, 12, 0.8);
         this.text(mark.status || 'muted', mark.label, x, y);
       }
     }
@@ -316,7 +317,8 @@ class Chart {
     const digits = Math.max(0, 9 - Math.floor(Math.log10(step)));
     const ticks = [];
     for (let n = Math.ceil(this.from / step); n * step < this.from + this.span && ticks.length < 100; n++) {
-      ticks.push({x: this.x(n * step), label: seconds(n * step + 0, digits)});
+      // In a history without times, each entry takes a nanosecond.
+      ticks.push({x: this.x(n * step), label: this.model.end < 1e7 ? `${n * step} ns` : seconds(n * step, digits)});
     }
     return ticks;
   }

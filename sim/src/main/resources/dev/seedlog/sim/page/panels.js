@@ -1,6 +1,6 @@
 // The parts of the page that are text. Names only ever become text nodes, never HTML.
 
-const EPOCH_COLORS = ['#2f6fd0', '#b4530f', '#14805e', '#8a4fd0', '#b8356f', '#0d7c93'];
+const EPOCH_COLORS = ['#2f6fd0', '#b4530f', '#14805e', '#8a4fd0', '#b8356f', '#0d7c93', '#6b7420'];
 const STORY_ROWS = 40;
 const MAX_CONCURRENT = 10;
 const MAX_PARTITIONS = 12;
