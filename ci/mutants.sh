@@ -20,7 +20,8 @@ trap 'rm -f "$log"' EXIT
 # Each planted bug loads the simulator again. A JVM for each test class keeps the code cache from running full. A class
 # runs its seeds on one thread, so two classes run at a time.
 status=0
-./mvnw -B -pl sim -am verify -Dtest='MutantTest,StoryMutantTest,SingleFaultTest,SingleCheckTest,PropertyMutantTest' \
+./mvnw -B -pl sim -am verify \
+    -Dtest='MutantTest,StoryMutantTest,SingleFaultTest,SingleCheckTest,PropertyMutantTest,ShrinkMutantTest' \
     -Dsurefire.failIfNoSpecifiedTests=false -DreuseForks=false -DforkCount=2 -Dseedlog.log.level=off \
     -Dseedlog.mutants=all -Dseedlog.mutants.ranges="${1:-1}" -Dseedlog.mutants.quarter="$quarter" \
     -Dcheckstyle.skip -Dspotless.check.skip -Drules.determinism.skip=true >"$log" 2>&1 || status=$?
