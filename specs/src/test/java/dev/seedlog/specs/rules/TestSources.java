@@ -19,6 +19,8 @@ final class TestSources {
     /** The annotation of a test, the annotations after it, and the name of the method. */
     private static final Pattern TEST = Pattern.compile(
             "@(?:Test|ParameterizedTest|Property)\\b(?:';'|[^;{}]|\\{[^}]*\\})*?\\bvoid (\\w+)\\(");
+    /** A table of cases may contain braces and semicolons, which would end the annotations. */
+    private static final Pattern TEXT_BLOCK = Pattern.compile("\"\"\".*?\"\"\"", Pattern.DOTALL);
 
     private TestSources() {
     }
@@ -44,7 +46,7 @@ final class TestSources {
 
     static Set<String> testsIn(Path file) throws IOException {
         Set<String> tests = new TreeSet<>();
-        for (Matcher test = TEST.matcher(Files.readString(file)); test.find();) {
+        for (Matcher test = TEST.matcher(TEXT_BLOCK.matcher(Files.readString(file)).replaceAll("")); test.find();) {
             tests.add(test.group(1));
         }
         return tests;
