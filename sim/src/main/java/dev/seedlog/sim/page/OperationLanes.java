@@ -1,7 +1,6 @@
 package dev.seedlog.sim.page;
 
 import dev.seedlog.histories.Extras;
-import dev.seedlog.histories.F;
 import dev.seedlog.histories.KeyProfile;
 import dev.seedlog.histories.Mop;
 import dev.seedlog.histories.Op;
@@ -9,6 +8,7 @@ import dev.seedlog.histories.OpSink;
 import dev.seedlog.histories.OpType;
 import dev.seedlog.histories.OpValue;
 import dev.seedlog.histories.edn.HistoryWriter;
+import dev.seedlog.sim.report.RecordedTimeline;
 import dev.seedlog.sim.workload.history.Recorder;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -27,8 +27,6 @@ public final class OperationLanes implements OpSink {
     private static final String FAULTS = "faults";
     private static final String START = "start-";
     private static final String STOP = "stop-";
-    private static final List<F> NO_FAULTS =
-            List.of(F.HISTORY_BEGIN, F.HISTORY_END, F.KEY_PROFILE, F.PRODUCER_PROFILE, F.VIOLATION);
     private static final Pattern VALUE = Pattern.compile(":value (.*?), :index ");
     private static final int MAX_LABEL_CHARACTERS = 60;
 
@@ -56,7 +54,7 @@ public final class OperationLanes implements OpSink {
             partitions.put(profile.key(), profile.topicPartition());
         } else if (!op.isNemesis()) {
             addOperation(op, client == null ? "process " + op.process() % Recorder.MAX_LANES : client);
-        } else if (!NO_FAULTS.contains(op.f())) {
+        } else if (RecordedTimeline.isFault(op)) {
             addFault(op);
         }
     }

@@ -29,10 +29,15 @@ public final class RecordedTimeline implements OpSink {
     private final List<Event> logged = new ArrayList<>();
     private final Map<Integer, String> nodes = new TreeMap<>();
 
+    /** Whether an entry is a fault. The nemesis also writes entries that describe the run. */
+    public static boolean isFault(Op op) {
+        return op.isNemesis() && !NO_FAULTS.contains(op.f());
+    }
+
     /** Adds the faults in a history. */
     @Override
     public void accept(Op op) {
-        if (op.isNemesis() && !NO_FAULTS.contains(op.f())) {
+        if (isFault(op)) {
             boolean named = op.value() instanceof OpValue.Free free && free.data() instanceof String;
             if (faults.size() == MAX_FAULTS) {
                 faults.removeFirst();
@@ -64,9 +69,9 @@ public final class RecordedTimeline implements OpSink {
         }
     }
 
-    /** The lines of the nodes' logs. */
+    /** The lines of the nodes' logs, by time. */
     public List<Event> logLines() {
-        return List.copyOf(logged);
+        return logged.stream().sorted(Comparator.comparingLong(Event::nanos)).toList();
     }
 
     /** The events that explain violations, as in {@link Timeline#explain}. */

@@ -64,16 +64,19 @@ class Model {
       }
     }
     this.states = this.marks.filter(mark => mark.kind === 'role' || mark.kind === 'outage');
-    this.endRolesOfDeletedLogs();
+    this.endRoles();
     this.findEvidence();
     this.findLanes();
   }
 
-  endRolesOfDeletedLogs() {
+  /** A role also ends when its log is deleted, and when a storm ends the process. */
+  endRoles() {
+    const exits = this.marks.filter(mark => /^(kill "|kill-all|Stopped cleanly)/.test(mark.label));
     for (const role of this.states) {
-      const samples = this.logs.get(role.subjects[0])?.get(role.lane) ?? [];
-      const deleted = samples.find(sample => !sample.log && sample.begin > role.begin && sample.begin < role.end);
-      if (deleted) Object.assign(role, {end: deleted.begin, isOpen: false});
+      const deletions = this.logs.get(role.subjects[0])?.get(role.lane)?.filter(sample => !sample.log) ?? [];
+      for (const {begin} of [...deletions, ...exits.filter(exit => exit.lane === role.lane || exit.label.startsWith('kill-all'))]) {
+        if (begin > role.begin && begin < role.end) Object.assign(role, {end: begin, isOpen: false});
+      }
     }
   }
 
