@@ -78,7 +78,8 @@ class PageTest(unittest.TestCase):
     def click_mark(self, condition):
         x, y = self.chart(f'''(() => {{
             const box = chart.canvas.getBoundingClientRect();
-            const [x, y] = chart.hits.map(hit => [Math.round((hit.x0 + hit.x1) / 2), Math.round((hit.y0 + hit.y1) / 2)])
+            const [x, y] = [0.5, 0.2, 0.8] // The middle of an arrow may lie on a bar.
+                .flatMap(part => chart.hits.map(({{x0, x1, y0, y1}}) => [x0 + part * (x1 - x0), y0 + part * (y1 - y0)].map(Math.round)))
                 .find(([x, y]) => x < box.width && y < box.height && [chart.markAt(x, y)].some(mark => mark && {condition}));
             return [box.left + x, box.top + y];
         }})()''')
@@ -150,7 +151,7 @@ class PageTest(unittest.TestCase):
         self.assertIsNone(self.browser.execute_script('return window.attacked'))
 
     def test_empty_history(self):
-        self.open_history(0, [entry(':nemesis', 'info', 'history-begin', 1), entry(':nemesis', 'info', 'history-end', 1)])
+        self.open_history(5, [entry(':nemesis', 'info', 'history-begin', 1), entry(':nemesis', 'info', 'history-end', 1)])
         self.assertEqual('The history has no operations and no faults.', self.text('#notes'))
         self.press(Keys.DOWN, Keys.RIGHT, '+', 'v', Keys.ENTER)
 
