@@ -47,16 +47,15 @@ import picocli.CommandLine.Spec;
         description = {"Checks that a cluster kept its promises in recorded histories.", "",
             "A history is a file of EDN with one operation a line, as written by 'sim --history', Jepsen's Kafka"
                     + " workload, Elle and Knossos. The operations decide what is checked: sends"
-                    + " and polls of partitions,"
-                    + " members and offsets of groups, registers, transactions on lists, sets, and queues."},
+                    + " and polls of partitions, members and offsets of groups, registers,"
+                    + " transactions on lists, sets, and queues."},
         footer = {"Standard output has one line for each file: its name, 'valid', 'invalid' or 'unknown', and what"
                 + " was checked. Standard error has the violations: names, counts, the client operations that show the"
                 + " first one, and the faults around it.",
             "",
             "Exit status: 0 all histories are valid, 1 one is not, 2 usage, or a file is no history (the line is"
                     + " named), 5 the checker failed, or could not decide ('unknown'). The worst"
-                    + " file counts, in the order"
-                    + " 2, 1, 5, 0."})
+                    + " file counts, in the order 2, 1, 5, 0."})
 final class CheckCommand implements Callable<Integer> {
 
     @Spec

@@ -45,8 +45,7 @@ import picocli.CommandLine.Spec;
         description = {"Runs a cluster and its clients in a simulated world with faults.", "",
             "The seed decides the nodes, their settings, the clients' work and the faults: kills, power cuts, network"
                     + " partitions, failing disks. Then the command checks that no acknowledged"
-                    + " record is lost and that the"
-                    + " cluster serves again.",
+                    + " record is lost and that the cluster serves again.",
             "",
             "Each seed prints one line: seed, verdict, virtual time, events, and the hash of everything that"
                     + " happened. The same seed gives the same hash."},
@@ -56,8 +55,7 @@ import picocli.CommandLine.Spec;
             "",
             "Exit status: 0 no violation, 1 a violation (or, in a range of 100 seeds or more, a fault or a rare path"
                     + " never occurred), 2 usage, 3 the cluster did not recover after all faults"
-                    + " had ended, 4 the second"
-                    + " run of a seed differed, 5 the simulator itself failed."})
+                    + " had ended, 4 the second run of a seed differed, 5 the simulator itself failed."})
 final class SimCommand implements Callable<Integer> {
 
     private static final int SEEDS_THAT_MUST_TRY_ALL = 100;

@@ -9,6 +9,7 @@ import dev.seedlog.sim.workload.plan.WorkloadPlan;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
@@ -108,6 +109,11 @@ public record PlanFile(int version, @Nullable String violation, @Nullable String
 
     /** Writes the file by a rename, so that an interrupted process leaves a whole plan. */
     public void write(Path file) throws IOException {
+        if (Files.exists(file, LinkOption.NOFOLLOW_LINKS) && !Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
+            // A rename would replace the link or the device itself.
+            Files.writeString(file, text());
+            return;
+        }
         Path written = file.resolveSibling(file.getFileName() + ".tmp");
         Files.writeString(written, text());
         Files.move(written, file, StandardCopyOption.ATOMIC_MOVE);

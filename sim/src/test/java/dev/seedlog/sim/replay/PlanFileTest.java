@@ -51,6 +51,15 @@ class PlanFileTest {
     }
 
     @Test
+    void aLinkIsWrittenThrough(@TempDir Path dir) throws IOException {
+        Path link = Files.createSymbolicLink(dir.resolve("link.edn"), dir.resolve("plan.edn"));
+
+        ScriptedRuns.fileOf(SwarmDraw.draw(3)).write(link);
+
+        assertEquals(SwarmDraw.draw(3), PlanFile.read(dir.resolve("plan.edn")).plan());
+    }
+
+    @Test
     void aPlanCanBeWrittenByHand() {
         assertEquals("[kill node 1 at 2.5 s for 1 s during a write]", PlanFile.parse(SMALL).faults().toString());
     }
