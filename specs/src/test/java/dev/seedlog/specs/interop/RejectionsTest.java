@@ -113,7 +113,8 @@ class RejectionsTest {
 
     @Test
     void aMissingDirectoryAndABadValueAreNamed() {
-        DataDirectory missing = new DataDirectory(folder).set("log.dirs", folder.resolve("mnt").toString());
+        // A format would create the directory, so it goes missing afterwards.
+        DataDirectory missing = used().set("log.dirs", folder.resolve("mnt").toString());
         assertRejected(missing, folder.resolve("mnt").toString(), "log.dirs", "does not exist");
         DataDirectory bad = new DataDirectory(folder).set("num.partitions", "0");
         assertRejected(bad, "num.partitions", "'0'", "at least 1", "server.properties");

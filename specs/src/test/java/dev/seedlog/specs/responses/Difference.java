@@ -2,6 +2,7 @@ package dev.seedlog.specs.responses;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -57,7 +58,9 @@ record Difference(String field, String kafka, String seedlog) {
         if (node == null || !node.isArray() || !node.isEmpty() && !node.get(0).isObject()) {
             return null;
         }
-        for (JsonNode element : node) {
+        // Kafka shuffles the results of DeleteTopics, also those with equal names. Nameless results keep their order.
+        Comparator<JsonNode> order = Comparator.comparing(each -> nameOf(each).isEmpty() ? "" : each.toString());
+        for (JsonNode element : node.valueStream().sorted(order).toList()) {
             String name = nameOf(element);
             String unique = name;
             for (int i = 2; parts.containsKey("[" + unique + "]"); i++) {
