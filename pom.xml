@@ -18,6 +18,7 @@
 
   <modules>
     <module>core/generator</module>
+    <module>core/property-seeds</module>
     <module>core/wire</module>
     <module>core</module>
     <module>histories</module>
@@ -98,6 +99,12 @@
         <artifactId>seedlog-core</artifactId>
         <version>${project.version}</version>
         <type>test-jar</type>
+        <scope>test</scope>
+      </dependency>
+      <dependency>
+        <groupId>dev.seedlog</groupId>
+        <artifactId>seedlog-property-seeds</artifactId>
+        <version>${project.version}</version>
         <scope>test</scope>
       </dependency>
       <dependency>

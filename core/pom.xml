@@ -62,6 +62,10 @@
       <groupId>org.xerial.snappy</groupId>
       <artifactId>snappy-java</artifactId>
     </dependency>
+    <dependency>
+      <groupId>dev.seedlog</groupId>
+      <artifactId>seedlog-property-seeds</artifactId>
+    </dependency>
   </dependencies>
 
   <build>

@@ -18,6 +18,10 @@
       <groupId>us.bpsm</groupId>
       <artifactId>edn-java</artifactId>
     </dependency>
+    <dependency>
+      <groupId>dev.seedlog</groupId>
+      <artifactId>seedlog-property-seeds</artifactId>
+    </dependency>
   </dependencies>
 
 </project>

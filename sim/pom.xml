@@ -44,6 +44,10 @@
       <artifactId>junit-platform-launcher</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>dev.seedlog</groupId>
+      <artifactId>seedlog-property-seeds</artifactId>
+    </dependency>
   </dependencies>
 
   <build>

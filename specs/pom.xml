@@ -137,6 +137,10 @@
       <artifactId>jackson-databind</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>dev.seedlog</groupId>
+      <artifactId>seedlog-property-seeds</artifactId>
+    </dependency>
   </dependencies>
 
 </project>

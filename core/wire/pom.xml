@@ -25,6 +25,10 @@
       <groupId>org.agrona</groupId>
       <artifactId>agrona</artifactId>
     </dependency>
+    <dependency>
+      <groupId>dev.seedlog</groupId>
+      <artifactId>seedlog-property-seeds</artifactId>
+    </dependency>
   </dependencies>
 
   <build>
