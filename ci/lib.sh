@@ -24,10 +24,3 @@ jdk_home() {
         fi
     done
 }
-
-# A number below 2^28 that the committed sources determine; 0 outside of a repository.
-sources_number() {
-    local tree
-    tree=$(git rev-parse 'HEAD^{tree}' 2>/dev/null) || tree=0
-    echo $((16#${tree:0:7}))
-}

@@ -4,16 +4,13 @@
 # faults. It also lists a bug for each check, which no other check finds. Each scenario with a planted bug must fail.
 # The script takes some minutes, so it is not part of the build.
 #
-#   ci/mutants.sh      a quarter of the bugs, from seed 1 on; the sources decide which quarter
-#   ci/mutants.sh 1    all bugs, from seed 1 on
+#   ci/mutants.sh      all bugs, from seed 1 on
 #   ci/mutants.sh 3    all bugs, from each of three seeds on
 set -euo pipefail
 cd "$(dirname "$0")/.."
 # shellcheck source=ci/lib.sh
 source ci/lib.sh
 
-quarter=
-(($# > 0)) || quarter=$(($(sources_number) % 4))
 log=$(mktemp)
 trap 'rm -f "$log"' EXIT
 
@@ -23,7 +20,7 @@ status=0
 ./mvnw -B -pl sim -am verify \
     -Dtest='MutantTest,StoryMutantTest,SingleFaultTest,SingleCheckTest,PropertyMutantTest,ShrinkMutantTest' \
     -Dsurefire.failIfNoSpecifiedTests=false -DreuseForks=false -DforkCount=2 -Dseedlog.log.level=off \
-    -Dseedlog.mutants=all -Dseedlog.mutants.ranges="${1:-1}" -Dseedlog.mutants.quarter="$quarter" \
+    -Dseedlog.mutants=all -Dseedlog.mutants.ranges="${1:-1}" \
     -Dcheckstyle.skip -Dspotless.check.skip -Drules.determinism.skip=true >"$log" 2>&1 || status=$?
 cut -c1-300 "$log" | grep -aE '^\[(ERROR|INFO|WARNING)\] +Tests run:|^\[ERROR\]' | tail -n 40
 ((status == 0)) || fail "a planted bug was not found, or by another check than expected"

@@ -9,6 +9,8 @@ import dev.seedlog.cli.ExitStatus;
 import dev.seedlog.sim.draw.FaultKind;
 import dev.seedlog.sim.draw.RarePaths;
 import dev.seedlog.sim.draw.SwarmDraw;
+import dev.seedlog.sim.replay.BadPlanException;
+import dev.seedlog.sim.replay.OpenSeeds;
 import dev.seedlog.sim.replay.Run;
 import dev.seedlog.sim.report.Report;
 import dev.seedlog.sim.report.ReportJson;
@@ -53,12 +55,10 @@ import picocli.CommandLine.Spec;
                 + " partition, group or metadata quorum: leaders, ISR, restarts, truncations and faults, in virtual"
                 + " time. For the nodes' logs of one seed, set SEEDLOG_LOG_LEVEL to info or debug.",
             "",
-            "Exit status: 0 no violation, 1 a violation (or, in a range of 100 seeds or more, a fault or a rare path"
-                    + " never occurred), 2 usage, 3 the cluster did not recover after all faults"
+            "Exit status: 0 no violation, 1 a violation, 2 usage, 3 the cluster did not recover after all faults"
                     + " had ended, 4 the second run of a seed differed, 5 the simulator itself failed."})
 final class SimCommand implements Callable<Integer> {
 
-    private static final int SEEDS_THAT_MUST_TRY_ALL = 100;
     private static final int MAX_TOLD = 10;
     private static final double NANOS_PER_SECOND = 1e9;
 
@@ -112,6 +112,16 @@ final class SimCommand implements Callable<Integer> {
     @Option(names = "--verify-determinism", description = "Runs one seed in 50 twice and compares the hashes.")
     private boolean verifyDeterminism;
 
+    @Option(names = "--require-coverage", description = "Fails with status 1 if a kind of fault or an expected rare"
+            + " path never occurred. This needs some hundred seeds.")
+    private boolean requireCoverage;
+
+    @Option(names = "--skip-open", paramLabel = "FOLDER", description = "Skips a seed whose only violation is that of"
+            + " its plan seed-N.edn in this folder. A violation of safety is never skipped.")
+    private @Nullable Path openFolder;
+
+    private OpenSeeds open = OpenSeeds.NONE;
+
     @Mixin
     private final PlanOptions plans = new PlanOptions();
 
@@ -128,6 +138,9 @@ final class SimCommand implements Callable<Integer> {
     public Integer call() {
         SeedChoice choice = choice();
         RunOptions options = new RunOptions(without(), null);
+        if (openFolder != null) {
+            open = readOpenSeeds(openFolder);
+        }
         try {
             AgronaAccess.verify();
         } catch (IllegalStateException e) {
@@ -137,6 +150,16 @@ final class SimCommand implements Callable<Integer> {
             options = options.recordedBy(new HistoryFile(spec, historyFile)::write);
         }
         return run(choice, options);
+    }
+
+    private OpenSeeds readOpenSeeds(Path folder) {
+        try {
+            return OpenSeeds.read(folder);
+        } catch (BadPlanException e) {
+            throw usage("--skip-open: " + e.getMessage());
+        } catch (IOException e) {
+            throw usage("--skip-open " + folder + ": it cannot be read (" + e + ")");
+        }
     }
 
     private int run(SeedChoice choice, RunOptions options) {
@@ -193,13 +216,16 @@ final class SimCommand implements Callable<Integer> {
             all.stopAtFirstBad();
         }
         List<SeedResult> first = new ArrayList<>();
-        runWithProgress(choice, all, run, result -> {
+        runWithProgress(choice, all, one -> open.judge(run.apply(one)), result -> {
             out.println(json ? ReportJson.of(result, settings(result)) : line(result));
             out.flush();
             if (twice) {
                 first.add(result);
             }
-            if (!json && result.verdict() != Verdict.OK && all.bad().size() <= MAX_TOLD && !plans.shrinks()) {
+            if (result.verdict() == Verdict.SKIPPED) {
+                err.println(open.reason(result.seed()));
+            }
+            if (!json && result.verdict().isFailure() && all.bad().size() <= MAX_TOLD && !plans.shrinks()) {
                 explain(err, result);
             }
             if (plans.isGiven()) {
@@ -211,23 +237,27 @@ final class SimCommand implements Callable<Integer> {
         if (twice) {
             status = Math.max(status, runAgain(choice, run, first));
         }
-        if (!choice.single()) {
-            if (!json) {
-                sumUp(out, all, (System.nanoTime() - begin) / NANOS_PER_SECOND);
-            }
-            List<String> zeros = new ArrayList<>(all.totals().zeros());
-            zeros.removeAll(withoutIds);
-            if (withoutIds.isEmpty()) {
-                zeros.addAll(RarePaths.ofThisBuild().neverThoughExpected(all.totals().paths(), all.totals().probes()));
-            }
-            if (all.seeds() >= SEEDS_THAT_MUST_TRY_ALL && !zeros.isEmpty()) {
-                err.println("never tried in all of these seeds: " + String.join(", ", zeros));
-                status = Math.max(status, ExitStatus.VIOLATION);
-            }
+        if (!choice.single() && !json) {
+            sumUp(out, all, (System.nanoTime() - begin) / NANOS_PER_SECOND);
+        }
+        List<String> untried = requireCoverage ? untried(all.totals()) : List.of();
+        if (!untried.isEmpty()) {
+            err.println("never tried in all of these seeds: " + String.join(", ", untried));
+            status = Math.max(status, ExitStatus.VIOLATION);
         }
         out.flush();
         err.flush();
         return status;
+    }
+
+    /** The kinds of faults and the expected rare paths that never occurred. With --without, no path is expected. */
+    private List<String> untried(Totals totals) {
+        List<String> untried = new ArrayList<>(totals.zeros());
+        untried.removeAll(withoutIds);
+        if (withoutIds.isEmpty()) {
+            untried.addAll(RarePaths.ofThisBuild().neverThoughExpected(totals.paths(), totals.probes()));
+        }
+        return untried;
     }
 
     /** Runs the seeds. A single one has no progress line. */

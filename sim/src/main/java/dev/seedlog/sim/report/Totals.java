@@ -110,7 +110,7 @@ public final class Totals {
             this.title = title;
         }
 
-        /** Whether a hundred seeds may have none. */
+        /** Whether a range that requires coverage may have none. */
         boolean isRare() {
             return this == UNCLEAN_ELECTIONS || this == VOTERS_LOST;
         }

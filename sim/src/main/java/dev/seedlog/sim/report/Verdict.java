@@ -4,6 +4,8 @@ package dev.seedlog.sim.report;
 public enum Verdict {
     /** No violation. */
     OK("ok", 0),
+    /** The run has a known failure that is not mended yet, and no other. */
+    SKIPPED("skipped", 0),
     /** A violation was found. */
     VIOLATED("violated", 1),
     /** The cluster did not recover after the end of all faults. */
@@ -24,6 +26,11 @@ public enum Verdict {
     /** The printed name. */
     public String word() {
         return word;
+    }
+
+    /** Whether the run fails its command. */
+    public boolean isFailure() {
+        return exitStatus != 0;
     }
 
     public int exitStatus() {

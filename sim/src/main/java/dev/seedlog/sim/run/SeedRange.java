@@ -125,7 +125,7 @@ public final class SeedRange {
         totals.add(result.totals());
         worths.add(new long[] {result.virtualNanos(), result.totals().get(Count.OPERATIONS),
             result.totals().faultsHit(), result.events()});
-        if (result.verdict() != Verdict.OK) {
+        if (result.verdict().isFailure()) {
             bad.add(result);
             exitStatus = Math.max(exitStatus, result.verdict().exitStatus());
         }

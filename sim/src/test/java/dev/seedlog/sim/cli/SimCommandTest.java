@@ -7,6 +7,8 @@ import dev.seedlog.cli.SeedlogCommand;
 import dev.seedlog.sim.draw.FaultKind;
 import dev.seedlog.sim.draw.RarePaths;
 import dev.seedlog.sim.draw.SwarmDraw;
+import dev.seedlog.sim.replay.PlanFile;
+import dev.seedlog.sim.replay.Run;
 import dev.seedlog.sim.report.SeedResult;
 import dev.seedlog.sim.report.Totals;
 import dev.seedlog.sim.report.Verdict;
@@ -20,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.LongFunction;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
@@ -131,18 +134,51 @@ class SimCommandTest {
     }
 
     @Test
-    void aLargeRangeWithoutAFaultKindFails() {
-        assertEquals(0, execute(seed -> result(seed, Verdict.OK), "--seeds", "1..100"));
-        assertEquals(0, execute(seed -> result(seed, Verdict.OK), "--seeds", "1000..1010"));
-        assertEquals(1, execute(seed -> result(seed, Verdict.OK), "--seeds", "1000..1099"));
+    void aRangeWithoutAFaultKindFailsOnlyIfCoverageIsRequired() {
+        assertEquals(0, execute(seed -> result(seed, Verdict.OK), "--seeds", "1..100", "--require-coverage"));
+        assertEquals(0, execute(seed -> result(seed, Verdict.OK), "--seeds", "1000..1099"));
+        assertEquals(1, execute(seed -> result(seed, Verdict.OK), "--seeds", "1000..1099", "--require-coverage"));
         assertTrue(err.toString().contains("never tried in all of these seeds: power-cut"), err.toString());
     }
 
     @Test
-    void aLargeRangeInWhichAnExpectedRarePathNeverRanFails() {
-        assertEquals(1, execute(seed -> result(seed, Verdict.OK), "--seeds", "2000..2099"));
+    void coverageIncludesTheExpectedRarePaths() {
+        assertEquals(1, execute(seed -> result(seed, Verdict.OK), "--seeds", "2000..2099", "--require-coverage"));
         assertTrue(err.toString().contains("log.producer.duplicate"), err.toString());
         assertTrue(out.toString().contains("rare paths that never ran: log.producer.duplicate"), out.toString());
+    }
+
+    @Test
+    void anOpenSeedIsSkippedAndNamed(@TempDir Path open) throws IOException {
+        Path plan = save(open.resolve("seed-2.shrunk.edn"), "hot-loop");
+        assertEquals(0, execute(seed -> seed == 2 ? violating(seed, "hot-loop") : result(seed, Verdict.OK), "--seeds",
+                "1..3", "--skip-open", open.toString()));
+        assertTrue(out.toString().contains("seed 2 skipped"), out.toString());
+        assertEquals("seed 2 is skipped: its hot-loop is a known failure, saved in " + plan + "\n", err.toString());
+    }
+
+    @Test
+    void anOpenPlanExcusesNoOtherSeedAndNoOtherViolation(@TempDir Path open) throws IOException {
+        save(open.resolve("seed-2.edn"), "hot-loop");
+        assertEquals(1, execute(seed -> violating(seed, "hot-loop"), "--seed", "3", "--skip-open", open.toString()));
+        assertEquals(1, execute(seed -> violating(seed, "hot-loop", "lost-write"), "--seed", "2", "--skip-open",
+                open.toString()));
+    }
+
+    @Test
+    void aViolationOfSafetyIsNeverSkipped(@TempDir Path open) throws IOException {
+        save(open.resolve("seed-2.edn"), "lost-write");
+        assertUsage("seed-2.edn: lost-write is a violation of safety", "--seed", "2", "--skip-open", open.toString());
+    }
+
+    private SeedResult violating(long seed, String... kinds) {
+        return result(seed, Verdict.OK).judged(Verdict.VIOLATED,
+                Stream.of(kinds).map(kind -> new Violation(kind, "as planned", 0, List.of())).toList());
+    }
+
+    private Path save(Path file, String violation) throws IOException {
+        PlanFile.of(new Run(SwarmDraw.draw(2), violating(2, violation))).write(file);
+        return file;
     }
 
     @Test
@@ -205,7 +241,8 @@ class SimCommandTest {
 
     @Test
     void excludedFaultsAreNotMissedAndStayInTheCommandToRepeat() {
-        assertEquals(0, execute(seed -> result(seed, Verdict.OK), "--seeds", "1000..1099", "--without", "power-cut"));
+        assertEquals(0, execute(seed -> result(seed, Verdict.OK), "--seeds", "1000..1099", "--without", "power-cut",
+                "--require-coverage"));
         assertEquals(1, execute(seed -> result(seed, Verdict.VIOLATED), "--seed", "7", "--without", "kill,pause"));
         assertTrue(err.toString().contains("bin/seedlog sim --seed 7 --without kill,pause"), err.toString());
     }

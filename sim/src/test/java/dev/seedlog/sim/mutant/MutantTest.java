@@ -20,7 +20,6 @@ class MutantTest {
     @ParameterizedTest
     @EnumSource(Mutant.class)
     void isFoundFromEveryFirstSeed(Mutant mutant) {
-        Quarter.assumeHas(mutant);
         BiFunction<String, Long, String> world = MutantWorld.with(mutant.bug());
         for (long from : BEGINNINGS.subList(0, RANGES)) {
             Found found = Found.first(

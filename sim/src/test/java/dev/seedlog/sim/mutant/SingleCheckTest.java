@@ -21,7 +21,6 @@ class SingleCheckTest {
     @ParameterizedTest
     @EnumSource(CheckBug.class)
     void thisCheckAloneFindsItsBug(CheckBug bug) {
-        Quarter.assumeHas(bug);
         BiFunction<String, Long, String> world = MutantWorld.with(bug.bug());
         Found found = Found.first(seed -> bug.mayShow(seed) ? only(bug.check(), world.apply(bug.faults(), seed)) : "",
                 1, MAX_SEEDS);
@@ -33,7 +32,6 @@ class SingleCheckTest {
     @ParameterizedTest
     @EnumSource(SharedCheckBug.class)
     void thisCheckIsAmongThoseThatFindItsBug(SharedCheckBug bug) {
-        Quarter.assumeHas(bug);
         BiFunction<String, Long, String> world = MutantWorld.with(bug.bug());
         Found found = Found.first(seed -> bug.mayShow(seed) ? among(bug.check(), world.apply(bug.faults(), seed)) : "",
                 1, MAX_SEEDS);

@@ -41,7 +41,6 @@ class SingleFaultTest {
     @EnumSource(FaultBug.class)
     @EnabledIfSystemProperty(named = "seedlog.mutants", matches = "all")
     void thisKindAloneShowsItsBug(FaultBug telltale) {
-        Quarter.assumeHas(telltale.bug());
         Found found = Found.first(seed -> world(telltale.bug()).apply(telltale.kind().id(), seed), 1, MAX_SEEDS);
         assertNotEquals("", found.verdict(), telltale + " does not show " + telltale.bug());
         assertEquals("", found.verdictWithoutBug(telltale.kind().id()), "also without " + telltale.bug());
@@ -51,7 +50,6 @@ class SingleFaultTest {
     @EnumSource(SingleFaultBug.class)
     @EnabledIfSystemProperty(named = "seedlog.mutants", matches = "all")
     void theBugIsNotFoundWithoutFaults(SingleFaultBug bug) {
-        Quarter.assumeHas(bug);
         Found found = Found.first(seed -> world(bug).apply(VerdictOfSeed.NONE, seed), 1, CALM_SEEDS);
         assertEquals("", found.verdict(), bug + " is seen without faults: " + found);
     }
