@@ -2,6 +2,7 @@ package dev.seedlog.sim.oracle;
 
 import dev.seedlog.sim.workload.plan.ProducerPlan;
 import dev.seedlog.sim.workload.plan.WorkloadPlan;
+import dev.seedlog.simworld.Hits;
 import dev.seedlog.simworld.SimNode;
 import dev.seedlog.simworld.SimWorld;
 import java.util.Comparator;
@@ -14,7 +15,8 @@ import java.util.Map;
  * request is always served and sent again at once. Requests and responses are counted apart from events, because
  * messages that a program sends in one turn arrive with one event.
  *
- * <p>The limits are generous, because clients retry rejected requests after their backoff.
+ * <p>The limits are generous, because clients retry rejected requests after their backoff. The events of the fault
+ * {@code chunks} are not counted, because their number grows with the bytes of a message.
  */
 public final class EventRate {
 
@@ -24,6 +26,8 @@ public final class EventRate {
     private static final int EVENTS_OF_A_REQUEST = 20;
     /** The arrival, and the receiver's turn. */
     private static final int EVENTS_OF_A_MESSAGE = 2;
+    /** The arrival of a small piece of a message, its acknowledgement, and the receiver's turn. */
+    private static final int EVENTS_OF_A_PIECE = 3;
     /** At each process: an operator's action can change the settings of all brokers and topics. */
     private static final int EVENTS_OF_AN_ACTION = 200;
     private static final int MAX_NAMED = 3;
@@ -61,12 +65,16 @@ public final class EventRate {
 
     private void look() {
         long max = Math.round(world.nodes().size() * eventsOfProcess + eventsOfRetries);
-        check("events", perSecond(world.events() - events), max);
+        check("events", perSecond(countedEvents() - events), max);
         check("messages", perSecond(world.messages() - messages), max / EVENTS_OF_A_MESSAGE);
-        events = world.events();
+        events = countedEvents();
         messages = world.messages();
         world.nodes().forEach(node -> turns.put(node, node.turns()));
         world.in(WINDOW_NANOS, this::look);
+    }
+
+    private long countedEvents() {
+        return world.events() - EVENTS_OF_A_PIECE * world.hits().count(Hits.Kind.CHUNKED);
     }
 
     private void check(String what, long rate, long max) {

@@ -14,6 +14,7 @@ import dev.seedlog.env.ShardMessage;
 import dev.seedlog.env.ShardProgram;
 import dev.seedlog.env.Timer;
 import dev.seedlog.sim.workload.plan.WorkloadPlan;
+import dev.seedlog.simworld.SimOptions;
 import dev.seedlog.simworld.SimWorld;
 import java.util.List;
 import org.agrona.DirectBuffer;
@@ -29,12 +30,14 @@ class EventRateTest {
     private static final class Sender implements ShardProgram, ConnectionHandler {
         private final ShardEnv env;
         private final int messagesPerTurn;
+        private final int messageBytes;
         private final Timer timer;
         private Connection connection;
 
-        private Sender(ShardEnv env, int messagesPerTurn) {
+        private Sender(ShardEnv env, int messagesPerTurn, int messageBytes) {
             this.env = env;
             this.messagesPerTurn = messagesPerTurn;
+            this.messageBytes = messageBytes;
             this.timer = env.timers().create("send", this::send);
         }
 
@@ -47,7 +50,7 @@ class EventRateTest {
 
         private void send() {
             for (int i = 0; i < messagesPerTurn; i++) {
-                connection.trySend(new Outbound().add(new UnsafeBuffer(new byte[1]), 0, 1));
+                connection.trySend(new Outbound().add(new UnsafeBuffer(new byte[messageBytes]), 0, messageBytes));
             }
             timer.startIn(SECOND / 10);
         }
@@ -78,17 +81,25 @@ class EventRateTest {
         }
     }
 
-    private static void run(int messagesPerTurn) {
-        SimWorld world = new SimWorld(1);
-        world.node(ADDRESS.host()).start(1, (env, control) -> new Sender(env, messagesPerTurn));
+    private static void run(SimOptions options, int messagesPerTurn, int messageBytes) {
+        SimWorld world = new SimWorld(1, options);
+        world.node(ADDRESS.host()).start(1, (env, control) -> new Sender(env, messagesPerTurn, messageBytes));
         new EventRate(world, new WorkloadPlan(List.of(), List.of(), List.of(), List.of(), List.of()));
         world.runFor(20 * SECOND);
     }
 
     @Test
     void countsMessagesThatArriveWithOneEvent() {
-        assertDoesNotThrow(() -> run(20));
-        String what = assertThrows(EventRate.Exceeded.class, () -> run(30)).getMessage();
+        assertDoesNotThrow(() -> run(SimOptions.calm(), 20, 1));
+        String what = assertThrows(EventRate.Exceeded.class, () -> run(SimOptions.calm(), 30, 1)).getMessage();
         assertTrue(what.startsWith("300 messages a second"), what);
+    }
+
+    /** Seed 170946929097 fetched a metadata log of 246 kB in 25,000 pieces. */
+    @Test
+    void countsMessagesButNotTheirPieces() {
+        SimOptions chunked = SimOptions.calm().withLinkConditions(0, 1000);
+        assertDoesNotThrow(() -> run(chunked, 1, 2_000));
+        assertThrows(EventRate.Exceeded.class, () -> run(chunked, 30, 10));
     }
 }
