@@ -3,6 +3,7 @@ package dev.seedlog.simworld;
 import dev.seedlog.env.RandomSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CancellationException;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -155,6 +156,7 @@ public final class SimWorld {
      * Runs until a condition holds, which is checked after every event.
      *
      * @return false if it does not hold within {@code atMostNanos}
+     * @throws CancellationException if the thread is interrupted
      */
     public boolean runUntil(BooleanSupplier condition, long atMostNanos) {
         EventQueue queue = context.queue();
@@ -163,6 +165,9 @@ public final class SimWorld {
             if (queue.nextTime() > deadline) {
                 queue.advanceTo(deadline);
                 return false;
+            }
+            if (Thread.currentThread().isInterrupted()) {
+                throw new CancellationException("the simulation was interrupted");
             }
             step();
         }

@@ -9,7 +9,7 @@ import dev.seedlog.sim.replay.Story;
 import dev.seedlog.sim.report.Report;
 import dev.seedlog.sim.report.SeedResult;
 import dev.seedlog.sim.report.Verdict;
-import dev.seedlog.sim.run.SeedRun;
+import dev.seedlog.sim.run.RunGuard;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.NoSuchFileException;
@@ -50,7 +50,7 @@ final class ReplayCommand implements Callable<Integer> {
     private final PlanOptions plans = new PlanOptions();
 
     ReplayCommand() {
-        this(SeedRun::run);
+        this(RunGuard::runAlone);
     }
 
     /** Creates the command with another simulator, for tests. */

@@ -17,6 +17,7 @@ import dev.seedlog.sim.report.ReportJson;
 import dev.seedlog.sim.report.SeedResult;
 import dev.seedlog.sim.report.Totals;
 import dev.seedlog.sim.report.Verdict;
+import dev.seedlog.sim.run.RunGuard;
 import dev.seedlog.sim.run.RunOptions;
 import dev.seedlog.sim.run.SeedRange;
 import dev.seedlog.sim.run.SeedRun;
@@ -229,7 +230,7 @@ final class SimCommand implements Callable<Integer> {
                 explain(err, result);
             }
             if (plans.isGiven()) {
-                plans.apply(new Run(SwarmDraw.draw(result.seed()).without(without()), result), SeedRun::run,
+                plans.apply(new Run(SwarmDraw.draw(result.seed()).without(without()), result), RunGuard::runAlone,
                         "seed-" + result.seed());
             }
         });

@@ -21,7 +21,7 @@ import java.util.function.Consumer;
 import java.util.function.LongFunction;
 import java.util.function.ToLongFunction;
 
-/** Runs many seeds, sequentially or in parallel, and adds up their results. */
+/** Runs many seeds, sequentially or in parallel, and adds up their results. A {@link RunGuard} watches each run. */
 public final class SeedRange {
 
     private static final ThreadMXBean CPU = ManagementFactory.getThreadMXBean();
@@ -73,13 +73,14 @@ public final class SeedRange {
      */
     public void run(LongFunction<SeedResult> run, Consumer<SeedResult> results) {
         ExecutorService pool = Executors.newFixedThreadPool(jobs);
+        RunGuard guard = new RunGuard(jobs, RunGuard.MAX_CPU_TIME);
         Deque<Future<SeedResult>> running = new ArrayDeque<>();
         try {
             long next = first;
             while (next <= last && !timeIsUp.getAsBoolean() || !running.isEmpty()) {
                 while (next <= last && !timeIsUp.getAsBoolean() && running.size() < WAITING_PER_JOB * jobs) {
                     long seed = next++;
-                    running.add(pool.submit(() -> runOne(seed, run)));
+                    running.add(pool.submit(() -> guard.run(seed, () -> runOne(seed, run))));
                 }
                 SeedResult result = running.poll().get();
                 take(result);

@@ -208,6 +208,10 @@ public final class SeedRun {
 
     /** A failure of a node is a violation. A failure of a client is an error of the simulator. */
     private SeedResult threw(SimFailure failure) {
+        if (failure.getCause() instanceof OutOfMemoryError error) {
+            // All nodes and all parallel runs share the heap, so RunGuard finds out which run is the cause.
+            throw error;
+        }
         boolean ours = !cluster.has(failure.node());
         return result(ours ? Verdict.BROKEN : Verdict.VIOLATED, List.of(new Violation(
                 ours ? "client-failed" : "node-failed", failure.node() + ": " + failure.getCause(), failure.timeNanos(),
