@@ -494,6 +494,7 @@
               <quiet>true</quiet>
               <use>false</use>
               <detectOfflineLinks>false</detectOfflineLinks>
+              <maxmemory>1g</maxmemory>
               <additionalJOptions>-J-XX:TieredStopAtLevel=1</additionalJOptions>
             </configuration>
             <executions>
@@ -547,6 +548,7 @@
                     <arg>--should-stop=ifError=FLOW</arg>
                     <!-- Generated readers and writers check nullness at run time, by the version of the message. -->
                     <arg>-Xplugin:ErrorProne -XepDisableAllChecks -Xep:NullAway:ERROR -Xep:RequireExplicitNullMarking:ERROR -XepExcludedPaths:.*/generated-sources/.* -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:CheckContracts=true -XepOpt:NullAway:ExcludedFieldAnnotations=dev.seedlog.base.LateInit</arg>
+                    <arg>-J-Xmx1g</arg>
                     <arg>-J-XX:TieredStopAtLevel=1</arg>
                     <arg>-J-XX:+UseSerialGC</arg>
                     <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>

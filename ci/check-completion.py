@@ -49,6 +49,7 @@ def check(shell, command, load):
 
 def main():
     launcher = os.path.abspath(os.path.join(os.path.dirname(__file__), '..', 'bin'))
+    os.environ.setdefault('KAFKA_HEAP_OPTS', '-Xmx256m')
     os.environ.update(PATH=launcher + os.pathsep + os.environ['PATH'], TERM='xterm', HISTFILE=os.devnull)
     with tempfile.TemporaryDirectory() as folder:
         os.chdir(folder)

@@ -60,7 +60,8 @@ def run(commands, folder):
     (folder / 'bin').symlink_to(ROOT / 'bin')
     (folder / 'examples.sh').write_text(script)
     shell = subprocess.Popen(['bash', 'examples.sh'], cwd=folder, stdin=subprocess.DEVNULL, start_new_session=True,
-                             env={**os.environ, 'PATH': f"{ROOT / 'bin'}:{os.environ['PATH']}"})
+                             env={'KAFKA_HEAP_OPTS': '-Xms64m -Xmx1g', **os.environ,
+                                  'PATH': f"{ROOT / 'bin'}:{os.environ['PATH']}"})
     try:
         return shell.wait(TIMEOUT_S)
     except subprocess.TimeoutExpired:

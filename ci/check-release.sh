@@ -31,6 +31,7 @@ for folder in "$release"/repository/dev/seedlog/seedlog-*/; do
 done
 
 cp -r ci/artifacts/example "$work/"
-./mvnw -q -B -f "$work/example" test "-Dmaven.repo.local=$work/repository" "-Dseedlog.version=$version" \
+./mvnw -q -B -f "$work/example" test -DargLine=-Xmx512m \
+    "-Dmaven.repo.local=$work/repository" "-Dseedlog.version=$version" \
     "-Dseedlog.repository=file://$release/repository" -Dmaven.test.redirectTestOutputToFile
 summarize "$work/example"

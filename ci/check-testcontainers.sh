@@ -17,5 +17,6 @@ serve_docker_api "$work"
 
 cp -r ci/image/testcontainers "$work/"
 # Ryuk is an image of its own, which cannot be pulled here. Podman 4.3 serves version 1.41 of Docker's API.
-TESTCONTAINERS_RYUK_DISABLED=true ./mvnw -q -B -f "$work/testcontainers" test -Dimage=$IMAGE -Dapi.version=1.41
+TESTCONTAINERS_RYUK_DISABLED=true ./mvnw -q -B -f "$work/testcontainers" test -DargLine=-Xmx512m -Dimage=$IMAGE \
+    -Dapi.version=1.41
 summarize "$work"

@@ -31,11 +31,12 @@ ALL=(kafka-clients-4-secure kafka-clients-4-on-3-shards kafka-clients-3-apart kc
 ON_CLUSTER=(kafka-clients-4-on-3-nodes kcat-on-3-nodes librdkafka-2-on-3-nodes-apart kafkajs-on-3-nodes
     kafka-verifiable-on-3-nodes kafka-cluster-tools-on-3-nodes kafka-streams-on-3-nodes
     kafka-streams-at-least-once-on-3-nodes)
-# Only ci/full names these, because they download a lot.
+# These run only by name, because they download a lot.
 ON_REQUEST=(debezium-on-3-nodes flink-on-3-nodes)
 CLIENT_SECONDS=${CLIENT_SECONDS:-600}
 LIBRDKAFKA_PACKAGE=1.11.1
 java=${JAVA_HOME:+$JAVA_HOME/bin/}java
+javac=("${java}c" -J-Xmx512m)
 # Options for a JVM that runs for a second or two.
 short_lived=(-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xshare:auto -Xmx256m
     -Dorg.slf4j.simpleLogger.defaultLogLevel=warn)
@@ -143,7 +144,7 @@ class_path_of() {
 run_java() {
     local name=$1 class_path
     class_path_of "$name"
-    "${java}c" -d "$work/classes-$name" -cp "$class_path" ci/clients/java/*.java
+    "${javac[@]}" -d "$work/classes-$name" -cp "$class_path" ci/clients/java/*.java
     "$java" "${short_lived[@]}" "-Dorg.slf4j.simpleLogger.logFile=$node/client" -cp "$work/classes-$name:$class_path" JavaClient "$bootstrap" "$node"
 }
 
@@ -156,7 +157,7 @@ run_kafka-clients-3() { run_java kafka-clients-3; }
 run_kafka-streams() {
     local class_path classes=$work/classes-streams
     class_path_of kafka-streams
-    "${java}c" -d "$classes" -cp "$class_path" ci/clients/java/{Node,Check}.java ci/clients/kafka-streams/*.java
+    "${javac[@]}" -d "$classes" -cp "$class_path" ci/clients/java/{Node,Check}.java ci/clients/kafka-streams/*.java
     "$java" "${short_lived[@]}" "-Dorg.slf4j.simpleLogger.logFile=$node/client" -cp "$classes:$class_path" StreamsClient \
         "$bootstrap" "$node" "$@"
 }
@@ -166,7 +167,7 @@ run_kafka-streams-at-least-once() { run_kafka-streams at_least_once; }
 run_spring-kafka() {
     local class_path classes=$work/classes-spring
     class_path_of spring-kafka
-    "${java}c" -implicit:class -sourcepath ci/clients/java -d "$classes" -cp "$class_path" ci/clients/spring-kafka/*.java
+    "${javac[@]}" -implicit:class -sourcepath ci/clients/java -d "$classes" -cp "$class_path" ci/clients/spring-kafka/*.java
     "$java" "${short_lived[@]}" "-Dorg.slf4j.simpleLogger.logFile=$node/client" -cp "$classes:$class_path" SpringClient \
         "$bootstrap" "$node"
 }
@@ -269,7 +270,7 @@ run_debezium() {
 run_flink() {
     local class_path classes=$work/classes-flink
     class_path_of flink
-    "${java}c" -proc:none -d "$classes" -cp "$class_path" ci/clients/java/{Node,Check}.java ci/clients/flink/*.java
+    "${javac[@]}" -proc:none -d "$classes" -cp "$class_path" ci/clients/java/{Node,Check}.java ci/clients/flink/*.java
     "$java" "${short_lived[@]}" -Xmx512m "-Djava.io.tmpdir=$work" "-Dorg.slf4j.simpleLogger.logFile=$node/client" \
         -cp "$classes:$class_path" FlinkClient "$bootstrap" "$node"
 }

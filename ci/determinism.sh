@@ -8,6 +8,8 @@ set -euo pipefail
 cd "$(dirname "$0")/.."
 # shellcheck source=ci/lib.sh
 source ci/lib.sh
+# The launcher sizes the heap of the simulator by its jobs.
+unset KAFKA_HEAP_OPTS
 
 seeds=${1:-24}
 interpreted=${2:-4}

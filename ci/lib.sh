@@ -1,6 +1,9 @@
 # Functions for the scripts of ci/. Source it from the root of the checkout.
 # shellcheck shell=bash
 
+# The heap of each bin/seedlog that a script starts. By default, it would be a share of the machine.
+export KAFKA_HEAP_OPTS=${KAFKA_HEAP_OPTS:--Xms64m -Xmx1g}
+
 fail() {
     echo "FAILED: $*" >&2
     exit 1
@@ -15,7 +18,7 @@ copy_sources() {
 # The folder of an installed JDK with this major version; empty if there is none.
 jdk_home() {
     local home line
-    for home in /usr/lib/jvm/* /opt/*jdk* "${JAVA_HOME:-/nonexistent}"; do
+    for home in /usr/lib/jvm/* /opt/*jdk* /opt/hostedtoolcache/Java_*/*/* "${JAVA_HOME:-/nonexistent}"; do
         [[ -x $home/bin/javac && -r $home/release ]] || continue
         line=$(grep '^JAVA_VERSION=' "$home/release")
         if [[ $line == "JAVA_VERSION=\"$1"[.\"]* ]]; then

@@ -1,27 +1,72 @@
 #!/usr/bin/env bash
-# Checks that the tests of the simulator find planted bugs, each within its number of seeds, from any first seed.
-# specs/MUTANTS.md lists a bug for each kind of fault, which is found with this kind of fault alone, and not without
-# faults. It also lists a bug for each check, which no other check finds. Each scenario with a planted bug must fail.
-# The script takes some minutes, so it is not part of the build.
+# Checks that the simulator finds the planted bugs of specs/MUTANTS.md. Each trial of a bug prints one line as soon as it
+# is decided, with the seeds that it needed. All trials take hours; `ci/full --list` has the minutes of their parts.
 #
-#   ci/mutants.sh      all bugs, from seed 1 on
-#   ci/mutants.sh 3    all bugs, from each of three seeds on
+#   ci/mutants.sh                    all trials
+#   ci/mutants.sh READ_TWICE ...     those of these bugs
+#   ci/mutants.sh scenarios ...      those of these parts: seeds, checks, faults, scenarios, shrinking
+#   ci/mutants.sh --share 2/5 ...    only the second fifth of these trials
+#   ci/mutants.sh --from 100000 ...  searches from this seed on, instead of seed 1
+#   ci/mutants.sh --list ...         only lists these trials
 set -euo pipefail
 cd "$(dirname "$0")/.."
 # shellcheck source=ci/lib.sh
 source ci/lib.sh
 
-log=$(mktemp)
-trap 'rm -f "$log"' EXIT
+TRIAL_MINUTES=15
+logs=target/mutants
+share=1/1 from=1 only_list=false
+while [[ ${1:-} == --* ]]; do
+    case $1 in
+        --share) share=${2:-} && shift ;;
+        --from) from=${2:-} && shift ;;
+        --list) only_list=true ;;
+        *) fail "there is no option $1" ;;
+    esac
+    shift || true
+done
+[[ $from =~ ^[1-9][0-9]*$ ]] || fail "--from needs a seed"
+[[ $share =~ ^([1-9][0-9]*)/([1-9][0-9]*)$ ]] && ((BASH_REMATCH[1] <= BASH_REMATCH[2])) || fail "--share needs N/M"
 
-# Each planted bug loads the simulator again. A JVM for each test class keeps the code cache from running full. A class
-# runs its seeds on one thread, so two classes run at a time.
-status=0
-./mvnw -B -pl sim -am verify \
-    -Dtest='MutantTest,StoryMutantTest,SingleFaultTest,SingleCheckTest,PropertyMutantTest,ShrinkMutantTest' \
-    -Dsurefire.failIfNoSpecifiedTests=false -DreuseForks=false -DforkCount=2 -Dseedlog.log.level=off \
-    -Dseedlog.mutants=all -Dseedlog.mutants.ranges="${1:-1}" \
-    -Dcheckstyle.skip -Dspotless.check.skip -Drules.determinism.skip=true >"$log" 2>&1 || status=$?
-cut -c1-300 "$log" | grep -aE '^\[(ERROR|INFO|WARNING)\] +Tests run:|^\[ERROR\]' | tail -n 40
-((status == 0)) || fail "a planted bug was not found, or by another check than expected"
-grep -aqE 'Tests run: [1-9][0-9]*, .* in dev.seedlog.sim.mutant.MutantTest' "$log" || fail "the planted bugs were not run"
+# Runs `Trials` in a working directory of its module, as a test.
+trials() {
+    (cd sim && exec timeout --foreground "${TRIAL_MINUTES}m" "${JAVA_HOME:+$JAVA_HOME/bin/}java" -Xmx1g -XX:+UseSerialGC \
+        -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m --add-opens=java.base/jdk.internal.misc=ALL-UNNAMED \
+        --enable-native-access=ALL-UNNAMED -Dseedlog.log.level=off "-Dseedlog.mutants.from=$from" \
+        -cp "target/test-classes:target/classes:$(<target/test.classpath)" dev.seedlog.sim.mutant.Trials "$@")
+}
+
+# decide PART BUG FINDER: runs one trial, and prints its line
+decide() {
+    local log=$logs/$1-$2-$3.log status=0 result
+    SECONDS=0
+    trials "$@" >"$log" 2>&1 || status=$?
+    result=$(tail -n 1 "$log" | cut -c1-200)
+    ((status != 124)) || result="not decided in $TRIAL_MINUTES minutes"
+    if ((status == 0)); then
+        printf 'ok     %4d s  %s: %s\n' "$SECONDS" "$*" "$result"
+    else
+        printf 'FAILED %4d s  %s: %s (%s)\n' "$SECONDS" "$*" "$result" "$log"
+    fi
+    ((status == 0))
+}
+
+mkdir -p "$logs"
+./mvnw -q -B -ntp -pl sim -am -DskipTests -Dcheckstyle.skip package dependency:build-classpath \
+    -Dmdep.outputFile=target/test.classpath >"$logs/build.log" 2>&1 || fail "the build: $(cat "$logs/build.log")"
+all=$(trials)
+for name in "$@"; do
+    grep -qE "^$name |^[a-z]+ $name " <<<"$all" || fail "there is no bug or part '$name'; --list shows them"
+done
+selected=$(awk -v names=" $* " -v share="${share%/*}" -v shares="${share#*/}" \
+    '(names == "  " || index(names, " " $1 " ") || index(names, " " $2 " ")) && count++ % shares == share - 1' <<<"$all")
+[[ -n $selected ]] || fail "the share $share has no trials"
+if $only_list; then
+    echo "$selected"
+    exit
+fi
+
+export -f trials decide
+export TRIAL_MINUTES logs from
+xargs -P "$(nproc)" -L 1 bash -c 'decide "$@"' decide <<<"$selected" || fail "some trials have failed"
+echo "all $(wc -l <<<"$selected") trials are fine"

@@ -9,6 +9,8 @@ set -euo pipefail
 cd "$(dirname "$0")/.."
 # shellcheck source=ci/lib.sh
 source ci/lib.sh
+# The launcher sizes the heap of the simulator by its jobs.
+unset KAFKA_HEAP_OPTS
 
 # The lines of good seeds and the counters would hide the failures.
 bin/seedlog sim "$@" --jobs "$(nproc)" --verify-determinism --skip-open specs/regressions/open \

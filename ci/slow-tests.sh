@@ -1,5 +1,8 @@
 #!/usr/bin/env bash
 # Runs the tests with the tag "slow", which ./mvnw verify leaves out.
+#
+#   ci/slow-tests.sh                    all of them
+#   ci/slow-tests.sh '!apache-kafka'    those that also match this expression of JUnit tags
 set -euo pipefail
 cd "$(dirname "$0")/.."
 # shellcheck source=ci/lib.sh
@@ -7,5 +10,4 @@ source ci/lib.sh
 # shellcheck source=ci/lib/checks.sh
 source ci/lib/checks.sh
 
-find . -path '*/target/surefire-reports' -prune -exec rm -rf {} +
-verify . -Dgroups=slow -DexcludedGroups= -Dcheckstyle.skip -Dspotless.check.skip
+verify_only "-Dgroups=slow${1:+ & ($1)}" -DexcludedGroups=

@@ -39,7 +39,7 @@
       <artifactId>byte-buddy</artifactId>
     </dependency>
     <dependency>
-      <!-- PropertyMutantTest runs a property with a planted bug. -->
+      <!-- ShrinkTrials runs a property with a planted bug. -->
       <groupId>org.junit.platform</groupId>
       <artifactId>junit-platform-launcher</artifactId>
       <scope>test</scope>

@@ -2,6 +2,8 @@
 # shellcheck shell=bash
 
 java=${JAVA_HOME:+$JAVA_HOME/bin/}java
+# Each broker is measured with the heap that its own scripts choose.
+unset KAFKA_HEAP_OPTS
 CLUSTER_ID=5L6g3nShT-eMCtK--X86sw
 
 # The heap and the collector of Kafka's own scripts. The broker only logs warnings and its start.
@@ -23,7 +25,7 @@ bench_prepare() {
     BENCH_CLASSPATH=$PWD/$classes:$NODE_KAFKA_CLASSPATH
     if [[ ! -d $classes || -n $(find ci/bench/java "$kafka" -newer "$classes") ]]; then
         rm -rf "$classes" "$classes.new"
-        "${java}c" -J-XX:TieredStopAtLevel=1 -encoding UTF-8 -d "$classes.new" -cp "$NODE_KAFKA_CLASSPATH" \
+        "${java}c" -J-Xmx512m -J-XX:TieredStopAtLevel=1 -encoding UTF-8 -d "$classes.new" -cp "$NODE_KAFKA_CLASSPATH" \
             ci/bench/java/*.java
         mv "$classes.new" "$classes"
     fi
@@ -45,7 +47,7 @@ bench_use_target() {
 
 # kafka_format PROPERTIES
 kafka_format() {
-    "$java" -cp "$NODE_KAFKA_CLASSPATH" kafka.tools.StorageTool format --cluster-id "$CLUSTER_ID" --config "$1"
+    "$java" -Xmx256m -cp "$NODE_KAFKA_CLASSPATH" kafka.tools.StorageTool format --cluster-id "$CLUSTER_ID" --config "$1"
 }
 
 # cpu_seconds PID...: user and system time of the processes until now

@@ -153,7 +153,7 @@ public final class Benchmark {
     private void profile(Cluster cluster, String command, String argument) throws Exception {
         if (options.profiles != null && cluster.target.kind() == Target.Kind.SEEDLOG) {
             Files.createDirectories(options.profiles);
-            NodeProcesses.run(List.of(Path.of(NodeProcesses.JAVA).resolveSibling("jcmd").toString(),
+            NodeProcesses.run(List.of(Path.of(NodeProcesses.JAVA).resolveSibling("jcmd").toString(), "-J-Xmx128m",
                     cluster.processes.pids().get(0), command, "name=bench", argument));
         }
     }

@@ -21,8 +21,9 @@ final class FloorCluster extends Cluster {
         String classes = Path.of(Floor.class.getProtectionDomain().getCodeSource().getLocation().toURI()).toString();
         long startNanos = System.nanoTime();
         for (int node = 0; node < nodes; node++) {
-            List<String> command = new ArrayList<>(List.of(NodeProcesses.JAVA, "-XX:+UseSerialGC", "-Xms8m", "-cp",
-                    classes, "Floor", dataOf(node).toString(), "" + clientPorts[node], "" + peerPorts[node]));
+            List<String> command = new ArrayList<>(List.of(NodeProcesses.JAVA, "-XX:+UseSerialGC", "-Xms8m", "-Xmx256m",
+                    "-cp", classes, "Floor", dataOf(node).toString(),
+                    "" + clientPorts[node], "" + peerPorts[node]));
             for (int other = 1; other < nodes; other++) {
                 command.add("" + peerPorts[(node + other) % nodes]);
             }

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Bugs of Apache Kafka and similar systems that violated the atomicity of transactions. Each test creates the moment in
- * which one of them does harm. {@code StoryMutantTest} plants it.
+ * which one of them does harm. {@code ScenarioTrials} plants it.
  */
 class KnownTransactionBugsTest {
 

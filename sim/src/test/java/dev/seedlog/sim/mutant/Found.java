@@ -1,27 +1,41 @@
 package dev.seedlog.sim.mutant;
 
+import java.util.Optional;
 import java.util.function.LongFunction;
 
 /**
- * The first seed that shows a bug.
+ * The first seed that shows a bug. Each search begins at seed 1, or at the system property {@code seedlog.mutants.from}.
  *
- * @param seed the seed, or the last one that was run
- * @param verdict the kinds of its violations; empty if nothing was wrong
+ * @param seed the seed
+ * @param verdict the kinds of its violations
  */
 record Found(long seed, String verdict) {
 
-    static Found first(LongFunction<String> world, long from, int max) {
-        for (long seed = from; seed < from + max; seed++) {
+    private static final long FROM = Long.getLong("seedlog.mutants.from", 1);
+
+    /** The first of some seeds for which a world returns a verdict that is not empty. */
+    static Optional<Found> first(LongFunction<String> world, int maxSeeds) {
+        for (long seed = FROM; seed < FROM + maxSeeds; seed++) {
             String verdict = world.apply(seed);
             if (!verdict.isEmpty()) {
-                return new Found(seed, verdict);
+                return Optional.of(new Found(seed, verdict));
             }
         }
-        return new Found(from + max - 1, "");
+        return Optional.empty();
     }
 
-    /** The verdict on the same seed without the bug. If it is not empty, the bug was not found. */
-    String verdictWithoutBug(String faults) {
-        return new VerdictOfSeed().apply(faults, seed);
+    /** The same, but a search in vain fails the trial. */
+    static Found within(int maxSeeds, LongFunction<String> world) {
+        return first(world, maxSeeds).orElseThrow(() -> new AssertionError("not found in " + maxSeeds + " seeds"));
+    }
+
+    /** The number of seeds that the search needed, those included that it left out. */
+    long seeds() {
+        return seed - FROM + 1;
+    }
+
+    @Override
+    public String toString() {
+        return seeds() + (seeds() == 1 ? " seed" : " seeds") + " (seed " + seed + " " + verdict + ")";
     }
 }

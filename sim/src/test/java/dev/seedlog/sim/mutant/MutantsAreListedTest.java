@@ -1,5 +1,6 @@
 package dev.seedlog.sim.mutant;
 
+import static java.util.stream.Collectors.toSet;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.seedlog.histories.group.GroupAnomaly;
@@ -7,12 +8,14 @@ import dev.seedlog.histories.lists.ListAnomaly;
 import dev.seedlog.histories.partitionlog.Anomaly;
 import dev.seedlog.histories.register.RegisterChecker;
 import dev.seedlog.histories.transaction.TransactionAnomaly;
+import dev.seedlog.sim.draw.FaultKind;
 import java.io.IOException;
 import java.lang.reflect.Field;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
@@ -65,6 +68,17 @@ class MutantsAreListedTest {
             planted.add(bug + " " + bug.story());
         }
         assertEquals(planted, found(STORY));
+    }
+
+    @Test
+    void eachKindOfFaultHasABug() {
+        assertEquals(Set.of(FaultKind.values()), Stream.of(FaultBug.values()).map(FaultBug::kind).collect(toSet()));
+    }
+
+    @Test
+    void eachTrialHasItsOwnName() {
+        List<String> names = Trials.all().stream().map(Trial::name).toList();
+        assertEquals(names.stream().distinct().toList(), names);
     }
 
     @Test

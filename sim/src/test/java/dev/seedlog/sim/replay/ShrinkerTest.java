@@ -20,7 +20,7 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The shrinker keeps what a violation needs, and nothing else. {@code ShrinkMutantTest} has real violations. */
+/** The shrinker keeps what a violation needs, and nothing else. {@code ShrinkTrials} has real violations. */
 class ShrinkerTest {
 
     private static final String LOST = "lost-write";

@@ -11,7 +11,7 @@ import dev.seedlog.wire.ErrorCode;
 import org.junit.jupiter.api.Test;
 
 /**
- * Scenarios that create the moment in which a known bug does harm. {@code StoryMutantTest} plants each of these bugs
+ * Scenarios that create the moment in which a known bug does harm. {@code ScenarioTrials} plants each of these bugs
  * and expects that the scenario fails.
  */
 class HardStoriesTest {

@@ -1,0 +1,65 @@
+name: Nightly
+
+on:
+  schedule:
+    - cron: '23 2 * * *'
+  workflow_dispatch:
+
+permissions:
+  contents: read
+
+jobs:
+  list:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 5
+    outputs:
+      checks: ${{ steps.list.outputs.checks }}
+    steps:
+      - uses: actions/checkout@v4
+      - id: list
+        run: echo "checks=$(ci/full --list | awk 'NR > 1 { print $1 }' | jq -Rnc '[inputs]')" >>"$GITHUB_OUTPUT"
+
+  full:
+    needs: list
+    runs-on: ubuntu-24.04
+    timeout-minutes: 60
+    strategy:
+      fail-fast: false
+      matrix:
+        check: ${{ fromJSON(needs.list.outputs.checks) }}
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-java@v4
+        with:
+          distribution: temurin
+          java-version: |
+            25
+            17
+          cache: maven
+      # The checks of the image run podman as root.
+      - run: sudo --preserve-env env "PATH=$PATH" ci/full "$CHECK"
+        env:
+          CHECK: ${{ matrix.check }}
+      - if: always()
+        uses: actions/upload-artifact@v4
+        with:
+          name: ${{ matrix.check }}
+          path: |
+            target/full
+            target/mutants
+
+  random-seeds:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 80
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-java@v4
+        with:
+          distribution: temurin
+          java-version: '17'
+          cache: maven
+      - name: Run seeds from a random start
+        run: |
+          first=$(shuf -i 1-1000000000000 -n 1)
+          echo "Seeds from $first on, at commit $GITHUB_SHA" | tee -a "$GITHUB_STEP_SUMMARY"
+          ci/seeds.sh --seed "$first" --for 1h --require-coverage

@@ -1,0 +1,36 @@
+#!/usr/bin/env bash
+# Checks ci/full with a small table: a failure, a time limit and an interruption each get their row, and leave no process.
+set -euo pipefail
+cd "$(dirname "$0")/.."
+# shellcheck source=ci/lib.sh
+source ci/lib.sh
+
+work=$(mktemp -d)
+trap 'rm -rf "$work"' EXIT
+export SEEDLOG_CI_CHECKS=$work/checks.tsv SEEDLOG_CI_LOGS=$work/logs SEEDLOG_CI_SETUP_SECONDS=1
+printf '%s\t%s\t%s\n' red 1 'false; true' endless 0 'tail -f /dev/null' green 1 true \
+    waiting 1 "timeout 600 tail -f $work/checks.tsv & echo >$work/started; wait" >"$SEEDLOG_CI_CHECKS"
+mkfifo "$work/started"
+
+# expect_rows ROW...: the output ends with these names and results
+expect_rows() {
+    local got
+    got=$(tail -n $# "$work/out" | sed -E 's/ +([0-9]+ .*|- *)$//; s/ +/ /')
+    [[ $got == "$(printf '%s\n' "$@")" ]] || fail "expected the rows $*, but got: $(cat "$work/out")"
+}
+
+ci/full green >"$work/out" || fail "a green check fails ci/full"
+expect_rows 'green passed'
+
+! ci/full red endless 'gr*' >"$work/out" || fail "a red check does not fail ci/full"
+expect_rows 'red FAILED' 'endless TIMED OUT' 'green passed'
+
+ci/full green waiting red >"$work/out" &
+read -r <"$work/started"
+kill $!
+! wait $! || fail "an interruption does not fail ci/full"
+expect_rows 'green passed' 'waiting interrupted' 'red not run'
+! pgrep -f "tail -f $work" || fail "an interrupted check has left a process"
+
+! ci/full purple 2>"$work/out" && grep -q "there is no check 'purple'" "$work/out" || fail "an unknown name is accepted"
+echo "ci/full reports failures, time limits and interruptions"

@@ -1,0 +1,29 @@
+package dev.seedlog.sim.mutant;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.stream.Stream;
+
+/** Each scenario fails if its bug is planted. */
+final class ScenarioTrials {
+
+    private ScenarioTrials() {
+    }
+
+    static Stream<Trial> all() {
+        return Stream.concat(
+                Stream.of(ClusterBug.values()).map(bug -> trial(bug.name(), bug.bug(), "scenario.HardStoriesTest",
+                        bug.story(), "ClusterFailure")),
+                Stream.of(TransactionBug.values()).map(bug -> trial(bug.name(), bug.bug(),
+                        "client.KnownTransactionBugsTest", bug.story(), "Assertion")));
+    }
+
+    private static Trial trial(String name, Bug bug, String testClass, String story, String failure) {
+        return new Trial("scenarios", name, story, () -> {
+            String verdict = MutantWorld.with(bug, VerdictOfStory.class)
+                    .apply("dev.seedlog.sim." + testClass + "#" + story, 0L);
+            assertTrue(verdict.contains(failure), verdict.isEmpty() ? "the scenario passes" : verdict);
+            return "the scenario fails";
+        });
+    }
+}

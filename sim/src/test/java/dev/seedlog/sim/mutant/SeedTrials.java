@@ -1,0 +1,69 @@
+package dev.seedlog.sim.mutant;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.List;
+import java.util.function.BiFunction;
+import java.util.function.LongPredicate;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** The trials in which consecutive seeds must find a bug. */
+final class SeedTrials {
+
+    private static final int MAX_SEEDS_OF_A_CHECK = 1_000;
+    private static final int MAX_SEEDS_OF_A_FAULT = 100;
+    private static final int CALM_SEEDS = 10;
+
+    private SeedTrials() {
+    }
+
+    /** Seeds with the faults that they draw find each bug, by one of its known symptoms. */
+    static Stream<Trial> withAllFaults() {
+        return Stream.of(Mutant.values()).map(mutant -> new Trial("seeds", mutant.name(), "any", () -> {
+            Found found = find(mutant.bug(), VerdictOfSeed.ALL, mutant::mayShow, mutant.maxSeeds(), kinds -> true);
+            assertTrue(mutant.explains(found.verdict()), "an unknown symptom: " + found);
+            return found.toString();
+        }));
+    }
+
+    /** Each check is necessary: in some run it alone finds its bug. If others always fail with it, it is among them. */
+    static Stream<Trial> ofChecks() {
+        Stream<Trial> alone = Stream.of(CheckBug.values()).map(bug -> new Trial("checks", bug.name(), bug.check(),
+                () -> find(bug.bug(), bug.faults(), bug::mayShow, MAX_SEEDS_OF_A_CHECK,
+                        List.of(bug.check())::equals).toString()));
+        Stream<Trial> shared = Stream.of(SharedCheckBug.values()).map(bug -> new Trial("checks", bug.name(),
+                bug.check(), () -> find(bug.bug(), bug.faults(), bug::mayShow, MAX_SEEDS_OF_A_CHECK,
+                        kinds -> kinds.contains(bug.check())).toString()));
+        return Stream.concat(alone, shared);
+    }
+
+    /** Each kind of fault is necessary: it alone shows a bug that seeds without faults do not show. */
+    static Stream<Trial> ofFaults() {
+        Stream<Trial> shown = Stream.of(FaultBug.values()).map(pair -> new Trial("faults", pair.bug().name(),
+                pair.kind().id(), () -> find(pair.bug().bug(), pair.kind().id(), seed -> true, MAX_SEEDS_OF_A_FAULT,
+                        kinds -> true).toString()));
+        Stream<Trial> hidden = Stream.of(SingleFaultBug.values()).map(bug -> new Trial("faults", bug.name(),
+                VerdictOfSeed.NONE, () -> {
+                    BiFunction<String, Long, String> world = MutantWorld.with(bug.bug());
+                    Found.first(seed -> world.apply(VerdictOfSeed.NONE, seed), CALM_SEEDS).ifPresent(found -> {
+                        throw new AssertionError("it shows without faults: " + found);
+                    });
+                    return "hidden in " + CALM_SEEDS + " seeds without faults";
+                }));
+        return Stream.concat(shown, hidden);
+    }
+
+    /** The first seed whose violations count. It must have none without the bug. */
+    private static Found find(Bug bug, String faults, LongPredicate mayShow, int maxSeeds,
+            Predicate<List<String>> counts) {
+        BiFunction<String, Long, String> world = MutantWorld.with(bug);
+        Found found = Found.within(maxSeeds, seed -> {
+            String verdict = mayShow.test(seed) ? world.apply(faults, seed) : "";
+            return counts.test(List.of(verdict.substring(verdict.indexOf(':') + 1).trim().split(", "))) ? verdict : "";
+        });
+        String withoutBug = new VerdictOfSeed().apply(faults, found.seed());
+        assertTrue(withoutBug.isEmpty(), "seed " + found.seed() + " also fails without the bug: " + withoutBug);
+        return found;
+    }
+}

@@ -1,0 +1,19 @@
+package dev.seedlog.sim.mutant;
+
+import java.util.concurrent.Callable;
+
+/**
+ * One claim of specs/MUTANTS.md about a planted bug.
+ *
+ * @param part the name of its table, for {@code ci/mutants.sh}
+ * @param bug the name of the bug
+ * @param finder the check, fault or scenario that must find it, as one word
+ * @param run returns how the bug was found, or throws an {@link AssertionError}
+ */
+record Trial(String part, String bug, String finder, Callable<String> run) {
+
+    /** The three words that select this trial. */
+    String name() {
+        return part + " " + bug + " " + finder;
+    }
+}
