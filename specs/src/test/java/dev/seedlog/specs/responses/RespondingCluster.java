@@ -37,9 +37,10 @@ final class RespondingCluster implements AutoCloseable {
 
     RespondingCluster(Path folder, boolean isKafka) {
         this.isKafka = isKafka;
+        // The delay outlasts the test, because Kafka's first retention check deletes the records with old timestamps.
         this.directory = new DataDirectory(folder)
                 .set("log.retention.hours", "200").set("log.roll.hours", "100")
-                .set("log.initial.task.delay.ms", "20000").set("some.plugin.setting", "x");
+                .set("log.initial.task.delay.ms", "2000000").set("some.plugin.setting", "x");
     }
 
     /** Adds a configuration of the node. */
