@@ -4,7 +4,7 @@ import java.util.Optional;
 import java.util.function.LongFunction;
 
 /**
- * The first seed that shows a bug. Each search begins at seed 1, or at the system property {@code seedlog.mutants.from}.
+ * The first seed that shows a bug. A search begins at the system property {@code seedlog.mutants.from}, or at 1.
  *
  * @param seed the seed
  * @param verdict the kinds of its violations
