@@ -1,7 +1,6 @@
 package dev.seedlog.log;
 
-import static java.util.Objects.requireNonNull;
-
+import dev.seedlog.base.LateInit;
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.env.DiskException;
 import dev.seedlog.log.file.CorruptFileException;
@@ -13,17 +12,18 @@ import dev.seedlog.log.segment.Segment;
 import dev.seedlog.log.segment.SegmentList;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.BooleanSupplier;
-import java.util.function.LongSupplier;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The records that a loaded log should have and cannot read. The log serves the records around them, and a read that
- * reaches them fails. A range ends when it is overwritten ({@code RangeRepair}), truncated, or below the log start.
- * {@link DamageMarker}s let the next start find it again.
+ * The records that a log should have and lacks: at its start, in its middle, or at its end. The log serves the records
+ * around them, and a read that reaches them fails. A replica repairs the first range by fetching at its start. A range
+ * ends when it is overwritten ({@code RangeRepair}), truncated, or below the log start. {@link DamageMarker}s let the
+ * next start find it again.
+ *
+ * <p>A log that has lost files may have lost its end, too, and cannot know how much. This {@linkplain #isEndMissing
+ * last range} lasts until the controller knows of it. From then on, the replica merely lags.
  *
  * <p>Only a {@code SegmentVerification} decides that bytes are damaged. A reader that fails merely {@linkplain #suspect
  * suspects} them, and the {@code LogScrubber} verifies them at once.
@@ -37,9 +37,8 @@ public final class DamagedRanges {
     private final LogContext context;
     private final TopicPartition partition;
     private final SegmentList segments;
-    private Supplier<String> directory;
-    private LongSupplier logStartOffset;
-    private BooleanSupplier closed = () -> false;
+    @LateInit
+    private LogView log;
     private List<DamagedRange> ranges = List.of();
     private List<DamageMarker> markers = List.of();
     private List<Suspicion> suspicions = List.of();
@@ -47,6 +46,7 @@ public final class DamagedRanges {
     private @Nullable Segment lastSuspected;
     private long lastSuspectedNanos;
     private boolean overwriting;
+    private boolean endMissing;
     private Runnable onSuspected = () -> {};
     private Runnable onChanged = () -> {};
 
@@ -54,19 +54,15 @@ public final class DamagedRanges {
     record Suspicion(long offset, long sizeBytes) {
     }
 
-    DamagedRanges(LogLocation location, SegmentList segments, LongSupplier logStartOffset) {
+    DamagedRanges(LogLocation location, SegmentList segments) {
         this.context = location.context();
         this.partition = location.partition();
         this.segments = segments;
-        this.directory = location::directory;
-        this.logStartOffset = logStartOffset;
     }
 
-    /** Follows the state of the log that owns these ranges from now on. */
-    void track(Supplier<String> logDirectory, LongSupplier logStart, BooleanSupplier logClosed) {
-        directory = logDirectory;
-        logStartOffset = logStart;
-        closed = logClosed;
+    /** Follows the log that owns these ranges from now on. */
+    public void track(LogView owner) {
+        log = owner;
     }
 
     void listen(Runnable suspected, Runnable changed) {
@@ -84,15 +80,10 @@ public final class DamagedRanges {
         return ranges;
     }
 
-    /** Whether the log can have ranges. The metadata log must never run with a gap, and a copy is made again. */
-    public boolean isTolerated() {
-        return !partition.isMetadata() && !directory.get().endsWith(LogFileNames.FUTURE_DIRECTORY);
-    }
-
     /** Has the batches at an offset and {@code sizeBytes} after them verified, because a reader has failed there. */
     public void suspect(long offset, long sizeBytes) {
         Suspicion suspicion = new Suspicion(offset, sizeBytes);
-        if (isTolerated() && suspicions.size() < MAX_SUSPICIONS && !suspicions.contains(suspicion)) {
+        if (log.kind().isRepairable() && suspicions.size() < MAX_SUSPICIONS && !suspicions.contains(suspicion)) {
             List<Suspicion> all = new ArrayList<>(suspicions);
             all.add(suspicion);
             suspicions = all;
@@ -140,6 +131,25 @@ public final class DamagedRanges {
         }
     }
 
+    /** Whether the log may have fewer records than it had, and the controller may not know that yet. */
+    public boolean isEndMissing() {
+        return endMissing;
+    }
+
+    /** Adds the range after the log end, if the log is {@linkplain LogKind#isRepairable repairable}. */
+    public void addMissingEnd() {
+        endMissing = log.kind().isRepairable();
+        refresh();
+    }
+
+    /** Removes the range after the log end, because the controller knows of it, or has no better replica. */
+    public void removeMissingEnd() {
+        if (endMissing && context.health().isOnline()) {
+            endMissing = false;
+            refresh();
+        }
+    }
+
     void add(Segment segment, DamagedRange range) {
         LOGGER.error("Partition {}: cannot read {} {} {}; they are fetched again if another replica has them",
                 partition, range, range.isHole() ? "after" : "in", segment.file().path());
@@ -149,22 +159,27 @@ public final class DamagedRanges {
         refresh();
     }
 
-    /** Gives up the records in holes, because the partition has no other replica. Readers skip them, as in Kafka. */
-    public void acceptHoles() {
+    /** Removes the holes, and returns the offset after those at the log start. */
+    long acceptHoles() {
+        long startOffset = log.logStartOffset();
         for (DamagedRange range : ranges) {
-            if (range.isHole()) {
+            Segment segment = segmentOf(range);
+            if (range.isHole() && segment != null) {
                 LOGGER.warn("Partition {}: no other replica has {}; readers skip them", partition, range);
-                requireNonNull(segmentOf(range)).damage().remove(range);
+                segment.damage().remove(range);
+                boolean isAtStart = range.startOffset() <= startOffset && segment.sizeBytes() == 0;
+                startOffset = isAtStart ? range.endOffset() : startOffset;
             }
         }
         refresh();
+        return startOffset;
     }
 
     /** Fails a read that would pass over damage between two offsets. */
     void checkReadable(long fromOffset, long toOffset) {
         for (int i = 0; i < ranges.size(); i++) {
             if (ranges.get(i).overlaps(fromOffset, toOffset)) {
-                throw new CorruptFileException(directory.get(), "cannot read " + ranges.get(i));
+                throw new CorruptFileException(log.directory(), "cannot read " + ranges.get(i));
             }
         }
     }
@@ -217,12 +232,16 @@ public final class DamagedRanges {
         firstUndecidedOffset = Long.MAX_VALUE;
         for (Segment segment : segments.all()) {
             for (DamagedRange range : segment.damage().ranges()) {
-                if (range.endOffset() > logStartOffset.getAsLong()) {
+                if (range.endOffset() > log.logStartOffset()) {
                     now.add(range);
                     wanted.add(markerOf(segment, range));
                     firstUndecidedOffset = Math.min(firstUndecidedOffset, segment.damage().firstUndecidedOffset());
                 }
             }
+        }
+        if (endMissing) {
+            now.add(new DamagedRange(log.logEndOffset(), Long.MAX_VALUE, 0, 0, "the log may have lost its end"));
+            wanted.add(DamageMarker.INCOMPLETE);
         }
         if (!now.equals(ranges) || !wanted.equals(markers)) {
             ranges = List.copyOf(now);
@@ -242,22 +261,22 @@ public final class DamagedRanges {
     private void replaceMarkers(List<DamageMarker> wanted) {
         List<DamageMarker> former = markers;
         markers = wanted;
-        if (closed.getAsBoolean() || !context.health().isOnline()) {
+        if (log.isClosed() || !context.health().isOnline()) {
             return;
         }
         try {
-            wanted.forEach(marker -> marker.put(context.disk(), directory.get()));
+            wanted.forEach(marker -> marker.put(context.disk(), log.directory()));
             former.stream().filter(marker -> !wanted.contains(marker))
-                    .forEach(marker -> marker.remove(context.disk(), directory.get()));
-            context.disk().flushDirectory(directory.get(), this::onMarkersFlushed);
+                    .forEach(marker -> marker.remove(context.disk(), log.directory()));
+            context.disk().flushDirectory(log.directory(), this::onMarkersFlushed);
         } catch (DiskException e) {
             onMarkersFlushed(e);
         }
     }
 
     private void onMarkersFlushed(@Nullable DiskException failure) {
-        if (failure != null && !closed.getAsBoolean()) {
-            context.health().fail("marking the damage of " + directory.get(), failure);
+        if (failure != null && !log.isClosed()) {
+            context.health().fail("marking the damage of " + log.directory(), failure);
         }
     }
 }

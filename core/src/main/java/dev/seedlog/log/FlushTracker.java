@@ -10,7 +10,6 @@ import dev.seedlog.log.file.CheckpointFile;
 import dev.seedlog.log.file.FileReplacement;
 import dev.seedlog.log.file.LogFileNames;
 import dev.seedlog.log.file.PartitionMetadata;
-import dev.seedlog.log.file.SmallFiles;
 import dev.seedlog.log.producer.ProducerSnapshot;
 import dev.seedlog.log.segment.Segment;
 import java.util.ArrayList;
@@ -115,21 +114,6 @@ final class FlushTracker {
     /** Files were added to the log's directory or removed from it. */
     void onDirectoryChanged() {
         directoryChanged = true;
-    }
-
-    /** Removes the marker of an {@linkplain LogState#incomplete incomplete} log. A failure takes the disk offline. */
-    void clearIncomplete() {
-        if (!log.incomplete || !log.context.health().isOnline()) {
-            return;
-        }
-        log.incomplete = false;
-        try {
-            SmallFiles.deleteIfExists(log.context.disk(), log.directory + "/" + LogFileNames.INCOMPLETE);
-            directoryChanged = true;
-            request();
-        } catch (DiskException e) {
-            log.context.health().fail("deleting a marker in " + log.directory, e);
-        }
     }
 
     /** The active segment was sealed. The roll is pending until its files and its producer snapshot are flushed. */

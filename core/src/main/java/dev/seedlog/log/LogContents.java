@@ -3,7 +3,6 @@ package dev.seedlog.log;
 import dev.seedlog.log.producer.ProducerStates;
 import dev.seedlog.log.producer.SnapshotFiles;
 import dev.seedlog.log.segment.SegmentList;
-import java.util.function.LongSupplier;
 
 /**
  * The parts of a log that mirror its files. Recovery fills them, and the log then owns them.
@@ -13,15 +12,11 @@ import java.util.function.LongSupplier;
 public record LogContents(SegmentList segments, LeaderEpochs epochs, ProducerStates producers, SnapshotFiles snapshots,
         DamagedRanges damage) {
 
-    /**
-     * Contents without a segment.
-     *
-     * @param logStartOffset the log start until a log owns the contents; damage below it does not count
-     */
-    public static LogContents empty(LogLocation location, LongSupplier logStartOffset) {
+    /** Contents without a segment. Their owner must have the damage {@linkplain DamagedRanges#track track} it. */
+    public static LogContents empty(LogLocation location) {
         SegmentList segments = new SegmentList();
         return new LogContents(segments, new LeaderEpochs(), new ProducerStates(),
                 new SnapshotFiles(location.context().disk(), location.directory()),
-                new DamagedRanges(location, segments, logStartOffset));
+                new DamagedRanges(location, segments));
     }
 }

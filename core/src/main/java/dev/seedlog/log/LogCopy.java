@@ -72,7 +72,7 @@ public final class LogCopy {
      */
     public int advance() {
         log.damage().checkReadable(0, Long.MAX_VALUE);
-        if (!log.isAppendable() || !copy.isAppendable() || log.missingFrom() >= 0 || !prepare()) {
+        if (!log.isAppendable() || !copy.isAppendable() || !prepare()) {
             return 0;
         }
         long next = copy.logEndOffset();
@@ -254,7 +254,7 @@ public final class LogCopy {
      */
     public boolean replace() {
         log.flushes().hold();
-        boolean quiet = log.flushes().isAtRest() && log.isQuiet() && copy.isQuiet() && log.missingFrom() < 0;
+        boolean quiet = log.flushes().isAtRest() && log.isQuiet() && copy.isQuiet() && log.damage().isEmpty();
         if (!quiet || lag() != 0 || !hasDurableStart()) {
             return false;
         }

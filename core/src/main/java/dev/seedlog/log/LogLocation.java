@@ -35,6 +35,11 @@ public record LogLocation(LogContext context, TopicPartition partition, String d
         return in(context, partition, LogFileNames.futureDirectory(partition, unique));
     }
 
+    /** The kind of the log here. */
+    public LogKind kind() {
+        return LogKind.of(partition, directory);
+    }
+
     /**
      * Creates an empty log and its directory.
      *

@@ -6,7 +6,6 @@ import dev.seedlog.env.DiskDone;
 import dev.seedlog.env.DiskException;
 import dev.seedlog.log.config.LogConfig;
 import dev.seedlog.log.file.CorruptFileException;
-import dev.seedlog.log.file.LogFileNames;
 import dev.seedlog.log.file.LogOffsets;
 import dev.seedlog.log.producer.ProducerStates;
 import dev.seedlog.log.producer.SnapshotFiles;
@@ -20,15 +19,14 @@ import org.jspecify.annotations.Nullable;
  * The state of one log: its segments, epochs, producers and offsets. Only the classes of this package see it. Recovery
  * supplies its first values as a {@link RecoveredState}, and compaction changes it through {@link CompactableLog}.
  */
-final class LogState {
-
-    /** Value of {@link #missingFrom} if the log has all its segments. */
-    static final long NOTHING_MISSING = RecoveredState.Offsets.NOTHING_MISSING;
+final class LogState implements LogView {
 
     final LogContext context;
     final TopicPartition partition;
     /** The path of the partition's directory; it changes only when the log replaces another one. */
     String directory;
+    /** A copy becomes a replica when it gets that directory. */
+    LogKind kind;
     final SegmentList segments;
     LeaderEpochs epochs;
     ProducerStates producers;
@@ -41,13 +39,6 @@ final class LogState {
     LogConfig config;
     /** The first offset that may be read. */
     long logStartOffset;
-    /**
-     * The log start before the first segments vanished, or {@link #NOTHING_MISSING}. The checkpoint keeps this start
-     * until a leader accepts the loss or a follower has fetched the log again. So a crash in between hides nothing.
-     */
-    long missingFrom = NOTHING_MISSING;
-    /** Whether recovery has found fewer records than the log had, and the controller may not know that yet. */
-    boolean incomplete;
     /** The offset after the last written record. */
     long logEndOffset;
     /** Records below this offset survive a power cut. */
@@ -76,16 +67,14 @@ final class LogState {
 
     /** An empty log without a segment. */
     LogState(LogLocation location, Uuid topicId, LogConfig config) {
-        this(location, topicId, config, LogContents.empty(location, () -> 0));
+        this(location, topicId, config, LogContents.empty(location));
     }
 
     LogState(LogLocation location, RecoveredState recovered, LogConfig config) {
         this(location, recovered.topicId(), config, recovered.contents());
         RecoveredState.Offsets offsets = recovered.offsets();
         this.listedSegments = recovered.listedSegments();
-        this.incomplete = recovered.incomplete();
         this.logStartOffset = offsets.logStartOffset();
-        this.missingFrom = offsets.missingFrom();
         this.compactedBelow = offsets.compactedBelow();
         this.highWatermark = offsets.highWatermark();
         this.recoveryPoint = offsets.recoveryPoint();
@@ -104,7 +93,8 @@ final class LogState {
         this.producers = contents.producers();
         this.snapshots = contents.snapshots();
         this.damage = contents.damage();
-        damage.track(() -> directory, () -> logStartOffset, () -> closed);
+        this.kind = location.kind();
+        damage.track(this);
     }
 
     /** Runs a search in the files. A disk error takes the directory offline, and corrupt bytes become suspect. */
@@ -120,15 +110,36 @@ final class LogState {
         }
     }
 
-    /** Whether this is a copy for another log directory that has not replaced the log yet. */
-    boolean isCopy() {
-        return directory.endsWith(LogFileNames.FUTURE_DIRECTORY);
+    @Override
+    public String directory() {
+        return directory;
+    }
+
+    @Override
+    public LogKind kind() {
+        return kind;
+    }
+
+    @Override
+    public long logStartOffset() {
+        return logStartOffset;
+    }
+
+    @Override
+    public long logEndOffset() {
+        return logEndOffset;
+    }
+
+    @Override
+    public boolean isClosed() {
+        return closed;
     }
 
     /** Renames the partition's directory. Open files stay open. */
     void renameDirectory(String newPath) {
         context.disk().rename(directory, newPath);
         directory = newPath;
+        kind = LogKind.of(partition, newPath);
         segments.all().forEach(segment -> segment.directoryRenamed(newPath));
         snapshots.directoryRenamed(newPath);
     }
@@ -173,7 +184,7 @@ final class LogState {
      * @return false if nothing is written; then {@code done} is not called
      */
     boolean lowerCleanedOffset(DiskDone done) {
-        if (isCopy() || context.checkpoints().cleanedUpTo(partition) <= compactedBelow) {
+        if (kind == LogKind.COPY || context.checkpoints().cleanedUpTo(partition) <= compactedBelow) {
             return false;
         }
         context.checkpoints().cleaned(partition, compactedBelow, done);
@@ -197,22 +208,16 @@ final class LogState {
         return Math.min(highWatermark, Math.max(firstUnstable, logStartOffset));
     }
 
-    /** The log start for the directory's checkpoint. */
-    long checkpointedStart() {
-        return missingFrom == NOTHING_MISSING ? logStartOffset : missingFrom;
-    }
-
     /**
      * The high watermark for the directory's checkpoint. Where acknowledgements imply a flush, it is at most the
      * flushed end: a replica that catches up has committed records that a power cut may still take.
      */
     long checkpointedHighWatermark() {
-        boolean flushesFirst = config.flushesAcknowledged() || partition.isMetadata();
-        return flushesFirst ? Math.min(highWatermark, flushedEndOffset) : highWatermark;
+        return kind.flushesBeforeCommit(config) ? Math.min(highWatermark, flushedEndOffset) : highWatermark;
     }
 
     /** The offsets for the directory's checkpoints. */
     LogOffsets checkpointedOffsets() {
-        return new LogOffsets(recoveryPoint, checkpointedStart(), checkpointedHighWatermark());
+        return new LogOffsets(recoveryPoint, logStartOffset, checkpointedHighWatermark());
     }
 }

@@ -103,7 +103,6 @@ final class LogTruncation {
 
     /** See {@link PartitionLog#truncateFullyAndStartAt}. */
     void truncateFullyAndStartAt(long offset) {
-        log.missingFrom = LogState.NOTHING_MISSING;
         log.epochs.clear();
         endAt(offset, offset, true);
     }

@@ -330,15 +330,7 @@ public final class PartitionLog {
         return log.logStartOffset;
     }
 
-    /**
-     * The original log start, if the first segments have vanished without a deletion; otherwise -1. A follower then
-     * fetches the whole log again.
-     */
-    public long missingFrom() {
-        return log.missingFrom;
-    }
-
-    /** The records that the log cannot read. */
+    /** The records that the log should have and lacks. */
     public DamagedRanges damage() {
         return log.damage;
     }
@@ -363,12 +355,8 @@ public final class PartitionLog {
         return log.recoveryPoint;
     }
 
-    /**
-     * Starts a leader epoch at the log end, before the leader appends anything. Records that are missing at the start
-     * of the log are lost from now on, because followers copy the leader's log.
-     */
+    /** Starts a leader epoch at the log end, before the leader appends anything. */
     public void beginEpoch(int leaderEpoch) {
-        log.missingFrom = LogState.NOTHING_MISSING;
         if (log.epochs.assign(leaderEpoch, log.logEndOffset)) {
             storage.appender.beginEpoch(leaderEpoch);
         }
@@ -432,9 +420,8 @@ public final class PartitionLog {
         return log.config;
     }
 
-    /** Whether this is a copy that will replace the partition's log in another log directory. */
-    public boolean isCopy() {
-        return log.isCopy();
+    public LogKind kind() {
+        return log.kind;
     }
 
     LogReader reader() {
@@ -450,19 +437,14 @@ public final class PartitionLog {
         return log.context.health().isOnline();
     }
 
-    /** Whether the log may have fewer records than it had, and the controller may not know that yet. */
-    public boolean isIncomplete() {
-        return log.incomplete;
-    }
-
-    /** Marks the log as {@linkplain #isIncomplete incomplete}, in memory only. */
-    public void markIncomplete() {
-        log.incomplete = true;
-    }
-
-    /** Clears {@link #isIncomplete} and removes its marker file. A failure takes the directory offline. */
-    public void clearIncomplete() {
-        storage.flushes.clearIncomplete();
+    /**
+     * Gives up the records in holes, because the partition has no other replica. Readers skip them, as in Kafka. A hole
+     * at the log start moves the start.
+     *
+     * @throws LogDirectoryOffline if the new start cannot be written
+     */
+    public void acceptHoles() {
+        storage.retention.skipTo(log.damage.acceptHoles());
     }
 
     /** The number of committed offsets that truncations have set aside since the start. */

@@ -42,12 +42,13 @@ public final class RangeRepair {
         this.range = range;
     }
 
-    /** The repair of a log's first damaged range; null if it has none. */
+    /** The repair of a log's first damaged range; null if it has none, or may not follow yet. */
     public static @Nullable RangeRepair ofFirstRange(PartitionLog log) {
         if (!log.damage().isEmpty()) {
             log.damage().refresh();
         }
-        return log.damage().isEmpty() ? null : new RangeRepair(log.state(), log.damage().all().get(0));
+        return log.damage().isEmpty() || log.damage().isEndMissing() ? null
+                : new RangeRepair(log.state(), log.damage().all().get(0));
     }
 
     public DamagedRange range() {

@@ -12,23 +12,18 @@ import java.util.List;
  * @param topicId the topic's id, or {@link Uuid#ZERO} if the directory does not have it
  * @param contents the contents, with at least one segment
  * @param listedSegments the base offsets in the {@link SegmentManifest}
- * @param incomplete whether the log has fewer records than it had, and the controller may not know that yet
  */
 public record RecoveredState(Uuid topicId, LogContents contents, List<Long> listedSegments, Offsets offsets,
-        boolean incomplete, Unflushed unflushed) {
+        Unflushed unflushed) {
 
     /**
      * The offsets of the log.
      *
-     * @param missingFrom the log start before the first segments vanished, or {@link #NOTHING_MISSING}
      * @param compactedBelow compaction may have removed records below this offset
      * @param recoveryPoint the records below it are flushed; {@link LogOffsets#NOT_KNOWN} if the checkpoint is lost
      */
-    public record Offsets(long missingFrom, long logStartOffset, long compactedBelow, long highWatermark,
-            long recoveryPoint, long logEndOffset) {
-
-        /** Value of {@link #missingFrom} if the log has all its segments. */
-        public static final long NOTHING_MISSING = -1;
+    public record Offsets(long logStartOffset, long compactedBelow, long highWatermark, long recoveryPoint,
+            long logEndOffset) {
     }
 
     /**

@@ -42,7 +42,7 @@ final class Retention {
         int expired = log.search(() -> countExpired(log.context.clock().epochMillis()));
         // Without room for a roll, the active segment expires at the next check.
         expired -= expired == log.segments.size() && !log.context.rolls().hasRoom() ? 1 : 0;
-        if (expired == 0 || !appender.isQueueEmpty() || truncating.getAsBoolean() || log.missingFrom >= 0) {
+        if (expired == 0 || !appender.isQueueEmpty() || truncating.getAsBoolean()) {
             return 0;
         }
         try {
@@ -64,9 +64,17 @@ final class Retention {
     /** Advances the log start, if the offset is above it. The segments below it are deleted later. */
     void advanceStartTo(long offset) {
         if (offset > log.logStartOffset) {
-            log.missingFrom = LogState.NOTHING_MISSING;
             log.logStartOffset = offset;
             log.context.probes().deleted(log.topicId, log.directory, offset);
+            onStartMoved();
+        }
+    }
+
+    /** Advances the log start over records that are lost, if the offset is above it. */
+    void skipTo(long offset) {
+        if (offset > log.logStartOffset) {
+            log.logStartOffset = offset;
+            log.highWatermark = Math.max(log.highWatermark, offset);
             onStartMoved();
         }
     }

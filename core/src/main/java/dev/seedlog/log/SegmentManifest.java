@@ -95,7 +95,7 @@ public final class SegmentManifest {
 
     private List<Long> current() {
         List<Long> baseOffsets = new ArrayList<>();
-        int last = log.partition.isMetadata() ? 0 : lastFlushedNumber();
+        int last = log.kind.belongsToTopic() ? lastFlushedNumber() : 0;
         for (int number = 1; number <= last; number++) {
             baseOffsets.add(log.segments.get(number).baseOffset());
         }

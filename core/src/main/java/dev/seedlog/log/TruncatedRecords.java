@@ -56,7 +56,7 @@ final class TruncatedRecords {
         long first = Math.max(offset, log.logStartOffset);
         boolean mayBeCommitted = first < Math.max(log.highWatermark, loadedEndOffset);
         loadedEndOffset = Math.min(loadedEndOffset, offset);
-        if (!mayBeCommitted || log.isCopy() || log.partition.isMetadata()) {
+        if (!mayBeCommitted || !log.kind.isRepairable()) {
             return;
         }
         fromOffset = Math.min(fromOffset, first);

@@ -47,11 +47,11 @@ final class IncompleteReplicas {
     /** Tells the controller what it does not know of a replica with a log. Returns whether it may lead or follow. */
     boolean update(Replica replica, PartitionImage partition) {
         PartitionLog log = replica.requireLog();
-        if (log.isIncomplete() && mustReport(partition)) {
+        if (log.damage().isEndMissing() && mustReport(partition)) {
             report(replica, "its log lacks records that it had");
             return false;
         }
-        log.clearIncomplete();
+        log.damage().removeMissingEnd();
         if (partition.needsUncleanRecovery() && log.isOnline()) {
             reports.repeatLogEnd(replica.id(), replica.assignedDirectory(), new ReplicaLogEnd(partition.leaderEpoch(),
                     log.leaderEpochs().epochOf(log.logEndOffset() - 1), log.logEndOffset()));
@@ -72,11 +72,11 @@ final class IncompleteReplicas {
     }
 
     private void report(Replica replica, String why) {
-        if (!replica.isReportingIncomplete()) {
+        if (replica.lossReport() != LossReport.SENT) {
             LOG.warn("Partition {}: broker {} reports its replica as incomplete, because {}. It leads only if no other"
                     + " replica has more", replica, brokerId, why);
         }
-        replica.reportIncomplete();
+        replica.onLossReported();
         reports.assign(replica.id(), DirectoryIds.INCOMPLETE);
     }
 }

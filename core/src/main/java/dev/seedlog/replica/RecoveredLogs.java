@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.base.Uuid;
+import dev.seedlog.log.LogKind;
 import dev.seedlog.log.PartitionLog;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -52,7 +53,7 @@ final class RecoveredLogs {
     @Nullable PartitionLog take(TopicPartition name, Uuid topicId, Uuid assigned, boolean assignedOffline) {
         List<Found> candidates = loaded.getOrDefault(name, List.of());
         Found best = candidates.stream()
-                .filter(found -> found.isOf(topicId) && !found.log.isCopy())
+                .filter(found -> found.isOf(topicId) && found.log.kind() != LogKind.COPY)
                 .min(Comparator.<Found, Boolean>comparing(found -> found.log.topicId().isZero())
                         .thenComparing(found -> !found.directoryId.equals(assigned))
                         .thenComparing(found -> -found.log.leaderEpochs().latestEpoch())
@@ -83,7 +84,7 @@ final class RecoveredLogs {
     List<PartitionLog> takeFormer(TopicPartition name) {
         List<PartitionLog> former = new ArrayList<>();
         for (Found found : List.copyOf(hasFailed(name) ? List.of() : loaded.getOrDefault(name, List.of()))) {
-            if (!found.log.isCopy()) {
+            if (found.log.kind() != LogKind.COPY) {
                 remove(name, found);
                 former.add(found.log);
             }
@@ -94,7 +95,7 @@ final class RecoveredLogs {
     /** Takes out a copy of a partition's log that was to replace it; null if there is none. */
     @Nullable PartitionLog takeCopy(TopicPartition name, Uuid topicId) {
         for (Found found : loaded.getOrDefault(name, List.of())) {
-            if (found.isOf(topicId) && found.log.isCopy()) {
+            if (found.isOf(topicId) && found.log.kind() == LogKind.COPY) {
                 remove(name, found);
                 return found.log;
             }

@@ -22,8 +22,7 @@ public final class Replica {
     private final int partition;
     private final boolean olderThanProcess;
     private @Nullable PartitionLog log;
-    private boolean foundIncomplete;
-    private boolean reportingIncomplete;
+    private LossReport lossReport = LossReport.NONE;
     private @Nullable PartitionLeader leader;
     private @Nullable PartitionFollower follower;
     private ErrorCode unavailable = ErrorCode.NOT_LEADER_OR_FOLLOWER;
@@ -62,19 +61,12 @@ public final class Replica {
         return olderThanProcess;
     }
 
-    /** Whether the replica was reported as incomplete, and the metadata does not show that yet. */
-    boolean isReportingIncomplete() {
-        return reportingIncomplete;
+    LossReport lossReport() {
+        return lossReport;
     }
 
-    void reportIncomplete() {
-        foundIncomplete = true;
-        reportingIncomplete = true;
-    }
-
-    /** Whether this process has found that the log is gone or lacks records. */
-    boolean wasFoundIncomplete() {
-        return foundIncomplete;
+    void onLossReported() {
+        lossReport = LossReport.SENT;
     }
 
     /** The log; null while it is being opened, and if that failed. */
@@ -139,7 +131,9 @@ public final class Replica {
 
     void assignedTo(Uuid directory) {
         assignedDirectory = directory;
-        reportingIncomplete &= !directory.equals(DirectoryIds.INCOMPLETE);
+        if (lossReport == LossReport.SENT && directory.equals(DirectoryIds.INCOMPLETE)) {
+            lossReport = LossReport.RECORDED;
+        }
     }
 
     void opened(PartitionLog newLog) {

@@ -86,7 +86,7 @@ final class ReplicaLogOpener {
                 return;
             }
             boolean isMoving = copy != null && !copy.isClosed();
-            if (isMoving && log.isIncomplete() && requireNonNull(copy).logEndOffset() > log.logEndOffset()) {
+            if (isMoving && log.damage().isEndMissing() && requireNonNull(copy).logEndOffset() > log.logEndOffset()) {
                 directories.setAside(copy, StrayReason.UNFINISHED_COPY);
                 isMoving = false;
             }
@@ -106,7 +106,7 @@ final class ReplicaLogOpener {
     private void adopt(PartitionLog log, TopicPartition name, Uuid assigned) {
         if (directories.isGone(assigned)) {
             // This log may be what a move to the assigned directory has left behind.
-            log.markIncomplete();
+            log.damage().addMissingEnd();
         }
         for (PartitionLog former : recovered.takeFormer(name)) {
             directories.setAside(former, StrayReason.MOVED);
@@ -120,7 +120,7 @@ final class ReplicaLogOpener {
     private @Nullable PartitionLog create(Replica replica, TopicPartition name, PartitionImage partition,
             @Nullable PartitionLog copy) {
         LogStore assigned = directories.place(replica.assignedDirectory(),
-                replica.wasFoundIncomplete() || replica.mayBeginEmpty(brokerId));
+                replica.lossReport() != LossReport.NONE || replica.mayBeginEmpty(brokerId));
         if (assigned == null || recovered.hasFailed(name)) {
             return null;
         }
@@ -152,7 +152,7 @@ final class ReplicaLogOpener {
     private void unusable(Replica replica) {
         roles.end(replica, ErrorCode.KAFKA_STORAGE_ERROR);
         Uuid assigned = replica.assignedDirectory();
-        if (!replica.isReportingIncomplete() && DirectoryIds.isOnline(assigned, directories.onlineIds())) {
+        if (replica.lossReport() != LossReport.SENT && DirectoryIds.isOnline(assigned, directories.onlineIds())) {
             reports.assign(replica.id(), DirectoryIds.LOST);
         }
     }

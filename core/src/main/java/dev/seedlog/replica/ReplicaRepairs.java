@@ -115,8 +115,12 @@ public final class ReplicaRepairs implements DamageListener {
             repairs.remove(replica);
             return;
         }
+        if (log.damage().isEndMissing()) {
+            // The replica has no role until the controller knows of the loss.
+            return;
+        }
         if (replica.metadata().replicas().size() == 1) {
-            log.damage().acceptHoles();
+            acceptHoles(log);
         }
         Repair repair = requireNonNull(repairs.get(replica));
         RangeRepair first = RangeRepair.ofFirstRange(log);
@@ -140,6 +144,15 @@ public final class ReplicaRepairs implements DamageListener {
         boolean truncates = following.isRefetchable(log) && !replica.metadata().isr().containsInt(brokerId);
         if (!repair.resigning && (truncates || replica.shouldResign(brokerId, replicas))) {
             resign(replica, repair, truncates);
+        }
+    }
+
+    private void acceptHoles(PartitionLog log) {
+        try {
+            log.acceptHoles();
+            replicas.onStartMoved(log);
+        } catch (LogDirectoryOffline e) {
+            LOG.debug("Partition {}: its new start is not written: {}", log.partition(), e.getMessage());
         }
     }
 

@@ -4,6 +4,7 @@ import dev.seedlog.base.TopicPartition;
 import dev.seedlog.env.Disk;
 import dev.seedlog.env.DiskDone;
 import dev.seedlog.env.DiskException;
+import dev.seedlog.log.LogKind;
 import dev.seedlog.log.PartitionLog;
 import dev.seedlog.log.file.CheckpointFile;
 import dev.seedlog.log.file.CleanerCheckpoints;
@@ -133,7 +134,7 @@ final class DirectoryOffsets {
 
     RecoveryHints hintsFor(TopicPartition partition, boolean clean, boolean machineWasBooted) {
         LogOffsets offsets = reported.getOrDefault(partition, new LogOffsets(0, 0, 0));
-        boolean known = compactionKnown || partition.isMetadata();
+        boolean known = compactionKnown || !LogKind.of(partition, directory).belongsToTopic();
         long compactedBelow = compacted.getOrDefault(partition, known ? 0 : RecoveryHints.NOT_KNOWN);
         return new RecoveryHints(offsets.recoveryPoint(), offsets.logStartOffset(), offsets.highWatermark(), clean,
                 isStartKnown(partition), compactedBelow, machineWasBooted, pointsAreThere);

@@ -47,8 +47,6 @@ public final class LogFileNames {
     public static final String CUT = ".seedlog_cut";
     /** The segments that a partition's log must have. Only Seedlog has this file. */
     public static final String SEGMENTS = ".seedlog_segments";
-    /** Exists in a partition's directory until the controller knows that the log has lost records. */
-    public static final String INCOMPLETE = ".seedlog_incomplete";
     /** Locked by the process that uses the directory. */
     public static final String LOCK = ".lock";
     /** The cluster and the node that the directory belongs to. */

@@ -41,6 +41,9 @@ final class DamageRecovery {
             DamageMarker marker = DamageMarker.of(entry.name());
             if (marker != null) {
                 markers.add(marker);
+                if (marker.equals(DamageMarker.INCOMPLETE)) {
+                    log.damage.addMissingEnd();
+                }
                 if (marker.kind() == DamageMarker.Kind.UNREPLAYED && baseOffsets.contains(marker.offset())) {
                     rebuildFrom = Math.min(rebuildFrom, marker.offset());
                 }
@@ -56,7 +59,7 @@ final class DamageRecovery {
     boolean advance() {
         while (verification == null && examinedMarkers < markers.size()) {
             DamageMarker marker = markers.get(examinedMarkers++);
-            if (marker.kind() != DamageMarker.Kind.MISSING && log.segments.hasBase(marker.offset())) {
+            if (marker.isOfBytes() && log.segments.hasBase(marker.offset())) {
                 verify(log.segments.get(log.segments.floor(marker.offset())));
             }
         }
@@ -95,7 +98,7 @@ final class DamageRecovery {
     }
 
     private boolean verify(Segment segment) {
-        if (!log.damage.isTolerated() || verified.contains(segment)) {
+        if (!log.kind.isRepairable() || verified.contains(segment)) {
             return false;
         }
         verified.add(segment);

@@ -5,10 +5,11 @@ import dev.seedlog.base.Uuid;
 import dev.seedlog.log.DamagedRanges;
 import dev.seedlog.log.LeaderEpochs;
 import dev.seedlog.log.LogContents;
+import dev.seedlog.log.LogKind;
 import dev.seedlog.log.LogLocation;
+import dev.seedlog.log.LogView;
 import dev.seedlog.log.RecoveredState;
 import dev.seedlog.log.config.LogConfig;
-import dev.seedlog.log.file.LogFileNames;
 import dev.seedlog.log.producer.SnapshotFiles;
 import dev.seedlog.log.segment.LogContext;
 import dev.seedlog.log.segment.SegmentList;
@@ -18,11 +19,12 @@ import java.util.List;
  * A log as far as recovery knows it. The steps of one recovery fill it in, and it ends as a {@link RecoveredState},
  * which describes the fields.
  */
-final class LogDraft {
+final class LogDraft implements LogView {
 
     final LogContext context;
     final TopicPartition partition;
     final String directory;
+    final LogKind kind;
     final LogConfig config;
     final LogContents contents;
     final SegmentList segments;
@@ -31,8 +33,6 @@ final class LogDraft {
     final DamagedRanges damage;
     Uuid topicId = Uuid.ZERO;
     List<Long> listedSegments = List.of();
-    boolean incomplete;
-    long missingFrom = RecoveredState.Offsets.NOTHING_MISSING;
     long logStartOffset;
     long compactedBelow;
     long highWatermark;
@@ -42,27 +42,44 @@ final class LogDraft {
         this.context = location.context();
         this.partition = location.partition();
         this.directory = location.directory();
+        this.kind = location.kind();
         this.config = config;
-        this.contents = LogContents.empty(location, () -> logStartOffset);
+        this.contents = LogContents.empty(location);
         this.segments = contents.segments();
         this.epochs = contents.epochs();
         this.snapshots = contents.snapshots();
         this.damage = contents.damage();
+        damage.track(this);
     }
 
-    /** Whether this is a copy for another log directory that has not replaced the log yet. */
-    boolean isCopy() {
-        return directory.endsWith(LogFileNames.FUTURE_DIRECTORY);
+    @Override
+    public String directory() {
+        return directory;
     }
 
-    /** The log start before any segments vanished. */
-    long originalStartOffset() {
-        return missingFrom == RecoveredState.Offsets.NOTHING_MISSING ? logStartOffset : missingFrom;
+    @Override
+    public LogKind kind() {
+        return kind;
+    }
+
+    @Override
+    public long logStartOffset() {
+        return logStartOffset;
+    }
+
+    @Override
+    public long logEndOffset() {
+        return logEndOffset;
+    }
+
+    @Override
+    public boolean isClosed() {
+        return false;
     }
 
     RecoveredState toState(long recoveryPoint, RecoveredState.Unflushed unflushed) {
-        RecoveredState.Offsets offsets = new RecoveredState.Offsets(missingFrom, logStartOffset, compactedBelow,
-                highWatermark, recoveryPoint, logEndOffset);
-        return new RecoveredState(topicId, contents, listedSegments, offsets, incomplete, unflushed);
+        RecoveredState.Offsets offsets = new RecoveredState.Offsets(logStartOffset, compactedBelow, highWatermark,
+                recoveryPoint, logEndOffset);
+        return new RecoveredState(topicId, contents, listedSegments, offsets, unflushed);
     }
 }

@@ -45,7 +45,6 @@ final class LogListing {
             if (entry.name().equals(LogFileNames.CUT)) {
                 changes.onTruncationMarkerFound();
             }
-            log.incomplete |= entry.name().equals(LogFileNames.INCOMPLETE);
             if (entry.name().equals(LogFileNames.SEGMENTS)) {
                 log.listedSegments = SegmentManifest.read(log.context.disk(), log.directory);
                 log.listedSegments.forEach(missingSegments::expect);
@@ -88,8 +87,8 @@ final class LogListing {
         LOGGER.warn("Log {} begins at offset {}; its records from offset {} on are missing", log.directory,
                 baseOffsets.get(0), hints.logStartOffset());
         log.context.probes().hit("log.recovery.beginning-lost");
-        log.missingFrom = hints.logStartOffset();
-        missing.from(log.missingFrom);
+        missing.from(hints.logStartOffset());
+        missingSegments.expectFirst(hints.logStartOffset());
     }
 
     /**

@@ -225,11 +225,11 @@ public final class LogRecovery {
         if (log.segments.isEmpty() || below) {
             segments.replaceAllByEmpty();
         }
-        log.logStartOffset = Math.max(log.logStartOffset, log.segments.first().baseOffset());
+        log.logStartOffset = Math.max(log.logStartOffset, missingSegments.startOffset());
         log.highWatermark = Math.max(log.logStartOffset, Math.min(hints.highWatermark(), log.logEndOffset));
         log.compactedBelow = hints.maybeCompactedBelow(log);
         log.epochs.truncateFromEnd(log.logEndOffset);
-        log.epochs.truncateFromStart(log.originalStartOffset());
+        log.epochs.truncateFromStart(log.logStartOffset);
         if (log.snapshots.latest(Long.MAX_VALUE) > log.logEndOffset) {
             changes.beforeTruncation();
             log.snapshots.deleteBehind(log.logEndOffset);
@@ -258,6 +258,7 @@ public final class LogRecovery {
             return;
         }
         segments.onProducersReplayed();
+        missingSegments.addHoleAtStart();
         loaded = location.open(result(), log.config, turnWrites, listener);
         state = State.FLUSHING;
         afterFlushing = State.READY;

@@ -1,13 +1,12 @@
 package dev.seedlog.log.recovery;
 
-import dev.seedlog.env.OpenMode;
-import dev.seedlog.log.file.LogFileNames;
+import dev.seedlog.log.DamagedRanges;
 import dev.seedlog.log.file.TruncationMarker;
 
 /**
  * Decides whether a recovered log has lost records. This must be stored durably before recovery changes the files that
- * show the loss. The broker then registers as one that lost data. If no power failure explains the loss, the log is
- * also {@linkplain LogDraft#incomplete incomplete}.
+ * show the loss. The broker then registers as one that lost data. If no power failure explains the loss, the log
+ * also {@linkplain DamagedRanges#isEndMissing lacks its end}.
  */
 final class MissingRecords {
 
@@ -68,14 +67,14 @@ final class MissingRecords {
         }
     }
 
-    /** Creates the marker of an incomplete log, if it is missing. Returns whether the directory must be flushed. */
+    /** Adds the missing end to an incomplete log. Returns whether its marker is new, and must be flushed. */
     boolean mark(LogDraft log) {
-        if (!incomplete || log.incomplete || log.isCopy() || log.partition.isMetadata()) {
+        if (!incomplete || log.damage.isEndMissing()) {
             return false;
         }
-        log.context.disk().open(log.directory + "/" + LogFileNames.INCOMPLETE, OpenMode.CREATE).close();
-        log.incomplete = true;
-        return true;
+        log.damage.addMissingEnd();
+        log.context.health().check();
+        return log.damage.isEndMissing();
     }
 
     /** Whether a loss was found since the last call. */

@@ -2,13 +2,14 @@ package dev.seedlog.log.recovery;
 
 import dev.seedlog.log.SegmentManifest;
 import dev.seedlog.log.file.CorruptFileException;
+import dev.seedlog.log.segment.Segment;
 import java.util.TreeSet;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds the segments that have vanished from the middle or the end of a log. The {@link SegmentManifest} names them,
- * and so does a gap between two checked segments that neither a compaction nor a power failure explains.
+ * Finds the segments that have vanished from a log. The log start offset or the {@link SegmentManifest} names them, and
+ * so does a gap between two checked segments that neither a compaction nor a power failure explains.
  */
 final class MissingSegments {
 
@@ -17,6 +18,7 @@ final class MissingSegments {
     private final LogDraft log;
     private final MissingRecords missing;
     private final TreeSet<Long> expected = new TreeSet<>();
+    private long expectedStart = Long.MAX_VALUE;
 
     MissingSegments(LogDraft log, MissingRecords missing) {
         this.log = log;
@@ -26,6 +28,25 @@ final class MissingSegments {
     /** Notes that a segment should begin at this offset. */
     void expect(long baseOffset) {
         expected.add(baseOffset);
+    }
+
+    /** Notes that the log should begin at this offset, before its first segment. Only a repair brings that back. */
+    void expectFirst(long startOffset) {
+        expectedStart = log.kind.isRepairable() ? startOffset : Long.MAX_VALUE;
+    }
+
+    /** The offset where the first segment should begin. */
+    long startOffset() {
+        return Math.min(expectedStart, log.segments.first().baseOffset());
+    }
+
+    /** Adds the hole before the first segment, if there is one. An empty segment without files stands for it. */
+    void addHoleAtStart() {
+        long firstOffset = log.segments.first().baseOffset();
+        if (expectedStart < firstOffset) {
+            log.segments.addFirst(Segment.missing(log.context, log.directory, expectedStart, log.config));
+            log.damage.addMissing(expectedStart, firstOffset);
+        }
     }
 
     /**
@@ -57,7 +78,7 @@ final class MissingSegments {
         if (startOffset >= endOffset) {
             return;
         }
-        if (!log.damage.isTolerated()) {
+        if (!log.kind.isRepairable()) {
             throw new CorruptFileException(log.directory, "the segment at offset " + startOffset + " is missing");
         }
         log.context.probes().hit("log.recovery.hole");

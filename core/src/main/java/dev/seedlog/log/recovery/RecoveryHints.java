@@ -1,5 +1,6 @@
 package dev.seedlog.log.recovery;
 
+import dev.seedlog.log.LogKind;
 import dev.seedlog.log.config.LogConfig;
 import dev.seedlog.log.producer.SnapshotFiles;
 import java.util.List;
@@ -88,7 +89,7 @@ public record RecoveryHints(long recoveryPoint, long logStartOffset, long highWa
         if (compactedBelow <= log.logEndOffset) {
             return compactedBelow;
         }
-        return log.isCopy() || machineWasBooted ? log.logEndOffset : 0;
+        return log.kind == LogKind.COPY || machineWasBooted ? log.logEndOffset : 0;
     }
 
     /**

@@ -2,6 +2,7 @@ package dev.seedlog.log.recovery;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.seedlog.log.LogKind;
 import dev.seedlog.log.file.CorruptFileException;
 import dev.seedlog.log.segment.Segment;
 import java.util.ArrayList;
@@ -162,14 +163,20 @@ final class SegmentRecovery {
     private SegmentCheck checkOf(Segment segment) {
         long expected = followsChecked(segment) ? checkedEndOffset : segment.baseOffset();
         long gapsBelow = log.config.compacts() ? Long.MAX_VALUE : hints.gapsBelow();
+        long startOffset = missingSegments.startOffset();
+        if (segment == log.segments.first() && startOffset < expected
+                && (missing.isTruncationPending() || !hints.survivesCrash(startOffset))) {
+            // A crash has taken the first segment, or has interrupted the removal of all. The log ends at its start.
+            return new SegmentCheck(log, segment, startOffset, false, gapsBelow, true);
+        }
         if (segment.baseOffset() > Math.max(expected, gapsBelow) && hints.survivesCrash(segment.baseOffset() - 1)
-                && !log.isCopy() && !log.partition.isMetadata()) {
+                && log.kind.isRepairable()) {
             missingSegments.expect(expected);
             expected = segment.baseOffset();
         }
         boolean epochsUncertain = segment.baseOffset() >= listing.untrustedFrom();
         return new SegmentCheck(log, segment, expected, epochsUncertain, gapsBelow,
-                hints.isSegmentLostBefore(segment.baseOffset(), expected, log.isCopy()));
+                hints.isSegmentLostBefore(segment.baseOffset(), expected, log.kind == LogKind.COPY));
     }
 
     /** The log ends in this segment, or before it if the segment does not continue the one before. */

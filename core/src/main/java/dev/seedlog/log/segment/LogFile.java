@@ -22,6 +22,7 @@ final class LogFile extends OpenLogFiles.Entry implements DiskFile {
     private final OpenLogFiles openFiles;
     private String path;
     private @Nullable DiskFile open;
+    private OpenMode reopenMode = OpenMode.READ_WRITE;
     /** Truncations that were done through earlier descriptors. */
     private long earlierTruncations;
     private long changes;
@@ -42,6 +43,13 @@ final class LogFile extends OpenLogFiles.Entry implements DiskFile {
         return file;
     }
 
+    /** A file that does not exist, and is created by its first use. */
+    static LogFile missing(LogContext context, String path) {
+        LogFile file = new LogFile(context, path);
+        file.reopenMode = OpenMode.CREATE;
+        return file;
+    }
+
     private void open(OpenMode mode) {
         open = context.disk().open(path, mode);
         used = true;
@@ -55,7 +63,7 @@ final class LogFile extends OpenLogFiles.Entry implements DiskFile {
         used = true;
         if (open == null) {
             context.probes().hit("log.file.reopened");
-            open(OpenMode.READ_WRITE);
+            open(reopenMode);
         }
         return requireNonNull(open);
     }

@@ -13,6 +13,7 @@ import dev.seedlog.log.file.TruncationMarker;
 import dev.seedlog.record.RecordBatch;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A segment of a log: a file of record batches and its indexes, named after the base offset. The first record may have
@@ -47,14 +48,15 @@ public final class Segment {
     private boolean transactionsLost;
     private boolean closed;
 
-    private Segment(LogContext context, String directory, long baseOffset, LogConfig config, OpenMode mode,
-            String ending) {
+    private Segment(LogContext context, String directory, long baseOffset, LogConfig config,
+            @Nullable OpenMode mode, String ending) {
         this.context = context;
         this.directory = directory;
         this.baseOffset = baseOffset;
         this.logEnding = ending;
         this.indexEnding = ending;
-        this.file = LogFile.open(context, path(LogFileNames.LOG), mode);
+        this.file = mode == null ? LogFile.missing(context, path(LogFileNames.LOG))
+                : LogFile.open(context, path(LogFileNames.LOG), mode);
         // Each index is limited to segment.index.bytes (log.index.size.max.bytes).
         this.offsetIndex = new OffsetIndex(context, path(LogFileNames.INDEX), baseOffset,
                 config.segmentIndexBytes());
@@ -73,6 +75,11 @@ public final class Segment {
     /** Creates the first segment of a new directory, which has no leftover files. */
     public static Segment createFirst(LogContext context, String directory, LogConfig config) {
         return new Segment(context, directory, 0, config, OpenMode.CREATE_NEW, "");
+    }
+
+    /** An empty segment in the place of a lost one. It has no files until a truncation makes it the active one. */
+    public static Segment missing(LogContext context, String directory, long baseOffset, LogConfig config) {
+        return new Segment(context, directory, baseOffset, config, null, "");
     }
 
     /** Creates an empty segment. Leftover files with its name are truncated or deleted. */

@@ -39,6 +39,11 @@ public final class SegmentList {
         segments.add(segment);
     }
 
+    /** Adds a segment before all others. */
+    public void addFirst(Segment segment) {
+        segments.add(0, segment);
+    }
+
     public Segment removeLast() {
         return segments.remove(segments.size() - 1);
     }

@@ -57,8 +57,6 @@ public final class FollowedPartition {
         this.leaderEpoch = leaderEpoch;
         if (!log.isAppendable()) {
             state = PartitionFetchState.TRUNCATING;
-        } else if (log.missingFrom() >= 0) {
-            truncateFullyAndStartAt(log.missingFrom());
         } else if (log.leaderEpochs().latestEpoch() < 0 && log.logEndOffset() > log.highWatermark()) {
             // Without leader epochs, only committed records are known to be equal to the leader's.
             truncateTo(log.highWatermark());

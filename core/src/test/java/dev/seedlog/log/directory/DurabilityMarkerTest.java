@@ -16,6 +16,7 @@ import dev.seedlog.log.config.LogConfig;
 import dev.seedlog.log.file.DirectoryHealth;
 import dev.seedlog.log.file.LogDirectoryOffline;
 import dev.seedlog.log.file.LogFileNames;
+import dev.seedlog.log.segment.DamagedRange;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -81,6 +82,12 @@ class DurabilityMarkerTest {
         return log;
     }
 
+    private static void assertLacksFirstRecord(PartitionLog log) {
+        DamagedRange first = log.damage().all().get(0);
+        assertEquals(List.of(0L, 0L, 1L), List.of(log.logStartOffset(), first.startOffset(), first.endOffset()));
+        assertTrue(log.damage().isEndMissing());
+    }
+
     @Test
     void missingFlushedRecordsAreADataLoss() {
         String log = writtenAndFlushed().directory();
@@ -88,7 +95,7 @@ class DurabilityMarkerTest {
         disk.delete(LogFileNames.file(log, 0, LogFileNames.LOG));
         world.start();
         assertTrue(hasAllData(FIRST));
-        assertEquals(1, world.load().logStartOffset());
+        assertLacksFirstRecord(world.load());
         assertFalse(hasAllData(FIRST));
         kill();
         assertFalse(hasAllData(FIRST), "the loss is remembered");
@@ -247,7 +254,7 @@ class DurabilityMarkerTest {
         world.start();
         log = world.load();
         assertEquals(2, log.logStartOffset());
-        assertEquals(-1, log.missingFrom());
+        assertEquals(List.of(), log.damage().all());
         assertTrue(hasAllData(FIRST));
     }
 
@@ -260,7 +267,7 @@ class DurabilityMarkerTest {
         disk.put(log.directory() + "/" + LogFileNames.CUT, new byte[0]);
         disk.delete(LogFileNames.file(log.directory(), 0, LogFileNames.LOG));
         world.start();
-        assertEquals(1, world.load().logStartOffset());
+        assertLacksFirstRecord(world.load());
         assertFalse(hasAllData(FIRST));
     }
 

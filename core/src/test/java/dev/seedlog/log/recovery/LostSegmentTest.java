@@ -7,6 +7,7 @@ import dev.seedlog.base.Uuid;
 import dev.seedlog.env.SeededRandom;
 import dev.seedlog.log.Batches;
 import dev.seedlog.log.LogInternals;
+import dev.seedlog.log.LogKind;
 import dev.seedlog.log.LogWorld;
 import dev.seedlog.log.MemoryDisk;
 import dev.seedlog.log.compaction.CompactedLog;
@@ -117,7 +118,7 @@ class LostSegmentTest {
         disk.rename(compacted.log.directory(), compacted.log.directory() + "." + "0".repeat(32)
                 + LogFileNames.FUTURE_DIRECTORY);
         compacted.restart();
-        assertTrue(compacted.log.isCopy());
+        assertEquals(LogKind.COPY, compacted.log.kind());
         assertEquals(lost, compacted.log.logEndOffset());
     }
 

@@ -15,8 +15,8 @@ public final class DamagedFiles {
 
     /** Whether the broker has marked a log as damaged. The directory may be null. */
     public static boolean isMarked(SimDisk disk, @Nullable String directory) {
-        return directory != null
-                && disk.names(directory, false).stream().anyMatch(name -> DamageMarker.of(name) != null);
+        return directory != null && disk.names(directory, false).stream().map(DamageMarker::of)
+                .anyMatch(marker -> marker != null && !marker.equals(DamageMarker.INCOMPLETE));
     }
 
     /** Whether a broker's log of a partition has damaged bytes, or is marked as damaged. */

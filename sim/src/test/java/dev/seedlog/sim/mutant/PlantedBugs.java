@@ -3,6 +3,7 @@ package dev.seedlog.sim.mutant;
 import dev.seedlog.base.Uuid;
 import dev.seedlog.env.DiskException;
 import dev.seedlog.env.RandomSource;
+import dev.seedlog.log.LogKind;
 import dev.seedlog.log.PartitionLog;
 import dev.seedlog.log.append.AppendStatus;
 import dev.seedlog.log.recovery.RecoveryHints;
@@ -89,7 +90,7 @@ final class PlantedBugs {
                 @Advice.Argument(value = 1, readOnly = false) int offset,
                 @Advice.Argument(value = 2, readOnly = false) int lengthBytes) {
             int firstBytes = LENGTH_AT + Integer.BYTES + buffer.getInt(offset + LENGTH_AT, ByteOrder.BIG_ENDIAN);
-            if (log.isCopy() && firstBytes < lengthBytes) {
+            if (log.kind() == LogKind.COPY && firstBytes < lengthBytes) {
                 offset += firstBytes;
                 lengthBytes -= firstBytes;
             }
