@@ -3,7 +3,6 @@ package dev.seedlog.simworld;
 import dev.seedlog.env.RandomSource;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CancellationException;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -22,6 +21,7 @@ public final class SimWorld {
     private final SimNetwork network;
     private final SimProbes probes = new SimProbes();
     private long events;
+    private BooleanSupplier isAborted = () -> false;
 
     /** A world with constant, good conditions. */
     public SimWorld(long seed) {
@@ -147,6 +147,11 @@ public final class SimWorld {
         return true;
     }
 
+    /** Ends the run with an exception as soon as a condition holds, which is checked before each event. */
+    public void abortWhen(BooleanSupplier condition) {
+        isAborted = condition;
+    }
+
     /** Advances the virtual time. */
     public void runFor(long nanos) {
         runUntil(() -> false, nanos);
@@ -156,7 +161,7 @@ public final class SimWorld {
      * Runs until a condition holds, which is checked after every event.
      *
      * @return false if it does not hold within {@code atMostNanos}
-     * @throws CancellationException if the thread is interrupted
+     * @throws IllegalStateException if the run is {@linkplain #abortWhen aborted}
      */
     public boolean runUntil(BooleanSupplier condition, long atMostNanos) {
         EventQueue queue = context.queue();
@@ -166,8 +171,8 @@ public final class SimWorld {
                 queue.advanceTo(deadline);
                 return false;
             }
-            if (Thread.currentThread().isInterrupted()) {
-                throw new CancellationException("the simulation was interrupted");
+            if (isAborted.getAsBoolean()) {
+                throw new IllegalStateException("the run was aborted");
             }
             step();
         }

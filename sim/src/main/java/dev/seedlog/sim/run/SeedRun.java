@@ -73,6 +73,7 @@ public final class SeedRun {
         this.plan = plan;
         this.world = new SimWorld(plan.noiseSeed(), plan.worldOptions());
         world.trace().setSink(options.trace());
+        world.abortWhen(Thread.currentThread()::isInterrupted);
         this.cluster = new ServerCluster(world, factory, plan, totals);
         CommittedMetadata metadata = cluster.metadata();
         this.recorder = new Recorder(world::nowNanos, Extras.of("seed", plan.noiseSeed()))

@@ -14,7 +14,6 @@ import dev.seedlog.simworld.SimWorld;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
@@ -84,7 +83,8 @@ class RunGuardTest {
         repeatAtOnce(world);
 
         SeedResult result = guard.run(1, () -> {
-            assertThrows(CancellationException.class, () -> world.runFor(1));
+            world.abortWhen(Thread.currentThread()::isInterrupted);
+            assertThrows(IllegalStateException.class, () -> world.runFor(1));
             isStopped.complete(true);
             return ok(1);
         });
