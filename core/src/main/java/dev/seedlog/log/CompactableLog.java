@@ -54,8 +54,11 @@ public interface CompactableLog {
     /** Keeps retention from deleting segments. The log notifies the compaction if it is truncated or closed. */
     void beginCompaction(OngoingCompaction compaction);
 
-    /** Durably removes the segments that will be merged into the first one from the {@link SegmentManifest}. */
-    void unlistMerged(List<Segment> replaced, DiskDone done);
+    /** Starts to check the offsets of a segment's batches, from the first one on. */
+    BatchSequence sequenceOf(Segment segment);
+
+    /** Durably removes segments from the {@link Manifest} that will be replaced, and allows gaps below an offset. */
+    void prepareReplacement(List<Segment> replaced, long compactedBelow, DiskDone done);
 
     /** Makes the current recovery point, log start and high watermark durable. */
     void checkpoint(DiskDone done);

@@ -102,8 +102,13 @@ final class CompactableStorage implements CompactableLog {
     }
 
     @Override
-    public void unlistMerged(List<Segment> replaced, DiskDone done) {
-        storage.flushes.manifest().unlistMerged(replaced, done);
+    public BatchSequence sequenceOf(Segment segment) {
+        return new BatchSequence(log, segment);
+    }
+
+    @Override
+    public void prepareReplacement(List<Segment> replaced, long compactedBelow, DiskDone done) {
+        storage.flushes.manifest().prepareReplacement(replaced, compactedBelow, done);
     }
 
     @Override
@@ -121,6 +126,7 @@ final class CompactableStorage implements CompactableLog {
         log.segments.replace(number, replaced.size(), compacted);
         log.compactedBelow = Math.max(log.compactedBelow, compactedBelow);
         replaced.forEach(storage.retention::remove);
+        storage.flushes.manifest().onReplaced();
     }
 
     @Override

@@ -91,25 +91,36 @@ public final class DamagedRanges {
         }
     }
 
-    /**
-     * Has the segment verified that an error names, if it names one. Errors that go on without damage, as with a wrong
-     * index, cause one verification a minute.
-     */
+    /** Has the segment verified whose file or index an error names, if it names one. */
     public void suspect(CorruptFileException error) {
         Segment segment = segmentNamedBy(error);
+        if (segment != null) {
+            suspect(segment);
+        }
+    }
+
+    /** Has a segment and its indexes verified. Errors that go on without a finding cause one verification a minute. */
+    void suspect(Segment segment) {
         long nowNanos = context.clock().nanoTime();
-        if (segment != null && (segment != lastSuspected || nowNanos - lastSuspectedNanos > SUSPECT_AGAIN_NANOS)) {
+        if (segment != lastSuspected || nowNanos - lastSuspectedNanos > SUSPECT_AGAIN_NANOS) {
             lastSuspected = segment;
             lastSuspectedNanos = nowNanos;
             suspect(segment.baseOffset(), segment.sizeBytes());
         }
     }
 
-    /** The segment that an error names. */
+    /** The segment whose file or index an error names. */
     public @Nullable Segment segmentNamedBy(CorruptFileException error) {
         String name = error.path().substring(error.path().lastIndexOf('/') + 1);
-        int number = name.endsWith(LogFileNames.LOG) ? segments.floor(LogFileNames.offsetOf(name)) : -1;
+        boolean isOfSegment = name.endsWith(LogFileNames.LOG) || name.endsWith(LogFileNames.TXN_INDEX);
+        int number = isOfSegment ? segments.floor(LogFileNames.offsetOf(name)) : -1;
         return number < 0 ? null : segments.get(number);
+    }
+
+    /** The indexes of a segment were rebuilt. The listener is notified, because they may have stopped the cleaner. */
+    void onIndexesRebuilt() {
+        lastSuspected = null;
+        onChanged.run();
     }
 
     /** Removes and returns the oldest suspicion; null if there is none. */
@@ -118,16 +129,15 @@ public final class DamagedRanges {
     }
 
     /**
-     * Adds a hole between two segments. Recovery calls it before it rebuilds the producer state.
+     * Adds a hole that reaches to the end of a segment, unless there is one. It may cover the batches of the segment,
+     * if they are not the right ones.
      *
-     * @param startOffset the end of the segment before the hole
-     * @param endOffset the base offset of the segment after it
+     * @param endOffset the base offset of the next segment, or the log end
      */
-    public void addMissing(long startOffset, long endOffset) {
-        Segment before = segments.get(segments.floor(endOffset - 1));
-        if (before.damage().ranges().stream().noneMatch(known -> known.endOffset() == endOffset)) {
-            add(before, new DamagedRange(startOffset, endOffset, before.sizeBytes(), before.sizeBytes(),
-                    "their segments are missing"));
+    public void addMissing(long startOffset, long endOffset, String problem) {
+        Segment segment = segments.get(segments.floor(endOffset - 1));
+        if (segment.damage().ranges().stream().noneMatch(known -> known.endOffset() == endOffset)) {
+            add(segment, new DamagedRange(startOffset, endOffset, segment.sizeBytes(), segment.sizeBytes(), problem));
         }
     }
 
@@ -151,8 +161,8 @@ public final class DamagedRanges {
     }
 
     void add(Segment segment, DamagedRange range) {
-        LOGGER.error("Partition {}: cannot read {} {} {}; they are fetched again if another replica has them",
-                partition, range, range.isHole() ? "after" : "in", segment.file().path());
+        LOGGER.error("Partition {}: cannot read {} in {}; they are fetched again if another replica has them",
+                partition, range, segment.file().path());
         context.probes().hit("log.damage.found");
         segment.damage().add(range);
         lastSuspected = null;
@@ -167,12 +177,18 @@ public final class DamagedRanges {
             if (range.isHole() && segment != null) {
                 LOGGER.warn("Partition {}: no other replica has {}; readers skip them", partition, range);
                 segment.damage().remove(range);
+                segment.forgetOffsets();
                 boolean isAtStart = range.startOffset() <= startOffset && segment.sizeBytes() == 0;
                 startOffset = isAtStart ? range.endOffset() : startOffset;
             }
         }
         refresh();
         return startOffset;
+    }
+
+    /** Whether a range has this offset. */
+    boolean has(long offset) {
+        return !ranges.isEmpty() && ranges.stream().anyMatch(range -> range.overlaps(offset, offset + 1));
     }
 
     /** Fails a read that would pass over damage between two offsets. */
@@ -251,7 +267,7 @@ public final class DamagedRanges {
     }
 
     private static DamageMarker markerOf(Segment segment, DamagedRange range) {
-        if (range.isHole()) {
+        if (range.isHole() && range.startPosition() == segment.sizeBytes()) {
             return new DamageMarker(DamageMarker.Kind.MISSING, range.startOffset());
         }
         return new DamageMarker(segment.damage().isSkippedByReplay() ? DamageMarker.Kind.UNREPLAYED

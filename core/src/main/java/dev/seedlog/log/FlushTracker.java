@@ -13,6 +13,7 @@ import dev.seedlog.log.file.PartitionMetadata;
 import dev.seedlog.log.producer.ProducerSnapshot;
 import dev.seedlog.log.segment.Segment;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -42,7 +43,7 @@ final class FlushTracker {
 
     private final LogState log;
     private final Runnable onFlushed;
-    private final SegmentManifest manifest;
+    private final ManifestFile manifest;
     private CheckpointFile epochsFile;
     private final List<Segment> sealed = new ArrayList<>(0);
     private final List<ProducerSnapshot> snapshots = new ArrayList<>(0);
@@ -80,13 +81,12 @@ final class FlushTracker {
     FlushTracker(LogState log, Runnable onFlushed) {
         this.log = log;
         this.onFlushed = onFlushed;
-        this.manifest = new SegmentManifest(log);
+        this.manifest = new ManifestFile(log);
         this.epochsFile = newEpochsFile();
         this.flushTimer = log.context.timers().create("log flush", this::request);
     }
 
-    /** The list of the flushed segments. */
-    SegmentManifest manifest() {
+    ManifestFile manifest() {
         return manifest;
     }
 
@@ -168,6 +168,11 @@ final class FlushTracker {
         writtenEpochs = flushedEpochs();
     }
 
+    /** The file of the leader epochs is damaged. The next flush writes it again. */
+    void onEpochsDamaged() {
+        writtenEpochs = null;
+    }
+
     /** Takes a producer snapshot; it is written when the records below {@code offset} are flushed. */
     void snapshotAt(long offset) {
         if (!log.snapshots.contains(offset) && (snapshots.isEmpty()
@@ -183,7 +188,9 @@ final class FlushTracker {
 
     /** Writes a producer snapshot that recovery has rebuilt. */
     void keep(ProducerSnapshot found) {
+        snapshots.removeIf(pending -> pending.offset() == found.offset());
         snapshots.add(found);
+        snapshots.sort(Comparator.comparingLong(ProducerSnapshot::offset));
     }
 
     /** Whether the producer snapshot at this offset may not be on disk yet. */
@@ -247,9 +254,9 @@ final class FlushTracker {
         }
     }
 
-    /** Whether no flush is running, and no snapshot or leader epochs are being written. */
+    /** Whether no flush is running, and no small file is being written. */
     boolean isAtRest() {
-        return state == State.IDLE && metadataOperations == 0;
+        return state == State.IDLE && metadataOperations == 0 && !manifest.isWriting();
     }
 
     private boolean isDurable() {
@@ -292,7 +299,7 @@ final class FlushTracker {
         for (Segment segment : sealed) {
             if (filesUncertain) {
                 files.add(segment.file());
-                segment.addIndexFiles(files);
+                files.addAll(segment.indexes().files());
             } else {
                 segment.addUnflushed(files);
             }
@@ -389,8 +396,9 @@ final class FlushTracker {
             if (!flushedEpochs().equals(writtenEpochs)) {
                 metadataOperations++;
                 epochsFile.write(this::onMetadata);
+                manifest.onChanged();
             }
-            if (manifest.hasNewSegment()) {
+            if (manifest.isOutdated()) {
                 metadataOperations++;
                 manifest.update(this::onMetadata);
             }
@@ -402,6 +410,7 @@ final class FlushTracker {
 
     private byte[] encodeEpochs() {
         writtenEpochs = flushedEpochs();
+        log.epochsChecksum = LeaderEpochs.checksum(writtenEpochs);
         return LeaderEpochs.encode(writtenEpochs);
     }
 
@@ -444,7 +453,7 @@ final class FlushTracker {
             waiting.forEach(Runnable::run);
         }
         boolean more = metadataEndOffset < log.flushedEndOffset || metadataTruncations != log.truncations
-                || !snapshots.isEmpty() && snapshots.get(0).offset() <= log.flushedEndOffset;
+                || !snapshots.isEmpty() && snapshots.get(0).offset() <= log.flushedEndOffset || manifest.isOutdated();
         if (more) {
             writeMetadata();
         } else {
@@ -461,6 +470,7 @@ final class FlushTracker {
         }
         onClosed = closed;
         held = false;
+        manifest.onClosing();
         request();
     }
 

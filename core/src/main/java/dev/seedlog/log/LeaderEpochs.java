@@ -9,6 +9,7 @@ import dev.seedlog.log.file.SmallFiles;
 import dev.seedlog.log.segment.LogContext;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -27,13 +28,17 @@ public final class LeaderEpochs {
      * Reads the file of a partition's directory.
      *
      * @param from the epoch of the record at this offset must be known
+     * @param checksum accepts the {@link #checksum} of the epochs, if they are to be believed
      * @return false if the epochs must be rebuilt from the batches
      */
-    public boolean load(LogContext context, String directory, long from) {
+    public boolean load(LogContext context, String directory, long from, LongPredicate checksum) {
         String path = directory + "/" + LogFileNames.LEADER_EPOCHS;
         try {
             byte[] bytes = SmallFiles.read(context.disk(), path);
             List<EpochEntry> found = bytes == null || bytes.length == 0 ? null : decode(path, bytes);
+            if (found != null && !checksum.test(checksum(found))) {
+                throw new CorruptFileException(path, "it does not match " + LogFileNames.SEGMENTS);
+            }
             if (found != null && (found.isEmpty() || found.get(0).startOffset() <= from)) {
                 entries.addAll(found);
                 return true;
@@ -69,11 +74,16 @@ public final class LeaderEpochs {
 
     /** The checkpoint's bytes. */
     static byte[] encode(List<EpochEntry> entries) {
-        List<String> lines = new ArrayList<>(entries.size());
-        for (EpochEntry entry : entries) {
-            lines.add(entry.epoch() + " " + entry.startOffset());
-        }
-        return CheckpointText.encode(lines);
+        return CheckpointText.encode(lines(entries));
+    }
+
+    /** The checksum of a checkpoint with these entries. */
+    public static long checksum(List<EpochEntry> entries) {
+        return CheckpointText.checksumOf(lines(entries));
+    }
+
+    private static List<String> lines(List<EpochEntry> entries) {
+        return entries.stream().map(entry -> entry.epoch() + " " + entry.startOffset()).toList();
     }
 
     /** The epochs that begin before an offset. */
@@ -158,14 +168,29 @@ public final class LeaderEpochs {
 
     /** The epoch of the record at {@code offset}, or -1 if it is unknown. */
     public int epochOf(long offset) {
-        int epoch = -1;
-        for (EpochEntry entry : entries) {
-            if (entry.startOffset() > offset) {
-                break;
+        int next = firstAfter(offset);
+        return next == 0 ? -1 : entries.get(next - 1).epoch();
+    }
+
+    /** The start of the first epoch that begins after an offset; {@link Long#MAX_VALUE} if there is none. */
+    long nextStartAfter(long offset) {
+        int next = firstAfter(offset);
+        return next == entries.size() ? Long.MAX_VALUE : entries.get(next).startOffset();
+    }
+
+    /** The number of the first entry that begins after an offset. */
+    private int firstAfter(long offset) {
+        int low = 0;
+        int high = entries.size();
+        while (low < high) {
+            int middle = (low + high) >>> 1;
+            if (entries.get(middle).startOffset() <= offset) {
+                low = middle + 1;
+            } else {
+                high = middle;
             }
-            epoch = entry.epoch();
         }
-        return epoch;
+        return low;
     }
 
     /**

@@ -80,6 +80,12 @@ public final class LogCopy {
             return 0;
         }
         LogState from = log.state();
+        if (target.gapsBelow < from.gapsBelow) {
+            if (!copy.flushes().manifest().isWriting()) {
+                copy.allowGapsBelow(from.gapsBelow);
+            }
+            return 0;
+        }
         try {
             int number = Math.max(0, from.segments.floor(next));
             while (!from.segments.get(number).locate(next, 0)) {
@@ -127,7 +133,7 @@ public final class LogCopy {
 
     /** A compacted log may end with offsets that have no batch, after a truncation or a power failure. */
     private void skipGap() {
-        if (!log.config().compacts() && log.state().compactedBelow <= copy.logEndOffset()) {
+        if (log.state().isLoss(copy.logEndOffset(), log.logEndOffset())) {
             throw new CorruptFileException(log.directory(), "no batch has offset " + copy.logEndOffset());
         }
         copy.skipTo(log.logEndOffset());
@@ -193,11 +199,12 @@ public final class LogCopy {
     private int append(int segment, int position) {
         BatchCursor cursor = chunks.load(log.state().segments.get(segment), position);
         int lengthBytes = 0;
-        long endOffset = 0;
+        long endOffset = copy.logEndOffset();
         while (cursor.next() == BatchCursor.Step.BATCH && cursor.batch().baseOffset() < log.logEndOffset()) {
             if (!cursor.batch().isCrcValid()) {
                 throw new CorruptFileException(log.directory(), "the checksum of " + cursor.batch() + " is wrong");
             }
+            BatchSequence.check(log.state(), log.state().segments.get(segment), endOffset, cursor.batch());
             lengthBytes = cursor.position();
             endOffset = cursor.batch().nextOffset();
         }

@@ -26,8 +26,8 @@ public enum LogKind {
         return this == REPLICA;
     }
 
-    /** Whether the log may be compacted and has a manifest of its segments. */
-    public boolean belongsToTopic() {
+    /** Whether a compaction may remove records of the log. */
+    public boolean mayBeCompacted() {
         return this != METADATA;
     }
 

@@ -1,8 +1,10 @@
 package dev.seedlog.log;
 
+import dev.seedlog.log.file.CorruptFileException;
 import dev.seedlog.log.segment.AbortedTransaction;
 import dev.seedlog.log.segment.BatchScan;
 import dev.seedlog.log.segment.Segment;
+import dev.seedlog.log.segment.SegmentSummary;
 import dev.seedlog.record.RecordBatch;
 import java.util.ArrayList;
 import java.util.List;
@@ -10,6 +12,19 @@ import org.jspecify.annotations.Nullable;
 
 /** Finds batches in a log by offset and by timestamp. */
 final class LogReader {
+
+    /** The reader of batches. Each read fails at a gap that has no reason. */
+    enum Purpose {
+        /** The node itself. */
+        PLAIN,
+        /** A consumer, which gets no leading empty batches. */
+        CONSUMER,
+        /**
+         * A follower, which keeps what it gets. It gets the batches of one leader epoch, and the first one is checked
+         * against the log. So the follower can check each other offset and epoch against the batch before it.
+         */
+        FOLLOWER
+    }
 
     private final LogState log;
     private final PageCacheTracker coldReads;
@@ -20,17 +35,17 @@ final class LogReader {
     }
 
     LogRead read(long offset, int maxBytes, boolean minOneBatch, long upperBound) {
-        return read(offset, maxBytes, minOneBatch, upperBound, Integer.MAX_VALUE, false);
+        return read(offset, maxBytes, minOneBatch, upperBound, Integer.MAX_VALUE, Purpose.PLAIN);
     }
 
     /** Like {@link #read}, but only from the page cache: not even the search for the batch reads the disk. */
-    LogRead readWarm(long offset, int maxBytes, boolean minOneBatch, long upperBound, boolean skipsEmpty) {
+    LogRead readWarm(long offset, int maxBytes, boolean minOneBatch, long upperBound, Purpose purpose) {
         if (offset < log.logStartOffset || offset >= Math.min(upperBound, log.logEndOffset)) {
             return read(offset, maxBytes, minOneBatch, upperBound);
         }
         int number = log.segments.floor(offset);
         int warmEnd = coldReads.warmUpTo(number, log.segments.get(number).positionBefore(offset));
-        return warmEnd < 0 ? LogRead.COLD : read(offset, maxBytes, minOneBatch, upperBound, warmEnd, skipsEmpty);
+        return warmEnd < 0 ? LogRead.COLD : read(offset, maxBytes, minOneBatch, upperBound, warmEnd, purpose);
     }
 
     /** Whether a segment can be read at this position without the disk; if not, the bytes are prefetched. */
@@ -39,7 +54,7 @@ final class LogReader {
     }
 
     private LogRead read(long offset, int maxBytes, boolean minOneBatch, long upperBound, int warmEnd,
-            boolean skipsEmpty) {
+            Purpose purpose) {
         if (offset < log.logStartOffset || offset > log.logEndOffset) {
             return LogRead.OUT_OF_RANGE;
         }
@@ -48,12 +63,19 @@ final class LogReader {
             return LogRead.NOTHING;
         }
         int first = log.segments.floor(offset);
-        int number = skipsEmpty ? locateRecords(offset, bound) : locate(offset);
+        int number = purpose == Purpose.CONSUMER ? locateRecords(offset, bound) : locate(offset);
         checkNothingSkipped(offset, number, bound);
         if (number == log.segments.size()) {
             return LogRead.NOTHING;
         }
         BatchScan scan = log.context.scan();
+        if (purpose == Purpose.FOLLOWER) {
+            if (offset < log.gapsBelow && !areOffsetsVerified(first, number)) {
+                return LogRead.COLD;
+            }
+            checkFirstBatch(offset, number);
+            bound = Math.min(bound, log.epochs.nextStartAfter(scan.batch().lastOffset()));
+        }
         int position = (int) scan.position();
         int firstBytes = (int) (scan.nextPosition() - position);
         if (scan.batch().baseOffset() >= bound) {
@@ -75,19 +97,65 @@ final class LogReader {
         return LogRead.found(log.segments.get(number).region(position, length), number == log.segments.size() - 1);
     }
 
-    /** Fails if a search for an offset has passed over damage below {@code bound}. It ended in this segment. */
-    private void checkNothingSkipped(long offset, int number, long bound) {
-        log.damage.checkReadable(offset, number == log.segments.size() ? bound
-                : Math.min(bound, log.context.scan().batch().baseOffset()));
+    /** Whether the segments with these numbers may be sent to a follower. If not, their verification starts. */
+    private boolean areOffsetsVerified(int firstNumber, int lastNumber) {
+        boolean all = true;
+        for (Segment segment : log.segments.all().subList(firstNumber, lastNumber + 1)) {
+            if (segment.offsetsChecksum() != SegmentSummary.UNKNOWN
+                    && !segment.damage().clearance().tryUse(log.context.clock().nanoTime())) {
+                log.damage.suspect(segment.baseOffset(), segment.sizeBytes());
+                all = false;
+            }
+        }
+        return all;
     }
 
-    /** Moves the scan to the first batch from an offset on, and returns the number of its segment. */
+    /** Checks the located batch. If it begins before the offset, only the next batch can confirm its base offset. */
+    private void checkFirstBatch(long offset, int number) {
+        Segment segment = log.segments.get(number);
+        RecordBatch batch = log.context.scan().batch();
+        BatchSequence.check(log, segment, Math.min(offset, batch.baseOffset()), batch);
+        if (batch.baseOffset() < offset && batch.nextOffset() != log.logEndOffset) {
+            long nextOffset = batch.nextOffset();
+            if (nextOffset > log.logEndOffset || locate(nextOffset) < log.segments.size()
+                    && log.context.scan().batch().baseOffset() < nextOffset) {
+                throw new CorruptFileException(segment.file().path(), "the batches at offset " + offset + " overlap");
+            }
+            segment.locate(offset, 0);
+        }
+    }
+
+    /** Fails if a search for an offset has met damage below {@code bound}. It ended in this segment. */
+    private void checkNothingSkipped(long offset, int number, long bound) {
+        log.damage.checkReadable(offset, number == log.segments.size() ? bound
+                : Math.min(bound, log.context.scan().batch().nextOffset()));
+    }
+
+    /**
+     * Moves the scan to the first batch from an offset on, and returns the number of its segment.
+     *
+     * @throws CorruptFileException if the log lacks the offset without a reason
+     */
     private int locate(long offset) {
-        int number = log.segments.floor(offset);
+        int first = log.segments.floor(offset);
+        int number = first;
         while (number < log.segments.size() && !log.segments.get(number).locate(offset, 0)) {
             number++;
         }
+        Segment segment = log.segments.get(first);
+        checkIndexes(segment);
+        long found = number == log.segments.size() ? log.logEndOffset : log.context.scan().batch().baseOffset();
+        if (log.isLoss(offset, found)) {
+            log.damage.checkReadable(offset, found);
+            throw new CorruptFileException(segment.file().path(), "no batch has offset " + offset);
+        }
         return number;
+    }
+
+    private void checkIndexes(Segment segment) {
+        if (segment.takeWrongEntry()) {
+            log.damage.suspect(segment);
+        }
     }
 
     /** Like {@link #locate}, but skips empty batches, except the last one before {@code bound}. */
@@ -119,6 +187,7 @@ final class LogReader {
             long endOffset = log.segments.endOffset(number, log.logEndOffset);
             if (endOffset > fromOffset && segment.maxTimestampMs() >= timestampMs) {
                 boolean found = segment.locateTimestamp(timestampMs, fromOffset);
+                checkIndexes(segment);
                 // A damaged batch in this segment or just before it may be the first one with the timestamp.
                 checkNothingSkipped(Math.max(fromOffset, segment.baseOffset() - 1),
                         found ? number : log.segments.size(), endOffset);
@@ -168,7 +237,7 @@ final class LogReader {
     /** The aborted transactions in the range of a consumer's read. The log may have many more after it. */
     List<AbortedTransaction> abortedTransactions(long fromOffset, int sizeBytes, long upperBound) {
         int number = Math.max(0, log.segments.floor(fromOffset));
-        while (number < log.segments.size() && log.segments.get(number).transactions().entries() == 0) {
+        while (number < log.segments.size() && log.segments.get(number).indexes().transactions().entries() == 0) {
             number++;
         }
         if (number == log.segments.size()) {
@@ -179,7 +248,7 @@ final class LogReader {
             return List.of();
         }
         int end = (int) Math.min(Integer.MAX_VALUE, log.context.scan().position() + sizeBytes);
-        long bound = Math.min(log.segments.get(located).offsetIndex().boundAt(end),
+        long bound = Math.min(log.segments.get(located).offsetBoundAt(end),
                 log.segments.endOffset(located, log.logEndOffset));
         return abortedTransactions(fromOffset, Math.min(upperBound, bound));
     }
@@ -187,7 +256,7 @@ final class LogReader {
     List<AbortedTransaction> abortedTransactions(long fromOffset, long upperBound) {
         List<AbortedTransaction> found = new ArrayList<>(0);
         for (int number = Math.max(0, log.segments.floor(fromOffset)); number < log.segments.size(); number++) {
-            if (log.segments.get(number).transactions().collect(fromOffset, upperBound, found)) {
+            if (log.segments.get(number).indexes().transactions().collect(fromOffset, upperBound, found)) {
                 break;
             }
         }

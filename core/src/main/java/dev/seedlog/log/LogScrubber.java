@@ -94,7 +94,7 @@ public final class LogScrubber {
             passes.timer.startIn(pauseNanos);
             return null;
         }
-        return new ScrubJob(log.state(), log.logStartOffset(), Long.MAX_VALUE, passes::wake);
+        return ScrubJob.ofAll(log.storage(), passes::wake);
     }
 
     private @Nullable ScrubJob nextSuspected() {
@@ -106,7 +106,7 @@ public final class LogScrubber {
                 // Its other suspicions wait behind those of other logs.
                 suspected.add(log);
                 // The verification starts at an index entry before the offset.
-                return new ScrubJob(log.state(), suspicion.offset(),
+                return new ScrubJob(log.storage(), suspicion.offset(),
                         suspicion.sizeBytes() + SegmentVerification.SLICE_BYTES, suspicions::wake);
             }
         }
@@ -134,6 +134,9 @@ public final class LogScrubber {
         }
 
         private void advance() {
+            if (job != null && job.isDone()) {
+                job.close();
+            }
             if (job == null || job.isDone()) {
                 job = jobs.get();
             }

@@ -11,7 +11,6 @@ import dev.seedlog.log.producer.ProducerStates;
 import dev.seedlog.log.producer.SnapshotFiles;
 import dev.seedlog.log.segment.LogContext;
 import dev.seedlog.log.segment.SegmentList;
-import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -32,8 +31,10 @@ final class LogState implements LogView {
     ProducerStates producers;
     final SnapshotFiles snapshots;
     final DamagedRanges damage;
-    /** The base offsets in the manifest of the segments, or in its write that began last. */
-    List<Long> listedSegments = List.of();
+    /** The manifest in its file, or in its write that began last; null if it is not known. */
+    @Nullable Manifest manifest = Manifest.EMPTY;
+    /** The checksum of the leader epochs in their file, or in its write that began last. */
+    long epochsChecksum = Manifest.NO_CHECKSUM;
     /** The topic's id, or {@link Uuid#ZERO} if it is not known. */
     Uuid topicId;
     LogConfig config;
@@ -55,6 +56,8 @@ final class LogState implements LogView {
      * of records that the truncation removes.
      */
     long compactedBelow;
+    /** See {@link LogView#gapsBelow}. It is durable before the log gets such a gap. */
+    long gapsBelow;
     /** The number of committed offsets that truncations have set aside since the start. */
     long setAsideCommittedRecords;
     /** Counts truncations: the result of a flush that began before one is void. */
@@ -63,6 +66,8 @@ final class LogState implements LogView {
     boolean truncationDeferred;
     /** The compaction that reads the log's segments now. */
     @Nullable OngoingCompaction compaction;
+    /** The rebuild of a segment's indexes that runs now. */
+    @Nullable IndexRebuild indexRebuild;
     boolean closed;
 
     /** An empty log without a segment. */
@@ -73,7 +78,9 @@ final class LogState implements LogView {
     LogState(LogLocation location, RecoveredState recovered, LogConfig config) {
         this(location, recovered.topicId(), config, recovered.contents());
         RecoveredState.Offsets offsets = recovered.offsets();
-        this.listedSegments = recovered.listedSegments();
+        this.manifest = recovered.manifest();
+        this.epochsChecksum = recovered.epochsChecksum();
+        this.gapsBelow = offsets.gapsBelow();
         this.logStartOffset = offsets.logStartOffset();
         this.compactedBelow = offsets.compactedBelow();
         this.highWatermark = offsets.highWatermark();
@@ -95,6 +102,10 @@ final class LogState implements LogView {
         this.damage = contents.damage();
         this.kind = location.kind();
         damage.track(this);
+    }
+
+    LogContents contents() {
+        return new LogContents(segments, epochs, producers, snapshots, damage);
     }
 
     /** Runs a search in the files. A disk error takes the directory offline, and corrupt bytes become suspect. */
@@ -133,6 +144,18 @@ final class LogState implements LogView {
     @Override
     public boolean isClosed() {
         return closed;
+    }
+
+    @Override
+    public long gapsBelow() {
+        return gapsBelow;
+    }
+
+    /** The epochs may have been rebuilt around damage. During a truncation, the files have batches beyond them. */
+    @Override
+    public int certainEpochOf(long offset) {
+        boolean isUncertain = offset < Math.max(gapsBelow, logStartOffset) || truncationDeferred || damage.has(offset);
+        return isUncertain ? -1 : epochs.epochOf(offset);
     }
 
     /** Renames the partition's directory. Open files stay open. */

@@ -34,7 +34,7 @@ final class LogStorage {
         this.deletes = new DelayedDeletes(state);
         this.retention = new Retention(state, flushes, appender, deletes, () -> !isAppendable());
         this.truncation = new LogTruncation(state, flushes, appender, retention, this::onTruncated);
-        this.reader = new LogReader(state, () -> listener.onPrefetched(log));
+        this.reader = new LogReader(state, this::onReadable);
         this.compactable = new CompactableStorage(this);
         state.damage.listen(() -> listener.onDamageSuspected(log), () -> listener.onDamageChanged(log));
     }
@@ -48,6 +48,26 @@ final class LogStorage {
     /** Whether no truncation is pending. */
     boolean isAppendable() {
         return !truncation.isPending();
+    }
+
+    /** See {@link PartitionLog#allowGapsBelow}. */
+    void allowGapsBelow(long offset) {
+        try {
+            flushes.manifest().allowGapsBelow(offset, failure -> {
+                if (failure != null) {
+                    state.context.health().fail("writing the manifest of " + state.directory, failure);
+                } else if (isAppendable()) {
+                    listener.onAppendable(log);
+                }
+            });
+        } catch (DiskException e) {
+            throw state.context.health().fail("writing the manifest of " + state.directory, e);
+        }
+    }
+
+    /** Bytes that a reader waits for can be read now. */
+    void onReadable() {
+        listener.onPrefetched(log);
     }
 
     private void onTruncated() {
@@ -97,6 +117,9 @@ final class LogStorage {
         truncation.stop();
         if (state.compaction != null) {
             state.compaction.stop();
+        }
+        if (state.indexRebuild != null) {
+            state.indexRebuild.stop();
         }
         deletes.stop();
         state.segments.all().forEach(Segment::close);

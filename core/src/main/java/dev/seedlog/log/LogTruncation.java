@@ -299,6 +299,7 @@ final class LogTruncation {
             return;
         }
         state = State.NONE;
+        flushes.manifest().onTruncated();
         log.damage.refresh();
         onTruncated.run();
     }

@@ -6,6 +6,7 @@ import dev.seedlog.base.TopicPartition;
 import dev.seedlog.base.Uuid;
 import dev.seedlog.env.DiskDone;
 import dev.seedlog.env.DiskException;
+import dev.seedlog.log.LogReader.Purpose;
 import dev.seedlog.log.append.AppendOrigin;
 import dev.seedlog.log.append.AppendResult;
 import dev.seedlog.log.config.LogConfig;
@@ -15,6 +16,7 @@ import dev.seedlog.log.file.LogOffsets;
 import dev.seedlog.log.file.PartitionMetadata;
 import dev.seedlog.log.producer.ProducerStates;
 import dev.seedlog.log.segment.AbortedTransaction;
+import dev.seedlog.log.segment.DamagedRange;
 import java.util.List;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
@@ -50,7 +52,7 @@ public final class PartitionLog {
         default void onPrefetched(PartitionLog log) {
         }
 
-        /** A truncation is durable: the log can be appended to again. */
+        /** A truncation or the result of {@link #allowGapsBelow} is durable: the log can be appended to. */
         default void onAppendable(PartitionLog log) {
         }
 
@@ -107,9 +109,10 @@ public final class PartitionLog {
         storage.appender.skipTo(offset);
     }
 
-    /** Whether nothing is queued, truncated or compacted. */
+    /** Whether nothing is queued, truncated, compacted or indexed. */
     boolean isQuiet() {
-        return storage.appender.isQueueEmpty() && isAppendable() && log.compaction == null && !log.closed;
+        return storage.appender.isQueueEmpty() && isAppendable() && log.compaction == null
+                && log.indexRebuild == null && !log.closed;
     }
 
     /**
@@ -126,11 +129,22 @@ public final class PartitionLog {
 
     /**
      * Queues batches with the offsets of the leader. The caller must have checked their sizes, checksums and counts.
-     * They must begin at the log end or, after a compaction, above it.
+     * They must begin at the log end, and may have gaps only below {@link #gapsBelow}.
      */
     public AppendResult appendAsFollower(DirectBuffer buffer, int offset, int lengthBytes) {
         checkAppendable();
         return storage.appender.appendAsFollower(buffer, offset, lengthBytes);
+    }
+
+    /** See {@link LogView#gapsBelow}. */
+    public long gapsBelow() {
+        return log.gapsBelow;
+    }
+
+    /** Raises {@link #gapsBelow} to an offset above it, in a later turn. Then {@link Listener#onAppendable} follows. */
+    public void allowGapsBelow(long offset) {
+        log.context.health().check();
+        storage.allowGapsBelow(offset);
     }
 
     private void checkAppendable() {
@@ -167,12 +181,18 @@ public final class PartitionLog {
      * PartitionLog.Listener#onPrefetched}, the read can be repeated.
      */
     public LogRead readWarm(long offset, int maxBytes, boolean minOneBatch, long upperBound) {
-        return log.search(() -> storage.reader.readWarm(offset, maxBytes, minOneBatch, upperBound, false));
+        return log.search(() -> storage.reader.readWarm(offset, maxBytes, minOneBatch, upperBound, Purpose.PLAIN));
     }
 
     /** Like {@link #readWarm}, but skips leading empty batches: kafkajs does not advance if it gets only those. */
     public LogRead readForConsumer(long offset, int maxBytes, boolean minOneBatch, long upperBound) {
-        return log.search(() -> storage.reader.readWarm(offset, maxBytes, minOneBatch, upperBound, true));
+        return log.search(() -> storage.reader.readWarm(offset, maxBytes, minOneBatch, upperBound, Purpose.CONSUMER));
+    }
+
+    /** Like {@link #readWarm} up to the log end, with the checks of {@link Purpose#FOLLOWER}. */
+    public LogRead readForFollower(long offset, int maxBytes, boolean minOneBatch) {
+        return log.search(
+                () -> storage.reader.readWarm(offset, maxBytes, minOneBatch, log.logEndOffset, Purpose.FOLLOWER));
     }
 
     /**
@@ -368,6 +388,11 @@ public final class PartitionLog {
         return log.epochs.endOf(leaderEpoch, log.logEndOffset);
     }
 
+    /** See {@link LogView#certainEpochOf}. */
+    public int certainEpochOf(long offset) {
+        return log.certainEpochOf(offset);
+    }
+
     /** The leader epochs of the records. Callers must not change them. */
     public LeaderEpochs leaderEpochs() {
         return log.epochs;
@@ -444,7 +469,13 @@ public final class PartitionLog {
      * @throws LogDirectoryOffline if the new start cannot be written
      */
     public void acceptHoles() {
-        storage.retention.skipTo(log.damage.acceptHoles());
+        long gapsBelow = log.damage.all().stream().filter(DamagedRange::isHole).mapToLong(DamagedRange::endOffset)
+                .max().orElse(-1);
+        if (gapsBelow >= 0) {
+            log.gapsBelow = Math.max(log.gapsBelow, Math.min(gapsBelow, log.logEndOffset));
+            storage.retention.skipTo(log.damage.acceptHoles());
+            storage.flushes.manifest().update();
+        }
     }
 
     /** The number of committed offsets that truncations have set aside since the start. */
@@ -472,6 +503,11 @@ public final class PartitionLog {
         return log.lowerCleanedOffset(done);
     }
 
+    /** Makes the current {@link Manifest} durable. {@code done} is called at once if it is already. */
+    public void updateManifest(DiskDone done) {
+        storage.flushes.manifest().update(done);
+    }
+
     /** The log as the cleaner sees it. Valid until the log moves to another directory. */
     public CompactableLog forCompaction() {
         return storage.compactable;
@@ -479,6 +515,10 @@ public final class PartitionLog {
 
     FlushTracker flushes() {
         return storage.flushes;
+    }
+
+    LogStorage storage() {
+        return storage;
     }
 
     LogState state() {

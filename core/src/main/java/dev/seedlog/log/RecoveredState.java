@@ -5,25 +5,28 @@ import dev.seedlog.log.file.LogOffsets;
 import dev.seedlog.log.producer.ProducerSnapshot;
 import dev.seedlog.log.segment.Segment;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The result of a recovery, from which {@link LogLocation#open} makes a log.
  *
  * @param topicId the topic's id, or {@link Uuid#ZERO} if the directory does not have it
  * @param contents the contents, with at least one segment
- * @param listedSegments the base offsets in the {@link SegmentManifest}
+ * @param manifest the manifest in its file; null if the file is corrupt or lost
+ * @param epochsChecksum the checksum of the leader epochs in their file, if recovery has believed them
  */
-public record RecoveredState(Uuid topicId, LogContents contents, List<Long> listedSegments, Offsets offsets,
-        Unflushed unflushed) {
+public record RecoveredState(Uuid topicId, LogContents contents, @Nullable Manifest manifest, long epochsChecksum,
+        Offsets offsets, Unflushed unflushed) {
 
     /**
      * The offsets of the log.
      *
      * @param compactedBelow compaction may have removed records below this offset
+     * @param gapsBelow see {@link LogView#gapsBelow}
      * @param recoveryPoint the records below it are flushed; {@link LogOffsets#NOT_KNOWN} if the checkpoint is lost
      */
-    public record Offsets(long logStartOffset, long compactedBelow, long highWatermark, long recoveryPoint,
-            long logEndOffset) {
+    public record Offsets(long logStartOffset, long compactedBelow, long gapsBelow, long highWatermark,
+            long recoveryPoint, long logEndOffset) {
     }
 
     /**

@@ -4,52 +4,92 @@ import static java.util.Objects.requireNonNull;
 
 import dev.seedlog.base.FileRegion;
 import dev.seedlog.env.DiskException;
+import dev.seedlog.env.DiskFile;
 import dev.seedlog.log.segment.Segment;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Verifies a part of a loaded log, segment by segment. Each slice is prefetched, so the shard does not wait for the
- * disk. Records that are appended, truncated or compacted meanwhile may be left out.
+ * disk. After all batches of a segment, it verifies the indexes and the producer snapshot, and rebuilds them if
+ * necessary. Records that are appended, truncated or compacted meanwhile may be left out.
  */
 final class ScrubJob {
 
     /** The result of {@link #advance} while a prefetch runs. */
     static final int WAITING = -1;
 
+    private static final Logger LOGGER = LoggerFactory.getLogger(ScrubJob.class);
+
+    private final LogStorage storage;
     private final LogState log;
     private final long endOffset;
     private final Runnable onPrefetched;
     private long nextOffset;
     private long leftBytes;
     private @Nullable SegmentVerification verification;
+    /** The segment whose batches are verified, and whose other files are next. */
+    private @Nullable Segment verified;
+    private @Nullable IndexRebuild rebuild;
+    private @Nullable SegmentRestore restore;
+    /** Whether it is a part of a pass, and whether the small files are still to be verified. */
+    private boolean isOfPass;
+    private boolean checksSmallFiles;
     private long truncations;
     private boolean truncationDeferred;
-    private boolean prefetching;
+    private int prefetching;
     private boolean prefetched;
 
     /** Prepares to verify about {@code sizeBytes}, from the batch with {@code offset} on. */
-    ScrubJob(LogState log, long offset, long sizeBytes, Runnable onPrefetched) {
-        this.log = log;
+    ScrubJob(LogStorage storage, long offset, long sizeBytes, Runnable onPrefetched) {
+        this.storage = storage;
+        this.log = storage.state;
         this.nextOffset = offset;
         this.endOffset = log.logEndOffset;
         this.leftBytes = sizeBytes;
         this.onPrefetched = onPrefetched;
     }
 
+    /** Prepares to verify all files of a log. */
+    static ScrubJob ofAll(LogStorage storage, Runnable onPrefetched) {
+        ScrubJob job = new ScrubJob(storage, storage.state.segments.first().baseOffset(), Long.MAX_VALUE, onPrefetched);
+        job.isOfPass = true;
+        job.checksSmallFiles = true;
+        return job;
+    }
+
     /** Whether the part is verified, or the log cannot be read any more. */
     boolean isDone() {
-        boolean searches = verification != null && verification.isSearching();
-        return log.closed || !log.context.health().isOnline() || nextOffset > endOffset || leftBytes <= 0 && !searches;
+        boolean isBusy = verification != null && verification.isSearching() || verified != null
+                || rebuild != null && !rebuild.hasEnded();
+        return log.closed || !log.context.health().isOnline() || !isBusy && (nextOffset > endOffset || leftBytes <= 0);
     }
 
     /** Verifies a slice and returns its size, or returns {@link #WAITING}. */
     int advance() {
-        if (prefetching) {
+        if (prefetching > 0) {
             return WAITING;
         }
         try {
-            if (verification == null || !isSegmentUnchanged()) {
+            if (checksSmallFiles) {
+                checksSmallFiles = false;
+                SmallFileScrub.run(storage);
+                return 0;
+            }
+            if (rebuild != null && !rebuild.hasEnded()) {
+                return rebuild.advance();
+            }
+            if (verified != null) {
+                return verifyIndexes(verified);
+            }
+            if (verification == null || !isUnchanged(verification.segment())) {
+                close();
                 begin();
+            }
+            if (restore != null) {
+                restore = restore.advance() ? null : restore;
+                return SegmentVerification.SLICE_BYTES;
             }
             return prefetched ? verifySlice() : prefetch();
         } catch (DiskException e) {
@@ -58,9 +98,9 @@ final class ScrubJob {
         }
     }
 
-    private boolean isSegmentUnchanged() {
+    private boolean isUnchanged(Segment segment) {
         return truncations == log.truncations && truncationDeferred == log.truncationDeferred
-                && log.segments.all().contains(requireVerification().segment());
+                && log.segments.all().contains(segment);
     }
 
     private void begin() {
@@ -69,29 +109,73 @@ final class ScrubJob {
         truncations = log.truncations;
         truncationDeferred = log.truncationDeferred;
         prefetched = false;
+        if (isOfPass && storage.isAppendable() && SegmentRestore.isNeeded(log, segment)) {
+            restore = new SegmentRestore(storage, segment);
+        }
+    }
+
+    /** Releases the files of a job that is dropped. */
+    void close() {
+        if (restore != null) {
+            restore.close();
+            restore = null;
+        }
     }
 
     private int prefetch() {
         Segment segment = requireVerification().segment();
         int position = requireVerification().position();
         prefetched = true;
-        if (position >= segment.sizeBytes()) {
-            return 0;
-        }
-        prefetching = true;
         // The last batch of a slice reaches beyond its end.
-        FileRegion region = segment.region(position,
+        prefetch(segment.file(), position,
                 Math.min(2 * SegmentVerification.SLICE_BYTES, segment.sizeBytes() - position));
+        return prefetching > 0 ? WAITING : 0;
+    }
+
+    private void prefetch(DiskFile file, int position, int lengthBytes) {
+        int availableBytes = lengthBytes <= 0 ? 0 : (int) Math.min(lengthBytes, file.size() - position);
+        if (availableBytes <= 0) {
+            return;
+        }
+        prefetching++;
+        FileRegion region = file.region(position, availableBytes);
         try {
-            segment.file().prefetch(region, failure -> {
+            file.prefetch(region, failure -> {
                 // If the prefetch has failed, the read will fail, too, and report the error.
-                prefetching = false;
-                onPrefetched.run();
+                if (--prefetching == 0) {
+                    onPrefetched.run();
+                }
             });
         } finally {
             region.release();
         }
-        return WAITING;
+    }
+
+    private int verifyIndexes(Segment segment) {
+        if (!isUnchanged(segment) || !IndexRebuild.mayStart(storage)) {
+            verified = null;
+            return 0;
+        }
+        if (!prefetched) {
+            prefetched = true;
+            segment.indexes().files().forEach(file -> prefetch(file, 0, Integer.MAX_VALUE));
+            return prefetching > 0 ? WAITING : 0;
+        }
+        verified = null;
+        boolean isIntact = segment.indexes().isIntact() && hasSnapshot(segment);
+        if (!isIntact) {
+            if (segment.indexes().isChecked()) {
+                LOGGER.warn("Partition {}: an index or the producer snapshot of {} is damaged", log.partition, segment);
+            }
+            rebuild = new IndexRebuild(storage, segment, onPrefetched);
+        }
+        return segment.indexes().sizeBytes();
+    }
+
+    /** Whether the producer snapshot at the start of a segment is valid, or cannot be rebuilt from earlier batches. */
+    private boolean hasSnapshot(Segment segment) {
+        return segment == log.segments.first() || storage.flushes.isSnapshotPending(segment.baseOffset())
+                || log.snapshots.isValid(segment.baseOffset());
     }
 
     private int verifySlice() {
@@ -110,8 +194,12 @@ final class ScrubJob {
         leftBytes -= sizeBytes;
         prefetched = false;
         if (complete) {
-            int number = log.segments.floor(requireVerification().segment().baseOffset());
-            nextOffset = log.segments.endOffset(number, Long.MAX_VALUE);
+            Segment segment = requireVerification().segment();
+            nextOffset = log.segments.endOffset(log.segments.floor(segment.baseOffset()), Long.MAX_VALUE);
+            verified = requireVerification().isFromStart() ? segment : null;
+            if (verified != null && segment.damage().clearance().onVerified()) {
+                storage.onReadable();
+            }
             verification = null;
         }
         return Math.max(0, sizeBytes);

@@ -9,6 +9,7 @@ import dev.seedlog.log.segment.DamagedRange;
 import dev.seedlog.log.segment.LogContext;
 import dev.seedlog.log.segment.Segment;
 import dev.seedlog.log.segment.SegmentList;
+import dev.seedlog.log.segment.SegmentSummary;
 import dev.seedlog.record.RecordBatch;
 import org.jspecify.annotations.Nullable;
 
@@ -16,6 +17,8 @@ import org.jspecify.annotations.Nullable;
  * Verifies the batches of a segment in slices, and adds each damaged range to the log's {@link DamagedRanges}. A range
  * reaches from the last valid batch to the next one. No checksum covers a batch's base offset and leader epoch. If they
  * contradict the batch before, either may be wrong, so the range contains both.
+ *
+ * <p>A gap without a reason is a hole if the next batch confirms the one after the gap. Otherwise that batch is wrong.
  */
 public final class SegmentVerification {
 
@@ -24,16 +27,24 @@ public final class SegmentVerification {
     private static final long UNKNOWN = -1;
 
     private final LogContext context;
+    private final LogView log;
     private final DamagedRanges damage;
     private final Segment segment;
     private final int sizeBytes;
+    private final boolean fromStart;
     private final long endOffset;
-    private final long maxEndOffset;
+    private long maxEndOffset;
     private final long tornFromOffset;
     private int maxEpoch = Integer.MAX_VALUE;
     /** The end of the valid batches so far, and their end before the last one. */
     private Boundary valid;
     private @Nullable Boundary validBeforeLast;
+    /** The base offset of the last valid batch, if there is a gap without a reason before it. */
+    private long offsetAfterGap = UNKNOWN;
+    /** The checksum of the offsets so far, and the one that all of them should have. */
+    private long offsetsChecksum;
+    private long expectedOffsetsChecksum = SegmentSummary.UNKNOWN;
+    private boolean checksEnd;
     @LateInit
     private String problem;
     private @Nullable BatchSearch search;
@@ -45,12 +56,16 @@ public final class SegmentVerification {
     private record Boundary(int position, long offset, int epoch) {
     }
 
-    private SegmentVerification(LogContext context, SegmentList segments, DamagedRanges damage, Segment segment,
-            int position, long lastSegmentEnd, long tornFromOffset) {
+    private SegmentVerification(LogContext context, LogView log, LogContents contents, Segment segment, int position,
+            long lastSegmentEnd, long tornFromOffset) {
+        SegmentList segments = contents.segments();
         this.context = context;
-        this.damage = damage;
+        this.log = log;
+        this.damage = contents.damage();
+        this.offsetsChecksum = position == 0 ? SegmentSummary.EMPTY : SegmentSummary.UNKNOWN;
         this.segment = segment;
         this.sizeBytes = segment.sizeBytes();
+        this.fromStart = position == 0;
         this.tornFromOffset = tornFromOffset;
         this.endOffset = segments.endOffset(segments.floor(segment.baseOffset()), lastSegmentEnd);
         this.maxEndOffset = segment != segments.active() && endOffset <= tornFromOffset ? endOffset
@@ -61,11 +76,14 @@ public final class SegmentVerification {
     /** Verifies a segment of a loaded log, from the batch before {@code offset} on. */
     static SegmentVerification from(LogState log, Segment segment, long offset) {
         int position = offset <= segment.baseOffset() ? 0 : segment.positionBefore(offset - 1);
-        SegmentVerification verification = new SegmentVerification(log.context, log.segments, log.damage, segment,
-                position, log.logEndOffset, Long.MAX_VALUE);
+        SegmentVerification verification = new SegmentVerification(log.context, log, log.contents(), segment, position,
+                log.logEndOffset, Long.MAX_VALUE);
         // The files may still have truncated batches, whose epochs are forgotten.
-        if (log.epochs.latestEpoch() >= 0 && !log.truncationDeferred) {
-            verification.maxEpoch = log.epochs.latestEpoch();
+        if (!log.truncationDeferred) {
+            verification.maxEpoch = log.epochs.latestEpoch() >= 0 ? log.epochs.latestEpoch() : Integer.MAX_VALUE;
+            verification.maxEndOffset = verification.endOffset;
+            verification.expectedOffsetsChecksum = segment.offsetsChecksum();
+            verification.checksEnd = true;
         }
         return verification;
     }
@@ -76,10 +94,9 @@ public final class SegmentVerification {
      * @param flushedEndOffset the log has at least the records below this offset
      * @param tornFromOffset invalid bytes from this offset on may be a torn write: the verification ends at them
      */
-    public static SegmentVerification inRecovery(LogContext context, LogContents contents, Segment segment,
-            long flushedEndOffset, long tornFromOffset) {
-        return new SegmentVerification(context, contents.segments(), contents.damage(), segment, 0, flushedEndOffset,
-                tornFromOffset);
+    public static SegmentVerification inRecovery(LogContext context, LogView log, LogContents contents,
+            Segment segment, long flushedEndOffset, long tornFromOffset) {
+        return new SegmentVerification(context, log, contents, segment, 0, flushedEndOffset, tornFromOffset);
     }
 
     /** Does a part of the work; true if it is complete. */
@@ -100,15 +117,66 @@ public final class SegmentVerification {
         long sliceEnd = (long) valid.position + SLICE_BYTES;
         BatchScan.Step step = scan.next();
         while (step == BatchScan.Step.BATCH && isValid(scan)) {
-            validBeforeLast = scan.position() == valid.position && valid.offset != UNKNOWN ? valid : null;
-            valid = new Boundary((int) scan.nextPosition(), scan.batch().nextOffset(),
-                    scan.batch().partitionLeaderEpoch());
+            if (!accept(scan)) {
+                return true;
+            }
             if (valid.position >= sliceEnd) {
                 return false;
             }
             step = scan.next();
         }
-        return step == BatchScan.Step.END || onInvalid(scan, step);
+        return step == BatchScan.Step.END ? end() : onInvalid(scan, step);
+    }
+
+    /** Moves past a valid batch; false if the verification ends at a gap before it, which a crash may have left. */
+    private boolean accept(BatchScan scan) {
+        confirmGap();
+        RecordBatch batch = scan.batch();
+        validBeforeLast = scan.position() == valid.position && valid.offset != UNKNOWN ? valid : null;
+        if (validBeforeLast != null && log.isLoss(knownEndOffset(), batch.baseOffset())) {
+            if (valid.offset >= tornFromOffset) {
+                return false;
+            }
+            offsetAfterGap = batch.baseOffset();
+        }
+        offsetsChecksum = SegmentSummary.offsetsChecksumAfter(offsetsChecksum, batch);
+        valid = new Boundary((int) scan.nextPosition(), batch.nextOffset(), batch.partitionLeaderEpoch());
+        return true;
+    }
+
+    /** The end of the valid batches so far, or of a known range after them. */
+    private long knownEndOffset() {
+        return Math.max(valid.offset, segment.damage().endOffsetBefore(valid.position));
+    }
+
+    /** Adds the hole before the last valid batch, if there is one. */
+    private void confirmGap() {
+        if (offsetAfterGap != UNKNOWN) {
+            Boundary before = requireNonNull(validBeforeLast);
+            damage.add(segment, new DamagedRange(before.offset, offsetAfterGap, before.position, before.position,
+                    "no batch has them"));
+            offsetAfterGap = UNKNOWN;
+        }
+    }
+
+    /** Checks the end of the segment; false if the last batch turns out to be wrong. */
+    private boolean end() {
+        if (offsetAfterGap != UNKNOWN && valid.offset > endOffset) {
+            problem = "offset " + offsetAfterGap + " is out of order";
+            offsetAfterGap = UNKNOWN;
+            valid = requireNonNull(validBeforeLast);
+            return !endRange(sizeBytes, Math.max(valid.offset, endOffset));
+        }
+        confirmGap();
+        if (checksEnd && valid.offset != UNKNOWN && segment.damage().skip(valid.position) == valid.position
+                && log.isLoss(knownEndOffset(), endOffset)) {
+            damage.addMissing(knownEndOffset(), endOffset, "the segment ends before them");
+        } else if (SegmentSummary.differ(offsetsChecksum, expectedOffsetsChecksum)
+                && segment.damage().ranges().isEmpty()
+                && segment.baseOffset() < endOffset) {
+            damage.addMissing(segment.baseOffset(), endOffset, "the segment has other offsets than it had");
+        }
+        return true;
     }
 
     private boolean isValid(BatchScan scan) {
@@ -118,7 +186,8 @@ public final class SegmentVerification {
     }
 
     private boolean isInBounds(RecordBatch batch) {
-        return batch.nextOffset() <= maxEndOffset && batch.partitionLeaderEpoch() <= maxEpoch;
+        return batch.nextOffset() <= maxEndOffset && batch.partitionLeaderEpoch() <= maxEpoch
+                && !log.hasWrongEpoch(batch);
     }
 
     /** Starts a damaged range at the scan's position; true if the verification ends instead. */
@@ -126,12 +195,18 @@ public final class SegmentVerification {
         if (valid.offset == UNKNOWN) {
             // Only the batch before the damage has its start offset.
             valid = new Boundary(0, segment.baseOffset(), -1);
+            offsetsChecksum = SegmentSummary.EMPTY;
             return false;
         }
-        if (valid.offset >= tornFromOffset) {
+        int position = (int) scan.position();
+        boolean contradictsLast = step == BatchScan.Step.BATCH && position == valid.position && validBeforeLast != null
+                && isInBounds(scan.batch()) && scan.isCrcValid();
+        if (contradictsLast && offsetAfterGap != UNKNOWN) {
+            offsetAfterGap = UNKNOWN;
+        } else if (valid.offset >= tornFromOffset && offsetAfterGap == UNKNOWN) {
             return true;
         }
-        int position = (int) scan.position();
+        confirmGap();
         if (position > valid.position) {
             valid = new Boundary(position, Math.max(valid.offset, segment.damage().endOffsetBefore(position)),
                     valid.epoch);
@@ -146,7 +221,6 @@ public final class SegmentVerification {
         if (scan.isCrcValid()) {
             problem = "offset " + scan.batch().baseOffset() + " or leader epoch " + scan.batch().partitionLeaderEpoch()
                     + " is out of order";
-            boolean contradictsLast = isInBounds(scan.batch()) && validBeforeLast != null;
             valid = contradictsLast ? requireNonNull(validBeforeLast) : valid;
         }
         corruptPosition = position;
@@ -199,8 +273,17 @@ public final class SegmentVerification {
     }
 
     private BatchScan scanFrom(long position) {
+        if (!segment.damage().ranges().isEmpty()) {
+            // The scan passes over batches, even if they are repaired before it ends.
+            offsetsChecksum = SegmentSummary.UNKNOWN;
+        }
         return context.scan().start(segment.file(), position, sizeBytes, BatchScan.SCAN_BYTES)
                 .skipping(segment.damage());
+    }
+
+    /** Whether it has read the segment from its first batch on. */
+    boolean isFromStart() {
+        return fromStart;
     }
 
     Segment segment() {

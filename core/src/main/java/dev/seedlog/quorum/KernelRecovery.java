@@ -3,9 +3,12 @@ package dev.seedlog.quorum;
 import dev.seedlog.env.ShardEnv;
 import dev.seedlog.log.PartitionLog;
 import dev.seedlog.log.directory.LogDirectory;
+import dev.seedlog.log.file.CorruptFileException;
 import dev.seedlog.raft.ControlHistory;
 import dev.seedlog.raft.ControlRecord;
+import dev.seedlog.raft.Endpoints;
 import dev.seedlog.raft.QuorumState;
+import dev.seedlog.raft.QuorumStateFile;
 import dev.seedlog.raft.RaftIdentity;
 import dev.seedlog.raft.RaftKernel;
 import dev.seedlog.raft.ReplicaKey;
@@ -15,9 +18,13 @@ import dev.seedlog.record.RecordReader;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Restores the Raft kernel of a replica from its log directory: voters, kraft.version, epoch and vote. */
 final class KernelRecovery {
+
+    private static final Logger LOG = LoggerFactory.getLogger(KernelRecovery.class);
 
     private final ShardEnv env;
     private final LogDirectory directory;
@@ -36,7 +43,31 @@ final class KernelRecovery {
         this.recordReader = recordReader;
         this.snapshots = snapshots;
         this.log = log;
-        this.persisted = QuorumStateStore.read(env.disk(), log.directory());
+        this.persisted = readState();
+    }
+
+    /**
+     * Reads epoch and vote. A node that is no controller has never voted, so it needs neither.
+     *
+     * @throws CorruptFileException if the file is corrupt, or the log has an epoch that this replica never knew
+     */
+    private QuorumState readState() {
+        QuorumState state;
+        try {
+            state = QuorumStateStore.read(env.disk(), log.directory());
+        } catch (CorruptFileException e) {
+            if (!settings.endpoints().equals(Endpoints.NONE)) {
+                throw e;
+            }
+            LOG.warn("{}; it is ignored, because this node is no controller", e.getMessage());
+            return QuorumState.INITIAL;
+        }
+        int lastEpoch = log.leaderEpochs().latestEpoch();
+        if (!state.equals(QuorumState.INITIAL) && lastEpoch > state.epoch()) {
+            throw new CorruptFileException(log.directory(), "its last batch has the epoch " + lastEpoch + ", but "
+                    + QuorumStateFile.NAME + " has " + state.epoch());
+        }
+        return state;
     }
 
     /** The voter sets and kraft.versions in the latest snapshot and the log after it. */

@@ -12,6 +12,7 @@ import dev.seedlog.env.DiskException;
 import dev.seedlog.env.ShardEnv;
 import dev.seedlog.log.directory.DirectoryIdentity;
 import dev.seedlog.log.directory.LogDirectory;
+import dev.seedlog.log.file.CorruptFileException;
 import dev.seedlog.log.file.FileReplacement;
 import dev.seedlog.metadata.BootstrapRecords;
 import dev.seedlog.metadata.MetadataRecord;
@@ -139,7 +140,7 @@ public final class MetadataBootstrap {
         try {
             String path = directory.path() + "/" + FILE;
             if (env.disk().exists(path)) {
-                records = new SnapshotReader(env.disk(), recordReader).read(path, 0).records();
+                records = read(path);
                 if (initial != null && initial.voters().size() > 0 && lacksVoters()) {
                     format(initial);
                 } else {
@@ -156,6 +157,19 @@ public final class MetadataBootstrap {
             onFailure.accept(directory.health().fail("formatting", e).getMessage());
         } catch (RuntimeException e) {
             onFailure.accept("the metadata directory cannot be used: " + e.getMessage());
+        }
+    }
+
+    /** Only an empty log needs the records, so a used one outlives their damage. */
+    private List<MetadataRecord> read(String path) {
+        try {
+            return new SnapshotReader(env.disk(), recordReader).read(path, 0).records();
+        } catch (CorruptFileException e) {
+            if (isUnused(env.disk(), directory.path())) {
+                throw e;
+            }
+            LOG.warn("{}; it is ignored, because the metadata log has begun", e.getMessage());
+            return BootstrapRecords.withoutCheckpoint();
         }
     }
 

@@ -86,6 +86,11 @@ final class MetadataLogReader {
                 throw new CorruptFileException(log.directory(), "the batch at offset " + next + " has the base offset "
                         + cursor.batch().baseOffset());
             }
+            int epoch = log.certainEpochOf(cursor.batch().lastOffset());
+            if (epoch >= 0 && epoch != cursor.batch().partitionLeaderEpoch()) {
+                throw new CorruptFileException(log.directory(), "the batch at offset " + next + " has the epoch "
+                        + cursor.batch().partitionLeaderEpoch() + " instead of " + epoch);
+            }
             next = cursor.batch().nextOffset();
             visitor.onBatch(cursor.batch());
         }

@@ -116,7 +116,7 @@ final class MetadataRepair {
             if ((MetadataCopy.hasRecords(entry.name()) || entry.name().equals(CommitMark.FILE)) && !isEmpty(file)) {
                 env.disk().rename(file, file + ending);
                 kept = true;
-            } else if (!entry.directory() && isDerived(entry.name())) {
+            } else if (!entry.directory() && (MetadataCopy.hasRecords(entry.name()) || isDerived(entry.name()))) {
                 env.disk().delete(file);
             }
         }

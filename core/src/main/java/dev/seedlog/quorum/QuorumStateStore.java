@@ -5,16 +5,22 @@ import static java.util.Objects.requireNonNull;
 import dev.seedlog.base.json.JsonException;
 import dev.seedlog.env.Disk;
 import dev.seedlog.env.DiskException;
+import dev.seedlog.log.file.CheckpointText;
 import dev.seedlog.log.file.CorruptFileException;
 import dev.seedlog.log.file.FileReplacement;
 import dev.seedlog.log.file.SmallFiles;
 import dev.seedlog.raft.QuorumState;
 import dev.seedlog.raft.QuorumStateFile;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
-/** Writes the file {@code quorum-state}. One write is in flight at a time; only the latest pending one follows. */
+/**
+ * Writes the file {@code quorum-state}. One write is in flight at a time; only the latest pending one follows. A second
+ * line has the checksum of the first one. Kafka reads only the first line, and writes no other.
+ */
 final class QuorumStateStore {
 
     private record Content(long generation, byte[] bytes) {
@@ -46,6 +52,10 @@ final class QuorumStateStore {
     static QuorumState read(Disk disk, String directory) {
         String path = directory + "/" + QuorumStateFile.NAME;
         byte[] bytes = SmallFiles.read(disk, path, QuorumStateFile.MAX_SIZE_BYTES);
+        String[] lines = bytes == null ? new String[0] : new String(bytes, StandardCharsets.UTF_8).split("\n", 2);
+        if (lines.length == 2 && !lines[1].isBlank() && !lines[1].equals(checksumLine(lines[0]))) {
+            throw new CorruptFileException(path, "its checksum is wrong");
+        }
         try {
             return bytes == null ? QuorumState.INITIAL : QuorumStateFile.read(bytes);
         } catch (JsonException e) {
@@ -53,8 +63,13 @@ final class QuorumStateStore {
         }
     }
 
+    private static String checksumLine(String state) {
+        return "#crc32c " + CheckpointText.checksumOf(List.of(state)) + "\n";
+    }
+
     void write(long generation, byte[] bytes) {
-        waiting = new Content(generation, bytes);
+        String state = new String(bytes, StandardCharsets.UTF_8);
+        waiting = new Content(generation, (state + "\n" + checksumLine(state)).getBytes(StandardCharsets.UTF_8));
         if (writing == null) {
             writeNext();
         }

@@ -13,6 +13,7 @@ import dev.seedlog.env.ShardEnv;
 import dev.seedlog.env.Timer;
 import dev.seedlog.log.PartitionLog;
 import dev.seedlog.log.directory.LogDirectory;
+import dev.seedlog.log.directory.MetaProperties;
 import dev.seedlog.log.file.CorruptFileException;
 import dev.seedlog.log.file.LogDirectoryOffline;
 import dev.seedlog.metadata.MetadataReplayException;
@@ -188,7 +189,7 @@ public final class RaftDriver implements PartitionLog.Listener, RaftEffects.Driv
         }
         if (found.path().endsWith(QuorumStateFile.NAME)) {
             // No other replica knows this one's vote.
-            fail(String.valueOf(found.getMessage()));
+            fail(found.getMessage() + ". This controller cannot know how it has voted; " + MetaProperties.ADVICE);
         } else if (!MetadataRepair.hasSource(settings, controls.lastVoters(), state == State.RUNNING)) {
             fail(MetadataRepair.withoutOtherVoter(String.valueOf(found.getMessage())));
         } else if (onShutdown != null) {

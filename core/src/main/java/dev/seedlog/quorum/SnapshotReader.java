@@ -137,7 +137,7 @@ final class SnapshotReader {
 
     /** The first position from {@code from} on where a batch with this base offset may begin; -1 if there is none. */
     long findOffset(String path, long from, long baseOffset) {
-        DiskFile file = disk.open(path, OpenMode.READ);
+        DiskFile file = open(disk, path);
         try {
             UnsafeBuffer window = new UnsafeBuffer(new byte[(int) Math.min(file.size(), WINDOW_BYTES)]);
             long position = from;
@@ -162,7 +162,7 @@ final class SnapshotReader {
      * @throws CorruptFileException at the first batch that is corrupt or incomplete
      */
     void forEachBatch(String path, long from, BatchVisitor visitor) {
-        DiskFile file = disk.open(path, OpenMode.READ);
+        DiskFile file = open(disk, path);
         try {
             long size = file.size();
             UnsafeBuffer window = new UnsafeBuffer(new byte[(int) Math.min(size, WINDOW_BYTES)]);
@@ -180,6 +180,22 @@ final class SnapshotReader {
             throw new CorruptFileException(path, String.valueOf(e.getMessage()));
         } finally {
             file.close();
+        }
+    }
+
+    /**
+     * Opens a file that was listed before.
+     *
+     * @throws CorruptFileException if it was deleted since
+     */
+    static DiskFile open(Disk disk, String path) {
+        try {
+            return disk.open(path, OpenMode.READ);
+        } catch (DiskException e) {
+            if (e.kind() == DiskException.Kind.NOT_FOUND) {
+                throw new CorruptFileException(path, "it has vanished");
+            }
+            throw e;
         }
     }
 

@@ -102,7 +102,7 @@ final class SnapshotStore {
 
     /** A part of a complete snapshot. The caller owns the reference. */
     FileRegion region(SnapshotId id, long position, int maxBytes) {
-        DiskFile file = disk.open(path(id), OpenMode.READ);
+        DiskFile file = SnapshotReader.open(disk, path(id));
         try {
             return file.region(position, (int) Math.min(Math.max(1, maxBytes), sizeBytes(id) - position));
         } finally {
@@ -189,7 +189,7 @@ final class SnapshotStore {
         while (!sizes.isEmpty() && sizes.firstKey().endOffset() < offset) {
             SnapshotId oldest = sizes.firstKey();
             sizes.remove(oldest);
-            disk.delete(path(oldest));
+            SmallFiles.deleteIfExists(disk, path(oldest));
         }
     }
 

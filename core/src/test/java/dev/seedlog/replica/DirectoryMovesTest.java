@@ -188,11 +188,16 @@ class DirectoryMovesTest {
             Replica replica = replica(megabytes, megabytes);
             PartitionLog log = replica.log();
             log.updateConfig(LogConfig.DEFAULT.withCleanupPolicy(false, true));
+            log.allowGapsBelow(30);
+            world.turns(3);
             UnsafeBuffer batch = Batches.at(1_000).offset(30, 1).records(1, 10);
             log.appendAsFollower(batch, 0, batch.capacity());
             world.turn();
             log.truncateTo(20);
-            world.turns(10);
+            while (!log.isAppendable()) {
+                world.nowMs++;
+                world.turn();
+            }
             DirectoryMoves moves = moves();
             begin(moves, replica);
             turns(moves, 30);

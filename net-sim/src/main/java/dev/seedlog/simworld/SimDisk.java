@@ -186,6 +186,31 @@ public final class SimDisk {
     }
 
     /**
+     * Replaces bytes of a file by zeros, as a lost write does. This counts as an effect when a program reads them.
+     *
+     * @return repairs the bytes, unless they were overwritten
+     */
+    public Runnable zero(String path, long position, int length) {
+        note(Trace.Kind.DISK_FAULT, position, length);
+        report(length + " bytes of " + path + " from byte " + position + " on are zeros");
+        SimFile file = file(path);
+        file.damage(position, new byte[length]);
+        return mending(file, position);
+    }
+
+    /** Replaces the content of a file durably, as {@code cp} or {@code truncate} do. The file may be open. */
+    public void overwrite(String path, byte[] content) {
+        note(Trace.Kind.DISK_FAULT, -1, content.length);
+        report(path + " has " + content.length + " other bytes");
+        SimFile file = file(path);
+        file.mend();
+        usedBytes += content.length - file.size();
+        file.truncate(0);
+        file.write(0, new UnsafeBuffer(content), 0, content.length);
+        file.replaced();
+    }
+
+    /**
      * Misdirects an earlier write: its bytes are missing at their place, and have overwritten another place. This
      * counts as an effect when a program reads one of the places.
      *
@@ -228,7 +253,7 @@ public final class SimDisk {
         }
     }
 
-    /** Removes the name of a file, as a power failure may do if it was not flushed. The file must not be open. */
+    /** Removes the name of a file, as a power failure may do if it was not flushed. Descriptors stay valid. */
     public void lose(String path) {
         report("lost " + path);
         usedBytes -= file(path).size();

@@ -6,6 +6,7 @@ import dev.seedlog.base.BufferSlice;
 import dev.seedlog.base.FileRegion;
 import dev.seedlog.base.LateInit;
 import dev.seedlog.env.DiskException;
+import dev.seedlog.log.BatchSequence;
 import dev.seedlog.log.CompactableLog;
 import dev.seedlog.log.OngoingCompaction;
 import dev.seedlog.log.config.CleanerConfig;
@@ -65,7 +66,8 @@ final class LogCompaction implements OngoingCompaction {
     private State state = State.MAPPING;
     private int segmentNumber;
     private int position;
-    private boolean segmentBegun;
+    /** Checks the batches of the current segment; null before its first one. */
+    private @Nullable BatchSequence sequence;
     /** The batches at {@link #position} while they take several turns; otherwise null. */
     private @Nullable BatchCursor chunk;
     /** Whether the current batch of the chunk is not finished. */
@@ -132,8 +134,9 @@ final class LogCompaction implements OngoingCompaction {
             end(State.ABANDONED);
             throw e;
         } catch (CorruptFileException | BadBatchException e) {
-            if (warmSegment != null) {
-                log.suspect(warmSegment);
+            List<Segment> read = state == State.MAPPING ? segments : group;
+            if (segmentNumber < read.size()) {
+                log.suspect(read.get(segmentNumber));
             }
             failure = e;
             abandon();
@@ -147,17 +150,15 @@ final class LogCompaction implements OngoingCompaction {
             return true;
         }
         Segment segment = segments.get(segmentNumber);
-        if (!segmentBegun) {
-            segmentBegun = true;
-            position = segment.offsetIndex().lookup(range.firstDirtyOffset());
-            // Reading begins at the first dirty offset, so markers before it do not end anything here.
+        if (sequence == null) {
+            begin(segment);
+            // Mapping begins at the first dirty offset, so markers before it do not end anything here.
             long from = Math.max(segment.baseOffset(), range.firstDirtyOffset());
             transactions.add(log.abortedTransactions(from, endOf(segmentNumber)));
         }
         if (position == segment.sizeBytes()) {
             mappedEndOffset = Math.max(mappedEndOffset, endOf(segmentNumber));
-            segmentNumber++;
-            segmentBegun = false;
+            end(segment);
             return true;
         }
         if (!loadChunk(segment)) {
@@ -170,6 +171,19 @@ final class LogCompaction implements OngoingCompaction {
             work += mapSlice(requireChunk().batch());
         }
         return true;
+    }
+
+    private void begin(Segment segment) {
+        sequence = log.sequenceOf(segment);
+        position = 0;
+    }
+
+    private void end(Segment segment) {
+        // The active segment is never compacted, so another one follows.
+        long endOffset = log.segments().get(log.segmentNumberOf(segment.baseOffset()) + 1).baseOffset();
+        requireNonNull(sequence).checkEnd(endOffset);
+        sequence = null;
+        segmentNumber++;
     }
 
     /** Returns false if the next batches have to be prefetched first. */
@@ -190,6 +204,7 @@ final class LogCompaction implements OngoingCompaction {
             if (!chunk.batch().isCrcValid()) {
                 throw new CorruptFileException(segment.file().path(), "the checksum of " + chunk.batch() + " is wrong");
             }
+            requireNonNull(sequence).check(chunk.batch());
             return true;
         }
         if (chunk.position() == 0) {
@@ -229,6 +244,9 @@ final class LogCompaction implements OngoingCompaction {
 
     /** Adds the next keys of a batch to the map, and returns the work for that. A full map ends the mapping. */
     private long mapSlice(RecordBatch batch) {
+        if (batch.nextOffset() <= range.firstDirtyOffset()) {
+            return batch.sizeBytes();
+        }
         if (!isInBatch && (transactions.isDiscarded(batch) || batch.isControl())) {
             mappedEndOffset = Math.max(mappedEndOffset, batch.nextOffset());
             return 0;
@@ -272,14 +290,14 @@ final class LogCompaction implements OngoingCompaction {
         for (int number = 0; number < segments.size(); number++) {
             Segment segment = segments.get(number);
             bytes += segment.sizeBytes();
-            indexBytes += segment.indexSizeBytes();
+            indexBytes += segment.indexes().sizeBytes();
             List<Segment> last = all.isEmpty() ? null : all.get(all.size() - 1);
             if (last == null || bytes > log.config().segmentBytes() || indexBytes > log.config().segmentIndexBytes()
                     || endOf(number) - 1 - last.get(0).baseOffset() > Integer.MAX_VALUE) {
                 last = new ArrayList<>();
                 all.add(last);
                 bytes = segment.sizeBytes();
-                indexBytes = segment.indexSizeBytes();
+                indexBytes = segment.indexes().sizeBytes();
             }
             last.add(segment);
         }
@@ -289,7 +307,7 @@ final class LogCompaction implements OngoingCompaction {
     private void beginGroup() {
         group = groups.remove(0);
         segmentNumber = 0;
-        segmentBegun = false;
+        sequence = null;
         output = new CleanedSegment(Segment.createCleaned(log.context(), log.directory(), group.get(0).baseOffset(),
                 log.config()), log.config().indexIntervalBytes());
     }
@@ -305,16 +323,14 @@ final class LogCompaction implements OngoingCompaction {
             return false;
         }
         Segment segment = group.get(segmentNumber);
-        if (!segmentBegun) {
-            segmentBegun = true;
-            position = 0;
+        if (sequence == null) {
+            begin(segment);
             long end = segmentNumber + 1 < group.size() ? group.get(segmentNumber + 1).baseOffset()
                     : groups.isEmpty() ? range.endOffset() : groups.get(0).get(0).baseOffset();
             transactions.add(log.abortedTransactions(segment.baseOffset(), end));
         }
         if (position == segment.sizeBytes()) {
-            segmentNumber++;
-            segmentBegun = false;
+            end(segment);
             return true;
         }
         if (!loadChunk(segment)) {

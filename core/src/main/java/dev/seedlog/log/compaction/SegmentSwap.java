@@ -66,9 +66,9 @@ final class SegmentSwap {
     void begin(boolean first) {
         List<DiskFile> files = new ArrayList<>(4);
         files.add(cleaned.file());
-        cleaned.addIndexFiles(files);
+        files.addAll(cleaned.indexes().files());
         flushing = files.size() + (first ? 3 : 2);
-        log.unlistMerged(replaced, this::onOperation);
+        log.prepareReplacement(replaced, endOffset, this::onOperation);
         for (DiskFile file : files) {
             file.flush((generation, end, failure) -> onOperation(failure));
         }
@@ -105,7 +105,7 @@ final class SegmentSwap {
         }
         switch (state) {
             case FLUSHING -> {
-                cleaned.renameIndexes(LogFileNames.SWAP);
+                cleaned.indexes().rename(LogFileNames.SWAP);
                 cleaned.renameLog(LogFileNames.SWAP);
                 flushDirectory(State.COMMITTING);
             }
@@ -125,7 +125,7 @@ final class SegmentSwap {
             }
             case NAMING_BATCHES -> {
                 if (isInPlace()) {
-                    cleaned.renameIndexes("");
+                    cleaned.indexes().rename("");
                 }
                 flushDirectory(State.NAMING_INDEXES);
             }

@@ -24,7 +24,11 @@ public record DirectoryIdentity(@Nullable String clusterId, int nodeId, @Nullabl
     public static @Nullable MetaProperties read(Disk disk, String directory) {
         String path = directory + "/" + LogFileNames.META_PROPERTIES;
         byte[] bytes = SmallFiles.read(disk, path);
-        return bytes == null ? null : MetaProperties.decode(path, bytes);
+        try {
+            return bytes == null ? null : MetaProperties.decode(path, bytes);
+        } catch (CorruptFileException e) {
+            throw new CorruptFileException(path, e.problem() + "; " + MetaProperties.ADVICE);
+        }
     }
 
     /**
@@ -39,11 +43,11 @@ public record DirectoryIdentity(@Nullable String clusterId, int nodeId, @Nullabl
         }
         if (found.clusterId() != null && !found.clusterId().equals(clusterId)) {
             throw new IllegalStateException("log directory " + directory + " belongs to cluster " + found.clusterId()
-                    + ", but this node is of cluster " + clusterId);
+                    + ", but this node is of cluster " + clusterId + "; " + MetaProperties.ADVICE);
         }
         if (found.nodeId() >= 0 && found.nodeId() != nodeId) {
             throw new IllegalStateException("log directory " + directory + " belongs to node " + found.nodeId()
-                    + ", but this is node " + nodeId);
+                    + ", but this is node " + nodeId + "; " + MetaProperties.ADVICE);
         }
         return new MetaProperties(clusterId, nodeId,
                 found.directoryId() == null ? newDirectoryId : found.directoryId());

@@ -7,6 +7,7 @@ import dev.seedlog.env.DiskException;
 import dev.seedlog.log.LogKind;
 import dev.seedlog.log.PartitionLog;
 import dev.seedlog.log.file.CheckpointFile;
+import dev.seedlog.log.file.CheckpointText;
 import dev.seedlog.log.file.CleanerCheckpoints;
 import dev.seedlog.log.file.CorruptFileException;
 import dev.seedlog.log.file.LogFileNames;
@@ -49,6 +50,11 @@ final class DirectoryOffsets {
     private final SortedSet<TopicPartition> startsWritten = new TreeSet<>();
     /** Logs that are not loaded yet and have no known start. The checkpoint must not have a start of 0 for them. */
     private final SortedSet<TopicPartition> startsUnknown = new TreeSet<>();
+    /** Logs that Kafka has used last, until they are loaded. Meanwhile the recovery points get no checksum either. */
+    private final SortedSet<TopicPartition> usedByKafka = new TreeSet<>();
+    /** The checkpoints that were found without a checksum. */
+    private final Set<String> withoutChecksum = new TreeSet<>();
+    private boolean wasUsedByKafka;
     /** A hash of the high watermarks that were last written. */
     private long writtenWatermarks;
     private boolean watermarksReported = true;
@@ -63,15 +69,12 @@ final class DirectoryOffsets {
     DirectoryOffsets(Disk disk, String directory) {
         this.disk = disk;
         this.directory = directory;
-        this.recoveryPoints = file(LogFileNames.RECOVERY_POINTS, LogOffsets::recoveryPoint);
+        this.recoveryPoints = new CheckpointFile(disk, directory, LogFileNames.RECOVERY_POINTS, this::encodePoints);
         this.logStarts = new CheckpointFile(disk, directory, LogFileNames.LOG_STARTS, this::encodeStarts);
-        this.highWatermarks = file(LogFileNames.HIGH_WATERMARKS, LogOffsets::highWatermark);
+        this.highWatermarks = new CheckpointFile(disk, directory, LogFileNames.HIGH_WATERMARKS,
+                () -> OffsetCheckpoint.encode(offsets(LogOffsets::highWatermark)));
         this.cleaned = new CheckpointFile(disk, directory, LogFileNames.CLEANER_OFFSETS,
                 () -> OffsetCheckpoint.encode(compacted));
-    }
-
-    private CheckpointFile file(String name, ToLongFunction<LogOffsets> value) {
-        return new CheckpointFile(disk, directory, name, () -> OffsetCheckpoint.encode(offsets(value)));
     }
 
     /**
@@ -88,6 +91,8 @@ final class DirectoryOffsets {
         pointsAreLost = points == null;
         pointsAreThere = points != null && starts != null;
         compactionKnown = ours && cleanedUpTo != null;
+        wasUsedByKafka = !ours && points == null || withoutChecksum.contains(LogFileNames.RECOVERY_POINTS)
+                || withoutChecksum.contains(LogFileNames.HIGH_WATERMARKS);
         noteAll(points, pointsNoted);
         noteAll(starts, startsNoted);
         noteAll(watermarks, new TreeSet<>());
@@ -120,7 +125,11 @@ final class DirectoryOffsets {
             if (bytes.length == 0) {
                 throw new CorruptFileException(path, "it is empty");
             }
-            return OffsetCheckpoint.decode(path, bytes);
+            SortedMap<TopicPartition, Long> offsets = OffsetCheckpoint.decode(path, bytes);
+            if (!CheckpointText.hasChecksum(bytes)) {
+                withoutChecksum.add(name);
+            }
+            return offsets;
         } catch (CorruptFileException e) {
             LOGGER.warn("{}; it is ignored", e.getMessage());
             return null;
@@ -134,10 +143,11 @@ final class DirectoryOffsets {
 
     RecoveryHints hintsFor(TopicPartition partition, boolean clean, boolean machineWasBooted) {
         LogOffsets offsets = reported.getOrDefault(partition, new LogOffsets(0, 0, 0));
-        boolean known = compactionKnown || !LogKind.of(partition, directory).belongsToTopic();
+        boolean known = compactionKnown || !LogKind.of(partition, directory).mayBeCompacted();
         long compactedBelow = compacted.getOrDefault(partition, known ? 0 : RecoveryHints.NOT_KNOWN);
         return new RecoveryHints(offsets.recoveryPoint(), offsets.logStartOffset(), offsets.highWatermark(), clean,
-                isStartKnown(partition), compactedBelow, machineWasBooted, pointsAreThere);
+                isStartKnown(partition), compactedBelow, machineWasBooted, pointsAreThere,
+                usedByKafka.contains(partition));
     }
 
     /**
@@ -159,6 +169,9 @@ final class DirectoryOffsets {
         gone.addAll(compacted.keySet());
         gone.removeAll(present);
         gone.forEach(this::remove);
+        if (wasUsedByKafka) {
+            usedByKafka.addAll(present);
+        }
         for (TopicPartition partition : present) {
             if (!isStartKnown(partition)) {
                 startsUnknown.add(partition);
@@ -185,15 +198,21 @@ final class DirectoryOffsets {
     }
 
     void add(PartitionLog log) {
-        startsUnknown.remove(log.partition());
+        onKnown(log.partition());
         logs.put(log.partition(), log);
     }
 
     void report(TopicPartition partition, LogOffsets offsets) {
         watermarksReported = true;
-        startsUnknown.remove(partition);
+        onKnown(partition);
         LogOffsets before = reported.put(partition, offsets);
         watermarkLowered |= before != null && offsets.highWatermark() < before.highWatermark();
+    }
+
+    /** A log is loaded or removed, so the checkpoints no longer have to keep what is unknown about it. */
+    private void onKnown(TopicPartition partition) {
+        startsUnknown.remove(partition);
+        usedByKafka.remove(partition);
     }
 
     long cleanedUpTo(TopicPartition partition) {
@@ -209,13 +228,18 @@ final class DirectoryOffsets {
         watermarksReported = true;
         cleanedOutdated |= compacted.remove(partition) != null;
         startsWritten.remove(partition);
-        startsUnknown.remove(partition);
+        onKnown(partition);
         logs.remove(partition);
         watermarkLowered |= reported.remove(partition) != null;
     }
 
     SortedMap<TopicPartition, PartitionLog> logs() {
         return logs;
+    }
+
+    private byte[] encodePoints() {
+        SortedMap<TopicPartition, Long> points = offsets(LogOffsets::recoveryPoint);
+        return usedByKafka.isEmpty() ? OffsetCheckpoint.encode(points) : OffsetCheckpoint.encodeWithoutChecksum(points);
     }
 
     /** Encodes the log starts, without those that are unknown. */
@@ -292,7 +316,18 @@ final class DirectoryOffsets {
         all.onDone(null);
     }
 
-    void writeLogStarts(DiskDone done) {
+    /** Writes the log starts, and the checkpoints that change only on demand. So no damage stays in their files. */
+    void refresh(DiskDone done) {
+        All all = new All(done);
+        writeLogStarts(all.another());
+        watermarksReported = true;
+        if (compactionKnown || !compacted.isEmpty()) {
+            cleaned.write(all.another());
+        }
+        all.onDone(null);
+    }
+
+    private void writeLogStarts(DiskDone done) {
         startsWritten.addAll(reported.keySet());
         startsWritten.addAll(logs.keySet());
         startsWritten.removeAll(startsUnknown);

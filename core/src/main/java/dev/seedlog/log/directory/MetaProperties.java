@@ -18,6 +18,9 @@ import org.jspecify.annotations.Nullable;
  */
 public record MetaProperties(@Nullable String clusterId, int nodeId, @Nullable Uuid directoryId) {
 
+    /** The end of an error about a node that does not know who it is. */
+    public static final String ADVICE = "see specs/guides/repair.md, \"A damaged identity\"";
+
     private static final String VERSION = "version";
     private static final String CLUSTER_ID = "cluster.id";
     private static final String NODE_ID = "node.id";

@@ -35,7 +35,7 @@ final class PeriodicCheckpoints {
         this.recoveryPoints = new Checkpoint("recovery point checkpoint", intervals.recoveryPointsNanos(),
                 offsets::writeRecoveryPoints);
         // log.flush.start.offset.checkpoint.interval.ms
-        this.logStarts = new Checkpoint("log start checkpoint", intervals.logStartsNanos(), offsets::writeLogStarts);
+        this.logStarts = new Checkpoint("log start checkpoint", intervals.logStartsNanos(), offsets::refresh);
         // replica.high.watermark.checkpoint.interval.ms
         this.highWatermarks = new Checkpoint("high watermark checkpoint", intervals.highWatermarksNanos(), done -> {
             if (offsets.haveWatermarksMoved()) {

@@ -3,14 +3,19 @@ package dev.seedlog.log.file;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.zip.CRC32C;
 
 /**
  * The text format of Kafka's checkpoints: a line with the version 0, a line with the number of entries, and a line for
  * each entry, with fields separated by blanks. An empty file has no entries.
+ *
+ * <p>The last entry may be a checksum of the text before it: {@code #crc32c 0 1234}. Kafka reads it as a partition that
+ * does not exist, and drops it when it writes the file again.
  */
 public final class CheckpointText {
 
     private static final String VERSION = "0";
+    private static final String CHECKSUM = "#crc32c";
 
     private CheckpointText() {
     }
@@ -25,10 +30,29 @@ public final class CheckpointText {
         return text.toString().getBytes(StandardCharsets.UTF_8);
     }
 
+    /** Encodes a checkpoint whose entries have {@code fieldCount} fields, and adds its checksum. */
+    public static byte[] encodeWithChecksum(List<String> lines, int fieldCount) {
+        List<String> all = new ArrayList<>(lines);
+        all.add(CHECKSUM + " 0".repeat(fieldCount - 2) + " " + checksumOf(lines));
+        return encode(all);
+    }
+
+    /** Whether a checkpoint has a checksum. */
+    public static boolean hasChecksum(byte[] bytes) {
+        return new String(bytes, StandardCharsets.UTF_8).contains("\n" + CHECKSUM + " ");
+    }
+
+    /** The CRC32C of a checkpoint with these entries. */
+    public static long checksumOf(List<String> lines) {
+        CRC32C crc = new CRC32C();
+        crc.update(encode(lines));
+        return crc.getValue();
+    }
+
     /**
-     * Returns the fields of each entry.
+     * Returns the fields of each entry, without the checksum.
      *
-     * @throws CorruptFileException if the text has another version, number of entries or number of fields
+     * @throws CorruptFileException if the text has another version, number of entries, number of fields or checksum
      */
     public static List<String[]> decode(String path, byte[] bytes, int fieldCount) {
         List<String> lines = new ArrayList<>();
@@ -53,7 +77,12 @@ public final class CheckpointText {
             if (fields.length != fieldCount) {
                 throw new CorruptFileException(path, "malformed line '" + shown(lines.get(i)) + "'");
             }
-            entries.add(fields);
+            if (!fields[0].equals(CHECKSUM)) {
+                entries.add(fields);
+            } else if (i + 1 < lines.size()
+                    || number(path, fields[fieldCount - 1]) != checksumOf(lines.subList(2, i))) {
+                throw new CorruptFileException(path, "its checksum is wrong");
+            }
         }
         return entries;
     }

@@ -10,16 +10,28 @@ import java.util.TreeMap;
 /** The format of checkpoints with an offset for each partition. */
 public final class OffsetCheckpoint {
 
+    private static final int FIELDS = 3;
+
     private OffsetCheckpoint() {
     }
 
+    /** Encodes the offsets with a checksum. */
     public static byte[] encode(SortedMap<TopicPartition, Long> offsets) {
+        return CheckpointText.encodeWithChecksum(lines(offsets), FIELDS);
+    }
+
+    /** Encodes the offsets as Kafka does. */
+    public static byte[] encodeWithoutChecksum(SortedMap<TopicPartition, Long> offsets) {
+        return CheckpointText.encode(lines(offsets));
+    }
+
+    private static List<String> lines(SortedMap<TopicPartition, Long> offsets) {
         List<String> lines = new ArrayList<>(offsets.size());
         for (Map.Entry<TopicPartition, Long> entry : offsets.entrySet()) {
             TopicPartition partition = entry.getKey();
             lines.add(partition.topic() + " " + partition.partition() + " " + entry.getValue());
         }
-        return CheckpointText.encode(lines);
+        return lines;
     }
 
     /**
@@ -29,7 +41,7 @@ public final class OffsetCheckpoint {
      */
     public static SortedMap<TopicPartition, Long> decode(String path, byte[] bytes) {
         SortedMap<TopicPartition, Long> offsets = new TreeMap<>();
-        for (String[] fields : CheckpointText.decode(path, bytes, 3)) {
+        for (String[] fields : CheckpointText.decode(path, bytes, FIELDS)) {
             int partition = CheckpointText.smallNumber(path, fields[1]);
             long offset = CheckpointText.number(path, fields[2]);
             if (partition < 0 || offset < 0) {

@@ -2,11 +2,13 @@ package dev.seedlog.log.producer;
 
 import dev.seedlog.log.file.CorruptFileException;
 import dev.seedlog.log.file.SmallFiles;
+import dev.seedlog.log.segment.AbortedTransaction;
 import dev.seedlog.log.segment.BatchScan;
 import dev.seedlog.log.segment.BatchSearch;
 import dev.seedlog.log.segment.LogContext;
 import dev.seedlog.log.segment.Segment;
 import dev.seedlog.log.segment.SegmentList;
+import dev.seedlog.record.RecordBatch;
 import java.util.ArrayList;
 import java.util.List;
 import org.slf4j.Logger;
@@ -20,6 +22,8 @@ public final class ProducerReplay {
 
     private static final Logger LOGGER = LoggerFactory.getLogger(ProducerReplay.class);
     private static final int BATCHES_IN_SLICE = 2_000;
+    /** A batch that is read as a whole counts once more for each so many bytes. */
+    private static final int BYTES_OF_A_BATCH = 512;
     private static final int RECALLED_BYTES = 256 * 1024;
 
     private final LogContext context;
@@ -33,6 +37,22 @@ public final class ProducerReplay {
     private long position;
     private long nextOffset;
     private boolean located;
+    private Observer observer = new Observer() {
+    };
+
+    /** Receives what a replay finds. By default, it rebuilds the transaction indexes that recovery has reset. */
+    public interface Observer {
+        /** A valid batch is at this position of a segment. */
+        default void onBatch(Segment segment, RecordBatch batch, int position) {
+        }
+
+        /** A marker in this segment aborts a transaction. */
+        default void onAborted(Segment segment, AbortedTransaction aborted) {
+            if (segment.transactionsLost()) {
+                segment.noteAborted(aborted);
+            }
+        }
+    }
 
     /**
      * Loads the snapshot.
@@ -54,6 +74,12 @@ public final class ProducerReplay {
         if (producers.size() > 0) {
             recallBefore(nextOffset);
         }
+    }
+
+    /** Replaces the observer, and returns this replay. */
+    public ProducerReplay observedBy(Observer other) {
+        observer = other;
+        return this;
     }
 
     /**
@@ -84,10 +110,12 @@ public final class ProducerReplay {
         if (end <= segment.baseOffset()) {
             return;
         }
-        int from = segment.sizeBytes() <= bytes ? 0 : segment.offsetIndex().lookupBefore(end - 1, (int) bytes);
+        int from = segment.sizeBytes() <= bytes ? 0 : segment.positionBefore(end - 1, (int) bytes);
         BatchScan scan = context.scan().start(segment.file(), from, segment.sizeBytes(), BatchScan.SCAN_BYTES);
         while (nextReadable(segment, scan, end) && scan.batch().baseOffset() < end) {
-            producers.recall(scan.batch());
+            if (scan.batch().hasProducerId() && scan.isCrcValid()) {
+                producers.recall(scan.batch());
+            }
         }
     }
 
@@ -100,7 +128,7 @@ public final class ProducerReplay {
         LOGGER.warn("{}; a retry of this batch would not be detected",
                 corrupt(segment, scan, scan.problem()).getMessage());
         BatchSearch search = new BatchSearch(scan, segment, (int) scan.position());
-        int lastIndexed = segment.offsetIndex().lookup(end - 1);
+        int lastIndexed = segment.positionBefore(end - 1);
         while (!search.advance() && search.position() <= lastIndexed) {
             // This blocks the shard, so it ends one slice after the last indexed batch before the end.
         }
@@ -190,21 +218,20 @@ public final class ProducerReplay {
             if (step == BatchScan.Step.END || scan.batch().baseOffset() >= endOffset) {
                 break;
             }
+            // One bit makes a commit an abort, or a new batch a duplicate. Recovery has just checked reset segments.
+            boolean needsCheck = !segment.transactionsLost();
+            if (needsCheck && !scan.isCrcValid()) {
+                located = false;
+                throw corrupt(segment, scan, "the checksum is wrong");
+            }
             if (scan.batch().isControl()) {
-                if (!scan.isCrcValid()) {
-                    // One bit makes a commit an abort, and readers would skip committed records.
-                    throw corrupt(segment, scan, "the checksum of a transaction marker is wrong");
-                }
                 scan.loadRecords(EndTransactionMarkerReader.MAX_BYTES);
             }
-            producers.replay(scan.batch(), aborted -> {
-                if (segment.transactionsLost()) {
-                    segment.noteAborted(aborted);
-                }
-            });
+            observer.onBatch(segment, scan.batch(), (int) scan.position());
+            producers.replay(scan.batch(), aborted -> observer.onAborted(segment, aborted));
             position = scan.nextPosition();
             nextOffset = scan.batch().nextOffset();
-            left--;
+            left = Math.max(0, left - 1 - (needsCheck ? scan.batch().sizeBytes() / BYTES_OF_A_BATCH : 0));
         }
         return left;
     }

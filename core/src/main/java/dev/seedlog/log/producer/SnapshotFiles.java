@@ -1,6 +1,7 @@
 package dev.seedlog.log.producer;
 
 import dev.seedlog.env.Disk;
+import dev.seedlog.log.file.CorruptFileException;
 import dev.seedlog.log.file.LogFileNames;
 import dev.seedlog.log.file.SmallFiles;
 import dev.seedlog.log.segment.SegmentList;
@@ -41,6 +42,19 @@ public final class SnapshotFiles {
     /** Whether there is a snapshot at this offset. */
     public boolean contains(long offset) {
         return offsets.contains(offset);
+    }
+
+    /** Reads the snapshot at this offset, and returns whether it exists and has its checksum. */
+    public boolean isValid(long offset) {
+        try {
+            byte[] bytes = contains(offset) ? SmallFiles.read(disk, path(offset)) : null;
+            if (bytes != null) {
+                ProducerSnapshot.decode(path(offset), bytes);
+            }
+            return bytes != null;
+        } catch (CorruptFileException e) {
+            return false;
+        }
     }
 
     /** The latest snapshot up to {@code limit}, or {@link #NONE}. */

@@ -102,7 +102,7 @@ final class DamageRecovery {
             return false;
         }
         verified.add(segment);
-        verification = SegmentVerification.inRecovery(log.context, log.contents, segment,
+        verification = SegmentVerification.inRecovery(log.context, log, log.contents, segment,
                 Math.max(hints.recoveryPoint(), log.logEndOffset), tornFromOffset());
         return true;
     }
@@ -117,7 +117,8 @@ final class DamageRecovery {
             int number = log.segments.floor(marker.offset());
             if (marker.kind() == DamageMarker.Kind.MISSING && number >= 0 && number + 1 < log.segments.size()
                     && !hasBatchFrom(log.segments.get(number), marker.offset())) {
-                log.damage.addMissing(marker.offset(), log.segments.get(number + 1).baseOffset());
+                log.damage.addMissing(marker.offset(), log.segments.get(number + 1).baseOffset(),
+                        MissingSegments.PROBLEM);
             }
         }
     }

@@ -8,12 +8,15 @@ import dev.seedlog.log.LogContents;
 import dev.seedlog.log.LogKind;
 import dev.seedlog.log.LogLocation;
 import dev.seedlog.log.LogView;
+import dev.seedlog.log.Manifest;
 import dev.seedlog.log.RecoveredState;
 import dev.seedlog.log.config.LogConfig;
 import dev.seedlog.log.producer.SnapshotFiles;
 import dev.seedlog.log.segment.LogContext;
+import dev.seedlog.log.segment.Segment;
 import dev.seedlog.log.segment.SegmentList;
-import java.util.List;
+import dev.seedlog.log.segment.SegmentSummary;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A log as far as recovery knows it. The steps of one recovery fill it in, and it ends as a {@link RecoveredState},
@@ -32,7 +35,12 @@ final class LogDraft implements LogView {
     final SnapshotFiles snapshots;
     final DamagedRanges damage;
     Uuid topicId = Uuid.ZERO;
-    List<Long> listedSegments = List.of();
+    /** Null if it is lost, or older than Kafka's work. Then nothing is known about gaps and checksums. */
+    @Nullable Manifest manifest;
+    long epochsChecksum = Manifest.NO_CHECKSUM;
+    /** The leader epochs of the records below this offset have matched their checksum. */
+    long epochsCheckedBelow;
+    long gapsBelow = Long.MAX_VALUE;
     long logStartOffset;
     long compactedBelow;
     long highWatermark;
@@ -77,9 +85,25 @@ final class LogDraft implements LogView {
         return false;
     }
 
+    @Override
+    public long gapsBelow() {
+        return gapsBelow;
+    }
+
+    @Override
+    public int certainEpochOf(long offset) {
+        return offset < Math.max(gapsBelow, logStartOffset) || offset >= epochsCheckedBelow ? -1
+                : epochs.epochOf(offset);
+    }
+
+    /** The summary of a segment in the manifest; null if there is none. */
+    @Nullable SegmentSummary summaryOf(Segment segment) {
+        return manifest == null ? null : manifest.summaryOf(segment.baseOffset());
+    }
+
     RecoveredState toState(long recoveryPoint, RecoveredState.Unflushed unflushed) {
-        RecoveredState.Offsets offsets = new RecoveredState.Offsets(logStartOffset, compactedBelow, highWatermark,
-                recoveryPoint, logEndOffset);
-        return new RecoveredState(topicId, contents, listedSegments, offsets, unflushed);
+        RecoveredState.Offsets offsets = new RecoveredState.Offsets(logStartOffset, compactedBelow,
+                Math.min(gapsBelow, logEndOffset), highWatermark, recoveryPoint, logEndOffset);
+        return new RecoveredState(topicId, contents, manifest, epochsChecksum, offsets, unflushed);
     }
 }

@@ -1,7 +1,8 @@
 package dev.seedlog.log.recovery;
 
 import dev.seedlog.env.DirectoryEntry;
-import dev.seedlog.log.SegmentManifest;
+import dev.seedlog.log.LeaderEpochs;
+import dev.seedlog.log.Manifest;
 import dev.seedlog.log.file.LogFileNames;
 import dev.seedlog.log.file.PartitionMetadata;
 import dev.seedlog.log.segment.Segment;
@@ -45,10 +46,6 @@ final class LogListing {
             if (entry.name().equals(LogFileNames.CUT)) {
                 changes.onTruncationMarkerFound();
             }
-            if (entry.name().equals(LogFileNames.SEGMENTS)) {
-                log.listedSegments = SegmentManifest.read(log.context.disk(), log.directory);
-                log.listedSegments.forEach(missingSegments::expect);
-            }
             if (offset < 0 || entry.directory()) {
                 continue;
             }
@@ -60,6 +57,7 @@ final class LogListing {
         }
         missing.foundTruncationMarker(changes.isTruncationMarked());
         baseOffsets.sort(null);
+        readManifest(entries.stream().anyMatch(entry -> entry.name().equals(LogFileNames.SEGMENTS)));
         log.topicId = PartitionMetadata.read(log.context.disk(), log.context.probes(), log.directory);
         if (baseOffsets.isEmpty() || log.topicId.isZero()) {
             missing.foundEmptied();
@@ -68,14 +66,49 @@ final class LogListing {
         if (LeftoverFiles.deleteOrphanIndexes(log.context.disk(), log.directory, entries, baseOffsets)) {
             changes.onDirectoryChanged();
         }
-        // If the log start is unknown, records may be served again after their epochs were removed.
-        long epochsFrom = hints.startKnown() || baseOffsets.isEmpty() ? Long.MAX_VALUE : baseOffsets.get(0);
-        boolean clean = hints.wasClosed(log.snapshots) & log.epochs.load(log.context, log.directory, epochsFrom);
+        boolean clean = hints.wasClosed(log.snapshots) & loadEpochs();
         noteMissingBeginning();
         log.logStartOffset = hints.logStartOffset();
-        untrustedFrom = Math.min(clean ? Long.MAX_VALUE : hints.firstUntrusted(baseOffsets, log),
-                damage.readMarkers(entries, baseOffsets));
+        long rebuildFrom = damage.readMarkers(entries, baseOffsets);
+        // The epochs may have been rebuilt without the batches that an operator has restored since.
+        log.epochsCheckedBelow = Math.min(log.epochsCheckedBelow, rebuildFrom);
+        untrustedFrom = Math.min(clean ? Long.MAX_VALUE : hints.firstUntrusted(baseOffsets, log), rebuildFrom);
         trustsAll = clean && untrustedFrom == Long.MAX_VALUE;
+    }
+
+    /** A log has a manifest before it has a recovery point or a gap. Kafka does not keep it up to date. */
+    private void readManifest(boolean exists) {
+        if (hints.usedByKafka()) {
+            if (exists) {
+                log.context.disk().delete(log.directory + "/" + LogFileNames.SEGMENTS);
+                changes.onDirectoryChanged();
+            }
+        } else if (exists || hints.recoveryPoint() == 0) {
+            log.manifest = exists ? Manifest.read(log.context.disk(), log.directory) : Manifest.EMPTY;
+        }
+        if (log.manifest != null) {
+            log.gapsBelow = Math.max(log.manifest.gapsBelow(), hints.knownCompactedBelow());
+            log.manifest.segments().forEach(listed -> missingSegments.expect(listed.baseOffset()));
+        } else if (!log.kind.mayBeCompacted()) {
+            log.gapsBelow = 0;
+        }
+    }
+
+    /** Returns false if the leader epochs must be rebuilt from the batches. */
+    private boolean loadEpochs() {
+        Manifest manifest = log.manifest;
+        // A manifest that lacks a flushed segment is an old one, and so are the epochs that match it.
+        boolean isCurrent = manifest != null && baseOffsets.stream().skip(1)
+                .noneMatch(base -> base > manifest.lastBaseOffset() && base < hints.recoveryPoint());
+        // If the log start is unknown, records may be served again after their epochs were removed.
+        long from = hints.startKnown() || baseOffsets.isEmpty() ? Long.MAX_VALUE : baseOffsets.get(0);
+        if (!log.epochs.load(log.context, log.directory, from,
+                checksum -> manifest == null || isCurrent && checksum == manifest.epochsChecksum())) {
+            return false;
+        }
+        log.epochsChecksum = LeaderEpochs.checksum(log.epochs.entries());
+        log.epochsCheckedBelow = isCurrent ? hints.recoveryPoint() : 0;
+        return true;
     }
 
     /** Notes vanished first segments. If retention deleted them, the leader epochs begin at the remaining ones. */

@@ -4,6 +4,7 @@ import dev.seedlog.base.LateInit;
 import dev.seedlog.env.DirectoryEntry;
 import dev.seedlog.env.DiskException;
 import dev.seedlog.env.DiskFile;
+import dev.seedlog.log.LeaderEpochs;
 import dev.seedlog.log.LogLocation;
 import dev.seedlog.log.PartitionLog;
 import dev.seedlog.log.RecoveredState;
@@ -94,7 +95,7 @@ public final class LogRecovery {
         this.log = new LogDraft(location, config);
         this.hints = hints;
         this.missing = new MissingRecords(hints);
-        this.missingSegments = new MissingSegments(log, missing);
+        this.missingSegments = new MissingSegments(log, hints, missing);
         this.damage = new DamageRecovery(log, hints);
         this.changes = new RecoveryChanges(log);
         this.listing = new LogListing(log, hints, missing, missingSegments, damage, changes);
@@ -226,6 +227,9 @@ public final class LogRecovery {
             segments.replaceAllByEmpty();
         }
         log.logStartOffset = Math.max(log.logStartOffset, missingSegments.startOffset());
+        if (!hints.startKnown() && log.manifest != null) {
+            log.logStartOffset = Math.max(log.logStartOffset, Math.min(log.manifest.startOffset(), log.logEndOffset));
+        }
         log.highWatermark = Math.max(log.logStartOffset, Math.min(hints.highWatermark(), log.logEndOffset));
         log.compactedBelow = hints.maybeCompactedBelow(log);
         log.epochs.truncateFromEnd(log.logEndOffset);
@@ -259,6 +263,9 @@ public final class LogRecovery {
         }
         segments.onProducersReplayed();
         missingSegments.addHoleAtStart();
+        if (damage.hasMarkers()) {
+            log.epochsChecksum = LeaderEpochs.checksum(log.epochs.entries());
+        }
         loaded = location.open(result(), log.config, turnWrites, listener);
         state = State.FLUSHING;
         afterFlushing = State.READY;
@@ -277,6 +284,11 @@ public final class LogRecovery {
             // Restored batches may have corrected the epochs. Without the markers, no later start reads them again.
             flushing++;
             log.epochs.store(log.context, log.directory, this::onFlushed);
+        }
+        if ((changes.isTruncationMarked() || damage.hasMarkers()) && log.manifest != null) {
+            // The manifest must not describe segments that get other records from now on, or other epochs.
+            flushing++;
+            loaded.updateManifest(this::onFlushed);
         }
         if (changes.isDirectoryChanged()) {
             flushing++;

@@ -1,26 +1,36 @@
 package dev.seedlog.log.recovery;
 
-import dev.seedlog.log.SegmentManifest;
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.log.file.CorruptFileException;
 import dev.seedlog.log.segment.Segment;
+import dev.seedlog.log.segment.SegmentSummary;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.TreeSet;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds the segments that have vanished from a log. The log start offset or the {@link SegmentManifest} names them, and
- * so does a gap between two checked segments that neither a compaction nor a power failure explains.
+ * Finds the segments that have vanished from a log, or have lost batches. The log start offset or the {@link Manifest}
+ * shows them, and so does a gap between two segments that neither a compaction nor a power failure explains.
  */
 final class MissingSegments {
+
+    /** The problem of a hole between two segments. */
+    static final String PROBLEM = "their segments are missing or too short";
 
     private static final Logger LOGGER = LoggerFactory.getLogger(MissingSegments.class);
 
     private final LogDraft log;
     private final MissingRecords missing;
     private final TreeSet<Long> expected = new TreeSet<>();
+    private final List<Segment> unconfirmed = new ArrayList<>(0);
+    private final RecoveryHints hints;
     private long expectedStart = Long.MAX_VALUE;
 
-    MissingSegments(LogDraft log, MissingRecords missing) {
+    MissingSegments(LogDraft log, RecoveryHints hints, MissingRecords missing) {
+        this.hints = hints;
         this.log = log;
         this.missing = missing;
     }
@@ -28,6 +38,18 @@ final class MissingSegments {
     /** Notes that a segment should begin at this offset. */
     void expect(long baseOffset) {
         expected.add(baseOffset);
+    }
+
+    /** Notes a segment that has not matched a summary, so that its end must be compared with the next segment. */
+    void onUnconfirmed(Segment segment) {
+        if (log.kind.isRepairable()) {
+            unconfirmed.add(segment);
+        }
+    }
+
+    /** The offset below which a gap between two segments has a reason. */
+    long gapsBelow() {
+        return log.manifest != null ? log.gapsBelow : log.config.compacts() ? Long.MAX_VALUE : hints.gapsBelow();
     }
 
     /** Notes that the log should begin at this offset, before its first segment. Only a repair brings that back. */
@@ -45,7 +67,7 @@ final class MissingSegments {
         long firstOffset = log.segments.first().baseOffset();
         if (expectedStart < firstOffset) {
             log.segments.addFirst(Segment.missing(log.context, log.directory, expectedStart, log.config));
-            log.damage.addMissing(expectedStart, firstOffset);
+            log.damage.addMissing(expectedStart, firstOffset, PROBLEM);
         }
     }
 
@@ -55,6 +77,8 @@ final class MissingSegments {
      * @throws CorruptFileException if the log is a copy that lacks one
      */
     void check() {
+        unconfirmed.forEach(this::checkBatches);
+        unconfirmed.clear();
         long checkedUpTo = 0;
         for (Long base = expected.pollFirst(); base != null; base = expected.pollFirst()) {
             int before = log.segments.floor(base);
@@ -69,12 +93,33 @@ final class MissingSegments {
                 missing.vanished();
             } else if (!isLast && checkedUpTo > log.logStartOffset) {
                 long endBefore = log.segments.get(before).readNextOffset();
-                onHole(endBefore < 0 ? base : endBefore, checkedUpTo);
+                onHole(endBefore < 0 ? base : endBefore, checkedUpTo, PROBLEM);
             }
         }
     }
 
-    private void onHole(long startOffset, long endOffset) {
+    /** Compares a closed segment with the next one. Where gaps have a reason, only its summary shows a loss. */
+    private void checkBatches(Segment segment) {
+        int number = log.segments.floor(segment.baseOffset());
+        if (number < 0 || log.segments.get(number) != segment || segment == log.segments.active()
+                || !segment.damage().ranges().isEmpty()) {
+            return;
+        }
+        long nextBase = log.segments.get(number + 1).baseOffset();
+        SegmentSummary summary = log.summaryOf(segment);
+        if (nextBase <= log.logStartOffset) {
+            return;
+        }
+        if (segment.baseOffset() < log.gapsBelow && summary != null
+                && segment.baseOffset() < requireNonNull(log.manifest).lastBaseOffset()
+                && segment.contradicts(summary)) {
+            onHole(segment.baseOffset(), nextBase, "the segment has other batches than it had");
+        } else if (nextBase > gapsBelow() && segment.readNextOffset() >= 0) {
+            onHole(segment.readNextOffset(), nextBase, PROBLEM);
+        }
+    }
+
+    private void onHole(long startOffset, long endOffset, String problem) {
         if (startOffset >= endOffset) {
             return;
         }
@@ -83,6 +128,6 @@ final class MissingSegments {
         }
         log.context.probes().hit("log.recovery.hole");
         missing.vanished();
-        log.damage.addMissing(startOffset, endOffset);
+        log.damage.addMissing(startOffset, endOffset, problem);
     }
 }

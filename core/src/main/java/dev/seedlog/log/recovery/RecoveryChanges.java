@@ -41,13 +41,11 @@ final class RecoveryChanges {
     }
 
     void addIndexes(Segment segment) {
-        segment.addIndexFiles(files);
+        files.addAll(segment.indexes().files());
     }
 
     void removeIndexes(Segment segment) {
-        List<DiskFile> indexes = new ArrayList<>();
-        segment.addIndexFiles(indexes);
-        files.removeAll(indexes);
+        files.removeAll(segment.indexes().files());
     }
 
     void removeAllFiles() {

@@ -18,9 +18,10 @@ import java.util.List;
  * @param machineWasBooted whether the machine was rebooted since the log was open, so that unflushed records may be
  *     lost
  * @param pointsKnown whether the recovery points of the directory could be read
+ * @param usedByKafka whether Kafka has used the log last, so that only its own files are up to date
  */
 public record RecoveryHints(long recoveryPoint, long logStartOffset, long highWatermark, boolean clean,
-        boolean startKnown, long compactedBelow, boolean machineWasBooted, boolean pointsKnown) {
+        boolean startKnown, long compactedBelow, boolean machineWasBooted, boolean pointsKnown, boolean usedByKafka) {
 
     /** It is unknown whether the log was ever compacted, and up to which offset. */
     public static final long NOT_KNOWN = Long.MAX_VALUE;
@@ -28,7 +29,7 @@ public record RecoveryHints(long recoveryPoint, long logStartOffset, long highWa
     private static final long MAX_OFFSETS_LOST = Integer.MAX_VALUE / 2;
     /** Nothing is known, so recovery reads and checks the whole log. */
     public static final RecoveryHints UNKNOWN =
-            new RecoveryHints(0, 0, 0, false, false, NOT_KNOWN, false, false);
+            new RecoveryHints(0, 0, 0, false, false, NOT_KNOWN, false, false, true);
 
     /** The end of the records that a crash cannot remove, because they were committed or flushed. */
     long heldUpTo() {
@@ -90,6 +91,11 @@ public record RecoveryHints(long recoveryPoint, long logStartOffset, long highWa
             return compactedBelow;
         }
         return log.kind == LogKind.COPY || machineWasBooted ? log.logEndOffset : 0;
+    }
+
+    /** The end of the compacted part in the cleaner checkpoint; 0 if it is not known. */
+    long knownCompactedBelow() {
+        return compactedBelow == NOT_KNOWN ? 0 : compactedBelow;
     }
 
     /**

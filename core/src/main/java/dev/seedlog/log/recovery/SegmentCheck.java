@@ -7,9 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reads and checks all batches of a segment, and rebuilds its indexes and the leader epochs. It stops at the first
- * batch that is damaged or does not continue the previous one. Offsets may be missing between two valid batches. A
- * crash cannot remove a batch between two others, but compaction can, here or at the leader of the log. It works in
- * slices.
+ * batch that is damaged or does not continue the previous one. It works in slices.
  */
 final class SegmentCheck {
 
@@ -77,7 +75,7 @@ final class SegmentCheck {
     private @Nullable String problemOf(BatchScan scan) {
         RecordBatch batch = scan.batch();
         long base = batch.baseOffset();
-        if (base < expectedOffset) {
+        if (base < expectedOffset || log.isLoss(expectedOffset, base)) {
             return "offset " + base + " where " + expectedOffset + " was expected";
         }
         if (batch.lastOffset() - segment.baseOffset() > Integer.MAX_VALUE) {
@@ -85,6 +83,9 @@ final class SegmentCheck {
         }
         if (batch.partitionLeaderEpoch() < epoch) {
             return "leader epoch " + batch.partitionLeaderEpoch() + " after " + epoch;
+        }
+        if (log.hasWrongEpoch(batch)) {
+            return "leader epoch " + batch.partitionLeaderEpoch() + " at offset " + base;
         }
         return scan.isCrcValid() ? null : "the checksum is wrong";
     }

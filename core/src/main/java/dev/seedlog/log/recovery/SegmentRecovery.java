@@ -2,6 +2,7 @@ package dev.seedlog.log.recovery;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.seedlog.env.DiskFile;
 import dev.seedlog.log.LogKind;
 import dev.seedlog.log.file.CorruptFileException;
 import dev.seedlog.log.segment.Segment;
@@ -66,26 +67,40 @@ final class SegmentRecovery {
             int number = log.segments.size();
             Segment segment = Segment.open(log.context, log.directory, baseOffsets.get(number), log.config);
             log.segments.add(segment);
-            if (baseOffsets.get(number) >= listing.untrustedFrom() || log.context.faults().at("log.indexes.lost")
-                    || !segment.openIndexes()) {
+            boolean isTrusted = baseOffsets.get(number) < listing.untrustedFrom()
+                    && !log.context.faults().at("log.indexes.lost") && segment.openIndexes(log.summaryOf(segment));
+            if (!isTrusted) {
                 distrusted.add(segment);
                 if (number + 1 < baseOffsets.size() && baseOffsets.get(number + 1) <= hints.recoveryPoint()) {
                     log.context.probes().hit("log.indexes.rebuilt");
-                    segment.makeIndexesAside();
+                    segment.use(segment.newIndexesAside(log.config));
                     indexedAside.add(segment);
                 }
+            }
+            if (!isTrusted || log.manifest != null && !segment.indexes().isChecked()) {
+                missingSegments.onUnconfirmed(segment);
             }
         }
         if (log.segments.size() != baseOffsets.size()) {
             return false;
         }
         if (listing.trustsAll() && !baseOffsets.isEmpty() && !distrusted.contains(log.segments.active())) {
-            log.logEndOffset = log.segments.active().readNextOffset();
-            if (log.logEndOffset < 0) {
-                distrusted.add(log.segments.active());
-            }
+            readEndOffset();
         }
         return true;
+    }
+
+    /** Reads the log end after a clean shutdown. No checksum was checked, so it must be the checkpointed one. */
+    private void readEndOffset() {
+        Segment active = log.segments.active();
+        long maxTimestampMs = active.maxTimestampMs();
+        long endOffset = active.readNextOffset();
+        if (endOffset < 0 || hints.pointsKnown() && endOffset != hints.recoveryPoint()
+                || active.indexes().isChecked() && active.maxTimestampMs() != maxTimestampMs) {
+            distrusted.add(active);
+        } else {
+            log.logEndOffset = endOffset;
+        }
     }
 
     /** Does a part of the checks. */
@@ -162,7 +177,7 @@ final class SegmentRecovery {
 
     private SegmentCheck checkOf(Segment segment) {
         long expected = followsChecked(segment) ? checkedEndOffset : segment.baseOffset();
-        long gapsBelow = log.config.compacts() ? Long.MAX_VALUE : hints.gapsBelow();
+        long gapsBelow = missingSegments.gapsBelow();
         long startOffset = missingSegments.startOffset();
         if (segment == log.segments.first() && startOffset < expected
                 && (missing.isTruncationPending() || !hints.survivesCrash(startOffset))) {
@@ -171,7 +186,7 @@ final class SegmentRecovery {
         }
         if (segment.baseOffset() > Math.max(expected, gapsBelow) && hints.survivesCrash(segment.baseOffset() - 1)
                 && log.kind.isRepairable()) {
-            missingSegments.expect(expected);
+            // The gap is a hole, and the log continues after it.
             expected = segment.baseOffset();
         }
         boolean epochsUncertain = segment.baseOffset() >= listing.untrustedFrom();
@@ -279,15 +294,16 @@ final class SegmentRecovery {
     void onProducersReplayed() {
         for (Segment segment : distrusted) {
             segment.onTransactionsFound();
-            if (segment.transactions().file() != null && segment != log.segments.active()) {
-                changes.add(segment.transactions().file());
+            DiskFile index = segment.indexes().transactions().file();
+            if (index != null && segment != log.segments.active()) {
+                changes.add(index);
             }
         }
     }
 
     /** Puts the indexes that were written beside the old ones into their place. */
     void replaceIndexes() {
-        indexedAside.forEach(Segment::replaceIndexes);
+        indexedAside.forEach(segment -> segment.indexes().replaceOld());
         indexedAside.clear();
     }
 

@@ -1,7 +1,6 @@
 package dev.seedlog.log.segment;
 
 import dev.seedlog.base.LateInit;
-import dev.seedlog.env.DiskException;
 import dev.seedlog.env.DiskFile;
 import dev.seedlog.env.Faults;
 import dev.seedlog.record.RecordBatch;
@@ -162,12 +161,10 @@ public final class BatchScan {
         }
         windowAt = from;
         windowBytes = 0;
+        // A file that was cut while it was open has zeros there, which no check accepts.
         int read = file.read(from, window, 0, wanted);
-        if (read < count) {
-            throw new DiskException(DiskException.Kind.IO_ERROR, file.path(),
-                    "read " + read + " of " + count + " bytes at " + from, null);
-        }
-        windowBytes = read;
+        window.setMemory(read, wanted - read, (byte) 0);
+        windowBytes = wanted;
     }
 
     /** The current batch: its header, and the records that are loaded. */

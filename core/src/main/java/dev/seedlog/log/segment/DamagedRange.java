@@ -1,7 +1,7 @@
 package dev.seedlog.log.segment;
 
 /**
- * Records that a log should have and cannot read: damaged bytes in a segment, or a hole after its last batch.
+ * Records that a log should have and cannot read: damaged bytes in a segment, or a hole, which has no bytes.
  *
  * @param startOffset the end of the valid batches before it
  * @param endOffset the start of the valid batches after it, or the end of the log
@@ -11,7 +11,7 @@ package dev.seedlog.log.segment;
  */
 public record DamagedRange(long startOffset, long endOffset, int startPosition, int endPosition, String problem) {
 
-    /** Whether files are missing, as opposed to bytes being wrong. */
+    /** Whether batches are missing, as opposed to bytes being wrong. */
     public boolean isHole() {
         return startPosition == endPosition;
     }

@@ -3,7 +3,6 @@ package dev.seedlog.log.segment;
 import dev.seedlog.base.BufferSlice;
 import dev.seedlog.env.DiskFile;
 import dev.seedlog.env.OpenMode;
-import dev.seedlog.log.file.CorruptFileException;
 import java.nio.ByteOrder;
 import java.util.Arrays;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -35,6 +34,7 @@ final class IndexFile {
     private UnsafeBuffer newest = new UnsafeBuffer(new byte[0]);
     private int firstNewest;
     private int entries;
+    private long checksum;
 
     /** Creates an empty index. {@link #open()} reads an existing file. */
     IndexFile(LogContext context, String path, int entryBytes) {
@@ -88,6 +88,36 @@ final class IndexFile {
         return (entries - 1 - firstNewest) * entryBytes;
     }
 
+    /** The fields of the new entry are set. */
+    void onAppended() {
+        checksum += IndexChecksum.ofEntry(entries - 1, newest, newEntryAt(), entryBytes);
+    }
+
+    /** The checksum that the entries should have. */
+    long checksum() {
+        return checksum;
+    }
+
+    /** Sets the checksum that the entries of an opened file should have. */
+    void expect(long expectedChecksum) {
+        checksum = expectedChecksum;
+    }
+
+    /** Reads all entries, and returns whether they have their checksum and are all that the file has. */
+    boolean isIntact() {
+        boolean hasSize = !exists || context.disk().exists(path) && file().size() == (long) writtenEntries * entryBytes;
+        return hasSize && checksumFrom(0) == checksum;
+    }
+
+    private long checksumFrom(int first) {
+        long sum = first >= writtenEntries ? 0
+                : IndexChecksum.ofFile(file(), context.indexChunk(), entryBytes, first, writtenEntries, (b, at) -> {});
+        for (int entry = Math.max(first, writtenEntries); entry < entries; entry++) {
+            sum += IndexChecksum.ofEntry(entry, newest, (entry - firstNewest) * entryBytes, entryBytes);
+        }
+        return sum;
+    }
+
     private void keepNewerHalf() {
         int dropped = MAX_NEWEST / 2;
         newest.putBytes(0, newest, dropped * entryBytes, (MAX_NEWEST - dropped) * entryBytes);
@@ -106,10 +136,10 @@ final class IndexFile {
                 : load(entry).getInt(at, ByteOrder.BIG_ENDIAN);
     }
 
+    /** An entry that the file has lost consists of zeros, which no check of an entry accepts. */
     private UnsafeBuffer load(int entry) {
-        int read = file().read((long) entry * entryBytes, scratch, 0, entryBytes);
-        if (read != entryBytes) {
-            throw new CorruptFileException(path, "entry " + entry + " of " + entries + " is not there");
+        if (file().read((long) entry * entryBytes, scratch, 0, entryBytes) != entryBytes) {
+            scratch.setMemory(0, entryBytes, (byte) 0);
         }
         return scratch;
     }
@@ -119,6 +149,7 @@ final class IndexFile {
         if (kept >= entries) {
             return;
         }
+        checksum = kept == 0 ? 0 : checksum - checksumFrom(kept);
         if (kept < writtenEntries) {
             file().truncate((long) kept * entryBytes);
             writtenEntries = kept;
@@ -139,6 +170,7 @@ final class IndexFile {
         writtenEntries = 0;
         entries = 0;
         firstNewest = 0;
+        checksum = 0;
     }
 
     /** Writes the entries that are only in memory. Without entries, it creates an empty file. */

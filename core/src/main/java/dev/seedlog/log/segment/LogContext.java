@@ -14,15 +14,19 @@ import dev.seedlog.log.file.DirectoryHealth;
 import dev.seedlog.log.file.LogFileNames;
 import dev.seedlog.metric.MetricTimer;
 import java.util.List;
+import org.agrona.concurrent.UnsafeBuffer;
 
 /** The disk, clock, checkpoints and open files that all logs of a shard in one log directory share. */
 public final class LogContext {
+
+    private static final int INDEX_CHUNK_BYTES = 8 * 1_024;
 
     private final ShardEnv env;
     private final DirectoryHealth health;
     private final DirectoryCheckpoints checkpoints;
     private final RandomSource random;
     private final BatchScan scan;
+    private final UnsafeBuffer indexChunk = new UnsafeBuffer(new byte[INDEX_CHUNK_BYTES]);
     private final OpenLogFiles openFiles;
     private final PendingRolls rolls;
     private final SegmentBudget segments;
@@ -107,6 +111,11 @@ public final class LogContext {
 
     SegmentBudget segments() {
         return segments;
+    }
+
+    /** The buffer that all logs share to read many index entries. */
+    UnsafeBuffer indexChunk() {
+        return indexChunk;
     }
 
     OpenLogFiles openFiles() {

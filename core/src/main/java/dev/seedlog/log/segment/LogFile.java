@@ -22,7 +22,6 @@ final class LogFile extends OpenLogFiles.Entry implements DiskFile {
     private final OpenLogFiles openFiles;
     private String path;
     private @Nullable DiskFile open;
-    private OpenMode reopenMode = OpenMode.READ_WRITE;
     /** Truncations that were done through earlier descriptors. */
     private long earlierTruncations;
     private long changes;
@@ -45,9 +44,7 @@ final class LogFile extends OpenLogFiles.Entry implements DiskFile {
 
     /** A file that does not exist, and is created by its first use. */
     static LogFile missing(LogContext context, String path) {
-        LogFile file = new LogFile(context, path);
-        file.reopenMode = OpenMode.CREATE;
-        return file;
+        return new LogFile(context, path);
     }
 
     private void open(OpenMode mode) {
@@ -63,7 +60,8 @@ final class LogFile extends OpenLogFiles.Entry implements DiskFile {
         used = true;
         if (open == null) {
             context.probes().hit("log.file.reopened");
-            open(reopenMode);
+            // A file that was deleted meanwhile is empty then, and the next read finds that damage.
+            open(OpenMode.CREATE);
         }
         return requireNonNull(open);
     }
@@ -101,6 +99,13 @@ final class LogFile extends OpenLogFiles.Entry implements DiskFile {
         flushing = false;
         if (failure != null) {
             context.health().fail("flushing " + path, failure);
+        }
+    }
+
+    /** Another file has got the path. The next use opens that one. */
+    void onReplaced() {
+        if (open != null) {
+            closeForNow();
         }
     }
 

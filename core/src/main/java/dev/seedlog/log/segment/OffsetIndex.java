@@ -7,7 +7,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * The offset index of a segment: the last offsets and the positions of some batches. An entry has 8 bytes: the offset
  * minus the segment's base offset, and the position, as 32-bit numbers.
  */
-public final class OffsetIndex {
+final class OffsetIndex {
 
     static final int ENTRY_BYTES = 8;
     private static final int POSITION_AT = 4;
@@ -42,10 +42,11 @@ public final class OffsetIndex {
         int at = index.newEntryAt();
         buffer.putInt(at, (int) (lastOffset - baseOffset), ByteOrder.BIG_ENDIAN);
         buffer.putInt(at + POSITION_AT, position, ByteOrder.BIG_ENDIAN);
+        index.onAppended();
     }
 
     /** The position of the nearest known batch up to the one with {@code offset}; 0 if there is none. */
-    public int lookup(long offset) {
+    int lookup(long offset) {
         int slot = slotFor(offset);
         return slot < 0 ? 0 : position(slot);
     }
@@ -63,13 +64,14 @@ public final class OffsetIndex {
         return hasGap ? position(before + 1) : -1;
     }
 
-    /** The position of a known batch more than {@code bytes} before {@code offset}; 0 if there is none. */
-    public int lookupBefore(long offset, int bytes) {
-        return lookup(boundAt(lookup(offset) - bytes) - 1);
+    /** An upper bound of the offsets before {@code position}; {@link Long#MAX_VALUE} if it is unknown. */
+    long boundAt(int position) {
+        int slot = firstSlotFrom(position);
+        return slot == index.entries() ? Long.MAX_VALUE : offset(slot);
     }
 
-    /** An upper bound of the offsets before {@code position}; {@link Long#MAX_VALUE} if it is unknown. */
-    public long boundAt(int position) {
+    /** The first entry at this position or after it; the number of entries if there is none. */
+    int firstSlotFrom(int position) {
         int low = 0;
         int high = index.entries();
         while (low < high) {
@@ -80,7 +82,11 @@ public final class OffsetIndex {
                 high = middle;
             }
         }
-        return low == index.entries() ? Long.MAX_VALUE : baseOffset + relativeOffset(low);
+        return low;
+    }
+
+    long offset(int entry) {
+        return baseOffset + relativeOffset(entry);
     }
 
     /** The last offset in the index, or the base offset. */
@@ -104,7 +110,7 @@ public final class OffsetIndex {
     }
 
     /** The last entry up to this offset; -1 if there is none. Each step outside of the memory is a system call. */
-    private int slotFor(long offset) {
+    int slotFor(long offset) {
         int low = isInMemory(offset) ? index.firstInMemory() : 0;
         int high = index.entries() - 1;
         while (low <= high) {
@@ -122,7 +128,7 @@ public final class OffsetIndex {
         return index.intOf(entry, 0);
     }
 
-    private int position(int entry) {
+    int position(int entry) {
         return index.intOf(entry, POSITION_AT);
     }
 
@@ -139,24 +145,7 @@ public final class OffsetIndex {
         index.reset();
     }
 
-    void write() {
-        index.write();
-    }
-
-    void seal() {
-        index.seal();
-    }
-
-    LogFile file() {
-        return index.file();
-    }
-
-    /** The file was renamed. */
-    void renamed(String path) {
-        index.renamed(path);
-    }
-
-    void close() {
-        index.close();
+    IndexFile file() {
+        return index;
     }
 }

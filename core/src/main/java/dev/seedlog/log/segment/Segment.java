@@ -21,28 +21,21 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Segment {
 
-    private static final List<String> INDEXES =
-            List.of(LogFileNames.INDEX, LogFileNames.TIME_INDEX, LogFileNames.TXN_INDEX);
-    private static final String[] SUFFIXES = {
-        LogFileNames.LOG, LogFileNames.INDEX, LogFileNames.TIME_INDEX, LogFileNames.TXN_INDEX};
-
     private final LogContext context;
     private String directory;
     private final long baseOffset;
     private final LogFile file;
-    private final OffsetIndex offsetIndex;
-    private final TimeIndex timeIndex;
-    private final TransactionIndex transactionIndex;
+    private final IndexedSearch search;
     private final SegmentDamage damage = new SegmentDamage();
     private final long rollJitterMs;
-    /** The suffixes of the file of batches and of the indexes while a compaction replaces them; else empty. */
+    private SegmentIndexes indexes;
+    /** The suffix of the file of batches while a compaction replaces it; else empty. */
     private String logEnding;
-    private String indexEnding;
     private long createdMs;
     private int sizeBytes;
-    private long bytesSinceIndexEntry;
-    private long maxTimestampMs = RecordBatch.NO_TIMESTAMP;
-    private long maxTimestampOffset;
+    private long offsetsChecksum = SegmentSummary.EMPTY;
+    /** The summary from which the batches differ. The manifest keeps it until they are repaired or given up. */
+    private @Nullable SegmentSummary contradicted;
     private long firstBatchTimestampMs = RecordBatch.NO_TIMESTAMP;
     private boolean firstBatchTimestampKnown;
     private boolean transactionsLost;
@@ -54,18 +47,12 @@ public final class Segment {
         this.directory = directory;
         this.baseOffset = baseOffset;
         this.logEnding = ending;
-        this.indexEnding = ending;
-        this.file = mode == null ? LogFile.missing(context, path(LogFileNames.LOG))
-                : LogFile.open(context, path(LogFileNames.LOG), mode);
-        // Each index is limited to segment.index.bytes (log.index.size.max.bytes).
-        this.offsetIndex = new OffsetIndex(context, path(LogFileNames.INDEX), baseOffset,
-                config.segmentIndexBytes());
-        this.timeIndex = new TimeIndex(context, path(LogFileNames.TIME_INDEX), baseOffset,
-                config.segmentIndexBytes());
-        this.transactionIndex = new TransactionIndex(context, path(LogFileNames.TXN_INDEX), baseOffset);
+        this.file = mode == null ? LogFile.missing(context, path())
+                : LogFile.open(context, path(), mode);
+        this.indexes = new SegmentIndexes(context, directory, baseOffset, ending, config);
+        this.search = new IndexedSearch(this, context.scan());
         context.segments().addSegments(1);
         this.createdMs = context.clock().epochMillis();
-        this.maxTimestampOffset = baseOffset;
         // segment.jitter.ms (log.roll.jitter.ms, log.roll.jitter.hours) keeps partitions from rolling together.
         this.rollJitterMs = config.segmentJitterMs() <= 0 ? 0
                 : context.random().nextInt((int) Math.min(Integer.MAX_VALUE - 1,
@@ -101,9 +88,7 @@ public final class Segment {
         if (segment.file.size() > 0) {
             segment.file.truncate(0);
         }
-        for (String suffix : INDEXES) {
-            SmallFiles.deleteIfExists(context.disk(), segment.path(suffix));
-        }
+        segment.indexes.delete();
         return segment;
     }
 
@@ -117,62 +102,73 @@ public final class Segment {
         long size = segment.file.size();
         if (size > Integer.MAX_VALUE) {
             segment.close();
-            throw new CorruptFileException(segment.path(LogFileNames.LOG), size + " bytes are too many");
+            throw new CorruptFileException(segment.path(), size + " bytes are too many");
         }
         segment.sizeBytes = (int) size;
+        segment.offsetsChecksum = size == 0 ? SegmentSummary.EMPTY : SegmentSummary.UNKNOWN;
         return segment;
     }
 
-    /** Reads the indexes; false if one is missing or corrupt, so that all must be rebuilt. */
-    public boolean openIndexes() {
-        boolean transactions = context.disk().exists(path(LogFileNames.TXN_INDEX));
-        if (transactions && !transactionIndex.open()) {
+    /**
+     * Opens the indexes, and compares the segment with its summary if there is one.
+     *
+     * @return false if an index is missing, implausible or not the expected one, so that all must be rebuilt
+     */
+    public boolean openIndexes(@Nullable SegmentSummary summary) {
+        if (!indexes.open(sizeBytes)
+                || summary != null && (summary.sizeBytes() != sizeBytes || !indexes.check(summary))) {
             return false;
         }
-        if (!context.disk().exists(path(LogFileNames.INDEX))
-                || !context.disk().exists(path(LogFileNames.TIME_INDEX))) {
-            return false;
-        }
-        if (!offsetIndex.open(sizeBytes) || !timeIndex.open()) {
-            return false;
-        }
-        maxTimestampMs = timeIndex.lastTimestamp();
-        maxTimestampOffset = timeIndex.lastOffset();
+        offsetsChecksum = summary == null ? offsetsChecksum : summary.offsetsChecksum();
         return true;
     }
 
-    /**
-     * Rebuilds the indexes beside the existing ones, not in place: after a power failure, recovery would trust an index
-     * that is half written. {@link #replaceIndexes()} follows when they are durable.
-     */
-    public void makeIndexesAside() {
-        offsetIndex.close();
-        timeIndex.close();
-        transactionIndex.close();
-        indexEnding = LogFileNames.TEMPORARY;
-        indexesRenamed("");
+    /** The summary of the sealed segment; null while its indexes are not checked. */
+    public @Nullable SegmentSummary summary() {
+        return contradicted != null || !indexes.isChecked() ? contradicted
+                : indexes.summary(sizeBytes, offsetsChecksum);
     }
 
-    /** Replaces the indexes by the rebuilt ones. */
-    public void replaceIndexes() {
-        if (!context.disk().exists(path(LogFileNames.TXN_INDEX))) {
-            SmallFiles.deleteIfExists(context.disk(), LogFileNames.file(directory, baseOffset, LogFileNames.TXN_INDEX));
-        }
-        renameIndexes("");
+    /** Whether the batches are not those of a summary. If so, {@link #summary} returns that one from now on. */
+    public boolean contradicts(SegmentSummary summary) {
+        boolean differs = summary.sizeBytes() != sizeBytes
+                || SegmentSummary.differ(summary.offsetsChecksum(), offsetsChecksum);
+        contradicted = differs ? summary : null;
+        return differs;
+    }
+
+    /** The checksum that the offsets of the batches should have; see {@link SegmentSummary#offsetsChecksum}. */
+    public long offsetsChecksum() {
+        return offsetsChecksum;
+    }
+
+    /** Takes the batches as they are from now on, because some were removed, skipped or given up. */
+    public void forgetOffsets() {
+        offsetsChecksum = sizeBytes == 0 ? SegmentSummary.EMPTY : SegmentSummary.UNKNOWN;
+        contradicted = null;
+    }
+
+    /**
+     * Creates empty indexes beside the segment's own. Indexes are not rebuilt in place: after a power failure, recovery
+     * would trust one that is half written. {@link SegmentIndexes#replaceOld()} follows when they are durable.
+     */
+    public SegmentIndexes newIndexesAside(LogConfig config) {
+        SegmentIndexes aside = new SegmentIndexes(context, directory, baseOffset, LogFileNames.TEMPORARY, config);
+        aside.delete();
+        return aside;
+    }
+
+    /** Closes the indexes, and uses others from now on. */
+    public void use(SegmentIndexes rebuilt) {
+        indexes.close();
+        indexes = rebuilt;
     }
 
     /** Empties the indexes, to be rebuilt by {@link #noteBatch}. */
     public void resetIndexes() {
-        if (transactionIndex.file() == null && context.disk().exists(path(LogFileNames.TXN_INDEX))) {
-            transactionIndex.open();
-        }
-        offsetIndex.reset();
-        timeIndex.reset();
-        transactionIndex.reset();
+        indexes.reset();
         transactionsLost = true;
-        maxTimestampMs = RecordBatch.NO_TIMESTAMP;
-        maxTimestampOffset = baseOffset;
-        bytesSinceIndexEntry = 0;
+        offsetsChecksum = damage.ranges().isEmpty() ? SegmentSummary.EMPTY : SegmentSummary.UNKNOWN;
     }
 
     /**
@@ -200,23 +196,17 @@ public final class Segment {
 
     /** Adds the next batch, which is at {@code position}, to the indexes. */
     public void noteBatch(RecordBatch batch, int position, int indexIntervalBytes) {
-        long timestampMs = batch.maxTimestamp();
         if (position == 0) {
-            firstBatchTimestampMs = timestampMs;
+            firstBatchTimestampMs = batch.maxTimestamp();
             firstBatchTimestampKnown = true;
         }
-        noteTimestamp(batch);
-        if (bytesSinceIndexEntry > indexIntervalBytes) {
-            offsetIndex.append(batch.lastOffset(), position);
-            timeIndex.maybeAppend(maxTimestampMs, maxTimestampOffset);
-            bytesSinceIndexEntry = 0;
-        }
-        bytesSinceIndexEntry += batch.sizeBytes();
+        offsetsChecksum = SegmentSummary.offsetsChecksumAfter(offsetsChecksum, batch);
+        indexes.add(batch, position, indexIntervalBytes);
     }
 
     /** Adds an aborted transaction to the transaction index. */
     public void noteAborted(AbortedTransaction aborted) {
-        transactionIndex.append(aborted);
+        indexes.add(aborted);
     }
 
     /** Whether the transaction index must be rebuilt together with the producer state. */
@@ -242,7 +232,7 @@ public final class Segment {
                 && sizeBytes + queuedBytes > 0
                 || context.faults().at("log.roll")
                 || sizeBytes > 0 && waitedMs(timestampMs) > config.segmentMs() - rollJitterMs
-                || offsetIndex.isFull() || timeIndex.isFull();
+                || indexes.isFull();
     }
 
     /** Whether the shard has descriptors and heap for another segment of a log with so many. */
@@ -274,30 +264,7 @@ public final class Segment {
      * @throws CorruptFileException if it finds invalid bytes
      */
     public boolean locate(long offset, int from) {
-        if (locateLargeBatch(offset, from)) {
-            return true;
-        }
-        int start = Math.max(from, offsetIndex.lookup(offset));
-        BatchScan scan = scan(start, BatchScan.LOOKUP_BYTES);
-        while (true) {
-            BatchScan.Step step = scan.next();
-            if (step == BatchScan.Step.END) {
-                return false;
-            }
-            if (step == BatchScan.Step.INVALID) {
-                throw corrupt(scan);
-            }
-            if (scan.batch().lastOffset() >= offset) {
-                return true;
-            }
-        }
-    }
-
-    /** Large batches all have an index entry, so one header shows whether the entry is the batch with the offset. */
-    private boolean locateLargeBatch(long offset, int from) {
-        int position = offsetIndex.ceilingAfterGap(offset, BatchScan.LOOKUP_BYTES);
-        return position >= from && scan(position, BatchScan.LOOKUP_BYTES).nextHeader() == BatchScan.Step.BATCH
-                && context.scan().batch().baseOffset() <= offset && offset <= context.scan().batch().lastOffset();
+        return search.locate(offset, from);
     }
 
     /**
@@ -305,20 +272,17 @@ public final class Segment {
      * is none.
      */
     public boolean locateTimestamp(long timestampMs, long fromOffset) {
-        if (maxTimestampMs < timestampMs || !locate(Math.max(timeIndex.lookupBefore(timestampMs), fromOffset), 0)) {
-            return false;
-        }
-        BatchScan scan = context.scan();
-        while (scan.batch().maxTimestamp() < timestampMs) {
-            BatchScan.Step step = scan.next();
-            if (step == BatchScan.Step.INVALID) {
-                throw corrupt(scan);
-            }
-            if (step == BatchScan.Step.END) {
-                return false;
-            }
-        }
-        return true;
+        return maxTimestampMs() >= timestampMs && search.locateTimestamp(timestampMs, fromOffset);
+    }
+
+    /** An upper bound of the offsets before {@code position}; {@link Long#MAX_VALUE} if it is unknown. */
+    public long offsetBoundAt(int position) {
+        return search.offsetBoundAt(position);
+    }
+
+    /** Whether a search has met a wrong index entry since the last call. */
+    public boolean takeWrongEntry() {
+        return search.takeWrongEntry();
     }
 
     /** Starts the shard's scan at a position. It skips known damage. */
@@ -331,26 +295,29 @@ public final class Segment {
         return damage;
     }
 
-    /** The position at which a search for {@code offset} starts. */
+    /** The position at which a search for {@code offset} starts, if the index is right. It reads no batch. */
     public int positionBefore(long offset) {
-        return offsetIndex.lookup(offset);
+        int position = indexes.offsets().lookup(offset);
+        return position < 0 || position >= sizeBytes ? 0 : position;
     }
 
-    private CorruptFileException corrupt(BatchScan scan) {
-        return new CorruptFileException(path(LogFileNames.LOG), "at position " + scan.position() + ": "
-                + scan.problem());
+    /** The position of a batch that is more than {@code bytes} before {@code offset}; 0 if none is known. */
+    public int positionBefore(long offset, int bytes) {
+        search.moveBefore(indexes.offsets().boundAt(positionBefore(offset) - bytes) - 1, 0);
+        return (int) context.scan().position();
     }
 
     /** Reads the offset after the last batch from the file; -1 if the file does not end with a complete batch. */
     public long readNextOffset() {
         long next = baseOffset;
-        BatchScan scan = context.scan().start(file, offsetIndex.lastPosition(), sizeBytes, BatchScan.LOOKUP_BYTES);
+        BatchScan scan =
+                context.scan().start(file, indexes.offsets().lastPosition(), sizeBytes, BatchScan.LOOKUP_BYTES);
         while (true) {
             BatchScan.Step step = scan.next();
             if (step != BatchScan.Step.BATCH) {
                 return step == BatchScan.Step.END ? next : -1;
             }
-            noteTimestamp(scan.batch());
+            indexes.noteTimestamp(scan.batch());
             next = scan.batch().nextOffset();
         }
     }
@@ -370,53 +337,32 @@ public final class Segment {
 
     /** Truncates the file to {@code position}, which is the end of the batch before {@code endOffset}. */
     public void cutAt(int position, long endOffset) {
-        offsetIndex.truncateTo(endOffset);
-        timeIndex.truncateTo(endOffset);
-        transactionIndex.truncateTo(endOffset);
+        indexes.truncateTo(endOffset);
         file.truncate(position);
         damage.truncateTo(position, endOffset);
-        sizeBytes = position;
-        bytesSinceIndexEntry = 0;
-        maxTimestampMs = timeIndex.lastTimestamp();
-        maxTimestampOffset = timeIndex.lastOffset();
+        if (position < sizeBytes || contradicted != null) {
+            sizeBytes = position;
+            forgetOffsets();
+        }
         if (position == 0) {
             createdMs = context.clock().epochMillis();
             firstBatchTimestampKnown = false;
             firstBatchTimestampMs = RecordBatch.NO_TIMESTAMP;
         } else {
-            noteTimestampsBehind(timeIndex.lastOffset());
+            noteTimestampsBehind(indexes.maxTimestampOffset());
         }
     }
 
     private void noteTimestampsBehind(long offset) {
-        BatchScan scan = scan(offsetIndex.lookup(offset), BatchScan.LOOKUP_BYTES);
-        while (scan.next() == BatchScan.Step.BATCH) {
-            noteTimestamp(scan.batch());
-        }
-    }
-
-    /** Ignores batches that only have their header after a compaction: no record has their timestamp. */
-    private void noteTimestamp(RecordBatch batch) {
-        if (batch.maxTimestamp() > maxTimestampMs && batch.recordCount() > 0) {
-            maxTimestampMs = batch.maxTimestamp();
-            maxTimestampOffset = batch.lastOffset();
+        for (BatchScan.Step step = search.moveBefore(offset, 0); step == BatchScan.Step.BATCH;) {
+            indexes.noteTimestamp(context.scan().batch());
+            step = context.scan().next();
         }
     }
 
     /** Writes the rest of the indexes, when the segment rolls or the log closes. */
     public void seal() {
-        timeIndex.maybeAppend(maxTimestampMs, maxTimestampOffset);
-        offsetIndex.seal();
-        timeIndex.seal();
-    }
-
-    /** Adds the files of the indexes, which {@link #seal} has written. */
-    public void addIndexFiles(List<DiskFile> files) {
-        files.add(offsetIndex.file());
-        files.add(timeIndex.file());
-        if (transactionIndex.file() != null) {
-            files.add(transactionIndex.file());
-        }
+        indexes.seal();
     }
 
     /** Whether the file of batches is flushed. */
@@ -426,31 +372,27 @@ public final class Segment {
 
     /** Adds the files with unflushed writes. */
     public void addUnflushed(List<DiskFile> files) {
-        for (LogFile each : new LogFile[] {file, offsetIndex.file(), timeIndex.file(), transactionIndex.file()}) {
-            if (each != null && !each.isFlushed()) {
-                files.add(each);
-            }
+        if (!file.isFlushed()) {
+            files.add(file);
         }
+        indexes.logFiles().stream().filter(each -> !each.isFlushed()).forEach(files::add);
     }
 
     /** Renames the files to those of a deleted segment, and returns their new paths. */
     public List<String> renameDeleted() {
-        List<String> renamed = new ArrayList<>(SUFFIXES.length);
-        for (String suffix : SUFFIXES) {
-            String path = path(suffix);
-            if (context.disk().exists(path)) {
-                context.disk().rename(path, path + LogFileNames.DELETED);
-                renamed.add(path + LogFileNames.DELETED);
-            }
+        List<String> renamed = new ArrayList<>();
+        if (context.disk().exists(path())) {
+            context.disk().rename(path(), path() + LogFileNames.DELETED);
+            renamed.add(path() + LogFileNames.DELETED);
         }
-        file.renamed(path(LogFileNames.LOG) + LogFileNames.DELETED);
-        indexesRenamed(LogFileNames.DELETED);
+        file.renamed(path() + LogFileNames.DELETED);
+        renamed.addAll(indexes.rename(indexes.ending() + LogFileNames.DELETED));
         return renamed;
     }
 
     /** Renames the file of batches so that it is ignored, and deletes the indexes. */
     public void setAside(String ending) {
-        context.disk().rename(path(LogFileNames.LOG), path(LogFileNames.LOG) + ending);
+        context.disk().rename(path(), path() + ending);
         delete();
     }
 
@@ -460,10 +402,8 @@ public final class Segment {
      */
     public void delete() {
         close();
-        for (String suffix : INDEXES) {
-            SmallFiles.deleteIfExists(context.disk(), path(suffix));
-        }
-        SmallFiles.deleteIfExists(context.disk(), path(LogFileNames.LOG));
+        indexes.delete();
+        SmallFiles.deleteIfExists(context.disk(), path());
     }
 
     /** Closes the files. */
@@ -471,42 +411,27 @@ public final class Segment {
         context.segments().addSegments(closed ? 0 : -1);
         closed = true;
         file.close();
-        offsetIndex.close();
-        timeIndex.close();
-        transactionIndex.close();
+        indexes.close();
     }
 
     /** Changes the suffix of the file of batches. Without a suffix, it is in use. */
     public void renameLog(String ending) {
-        String old = path(LogFileNames.LOG);
+        String old = path();
         logEnding = ending;
-        context.disk().rename(old, path(LogFileNames.LOG));
-        file.renamed(path(LogFileNames.LOG));
+        context.disk().rename(old, path());
+        file.renamed(path());
     }
 
-    /** Changes the suffix of the index files. */
-    public void renameIndexes(String ending) {
-        for (String suffix : INDEXES) {
-            String plain = LogFileNames.file(directory, baseOffset, suffix);
-            if (context.disk().exists(plain + indexEnding)) {
-                context.disk().rename(plain + indexEnding, plain + ending);
-            }
-        }
-        indexEnding = ending;
-        indexesRenamed("");
+    /** The file of batches was replaced by an equal one. */
+    public void onFileReplaced() {
+        file.onReplaced();
     }
 
     /** The partition's directory was renamed. */
     public void directoryRenamed(String newDirectory) {
         directory = newDirectory;
-        file.renamed(path(LogFileNames.LOG));
-        indexesRenamed("");
-    }
-
-    private void indexesRenamed(String suffix) {
-        offsetIndex.renamed(path(LogFileNames.INDEX) + suffix);
-        timeIndex.renamed(path(LogFileNames.TIME_INDEX) + suffix);
-        transactionIndex.renamed(path(LogFileNames.TXN_INDEX) + suffix);
+        file.renamed(path());
+        indexes.onRenamed(newDirectory);
     }
 
     /** Takes over the age of a segment that it replaces. */
@@ -514,9 +439,8 @@ public final class Segment {
         createdMs = replaced.createdMs;
     }
 
-    private String path(String suffix) {
-        return LogFileNames.file(directory, baseOffset, suffix)
-                + (suffix.equals(LogFileNames.LOG) ? logEnding : indexEnding);
+    private String path() {
+        return LogFileNames.file(directory, baseOffset, LogFileNames.LOG) + logEnding;
     }
 
     /** A region of the file of batches. The caller must release it. */
@@ -541,22 +465,22 @@ public final class Segment {
 
     /** The largest timestamp of its batches, or {@link RecordBatch#NO_TIMESTAMP}. */
     public long maxTimestampMs() {
-        return maxTimestampMs;
+        return indexes.maxTimestampMs();
     }
 
     /** The last offset of the batch with the largest timestamp. */
     public long maxTimestampOffset() {
-        return maxTimestampOffset;
+        return indexes.maxTimestampOffset();
     }
 
     /** The timestamp for retention by time: the largest one of its records, or else the time when it was opened. */
     public long retentionTimestampMs() {
-        return maxTimestampMs >= 0 ? maxTimestampMs : createdMs;
+        return maxTimestampMs() >= 0 ? maxTimestampMs() : createdMs;
     }
 
     /** Whether it has a record. A compaction may leave only the headers of batches, or nothing at all. */
     public boolean hasRecords() {
-        if (maxTimestampMs >= 0) {
+        if (maxTimestampMs() >= 0) {
             return true;
         }
         BatchScan scan = context.scan().start(file, 0, sizeBytes, BatchScan.LOOKUP_BYTES);
@@ -567,26 +491,12 @@ public final class Segment {
         return step != BatchScan.Step.END;
     }
 
-    /** The index of aborted transactions. */
-    public TransactionIndex transactions() {
-        return transactionIndex;
-    }
-
-    public OffsetIndex offsetIndex() {
-        return offsetIndex;
-    }
-
-    /** The size of the larger one of the two indexes. */
-    public int indexSizeBytes() {
-        return Math.max(offsetIndex.entries() * OffsetIndex.ENTRY_BYTES, timeIndex.entries() * TimeIndex.ENTRY_BYTES);
-    }
-
-    TimeIndex timeIndex() {
-        return timeIndex;
+    public SegmentIndexes indexes() {
+        return indexes;
     }
 
     @Override
     public String toString() {
-        return "segment " + path(LogFileNames.LOG) + " of " + sizeBytes + " bytes";
+        return "segment " + path() + " of " + sizeBytes + " bytes";
     }
 }

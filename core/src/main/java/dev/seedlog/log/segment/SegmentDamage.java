@@ -10,6 +10,12 @@ public final class SegmentDamage {
     private List<DamagedRange> ranges = List.of();
     private boolean skippedByReplay;
     private long firstUndecidedOffset = Long.MAX_VALUE;
+    private final OffsetsClearance clearance = new OffsetsClearance();
+
+    /** Whether the offsets of the segment were verified for followers. */
+    public OffsetsClearance clearance() {
+        return clearance;
+    }
 
     /** The ranges, in ascending order. */
     public List<DamagedRange> ranges() {
@@ -31,10 +37,11 @@ public final class SegmentDamage {
 
     /** The segment was truncated. A range that contains the new end keeps its bytes, and ends there. */
     void truncateTo(int position, long endOffset) {
-        keep(ranges.stream().filter(range -> range.startPosition() < position || range.isHole()
-                && range.startPosition() == position && range.startOffset() < endOffset)
+        keep(ranges.stream().filter(range -> range.isHole() ? range.startOffset() < endOffset
+                : range.startPosition() < position)
                 .map(range -> new DamagedRange(range.startOffset(), Math.min(range.endOffset(), endOffset),
-                        range.startPosition(), range.endPosition(), range.problem()))
+                        Math.min(range.startPosition(), position), Math.min(range.endPosition(), position),
+                        range.problem()))
                 .toList());
     }
 
@@ -47,7 +54,7 @@ public final class SegmentDamage {
     }
 
     /** The first position from {@code position} on that is not damaged. */
-    long skip(long position) {
+    public long skip(long position) {
         long next = position;
         for (int i = 0; i < ranges.size(); i++) {
             DamagedRange range = ranges.get(i);
@@ -68,12 +75,12 @@ public final class SegmentDamage {
         return otherwise;
     }
 
-    /** The end offset of the last damaged bytes before a position; -1 if there are none. */
+    /** The end offset of the last range before a position; -1 if there is none. */
     public long endOffsetBefore(long position) {
         long end = -1;
         for (int i = 0; i < ranges.size(); i++) {
             DamagedRange range = ranges.get(i);
-            end = range.endPosition() <= position && !range.isHole() ? range.endOffset() : end;
+            end = range.endPosition() <= position ? range.endOffset() : end;
         }
         return end;
     }

@@ -49,11 +49,23 @@ final class TimeIndex {
         int at = index.newEntryAt();
         buffer.putLong(at, timestamp, ByteOrder.BIG_ENDIAN);
         buffer.putInt(at + OFFSET_AT, (int) (offset - baseOffset), ByteOrder.BIG_ENDIAN);
+        index.onAppended();
         lastTimestamp = timestamp;
     }
 
     /** The offset of the last entry with a smaller timestamp, where a search starts; otherwise the base offset. */
     long lookupBefore(long timestamp) {
+        int slot = slotBefore(timestamp);
+        return slot < 0 ? baseOffset : baseOffset + relativeOffset(slot);
+    }
+
+    /** The timestamp of the entry that {@link #lookupBefore} finds, or {@link RecordBatch#NO_TIMESTAMP}. */
+    long timestampBefore(long timestamp) {
+        int slot = slotBefore(timestamp);
+        return slot < 0 ? RecordBatch.NO_TIMESTAMP : timestamp(slot);
+    }
+
+    private int slotBefore(long timestamp) {
         int low = 0;
         int high = index.entries() - 1;
         while (low <= high) {
@@ -64,7 +76,7 @@ final class TimeIndex {
                 high = middle - 1;
             }
         }
-        return high < 0 ? baseOffset : baseOffset + relativeOffset(high);
+        return high;
     }
 
     /** The last timestamp in the index, or {@link RecordBatch#NO_TIMESTAMP}. */
@@ -109,24 +121,7 @@ final class TimeIndex {
         lastTimestamp = RecordBatch.NO_TIMESTAMP;
     }
 
-    void write() {
-        index.write();
-    }
-
-    void seal() {
-        index.seal();
-    }
-
-    LogFile file() {
-        return index.file();
-    }
-
-    /** The file was renamed. */
-    void renamed(String path) {
-        index.renamed(path);
-    }
-
-    void close() {
-        index.close();
+    IndexFile file() {
+        return index;
     }
 }

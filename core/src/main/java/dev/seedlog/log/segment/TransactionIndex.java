@@ -13,6 +13,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The aborted transactions with a marker in this segment, in the order of the markers. An entry has 34 bytes: version 0
  * (16 bits), producer id, first offset, last offset, last stable offset. The file only exists if there are entries.
+ *
+ * <p>The entries hide records from consumers, and let compaction remove them. So each use checks the whole file.
  */
 public final class TransactionIndex {
 
@@ -28,6 +30,7 @@ public final class TransactionIndex {
     private final UnsafeBuffer entry = new UnsafeBuffer(new byte[ENTRY_BYTES]);
     private @Nullable LogFile file;
     private int entries;
+    private long checksum;
 
     TransactionIndex(LogContext context, String path, long baseOffset) {
         this.context = context;
@@ -35,7 +38,7 @@ public final class TransactionIndex {
         this.baseOffset = baseOffset;
     }
 
-    /** Reads an existing file; false if its entries are not plausible. */
+    /** Reads an existing file, and computes its checksum; false if its entries are not plausible. */
     boolean open() {
         file = LogFile.open(context, path, OpenMode.READ_WRITE);
         long size = file.size();
@@ -50,6 +53,7 @@ public final class TransactionIndex {
                 return false;
             }
             previous = transaction.lastOffset();
+            checksum += IndexChecksum.ofEntry(i, entry, 0, ENTRY_BYTES);
         }
         return true;
     }
@@ -64,7 +68,7 @@ public final class TransactionIndex {
         entry.putLong(LAST_OFFSET_AT, aborted.lastOffset(), ByteOrder.BIG_ENDIAN);
         entry.putLong(LAST_STABLE_OFFSET_AT, aborted.lastStableOffset(), ByteOrder.BIG_ENDIAN);
         file.write((long) entries * ENTRY_BYTES, new BufferSlice[] {new BufferSlice(entry, 0, ENTRY_BYTES)}, 1);
-        entries++;
+        checksum += IndexChecksum.ofEntry(entries++, entry, 0, ENTRY_BYTES);
     }
 
     AbortedTransaction get(int number) {
@@ -72,47 +76,78 @@ public final class TransactionIndex {
         if (read != ENTRY_BYTES) {
             throw new CorruptFileException(path, "entry " + number + " of " + entries + " is not there");
         }
-        return new AbortedTransaction(entry.getLong(PRODUCER_ID_AT, ByteOrder.BIG_ENDIAN),
-                entry.getLong(FIRST_OFFSET_AT, ByteOrder.BIG_ENDIAN),
-                entry.getLong(LAST_OFFSET_AT, ByteOrder.BIG_ENDIAN),
-                entry.getLong(LAST_STABLE_OFFSET_AT, ByteOrder.BIG_ENDIAN));
+        return decode(entry, 0);
+    }
+
+    private static AbortedTransaction decode(UnsafeBuffer buffer, int at) {
+        return new AbortedTransaction(buffer.getLong(at + PRODUCER_ID_AT, ByteOrder.BIG_ENDIAN),
+                buffer.getLong(at + FIRST_OFFSET_AT, ByteOrder.BIG_ENDIAN),
+                buffer.getLong(at + LAST_OFFSET_AT, ByteOrder.BIG_ENDIAN),
+                buffer.getLong(at + LAST_STABLE_OFFSET_AT, ByteOrder.BIG_ENDIAN));
     }
 
     /**
      * Adds the transactions that have records between {@code fetchOffset} and {@code upperBound}.
      *
      * @return whether later segments cannot have any more of them
+     * @throws CorruptFileException if the file has changed
      */
     public boolean collect(long fetchOffset, long upperBound, List<AbortedTransaction> found) {
-        for (int i = 0; i < entries; i++) {
-            AbortedTransaction transaction = get(i);
-            if (transaction.lastOffset() >= fetchOffset && transaction.firstOffset() < upperBound) {
-                found.add(transaction);
-            }
-            if (transaction.lastStableOffset() >= upperBound) {
-                return true;
-            }
+        if (entries == 0) {
+            return false;
         }
-        return false;
+        long sum = checksumFrom(0, (buffer, at) -> {
+            if (buffer.getLong(at + LAST_OFFSET_AT, ByteOrder.BIG_ENDIAN) >= fetchOffset
+                    && buffer.getLong(at + FIRST_OFFSET_AT, ByteOrder.BIG_ENDIAN) < upperBound) {
+                found.add(decode(buffer, at));
+            }
+        });
+        if (sum != checksum) {
+            throw new CorruptFileException(path, "its checksum is wrong");
+        }
+        return get(entries - 1).lastStableOffset() >= upperBound;
+    }
+
+    private long checksumFrom(int first, IndexChecksum.EntryVisitor visitor) {
+        return IndexChecksum.ofFile(requireNonNull(file), context.indexChunk(), ENTRY_BYTES, first, entries, visitor);
+    }
+
+    /** The checksum that the entries should have. */
+    long checksum() {
+        return checksum;
+    }
+
+    /** Reads all entries, and returns whether they have their checksum and are all that the file has. */
+    boolean isIntact() {
+        return file == null || context.disk().exists(path) && file.size() == (long) entries * ENTRY_BYTES
+                && checksumFrom(0, (buffer, at) -> {}) == checksum;
     }
 
     /** Removes the transactions whose marker is at {@code offset} or later. */
     void truncateTo(long offset) {
         int kept = entries;
-        while (kept > 0 && get(kept - 1).lastOffset() >= offset) {
+        // Entries that the file has lost stay, so that the checksum shows their loss.
+        while (kept > 0 && requireNonNull(file).size() >= (long) kept * ENTRY_BYTES
+                && get(kept - 1).lastOffset() >= offset) {
             kept--;
         }
         if (kept < entries) {
+            checksum -= checksumFrom(kept, (buffer, at) -> {});
             requireNonNull(file).truncate((long) kept * ENTRY_BYTES);
             entries = kept;
         }
     }
 
+    /** Removes all entries, also those of a file that was not opened. */
     void reset() {
+        if (file == null && context.disk().exists(path)) {
+            file = LogFile.open(context, path, OpenMode.READ_WRITE);
+        }
         if (file != null) {
             file.truncate(0);
         }
         entries = 0;
+        checksum = 0;
     }
 
     /** The number of aborted transactions. */

@@ -6,6 +6,7 @@ import dev.seedlog.base.FileRegion;
 import dev.seedlog.log.EpochEnd;
 import dev.seedlog.log.LogRead;
 import dev.seedlog.log.segment.AbortedTransaction;
+import dev.seedlog.replica.served.GapsField;
 import dev.seedlog.replica.served.ServedPartition;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.Payload;
@@ -33,6 +34,7 @@ public final class FetchedPartition {
     private long highWatermark = UNKNOWN;
     private long lastStableOffset = UNKNOWN;
     private long logStartOffset = UNKNOWN;
+    private long gapsBelow;
 
     /** A partition with an error, or, with {@link ErrorCode#NONE}, one that has not been read yet. */
     FetchedPartition(SessionPartition requested, ErrorCode error) {
@@ -119,6 +121,11 @@ public final class FetchedPartition {
         aborted = newAborted;
     }
 
+    /** Tells a follower that the records may have gaps below this offset. */
+    void allowGapsBelow(long offset) {
+        gapsBelow = offset;
+    }
+
     /** Sets the offsets in the response. */
     void offsets(long newHighWatermark, long newLastStableOffset, long newLogStartOffset) {
         highWatermark = newHighWatermark;
@@ -203,6 +210,9 @@ public final class FetchedPartition {
         if (diverging != null) {
             data.divergingEpoch(FetchResponse.EpochEndOffset.builder().epoch(diverging.epoch())
                     .endOffset(diverging.endOffset()).build());
+        }
+        if (gapsBelow > 0) {
+            data.unknownTaggedFields(List.of(GapsField.of(gapsBelow)));
         }
         return data.build();
     }

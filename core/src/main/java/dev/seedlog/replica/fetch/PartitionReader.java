@@ -150,6 +150,10 @@ public final class PartitionReader {
             found.servedBy(served);
             if (wanted.lastFetchedEpoch() >= 0) {
                 checkDivergence(found, served.log(), wanted);
+                if (reader.isFollower()
+                        && requireNonNull(leader).knowsProcess(reader.brokerId(), reader.brokerEpoch())) {
+                    checkLastEpoch(found, served.log(), wanted);
+                }
                 if (reader.isFollower() && found.isReadable()) {
                     checkDeletedRecords(found, served.log(), wanted);
                 }
@@ -172,6 +176,18 @@ public final class PartitionReader {
             found.fail(ErrorCode.OFFSET_OUT_OF_RANGE);
         } else if (end.epoch() < wanted.lastFetchedEpoch() || end.endOffset() < wanted.fetchOffset()) {
             found.diverge(end);
+        }
+    }
+
+    /**
+     * Truncates a follower whose last batch has a later leader epoch than the record has here. No checksum covers the
+     * epoch of a batch, and after a crash nothing else may show that it is damaged.
+     */
+    private static void checkLastEpoch(FetchedPartition found, PartitionLog log, FetchRequest.FetchPartition wanted) {
+        int epoch = wanted.fetchOffset() > wanted.logStartOffset() ? log.certainEpochOf(wanted.fetchOffset() - 1) : -1;
+        if (epoch >= 0 && epoch < wanted.lastFetchedEpoch()) {
+            found.fail(ErrorCode.NONE);
+            found.diverge(log.endOffsetFor(epoch));
         }
     }
 
@@ -257,6 +273,10 @@ public final class PartitionReader {
         if (leader.isThrottled(reader.brokerId())) {
             partition.throttle();
             return leader.readNothing(offset);
+        }
+        // Only versions with tagged fields have a broker epoch.
+        if (offset < leader.log().gapsBelow() && reader.brokerEpoch() >= 0) {
+            partition.allowGapsBelow(leader.log().gapsBelow());
         }
         return leader.readForFollower(offset, maxBytes, minOneBatch);
     }

@@ -154,9 +154,10 @@ public final class FollowedPartition {
         return log.config().flushesAcknowledged() && log.flushedEndOffset() < log.logEndOffset();
     }
 
-    /** The epoch of the last record, or -1. During a repair it is that of the wanted record, which the log had. */
+    /** The epoch of the record before the fetch offset, or -1. A repair at the log start names the first epoch. */
     int lastEpoch() {
-        return repair == null ? log.leaderEpochs().latestEpoch() : log.leaderEpochs().epochOf(fetchOffset());
+        return repair == null ? log.leaderEpochs().latestEpoch()
+                : log.leaderEpochs().epochOf(Math.max(fetchOffset() - 1, log.logStartOffset()));
     }
 
     boolean inSession() {
@@ -196,53 +197,59 @@ public final class FollowedPartition {
     }
 
     /**
-     * Queues fetched batches, which the end of the turn writes. An incomplete batch at the end is ignored. {@link
-     * #setLeaderOffsets} was called with the offsets of the same response.
+     * Queues fetched batches, which the end of the turn writes. {@link #setLeaderOffsets} has the offsets of
+     * the same response.
      *
+     * <p>The leader has checked the offset and the epoch of the first batch only. So the batches end before another
+     * epoch, and before a gap without a reason. The next fetch begins there.
+     *
+     * @param leaderGapsBelow the offset below which the leader's log has gaps for a reason
      * @return an error message
      */
-    @Nullable String append(BufferSlice records) {
+    @Nullable String append(BufferSlice records, long leaderGapsBelow) {
         int lengthBytes = 0;
+        long end = fetchOffset();
+        long gapsBelow = 0;
+        int epoch = -1;
         cursor.wrap(records.buffer(), records.offset(), records.lengthBytes());
         BatchCursor.Step step = cursor.next();
-        long end = UNKNOWN;
-        gapped = false;
         for (; step == BatchCursor.Step.BATCH; step = cursor.next()) {
             RecordBatch batch = cursor.batch();
-            if (batch.partitionLeaderEpoch() > leaderEpoch) {
-                // The leader has been replaced and follows another broker already. This broker must fetch from the new
-                // leader.
+            boolean isFirst = lengthBytes == 0;
+            // With a later epoch, the leader has been replaced and follows another broker already.
+            if (batch.partitionLeaderEpoch() > leaderEpoch || !isFirst && batch.partitionLeaderEpoch() != epoch) {
                 break;
             }
-            if (!batch.isCrcValid() || batch.baseOffset() < 0 || batch.lastOffsetDelta() < 0
-                    || batch.recordCount() < 0 || batch.partitionLeaderEpoch() < 0 || batch.baseOffset() < end) {
+            if (!batch.isCrcValid() || batch.baseOffset() < (isFirst ? 0 : end) || batch.lastOffsetDelta() < 0
+                    || batch.recordCount() < 0 || batch.partitionLeaderEpoch() < 0) {
                 return "the batch at " + batch.baseOffset() + " is damaged";
             }
-            checkForGap(end == UNKNOWN ? fetchOffset() : end, batch);
+            if (batch.baseOffset() > Math.max(end, leaderGapsBelow)) {
+                if (isFirst) {
+                    return "it has no offsets from " + end + " to before " + batch.baseOffset();
+                }
+                break;
+            }
+            gapsBelow = batch.baseOffset() > end ? batch.baseOffset() : gapsBelow;
+            epoch = batch.partitionLeaderEpoch();
             end = batch.nextOffset();
             lengthBytes += batch.sizeBytes();
         }
+        gapped = false;
         if (step == BatchCursor.Step.CORRUPT) {
             return cursor.problem();
         }
         if (repair != null) {
             repair.take(records.slice(0, lengthBytes), leaderHighWatermark);
-            return null;
+        } else if (gapsBelow > log.gapsBelow()) {
+            // Otherwise the next start would take the gap for a loss. The batches are fetched again.
+            become(PartitionFetchState.TRUNCATING);
+            log.allowGapsBelow(leaderGapsBelow);
+        } else if (lengthBytes > 0) {
+            gapped = gapsBelow > 0 && !log.config().compacts();
+            return appendWhole(records.slice(0, lengthBytes));
         }
-        return lengthBytes == 0 ? null : appendWhole(records.slice(0, lengthBytes));
-    }
-
-    /**
-     * Checks that batches are consecutive. Only compaction may leave gaps, below the high watermark. Compaction may
-     * have been disabled since, so such a gap is recorded but not rejected.
-     */
-    private void checkForGap(long next, RecordBatch batch) {
-        if (batch.baseOffset() > next && !log.config().compacts()) {
-            Invariant.check(next < leaderHighWatermark, "replica-follower-gap", log.partition(),
-                    "a log without compaction ends at offset %d, but the next fetched batch is at %d",
-                    next, batch.baseOffset());
-            gapped = true;
-        }
+        return null;
     }
 
     /** Whether the last append left a gap in a log without compaction. */
@@ -334,7 +341,7 @@ public final class FollowedPartition {
         }
     }
 
-    /** The truncation is durable. */
+    /** The truncation, or the permission for gaps, is durable. */
     void onAppendable() {
         if (state != PartitionFetchState.TRUNCATING) {
             return;

@@ -7,7 +7,7 @@ import java.util.Set;
 enum PartitionFetchState {
     /** Fetches from the log end offset. The leader may report that the log diverges. */
     FETCHING,
-    /** Waits until a truncation is durable. */
+    /** Waits until a truncation, or the permission for gaps, is durable. */
     TRUNCATING,
     /**
      * The log end offset is out of the leader's range. Asks for the end, and then for the start of the leader's log.

@@ -12,6 +12,7 @@ import dev.seedlog.log.file.LogDirectoryOffline;
 import dev.seedlog.metric.Meter;
 import dev.seedlog.metric.MetricReport;
 import dev.seedlog.replica.metrics.BrokerTopicMetrics;
+import dev.seedlog.replica.served.GapsField;
 import dev.seedlog.replica.throttle.ReplicationThrottle;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.ErrorCode;
@@ -274,7 +275,7 @@ final class ReplicaFetcher {
     private void append(FollowedPartition partition, FetchResponse.PartitionData data) {
         partition.setLeaderOffsets(data.highWatermark(), data.logStartOffset());
         if (data.records() instanceof Payload.Bytes bytes && bytes.sizeBytes() > 0) {
-            String problem = partition.append(bytes.slice());
+            String problem = partition.append(bytes.slice(), GapsField.in(data.unknownTaggedFields()));
             if (problem != null) {
                 LOG.error("Partition {}: rejected records from its leader: {}", partition, problem);
                 backOff(partition, problem);
@@ -287,7 +288,7 @@ final class ReplicaFetcher {
                 env.probes().hit("replica.gap");
             }
         } else if (partition.repair() != null) {
-            partition.append(BufferSlice.EMPTY);
+            partition.append(BufferSlice.EMPTY, 0);
         }
         touched.add(partition);
     }

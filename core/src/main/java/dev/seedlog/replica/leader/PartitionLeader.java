@@ -183,7 +183,7 @@ public final class PartitionLeader extends ServedPartition {
      * @throws LogDirectoryOffline if the log's directory is offline
      */
     public LogRead readForFollower(long offset, int maxBytes, boolean minOneBatch) {
-        return log.readWarm(offset, maxBytes, minOneBatch, log.logEndOffset());
+        return log.readForFollower(offset, maxBytes, minOneBatch);
     }
 
     /** Validates a follower's offset without returning records. */
@@ -233,6 +233,11 @@ public final class PartitionLeader extends ServedPartition {
         }
         return brokerEpoch >= 0 && brokerEpoch < context.brokers().epoch(brokerId)
                 ? ErrorCode.NOT_LEADER_OR_FOLLOWER : ErrorCode.NONE;
+    }
+
+    /** Whether this broker's metadata has a follower's current process, and so all that its earlier ones had seen. */
+    public boolean knowsProcess(int brokerId, long brokerEpoch) {
+        return brokerEpoch >= 0 && brokerEpoch == context.brokers().epoch(brokerId);
     }
 
     /**

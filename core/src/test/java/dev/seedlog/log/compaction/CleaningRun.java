@@ -15,9 +15,7 @@ import dev.seedlog.log.producer.ProducerEntry;
 import dev.seedlog.record.Compression;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 
 /**
  * One seed: a log with record keys is written and compacted, and its process is killed or loses power at any disk
@@ -100,7 +98,7 @@ final class CleaningRun {
     }
 
     void start() {
-        compacted.world.start();
+        compacted.world.start().beginRun();
         compacted.log = compacted.world.create();
         compacted.startCleaner();
     }
@@ -201,12 +199,6 @@ final class CleaningRun {
         long end = compacted.log.logEndOffset();
         assertTrue(end >= kept, () -> (power ? "durable" : "written") + " up to " + kept + ", recovered up to " + end);
         written.tailMap(end, true).clear();
-        if (power) {
-            // Records that were not flushed may be lost, and such a gap looks like one of compaction.
-            Set<Long> found = new TreeSet<>();
-            compacted.entries().forEach(entry -> found.add(entry.offset()));
-            written.tailMap(kept, true).keySet().retainAll(found);
-        }
         sequences.clear();
         for (long producer = 7; producer < 9; producer++) {
             ProducerEntry entry = compacted.log.producers().entry(producer);

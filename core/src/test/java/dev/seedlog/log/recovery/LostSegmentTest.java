@@ -130,6 +130,8 @@ class LostSegmentTest {
     }
 
     private void follow(long baseOffset, int valueBytes) {
+        compacted.log.allowGapsBelow(baseOffset);
+        compacted.turns(3);
         UnsafeBuffer batch = Batches.at(compacted.world.nowMs).offset(baseOffset, 1).records(1, valueBytes);
         compacted.log.appendAsFollower(batch, 0, batch.capacity());
         compacted.turns(3);

@@ -66,8 +66,8 @@ class OffsetIndexTest {
     void aReopenedIndexHasTheSameEntries() {
         append(0, ENTRIES);
         index.truncateTo(lastOffset(150));
-        index.seal();
-        index.close();
+        index.file().seal();
+        index.file().close();
         index = create();
         assertTrue(index.open(ENTRIES * BATCH_BYTES));
         assertHas(150);

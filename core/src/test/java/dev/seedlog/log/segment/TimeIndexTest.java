@@ -80,8 +80,8 @@ class TimeIndexTest {
     void aReopenedIndexHasTheSameEntries() {
         append(0, ENTRIES);
         index.truncateTo(offset(150));
-        index.seal();
-        index.close();
+        index.file().seal();
+        index.file().close();
         index = create();
         assertTrue(index.open());
         assertHas(150);

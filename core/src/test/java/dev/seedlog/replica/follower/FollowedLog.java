@@ -74,8 +74,12 @@ final class FollowedLog {
     }
 
     String take(byte[] records, long highWatermark, long startOffset) {
+        return take(records, highWatermark, startOffset, 0);
+    }
+
+    String take(byte[] records, long highWatermark, long startOffset, long leaderGapsBelow) {
         following.setLeaderOffsets(highWatermark, startOffset);
-        String problem = records.length == 0 ? null : following.append(BufferSlice.of(records));
+        String problem = records.length == 0 ? null : following.append(BufferSlice.of(records), leaderGapsBelow);
         if (problem == null) {
             log.write();
             following.applyLeaderOffsets();

@@ -4,11 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.base.BufferSlice;
-import dev.seedlog.base.InvariantViolation;
 import dev.seedlog.base.Uuid;
 import dev.seedlog.log.EpochEnd;
 import dev.seedlog.log.LogRead;
@@ -234,7 +232,7 @@ class FollowedPartitionTest {
         FollowedPartition following = new FollowedPartition(new Uuid(7, 9), log, 0, false);
         one.lead(0).append(2);
         LogRead read = one.log.read(0, 1_000, true, 2);
-        assertNull(following.append(BufferSlice.of(FollowedLog.bytes(read))));
+        assertNull(following.append(BufferSlice.of(FollowedLog.bytes(read)), 0));
         log.write();
         assertFalse(following.isReady());
         world.turns(5);
@@ -270,21 +268,42 @@ class FollowedPartitionTest {
     }
 
     @Test
-    void aGapAboveTheHighWatermarkStopsTheFollower() {
+    void rejectsAGapWithoutAReason() {
         one.lead(0).append(2, 2, 2);
         other.follow(0).fetch(one, 1);
-        byte[] last = FollowedLog.bytes(one.log.read(4, 1, true, 6));
-        InvariantViolation stopped = assertThrows(InvariantViolation.class, () -> other.take(last, 2, 0));
-        assertTrue(stopped.getMessage().contains("replica-follower-gap"), stopped.getMessage());
+        assertNotNull(other.take(FollowedLog.bytes(one.log.read(4, 1, true, 6)), 6, 0));
+        assertEquals(2, other.log.logEndOffset());
+    }
+
+    @Test
+    void takesTheBatchesBeforeAGapOrAnotherEpoch() {
+        one.lead(0).append(2, 2, 2);
+        byte[] records = FollowedLog.bytes(one.log.read(0, 1_000, true, 6));
+        int batchBytes = records.length / 3;
+        byte[] withGap = records.clone();
+        withGap[2 * batchBytes + Long.BYTES - 1] ^= 0x10;
+        byte[] withEpoch = records.clone();
+        withEpoch[2 * batchBytes + Long.BYTES + 2 * Integer.BYTES - 1] ^= 1;
+
+        for (byte[] damaged : List.of(withGap, withEpoch)) {
+            FollowedLog follower = new FollowedLog().follow(1);
+            assertNull(follower.take(damaged, 6, 0));
+            assertEquals(4, follower.log.logEndOffset());
+        }
     }
 
     /** The topic may have been compacted before its policy changed. */
     @Test
-    void recordsAGapInCommittedRecords() {
+    void takesAGapOfItsLeaderOnceThatIsDurable() {
         one.lead(0).append(2, 2, 2);
         other.follow(0).fetch(one, 1);
-        assertFalse(other.following.isGapped());
-        assertNull(other.take(FollowedLog.bytes(one.log.read(4, 1, true, 6)), 6, 0));
+        byte[] last = FollowedLog.bytes(one.log.read(4, 1, true, 6));
+
+        assertNull(other.take(last, 6, 0, 4));
+        assertEquals(List.of(2L, 4L), List.of(other.log.logEndOffset(), other.log.gapsBelow()));
+
+        assertNull(other.take(last, 6, 0, 4));
+        assertEquals(6, other.log.logEndOffset());
         assertTrue(other.following.isGapped());
     }
 

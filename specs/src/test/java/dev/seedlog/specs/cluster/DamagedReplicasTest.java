@@ -399,6 +399,8 @@ class DamagedReplicasTest {
         assertEquals(0, cluster.node(1).metric(VERIFIED));
         cluster.runFor(Duration.ofSeconds(20));
 
-        assertEquals(original.length, cluster.node(1).metric(VERIFIED));
+        long indexBytes = files(1, LogFileNames.TIME_INDEX).stream().mapToLong(name -> disk(1).size(LOG + "/" + name))
+                .sum();
+        assertEquals(original.length + indexBytes, cluster.node(1).metric(VERIFIED));
     }
 }

@@ -59,7 +59,8 @@ class DamagedDirectoryTest extends SingleNodeTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"/data/t-0/" + FIRST + ".index", "/data/t-0/" + FIRST + ".timeindex",
+    @ValueSource(strings = {"/data/bootstrap.checkpoint",
+        "/data/t-0/" + FIRST + ".index", "/data/t-0/" + FIRST + ".timeindex",
         "/data/t-0/00000000000000000100.snapshot", "/data/recovery-point-offset-checkpoint",
         "/data/log-start-offset-checkpoint", "/data/replication-offset-checkpoint", "/data/.kafka_cleanshutdown",
         "/data/t-0/leader-epoch-checkpoint"})
@@ -73,8 +74,7 @@ class DamagedDirectoryTest extends SingleNodeTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"/data/meta.properties", "/data/bootstrap.checkpoint",
-        "/data/__cluster_metadata-0/quorum-state",
+    @ValueSource(strings = {"/data/meta.properties", "/data/__cluster_metadata-0/quorum-state",
         "/data/__cluster_metadata-0/00000000000000000000-0000000000.checkpoint"})
     void aDamagedIdentityFilePreventsTheStart(String file) {
         produceAndStop();

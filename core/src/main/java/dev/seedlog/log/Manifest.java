@@ -1,0 +1,110 @@
+package dev.seedlog.log;
+
+import dev.seedlog.env.Disk;
+import dev.seedlog.log.file.CheckpointText;
+import dev.seedlog.log.file.CorruptFileException;
+import dev.seedlog.log.file.LogFileNames;
+import dev.seedlog.log.file.SmallFiles;
+import dev.seedlog.log.segment.SegmentSummary;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.Iterator;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The content of {@code .seedlog_segments}: the facts against which recovery checks the other files of a log. The file
+ * has the format of a checkpoint, with a checksum.
+ *
+ * @param startOffset a lower bound of the log start, for the case that its checkpoint is lost
+ * @param gapsBelow see {@link LogView#gapsBelow}
+ * @param epochsChecksum the checksum of the leader epochs in their file, or {@link #NO_CHECKSUM}
+ * @param segments the flushed segments, in ascending order. Only a clean shutdown gives the last one a summary
+ */
+public record Manifest(long startOffset, long gapsBelow, long epochsChecksum, List<Listed> segments) {
+
+    /** The leader epochs have no file, or one that is not to be believed. */
+    public static final long NO_CHECKSUM = -1;
+    /** The manifest of a log that was never flushed. It needs no file. */
+    public static final Manifest EMPTY = new Manifest(0, 0, NO_CHECKSUM, List.of());
+
+    private static final Logger LOGGER = LoggerFactory.getLogger(Manifest.class);
+    private static final List<String> HEAD = List.of("start.offset", "gaps.below", "leader.epochs");
+    private static final String NO_SUMMARY = "-";
+    private static final int FIELDS = 2;
+    private static final int SUMMARY_VALUES = 7;
+
+    /** A segment; its summary is null if it is not sealed, is being replaced, or has indexes that are not checked. */
+    public record Listed(long baseOffset, @Nullable SegmentSummary summary) {
+    }
+
+    /** Reads the file in a partition's directory; null if it is missing or corrupt. */
+    public static @Nullable Manifest read(Disk disk, String directory) {
+        String path = directory + "/" + LogFileNames.SEGMENTS;
+        try {
+            byte[] bytes = SmallFiles.read(disk, path);
+            return bytes == null ? null : decode(path, bytes);
+        } catch (CorruptFileException e) {
+            LOGGER.warn("{}; it is ignored", e.getMessage());
+            return null;
+        }
+    }
+
+    private static Manifest decode(String path, byte[] bytes) {
+        List<String[]> entries = CheckpointText.decode(path, bytes, FIELDS);
+        if (!CheckpointText.hasChecksum(bytes)
+                || !entries.stream().limit(HEAD.size()).map(fields -> fields[0]).toList().equals(HEAD)) {
+            throw new CorruptFileException(path, "it is incomplete");
+        }
+        Iterator<Long> head = entries.stream().limit(HEAD.size()).map(fields -> CheckpointText.number(path, fields[1]))
+                .iterator();
+        List<Listed> segments = entries.stream().skip(HEAD.size())
+                .map(fields -> new Listed(CheckpointText.number(path, fields[0]), decodeSummary(path, fields[1])))
+                .toList();
+        return new Manifest(head.next(), head.next(), head.next(), segments);
+    }
+
+    private static @Nullable SegmentSummary decodeSummary(String path, String text) {
+        if (text.equals(NO_SUMMARY)) {
+            return null;
+        }
+        List<Long> values = Stream.of(text.split(",")).map(value -> CheckpointText.number(path, value)).toList();
+        if (values.size() != SUMMARY_VALUES) {
+            throw new CorruptFileException(path, "a segment has " + values.size() + " values");
+        }
+        Iterator<Long> next = values.iterator();
+        return new SegmentSummary(next.next().intValue(), next.next(), next.next(), next.next(), next.next(),
+                next.next(), next.next());
+    }
+
+    byte[] encode() {
+        List<String> lines = new ArrayList<>();
+        Iterator<Long> head = List.of(startOffset, gapsBelow, epochsChecksum).iterator();
+        HEAD.forEach(name -> lines.add(name + " " + head.next()));
+        segments.forEach(segment -> lines.add(segment.baseOffset + " " + encode(segment.summary)));
+        return CheckpointText.encodeWithChecksum(lines, FIELDS);
+    }
+
+    private static String encode(@Nullable SegmentSummary summary) {
+        return summary == null ? NO_SUMMARY
+                : summary.sizeBytes() + "," + summary.offsetsChecksum() + "," + summary.maxTimestampMs() + ","
+                        + summary.maxTimestampOffset() + "," + summary.offsetIndexChecksum() + ","
+                        + summary.timeIndexChecksum() + "," + summary.transactionIndexChecksum();
+    }
+
+    /** The base offset of the last listed segment; -1 if there is none. */
+    public long lastBaseOffset() {
+        return segments.isEmpty() ? -1 : segments.get(segments.size() - 1).baseOffset;
+    }
+
+    /** The summary of the segment at an offset; null if there is none. */
+    public @Nullable SegmentSummary summaryOf(long baseOffset) {
+        int found = Collections.binarySearch(segments, new Listed(baseOffset, null),
+                Comparator.comparingLong(Listed::baseOffset));
+        return found < 0 ? null : segments.get(found).summary;
+    }
+}

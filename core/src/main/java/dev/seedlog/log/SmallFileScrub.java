@@ -1,0 +1,47 @@
+package dev.seedlog.log;
+
+import dev.seedlog.log.file.LogFileNames;
+import dev.seedlog.log.file.PartitionMetadata;
+import java.util.ArrayList;
+import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Compares the topic id, the leader epochs and the manifest of a log with its memory, and writes those that differ. */
+final class SmallFileScrub {
+
+    private static final Logger LOGGER = LoggerFactory.getLogger(SmallFileScrub.class);
+
+    private SmallFileScrub() {
+    }
+
+    /** Does nothing while the log writes one of the files. */
+    static void run(LogStorage storage) {
+        LogState log = storage.state;
+        FlushTracker flushes = storage.flushes;
+        if (!flushes.isAtRest() || !storage.isAppendable()) {
+            return;
+        }
+        List<String> damaged = new ArrayList<>(0);
+        if (!PartitionMetadata.read(log.context.disk(), log.context.probes(), log.directory).equals(log.topicId)
+                && !log.topicId.isZero()) {
+            damaged.add(LogFileNames.PARTITION_METADATA);
+            PartitionMetadata.write(log.context.disk(), log.directory, log.topicId);
+            flushes.onCreated();
+        }
+        if (log.epochsChecksum != Manifest.NO_CHECKSUM && !new LeaderEpochs().load(log.context, log.directory,
+                Long.MAX_VALUE, found -> found == log.epochsChecksum)) {
+            damaged.add(LogFileNames.LEADER_EPOCHS);
+            flushes.onEpochsDamaged();
+        }
+        if (!flushes.manifest().verify()) {
+            damaged.add(LogFileNames.SEGMENTS);
+        }
+        if (!damaged.isEmpty()) {
+            LOGGER.warn("Partition {}: writes {} in {} again, because of damage", log.partition, damaged,
+                    log.directory);
+            log.context.probes().hit("log.scrub.rewritten");
+            flushes.request();
+        }
+    }
+}

@@ -1,0 +1,114 @@
+package dev.seedlog.log.segment;
+
+import dev.seedlog.log.file.CorruptFileException;
+
+/**
+ * Finds the batches of a segment with its indexes. Each entry is compared with the batch that it names before the
+ * search relies on it, so a wrong entry only costs time. Each search ends with the shard's scan at the batch.
+ */
+final class IndexedSearch {
+
+    /** After so many wrong entries, the search starts at the first batch. */
+    private static final int MAX_WRONG_ENTRIES = 8;
+
+    private final Segment segment;
+    private final BatchScan scan;
+    private boolean hasMetWrongEntry;
+
+    IndexedSearch(Segment segment, BatchScan scan) {
+        this.segment = segment;
+        this.scan = scan;
+    }
+
+    /** See {@link Segment#locate}. */
+    boolean locate(long offset, int from) {
+        if (locateLargeBatch(offset, from)) {
+            return true;
+        }
+        BatchScan.Step step = moveBefore(offset, from);
+        while (step == BatchScan.Step.BATCH && scan.batch().lastOffset() < offset) {
+            step = scan.next();
+        }
+        return isAtBatch(step);
+    }
+
+    /** Large batches all have an index entry, so one header shows whether the entry is the batch with the offset. */
+    private boolean locateLargeBatch(long offset, int from) {
+        int position = segment.indexes().offsets().ceilingAfterGap(offset, BatchScan.LOOKUP_BYTES);
+        return position >= from && segment.scan(position, BatchScan.LOOKUP_BYTES).nextHeader() == BatchScan.Step.BATCH
+                && scan.batch().baseOffset() <= offset && offset <= scan.batch().lastOffset();
+    }
+
+    /** Moves to the last indexed batch that ends at or before an offset, or to {@code from} if that is later. */
+    BatchScan.Step moveBefore(long offset, int from) {
+        OffsetIndex index = segment.indexes().offsets();
+        int last = index.slotFor(offset);
+        for (int slot = last; slot >= 0 && slot > last - MAX_WRONG_ENTRIES; slot--) {
+            int position = index.position(slot);
+            if (position > 0 && position <= from) {
+                break;
+            }
+            if (hasBatchUpTo(position, offset)) {
+                return BatchScan.Step.BATCH;
+            }
+        }
+        return segment.scan(from, BatchScan.LOOKUP_BYTES).next();
+    }
+
+    /** Whether an entry's position has a batch that ends at or before an offset. The first batch has no entry. */
+    private boolean hasBatchUpTo(int position, long offset) {
+        if (segment.damage().skip(position) != position) {
+            return false;
+        }
+        boolean isRight = position > 0 && segment.scan(position, BatchScan.LOOKUP_BYTES).next() == BatchScan.Step.BATCH
+                && scan.batch().baseOffset() > segment.baseOffset() && scan.batch().lastOffset() <= offset;
+        hasMetWrongEntry |= !isRight;
+        return isRight;
+    }
+
+    /** See {@link Segment#offsetBoundAt}. */
+    long offsetBoundAt(int position) {
+        OffsetIndex index = segment.indexes().offsets();
+        int slot = index.firstSlotFrom(position);
+        boolean isKnown = slot < index.entries() && hasBatchUpTo(index.position(slot), index.offset(slot));
+        return isKnown ? index.offset(slot) : Long.MAX_VALUE;
+    }
+
+    /** See {@link Segment#locateTimestamp}. */
+    boolean locateTimestamp(long timestampMs, long fromOffset) {
+        TimeIndex index = segment.indexes().times();
+        long startOffset = index.lookupBefore(timestampMs);
+        boolean skips = startOffset > Math.max(fromOffset, segment.baseOffset())
+                && locateWithTimestamp(startOffset, index.timestampBefore(timestampMs));
+        if (!skips && !locate(fromOffset, 0)) {
+            return false;
+        }
+        BatchScan.Step step = BatchScan.Step.BATCH;
+        while (step == BatchScan.Step.BATCH && scan.batch().maxTimestamp() < timestampMs) {
+            step = scan.next();
+        }
+        return isAtBatch(step);
+    }
+
+    /** Moves to the batch of a time index entry; false if the batch has another timestamp. */
+    private boolean locateWithTimestamp(long offset, long timestampMs) {
+        boolean isRight = locate(offset, 0) && scan.batch().maxTimestamp() == timestampMs;
+        hasMetWrongEntry |= !isRight && segment.damage().ranges().isEmpty();
+        return isRight;
+    }
+
+    private boolean isAtBatch(BatchScan.Step step) {
+        if (step == BatchScan.Step.INVALID) {
+            throw new CorruptFileException(segment.file().path(),
+                    "at position " + scan.position() + ": " + scan.problem());
+        }
+        return step == BatchScan.Step.BATCH;
+    }
+
+    /** Whether an entry has contradicted its batch since the last call. */
+    boolean takeWrongEntry() {
+        boolean hasMet = hasMetWrongEntry;
+        hasMetWrongEntry = false;
+        return hasMet;
+    }
+}

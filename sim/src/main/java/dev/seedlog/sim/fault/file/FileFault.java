@@ -1,0 +1,122 @@
+package dev.seedlog.sim.fault.file;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.seedlog.simworld.SimDisk;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One fault of one file.
+ *
+ * @param field the field or the place that it hits; empty if it hits the whole file
+ * @param position the first byte that changes; for a cut, the new size
+ * @param amount the flipped bits, or the number of zeros
+ */
+public record FileFault(Kind kind, String field, int position, int amount) {
+
+    private static final int SECTOR_BYTES = 512;
+    /** In a number, this bit of the middle byte is a large change. In a digit, it turns 1 into 9. */
+    private static final int HIGH_BIT = 8;
+
+    /** The kinds of faults. */
+    public enum Kind {
+        FLIP("flipped bit"),
+        ZEROS("zeros"),
+        CUT("cut"),
+        EMPTY("empty file"),
+        LOST("no file"),
+        EARLIER("earlier version"),
+        READ_ERROR("read error");
+
+        private final String title;
+
+        Kind(String title) {
+            this.title = title;
+        }
+
+        /** Whether the file keeps its size, and the simulated disk remembers the right bytes. */
+        public boolean isInPlace() {
+            return this == FLIP || this == ZEROS;
+        }
+
+        @Override
+        public String toString() {
+            return title;
+        }
+    }
+
+    /**
+     * All faults of a file. Each field of each structure has a flip of its lowest bit, and one of a higher bit.
+     *
+     * @param hasEarlierVersion whether the file had another content before
+     */
+    public static List<FileFault> allOf(String name, byte[] content, boolean hasEarlierVersion) {
+        List<FileFault> all = new ArrayList<>(List.of(new FileFault(Kind.LOST, "", 0, 0)));
+        if (hasEarlierVersion) {
+            all.add(new FileFault(Kind.EARLIER, "", 0, 0));
+        }
+        if (content.length > 0) {
+            all.add(new FileFault(Kind.EMPTY, "", 0, 0));
+            all.add(new FileFault(Kind.READ_ERROR, "", content.length / 2, 0));
+        }
+        for (FileLayout.Structure structure : FileLayout.of(name, content).structures()) {
+            addFaults(all, structure, content);
+        }
+        return all;
+    }
+
+    private static void addFaults(List<FileFault> all, FileLayout.Structure structure, byte[] content) {
+        int start = structure.position();
+        for (FileLayout.Field field : structure.fields()) {
+            int at = start + field.position();
+            all.add(new FileFault(Kind.FLIP, field.name(), at + field.sizeBytes() - 1, 1));
+            all.add(new FileFault(Kind.FLIP, field.name(), at + (field.sizeBytes() - 1) / 2, HIGH_BIT));
+        }
+        int zeros = Math.min(SECTOR_BYTES, content.length - start);
+        if (IntStream.range(start, start + zeros).anyMatch(at -> content[at] != 0)) {
+            all.add(new FileFault(Kind.ZEROS, "", start, zeros));
+        }
+        if (start > 0) {
+            all.add(new FileFault(Kind.CUT, "at a border", start, 0));
+        }
+        if (structure.sizeBytes() > 1) {
+            all.add(new FileFault(Kind.CUT, "inside a structure", start + structure.sizeBytes() / 2, 0));
+        }
+    }
+
+    /**
+     * Damages a file.
+     *
+     * @param earlier its earlier version, for {@link Kind#EARLIER}
+     * @return restores the bytes of a fault {@linkplain Kind#isInPlace in place}, unless they were overwritten
+     */
+    public Runnable inject(SimDisk disk, String path, byte @Nullable [] earlier) {
+        switch (kind) {
+            case FLIP -> {
+                return disk.rot(path, position, amount);
+            }
+            case ZEROS -> {
+                return disk.zero(path, position, amount);
+            }
+            case CUT, EMPTY -> disk.overwrite(path, Arrays.copyOf(disk.content(path), position));
+            case LOST -> disk.lose(path);
+            case EARLIER -> disk.overwrite(path, requireNonNull(earlier));
+            case READ_ERROR -> disk.faults().where(path::equals).failReads(1_000).atMost(1);
+        }
+        return () -> {};
+    }
+
+    /** The kind and the field, such as {@code flipped bit: base offset}. */
+    public String title() {
+        return kind + (field.isEmpty() ? "" : ": " + field);
+    }
+
+    @Override
+    public String toString() {
+        return title() + (kind.isInPlace() || kind == Kind.CUT ? " (byte " + position + ", " + amount + ")" : "");
+    }
+}

@@ -1,0 +1,47 @@
+package dev.seedlog.sim.sweep;
+
+import dev.seedlog.raft.message.MetadataPartition;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/** Writes specs/SWEEP.md: a row for each kind of file and of fault, with the outcomes of its runs. */
+final class SweepTable {
+
+    private static final String HEAD =
+            """
+                    # The sweep
+
+                    `ci/sweep.sh` has written this page. It ran %,d of %,d possible cases: each kind of file, fault
+                    and field, on a running, a stopped and a killed node. [FAULTS.md](FAULTS.md#one-bad-file) says what
+                    each run does and checks.
+
+                    A number is that of the runs with this outcome. "No harm" means that the node had nothing to
+                    repair: the file is not read again, it is replaced anyway, or the node merely catches up.
+
+                    | file | fault | outcomes |
+                    |---|---|---|
+                    """;
+
+    private SweepTable() {
+    }
+
+    static String of(Map<SweepCase, String> outcomes, int possibleCases) {
+        Map<String, Map<String, Integer>> rows = new TreeMap<>();
+        outcomes.forEach((each, outcome) -> rows
+                .computeIfAbsent("`" + shown(each.file()) + "` | " + each.fault().kind(), row -> new TreeMap<>())
+                .merge(outcome, 1, Integer::sum));
+        StringBuilder text = new StringBuilder(String.format(Locale.ROOT, HEAD, outcomes.size(), possibleCases));
+        rows.forEach((row, counts) -> text.append("| ").append(row).append(" | ").append(counts.entrySet().stream()
+                .map(count -> count.getKey() + ": " + count.getValue()).collect(Collectors.joining("; ")))
+                .append(" |\n"));
+        return text.toString();
+    }
+
+    /** The partitions of all topics share their rows, and so do the segments of a log. */
+    private static String shown(String file) {
+        String inLog = file.replaceFirst("/(first|middle|last)\\.", "/*.");
+        return inLog.startsWith(MetadataPartition.TOPIC) ? inLog : inLog.replaceFirst("^.*/", "topic/");
+    }
+}
