@@ -2,6 +2,7 @@ package dev.seedlog.controller;
 
 import dev.seedlog.machine.Decision;
 import dev.seedlog.machine.RejectedException;
+import dev.seedlog.metadata.EpochJumps;
 import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.MetadataRecord;
 import dev.seedlog.wire.Api;
@@ -18,7 +19,7 @@ public final class AllocateProducerIdsHandler {
     public static final ControllerCall<AllocateProducerIdsRequest, AllocateProducerIdsResponse> CALL =
             new SimpleControllerCall<>(Api.ALLOCATE_PRODUCER_IDS, AllocateProducerIdsRequest::read,
                     AllocateProducerIdsResponse::read,
-                    (call, request) -> decide(call.controller().image(), request),
+                    (call, request) -> decide(call.controller().image(), request, call.at().epochMillis()),
                     rejection -> AllocateProducerIdsResponse.ofError(rejection.error()),
                     AllocateProducerIdsResponse::errorCode);
 
@@ -29,9 +30,9 @@ public final class AllocateProducerIdsHandler {
     }
 
     static Decision<MetadataRecord, AllocateProducerIdsResponse> decide(MetadataImage image,
-            AllocateProducerIdsRequest request) {
+            AllocateProducerIdsRequest request, long nowMs) {
         BrokerEpochs.require(image.cluster(), request.brokerId(), request.brokerEpoch());
-        long first = Math.max(0, image.nextProducerId());
+        long first = EpochJumps.nextProducerId(image, nowMs);
         if (first > Long.MAX_VALUE - BLOCK_SIZE) {
             throw new RejectedException(ErrorCode.UNKNOWN_SERVER_ERROR, "All producer ids are allocated.");
         }

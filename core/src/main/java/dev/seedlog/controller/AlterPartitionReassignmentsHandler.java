@@ -133,7 +133,7 @@ public final class AlterPartitionReassignmentsHandler {
         }
         List<Integer> replicas = without(partition.replicas(), adding);
         List<Integer> isr = without(partition.isr(), adding);
-        boolean unclean = changes.uncleanElectionEnabled(topic.name());
+        boolean unclean = changes.election(topic, partition) == Election.UNCLEAN;
         List<Integer> eligible = without(partition.elr(), adding);
         IntPredicate mayLead = changes.inOnlineDirectory(partition, image.cluster()::isActive);
         if (isr.isEmpty() && eligible.stream().noneMatch(mayLead::test)) {

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import dev.seedlog.base.Uuid;
 import dev.seedlog.machine.Decision;
 import dev.seedlog.machine.RejectedException;
+import dev.seedlog.metadata.EpochJumps;
 import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.MetadataRecord;
 import dev.seedlog.metadata.PartitionImage;
@@ -39,6 +40,9 @@ public final class AssignReplicasToDirsHandler {
                     rejection -> AssignReplicasToDirsResponse.ofError(rejection.error()),
                     AssignReplicasToDirsResponse::errorCode);
 
+    /** A higher leader epoch in a log is taken for damage, because a jump from it could overflow. */
+    private static final int MAX_PLAUSIBLE_EPOCH = Integer.MAX_VALUE / 2;
+
     private final MetadataImage image;
     private final BrokerSessions sessions;
     private final long nowNanos;
@@ -53,7 +57,7 @@ public final class AssignReplicasToDirsHandler {
     }
 
     Decision<MetadataRecord, AssignReplicasToDirsResponse> decide(AssignReplicasToDirsRequest request) {
-        if (!image.metadataVersion().hasDirectories()) {
+        if (!image.metadataVersion().hasDirectories() && !hasOnlyLogEnds(request)) {
             throw new RejectedException(ErrorCode.UNSUPPORTED_VERSION,
                     "The cluster's metadata.version has no directories.");
         }
@@ -73,6 +77,15 @@ public final class AssignReplicasToDirsHandler {
             directories.add(DirectoryData.builder().id(directory.id()).topics(topics).build());
         }
         return Decision.splittable(records, AssignReplicasToDirsResponse.builder().directories(directories).build());
+    }
+
+    /** A recovered cluster compares its logs in every metadata version. */
+    private static boolean hasOnlyLogEnds(AssignReplicasToDirsRequest request) {
+        List<AssignReplicasToDirsRequest.PartitionData> partitions = request.directories().stream()
+                .flatMap(directory -> directory.topics().stream()).flatMap(topic -> topic.partitions().stream())
+                .toList();
+        return !partitions.isEmpty()
+                && partitions.stream().allMatch(each -> ReplicaLogEnd.in(each.unknownTaggedFields()).isPresent());
     }
 
     private ErrorCode assign(int broker, Uuid directory, Uuid topicId,
@@ -108,10 +121,16 @@ public final class AssignReplicasToDirsHandler {
         if (!partition.needsUncleanRecovery() || logEnd.leaderEpoch() != partition.leaderEpoch()) {
             return null;
         }
+        if (partition.awaitsComparison() && logEnd.lastEpoch() > partition.leaderEpoch()
+                && logEnd.lastEpoch() < MAX_PLAUSIBLE_EPOCH) {
+            // The cluster was recovered from the same copy before, and has used the epochs after the jump.
+            return partition.withLeaderEpoch(logEnd.lastEpoch() + EpochJumps.LEADER_EPOCH)
+                    .toRecord(topic.id(), partitionId, image.metadataVersion());
+        }
         TopicPartitionId id = new TopicPartitionId(topic.id(), partitionId);
         sessions.of(broker, nowNanos).recordLogEnd(id, logEnd, nowNanos);
-        int winner = new UncleanRecovery(image.cluster(), sessions)
-                .chooseLeader(id, partition, changes.uncleanElectionEnabled(topic.name()), nowNanos);
+        int winner = new UncleanRecovery(image.cluster(), sessions, nowNanos)
+                .chooseLeader(id, partition, changes.election(topic, partition) == Election.UNCLEAN);
         return winner == PartitionImage.NO_LEADER ? null : changes.recover(topic, partitionId, winner);
     }
 }

@@ -10,9 +10,11 @@ import dev.seedlog.metadata.BrokerImage;
 import dev.seedlog.metadata.DirectoryEpochs;
 import dev.seedlog.metadata.DirectoryHistory;
 import dev.seedlog.metadata.DirectoryIds;
+import dev.seedlog.metadata.EpochJumps;
 import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.MetadataRecord;
 import dev.seedlog.metadata.MetadataVersion;
+import dev.seedlog.metadata.UnassignedLogs;
 import dev.seedlog.metadata.VersionRange;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.ErrorCode;
@@ -28,10 +30,10 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Handles BrokerRegistration, versions 0 to 4 (KIP-631). A new process gets a new broker epoch, which is the offset of
- * its registration, and starts fenced. If it has lost no data since its last epoch, it stays in its ISRs. (In Kafka it
- * leaves every ISR. If all brokers restart at once, the last ISR member then blocks the partition.) A process that
- * registers again updates its registration.
+ * Handles BrokerRegistration, versions 0 to 4 (KIP-631). A new process gets a new broker epoch, which rises with the
+ * offset of its registration, and starts fenced. If it has lost no data since its last epoch, it stays in its ISRs. (In
+ * Kafka it leaves every ISR. If all brokers restart at once, the last ISR member then blocks the partition.) A process
+ * that registers again updates its registration.
  */
 public final class BrokerRegistrationHandler {
 
@@ -86,8 +88,11 @@ public final class BrokerRegistrationHandler {
             records.addAll(hasLostNothing(request, existing) && restored.isEmpty()
                     ? changes.brokerRestarted(requireNonNull(existing), request.logDirs())
                     : changes.directoriesRestored(request.brokerId(), restored));
+            records.addAll(new LogAdoption(image, changes, request.brokerId())
+                    .adopt(UnassignedLogs.in(request.unknownTaggedFields())));
         }
-        long epoch = sameProcess ? requireNonNull(existing).epoch() : at.nextOffset();
+        long epoch = sameProcess ? requireNonNull(existing).epoch()
+                : EpochJumps.brokerEpochAt(image.cluster(), at.nextOffset());
         RegisterBrokerRecord.Builder record = RegisterBrokerRecord.builder()
                 .brokerId(request.brokerId())
                 .incarnationId(request.incarnationId())

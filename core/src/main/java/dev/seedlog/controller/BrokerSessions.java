@@ -1,19 +1,26 @@
 package dev.seedlog.controller;
 
 import dev.seedlog.base.Nanos;
+import dev.seedlog.base.RepeatedEvents;
 import dev.seedlog.machine.ReplicatedMachine;
 import dev.seedlog.metadata.BrokerImage;
 import dev.seedlog.metadata.ClusterImage;
 import dev.seedlog.metric.MetricName;
 import dev.seedlog.metric.MetricReport;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The sessions of all registered brokers on the active controller. */
 final class BrokerSessions {
 
+    private static final Logger LOG = LoggerFactory.getLogger(BrokerSessions.class);
+
     private final long timeoutNanos;
+    private final RepeatedEvents absences = new RepeatedEvents(LOG::warn);
     private final Map<Integer, BrokerSession> sessions = new TreeMap<>();
     private boolean fencedEarly;
     private long fencedEarlyNanos;
@@ -124,6 +131,16 @@ final class BrokerSessions {
             }
         }
         return stale;
+    }
+
+    /** Logs that partitions wait for brokers, once the wait has lasted for a session. */
+    void logAbsent(List<Integer> brokers, long sinceNanos, long nowNanos) {
+        if (nowNanos - sinceNanos > timeoutNanos) {
+            absences.add(nowNanos, "Partitions have no leader since 'seedlog recover', because the logs of brokers "
+                    + brokers + " are not compared yet",
+                    ". Start these brokers, with all their log directories. To give up the records that only they"
+                            + " have, unregister them, or run an unclean election for a partition");
+        }
     }
 
     /** Reports the age of each broker's last heartbeat. */

@@ -11,6 +11,7 @@ import dev.seedlog.machine.DecisionPoint;
 import dev.seedlog.machine.ReplicatedMachine;
 import dev.seedlog.metadata.BootstrapRecords;
 import dev.seedlog.metadata.BrokerImage;
+import dev.seedlog.metadata.ClusterImage;
 import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.MetadataRecord;
 import dev.seedlog.metadata.RecordApplier;
@@ -110,6 +111,7 @@ public final class Controller implements ReplicatedMachine<MetadataRecord>, Cont
 
     @Override
     public void apply(MetadataRecord record, long offset) {
+        ClusterImage clusterBefore = image.cluster();
         switch (record.type()) {
             case BEGIN_TRANSACTION -> {
                 beforeTransaction = image;
@@ -128,8 +130,8 @@ public final class Controller implements ReplicatedMachine<MetadataRecord>, Cont
             }
         }
         if (record.value() instanceof RegisterBrokerRecord registration) {
-            Long before = registrationOffsets.put(registration.brokerId(), offset);
-            boolean newProcess = before == null || registration.brokerEpoch() > before;
+            registrationOffsets.put(registration.brokerId(), offset);
+            boolean newProcess = registration.brokerEpoch() != clusterBefore.brokerEpoch(registration.brokerId());
             if (newProcess) {
                 sessions.begin(registration.brokerId());
             }

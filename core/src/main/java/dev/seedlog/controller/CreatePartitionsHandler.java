@@ -6,8 +6,10 @@ import dev.seedlog.env.RandomSource;
 import dev.seedlog.machine.Decision;
 import dev.seedlog.machine.RejectedException;
 import dev.seedlog.machine.Rejection;
+import dev.seedlog.metadata.EpochJumps;
 import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.MetadataRecord;
+import dev.seedlog.metadata.PartitionImage;
 import dev.seedlog.metadata.ReplicaAssignment;
 import dev.seedlog.metadata.TopicImage;
 import dev.seedlog.wire.Api;
@@ -96,9 +98,12 @@ public final class CreatePartitionsHandler {
                 : ErrorCode.INVALID_REPLICA_ASSIGNMENT;
         quota.record(placed.size());
         RecordList ofTopic = new RecordList();
+        // A recovery may have forgotten partitions with these numbers. An absent broker can still have their logs.
+        int leaderEpoch = topic.maxLeaderEpoch();
         for (int i = 0; i < placed.size(); i++) {
             int id = before + i;
-            ofTopic.add(NewPartitions.create(image, placed.get(i), ifNoneLive, id)
+            PartitionImage created = NewPartitions.create(image, placed.get(i), ifNoneLive, id);
+            ofTopic.add((leaderEpoch < EpochJumps.LEADER_EPOCH ? created : created.withLeaderEpoch(leaderEpoch))
                     .toRecord(topic.id(), id, image.metadataVersion()));
         }
         return ofTopic;

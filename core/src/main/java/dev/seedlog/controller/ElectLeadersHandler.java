@@ -9,6 +9,7 @@ import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.MetadataRecord;
 import dev.seedlog.metadata.PartitionImage;
 import dev.seedlog.metadata.TopicImage;
+import dev.seedlog.metadata.TopicPartitionId;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.message.ElectLeadersRequest;
@@ -33,10 +34,12 @@ public final class ElectLeadersHandler {
 
     private final MetadataImage image;
     private final LeadershipChanges changes;
+    private final UncleanRecovery recovery;
     private final RecordList records = new RecordList();
 
-    ElectLeadersHandler(MetadataImage image, ConfigSchema schema) {
+    ElectLeadersHandler(MetadataImage image, ConfigSchema schema, UncleanRecovery recovery) {
         this.image = image;
+        this.recovery = recovery;
         this.changes = new LeadershipChanges(image, schema);
     }
 
@@ -82,16 +85,25 @@ public final class ElectLeadersHandler {
         if (satisfied) {
             return result(partitionId, ErrorCode.ELECTION_NOT_NEEDED);
         }
-        MetadataRecord record = changes.changer(requireNonNull(topic), partition, image.cluster()::isActive)
-                .incompleteMayLead(image.cluster()::isActive)
-                .election(type == PREFERRED ? Election.PREFERRED : Election.UNCLEAN)
-                .change(requireNonNull(topic).id(), partitionId);
+        MetadataRecord record = change(requireNonNull(topic), partitionId, partition, type);
         if (record == null) {
             return result(partitionId, type == PREFERRED ? ErrorCode.PREFERRED_LEADER_NOT_AVAILABLE
                     : ErrorCode.ELIGIBLE_LEADERS_NOT_AVAILABLE);
         }
         records.add(record);
         return result(partitionId, ErrorCode.NONE, null);
+    }
+
+    private @Nullable MetadataRecord change(TopicImage topic, int partitionId, PartitionImage partition, byte type) {
+        if (type == UNCLEAN && partition.awaitsComparison()) {
+            // The operator gives up the absent brokers, but not the records of those that run.
+            return changes.recover(topic, partitionId,
+                    recovery.bestActive(new TopicPartitionId(topic.id(), partitionId), partition));
+        }
+        return changes.changer(topic, partition, image.cluster()::isActive)
+                .incompleteMayLead(image.cluster()::isActive)
+                .election(type == PREFERRED ? Election.PREFERRED : Election.UNCLEAN)
+                .change(topic.id(), partitionId);
     }
 
     private static ReplicaElectionResult result(String topic, List<PartitionResult> partitions) {
@@ -114,7 +126,10 @@ public final class ElectLeadersHandler {
 
         @Override
         protected Decision<MetadataRecord, ElectLeadersResponse> decide(CallContext call, ElectLeadersRequest request) {
-            return new ElectLeadersHandler(call.controller().image(), call.controller().schema()).decide(request);
+            MetadataImage image = call.controller().image();
+            return new ElectLeadersHandler(image, call.controller().schema(),
+                    new UncleanRecovery(image.cluster(), call.controller().sessions(), call.at().nowNanos()))
+                    .decide(request);
         }
 
         @Override

@@ -106,7 +106,7 @@ final class LeadershipChanges {
                     if (!kept) {
                         boolean mayReturn = !DirectoryIds.isReserved(requireNonNull(directory))
                                 || requireNonNull(directory).equals(DirectoryIds.LOST);
-                        changer.election(election(topic)).isr(without(partition.isr(), broker))
+                        changer.election(election(topic, partition)).isr(without(partition.isr(), broker))
                                 .uncleanShutdown(mayReturn ? List.of() : List.of(broker));
                     }
                     add(records, changer.change(topic.id(), entry.getKey()));
@@ -116,8 +116,10 @@ final class LeadershipChanges {
         return records;
     }
 
-    private Election election(TopicImage topic) {
-        return uncleanElectionEnabled(topic.name()) ? Election.UNCLEAN : Election.ONLINE;
+    /** The kind of an election that no operator has asked for. It never takes the place of a comparison of logs. */
+    Election election(TopicImage topic, PartitionImage partition) {
+        return uncleanElectionEnabled(topic.name()) && !partition.awaitsComparison() ? Election.UNCLEAN
+                : Election.ONLINE;
     }
 
     private static void add(List<MetadataRecord> records, @Nullable MetadataRecord record) {
@@ -163,7 +165,8 @@ final class LeadershipChanges {
         List<MetadataRecord> records = new ArrayList<>();
         for (TopicImage topic : image.topics().byId().values()) {
             for (Map.Entry<Integer, PartitionImage> entry : topic.partitions().entrySet()) {
-                if (records.size() < limit && !entry.getValue().hasLeader() && uncleanElectionEnabled(topic.name())) {
+                if (records.size() < limit && !entry.getValue().hasLeader()
+                        && election(topic, entry.getValue()) == Election.UNCLEAN) {
                     add(records, changer(topic, entry.getValue(), image.cluster()::isActive).election(Election.UNCLEAN)
                             .change(topic.id(), entry.getKey()));
                 }
@@ -182,7 +185,7 @@ final class LeadershipChanges {
                     continue;
                 }
                 add(records, changer(topic, entry.getValue(), active)
-                        .election(election(topic))
+                        .election(election(topic, entry.getValue()))
                         .uncleanShutdown(uncleanShutdown)
                         .isr(without(entry.getValue().isr(), gone))
                         .change(topic.id(), entry.getKey()));
@@ -209,7 +212,7 @@ final class LeadershipChanges {
         PartitionChangeBuilder changer = new PartitionChangeBuilder(partition, rules,
                 id -> id == broker ? online && image.cluster().isActive(id) : others.test(id), minIsr(topic.name()),
                 id -> NewPartitions.directory(image, id));
-        changer.election(election(topic)).directory(broker, directory)
+        changer.election(election(topic, partition)).directory(broker, directory)
                 .isr(online ? partition.isr() : without(partition.isr(), broker));
         return changer.uncleanShutdown(directory.equals(DirectoryIds.INCOMPLETE) ? List.of(broker) : List.of())
                 .change(topic.id(), partitionId);

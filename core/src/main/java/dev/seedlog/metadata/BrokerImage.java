@@ -73,6 +73,11 @@ public record BrokerImage(RegisterBrokerRecord registration) {
         return !fenced() && !inControlledShutdown();
     }
 
+    /** Whether the broker has not returned since {@link RecoveryRecords} fenced it. */
+    public boolean isAbsentSinceRecovery() {
+        return fenced() && epoch() > 0 && epoch() % EpochJumps.BROKER_EPOCH == 0;
+    }
+
     /** The online log directories; empty in old registrations without directory ids. */
     public List<Uuid> logDirs() {
         return registration.logDirs();

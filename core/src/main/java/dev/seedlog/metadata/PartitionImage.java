@@ -35,6 +35,12 @@ public record PartitionImage(ReplicaAssignment assignment, IntList isr, IntList 
                 isr.getInt(0), 0, 0);
     }
 
+    /** A partition that {@linkplain #awaitsComparison awaits a comparison} of its logs. */
+    public static PartitionImage awaitingComparison(ReplicaAssignment assignment, int leaderEpoch, int partitionEpoch) {
+        return new PartitionImage(assignment, IntList.empty(), IntList.empty(), IntList.empty(),
+                LeaderRecoveryState.RECOVERING, NO_LEADER, leaderEpoch, partitionEpoch);
+    }
+
     /**
      * The partition in a record.
      *
@@ -81,6 +87,11 @@ public record PartitionImage(ReplicaAssignment assignment, IntList isr, IntList 
                         partitionEpoch + 1);
     }
 
+    /** This partition in another leader epoch. */
+    public PartitionImage withLeaderEpoch(int epoch) {
+        return new PartitionImage(assignment, isr, elr, lastKnownElr, recovery, leader, epoch, partitionEpoch + 1);
+    }
+
     /** The broker ids of the replicas, preferred leader first. */
     public IntList replicas() {
         return assignment.replicas();
@@ -107,9 +118,15 @@ public record PartitionImage(ReplicaAssignment assignment, IntList isr, IntList 
         return directoryOf(broker).equals(DirectoryIds.INCOMPLETE);
     }
 
-    /** Whether only a comparison of the logs can find a leader, because the replicas to wait for are incomplete. */
+    /** Whether nothing is known of the replicas' logs, because the metadata was recovered from a copy. */
+    public boolean awaitsComparison() {
+        return !hasLeader() && recovery == LeaderRecoveryState.RECOVERING && isr.isEmpty() && elr.isEmpty()
+                && lastKnownElr.isEmpty();
+    }
+
+    /** Whether only a comparison of the logs can find a leader: no replica to wait for is known and complete. */
     public boolean needsUncleanRecovery() {
-        return !hasLeader() && replicas().stream().anyMatch(this::isIncomplete)
+        return awaitsComparison() || !hasLeader() && replicas().stream().anyMatch(this::isIncomplete)
                 && replicas().stream().filter(this::mayBeElected).allMatch(this::isIncomplete);
     }
 

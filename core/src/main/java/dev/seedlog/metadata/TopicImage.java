@@ -24,6 +24,16 @@ public record TopicImage(String name, Uuid id, TreePMap<Integer, PartitionImage>
         return partitions.size();
     }
 
+    /** Whether any partition {@linkplain PartitionImage#awaitsComparison awaits a comparison} of its logs. */
+    public boolean awaitsComparison() {
+        return partitions.values().stream().anyMatch(PartitionImage::awaitsComparison);
+    }
+
+    /** The highest leader epoch of all partitions. */
+    public int maxLeaderEpoch() {
+        return partitions.values().stream().mapToInt(PartitionImage::leaderEpoch).max().orElse(0);
+    }
+
     TopicImage with(int partitionId, PartitionImage partition) {
         return new TopicImage(name, id, partitions.plus(partitionId, partition));
     }

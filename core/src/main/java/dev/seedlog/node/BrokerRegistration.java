@@ -12,6 +12,7 @@ import dev.seedlog.metadata.DirectoryHistory;
 import dev.seedlog.metadata.DirectoryIds;
 import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.SupportedFeatures;
+import dev.seedlog.metadata.UnassignedLogs;
 import dev.seedlog.replica.Replicas;
 import dev.seedlog.wire.UnknownTaggedField;
 import dev.seedlog.wire.message.BrokerRegistrationRequest;
@@ -31,10 +32,11 @@ import org.jspecify.annotations.Nullable;
  * @param previousBrokerEpoch the last broker epoch if no data was lost since, or -1 ({@link #previousEpoch})
  * @param histories the processes that used the online log directories before this one
  * @param epochs the epochs of the online log directories
+ * @param unassigned the logs that recovered metadata does not assign to the broker
  */
 public record BrokerRegistration(int brokerId, String clusterId, List<BrokerRegistrationRequest.Listener> listeners,
         @Nullable String rack, List<Uuid> logDirs, long previousBrokerEpoch,
-        List<DirectoryHistory> histories, DirectoryEpochs epochs) {
+        List<DirectoryHistory> histories, DirectoryEpochs epochs, UnassignedLogs unassigned) {
 
     private static final short PLAINTEXT = 0;
     private static final long NO_EPOCH = -1;
@@ -49,7 +51,8 @@ public record BrokerRegistration(int brokerId, String clusterId, List<BrokerRegi
     /** A registration of directories whose histories and epochs are not known. */
     public BrokerRegistration(int brokerId, String clusterId, List<BrokerRegistrationRequest.Listener> listeners,
             String rack, List<Uuid> logDirs, long previousBrokerEpoch) {
-        this(brokerId, clusterId, listeners, rack, logDirs, previousBrokerEpoch, List.of(), DirectoryEpochs.NONE);
+        this(brokerId, clusterId, listeners, rack, logDirs, previousBrokerEpoch, List.of(), DirectoryEpochs.NONE,
+                UnassignedLogs.NONE);
     }
 
     /**
@@ -72,7 +75,8 @@ public record BrokerRegistration(int brokerId, String clusterId, List<BrokerRegi
         return new BrokerRegistration(config.nodeId(), node.directories().requireClusterId(), endpoints,
                 config.config().getString(BrokerConfigKeys.BROKER_RACK), replicas.directories().onlineIds(),
                 previousEpoch(node.directories().data(), metadata, config.nodeId()), histories,
-                DirectoryEpochTimer.epochsOf(node.directories().data()));
+                DirectoryEpochTimer.epochsOf(node.directories().data()),
+                UnassignedLogFinder.find(node.directories().data(), metadata, config.nodeId()));
     }
 
     /**
@@ -108,7 +112,7 @@ public record BrokerRegistration(int brokerId, String clusterId, List<BrokerRegi
      */
     public BrokerRegistration again(BrokerRegistration now) {
         return hasLostNothing() ? now : new BrokerRegistration(now.brokerId, now.clusterId, now.listeners, now.rack,
-                now.logDirs, NO_EPOCH, now.histories, now.epochs);
+                now.logDirs, NO_EPOCH, now.histories, now.epochs, now.unassigned);
     }
 
     private static boolean hasAllData(LogDirectory directory, MetadataImage metadata, BrokerImage registered) {
@@ -173,6 +177,7 @@ public record BrokerRegistration(int brokerId, String clusterId, List<BrokerRegi
             evidence.add(DirectoryHistory.toField(histories));
         }
         evidence.addAll(epochs.toFields());
+        evidence.addAll(unassigned.toFields());
         return BrokerRegistrationRequest.builder().brokerId(brokerId).clusterId(clusterId)
                 .incarnationId(incarnationId).listeners(listeners).features(features).rack(rack).logDirs(logDirs)
                 .previousBrokerEpoch(previousBrokerEpoch).unknownTaggedFields(evidence).build();

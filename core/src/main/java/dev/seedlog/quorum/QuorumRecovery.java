@@ -37,11 +37,16 @@ import org.jspecify.annotations.Nullable;
  * this controller's log, in an epoch far above all known ones. That fences the old quorum: its leaders are rejected,
  * and a node that has committed more than the copy has stops ({@link HistoryCheck}). Static voters stay as they are
  * configured. Dynamic voters are replaced by this controller alone.
+ *
+ * <p>The copy may be older than the logs of the brokers, so {@link RecoveryBatches} are appended to it.
  */
 public final class QuorumRecovery {
 
     /** The increase of the epoch: more than the elections that the lost voters can have seen without the survivors. */
     static final int EPOCH_STEP = 100_000;
+
+    private static final String CONSUMER_OFFSETS = "__consumer_offsets";
+    private static final String TRANSACTION_STATE = "__transaction_state";
 
     private final NodeConfig config;
     private final @Nullable MetaProperties own;
@@ -149,14 +154,33 @@ public final class QuorumRecovery {
         if (isDynamic()) {
             lines.add("  - make it the only voter");
         }
+        lines.add("  - continue leader epochs, broker epochs and producer ids far beyond those of the copy");
+        lines.add("  - elect no leader until the brokers " + requireBest().image().cluster().brokers().keySet()
+                + " have returned; then the most recent log of each partition leads");
         long committed = copies.stream().filter(copy -> copy == best || !copy.contradicts(requireNonNull(best)))
                 .mapToLong(SurvivingCopy::committedOffset).max().orElseThrow();
         if (committed > end) {
             lines.add("WARNING: the changes from offset " + end + " to " + committed + " were committed, and are not in"
                     + " this copy.");
         }
-        lines.add("If any node has a newer copy, its further changes are lost. Brokers have copies, too: run this"
-                + " command without --execute on each.");
+        lines.addAll(possibleLosses());
+        lines.add("A newer copy loses less. Brokers have copies, too: run this command without --execute on each.");
+        return lines;
+    }
+
+    private List<String> possibleLosses() {
+        List<String> lines = new ArrayList<>(List.of("What may be lost:",
+                "  - topics that were created after the copy, with their records; brokers set their logs aside",
+                "  - later changes of settings, ACLs, users and quotas; an earlier, shorter retention deletes records",
+                "  - records that only a broker has which does not return, if you give it up",
+                "  - records that only a broker has which the copy does not list, unless it starts before the last"
+                        + " listed one"));
+        if (requireBest().image().topics().topic(CONSUMER_OFFSETS) == null) {
+            lines.add("  - all offsets of consumer groups, because the copy has no " + CONSUMER_OFFSETS);
+        }
+        if (requireBest().image().topics().topic(TRANSACTION_STATE) == null) {
+            lines.add("  - the outcome of open transactions, because the copy has no " + TRANSACTION_STATE);
+        }
         return lines;
     }
 
@@ -187,6 +211,7 @@ public final class QuorumRecovery {
         MetaProperties identity = new DirectoryIdentity(clusterId, config.nodeId(), newDirectoryId)
                 .resolve(config.metadataLogDir(), own);
         RecoveredLog log = new RecoveredLog(env, config.metadataLogDir(), requireBest());
+        long endOffset = RecoveryBatches.write(builder, requireBest(), log::append);
         int version = requireBest().files().controls().lastVersion();
         VoterSet voters = QuorumSettings.of(config, requireNonNull(clusterId), endpoints).staticVoters();
         if (isDynamic()) {
@@ -194,8 +219,7 @@ public final class QuorumRecovery {
                     List.of(Voter.of(new ReplicaKey(config.nodeId(), requireNonNull(identity.directoryId())),
                             endpoints)));
             log.append(ControlRecords.votersBatch(builder,
-                    new RaftEffect.AppendVoters(requireBest().files().end().offset(),
-                            newEpoch(), version, voters),
+                    new RaftEffect.AppendVoters(endOffset, newEpoch(), version, voters),
                     env.clock().epochMillis()));
         }
         log.install(QuorumStateFile.write(new QuorumState(newEpoch(), -1, ReplicaKey.NONE), version, voters),

@@ -5,6 +5,7 @@ import dev.seedlog.env.Disk;
 import dev.seedlog.log.directory.DirectoryIdentity;
 import dev.seedlog.log.directory.MetaProperties;
 import dev.seedlog.log.file.CorruptFileException;
+import dev.seedlog.metadata.BootstrapRecords;
 import dev.seedlog.metadata.ImageLoader;
 import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.MetadataRecord;
@@ -41,6 +42,7 @@ final class SurvivingCopy {
     private final TreeMap<Long, QuorumObserver.CommittedBatch> batches = new TreeMap<>();
     private final ExpandableArrayBuffer bytes = new ExpandableArrayBuffer();
     private final MetadataImage image;
+    private final boolean endsInTransaction;
     private int sizeBytes;
 
     private SurvivingCopy(Disk disk, RecordReader records, String source, String directory, String ending) {
@@ -50,7 +52,13 @@ final class SurvivingCopy {
         this.files = MetadataCopy.read(disk, records, directory, ending, Long.MAX_VALUE, this::add);
         this.committedOffset = Math.max(CommitMark.read(disk, directory, ending), files.snapshot().endOffset());
         this.knownEpoch = Math.max(files.end().epoch(), epochIn(disk, directory));
-        this.image = load(disk, records);
+        ImageLoader loader = load(disk, records);
+        this.endsInTransaction = loader.inTransaction();
+        if (endsInTransaction) {
+            loader.records(files.end().offset(), files.end().epoch(), files.lastTimestampMs(),
+                    List.of(BootstrapRecords.abortTransaction()));
+        }
+        this.image = loader.latest();
     }
 
     /**
@@ -90,7 +98,7 @@ final class SurvivingCopy {
     }
 
     /** Replays the copy, which also shows that a node can start with it. */
-    private MetadataImage load(Disk disk, RecordReader records) {
+    private ImageLoader load(Disk disk, RecordReader records) {
         ImageLoader loader = new ImageLoader(SupportedFeatures.CURRENT);
         SnapshotId snapshot = files.snapshot();
         if (snapshot.isPresent()) {
@@ -106,7 +114,7 @@ final class SurvivingCopy {
                 loader.records(batch.baseOffset(), batch.partitionLeaderEpoch(), batch.maxTimestamp(), decoded);
             }
         }
-        return loader.latest();
+        return loader;
     }
 
     /** Whether this copy has records that one Raft log cannot have together with those of a later copy. */
@@ -164,6 +172,16 @@ final class SurvivingCopy {
     /** The id of its cluster; null if {@code meta.properties} was not copied with it. */
     @Nullable String clusterId() {
         return owner == null ? null : owner.clusterId();
+    }
+
+    /** The metadata, without the records of an open transaction. */
+    MetadataImage image() {
+        return image;
+    }
+
+    /** Whether the copy ends within a transaction (KIP-868). */
+    boolean endsInTransaction() {
+        return endsInTransaction;
     }
 
     MetadataCopy files() {

@@ -90,6 +90,8 @@ class QuorumStoriesTest {
             List.of(2, 3).forEach(id -> t.metadataLogOf(t.node(id)).recoverFrom(t.node(1)));
             t.node(1).start();
             t.node(2).start().expectServing();
+            // The controller cannot know that node 3 has lost its records.
+            t.expectLeaderless("orders-0", 5_000).node(3).start();
             t.expectLeader("orders-0", t.node(1)).expectInSync("orders-0");
             t.consumer().expectReadsExactly(10);
         }

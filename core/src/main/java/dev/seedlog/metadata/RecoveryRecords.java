@@ -1,0 +1,48 @@
+package dev.seedlog.metadata;
+
+import dev.seedlog.wire.metadata.ProducerIdsRecord;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The records that {@code seedlog recover} appends to a copy of the metadata, which may be older than the brokers'
+ * logs. They fence all brokers, make each partition await a comparison of its logs, and apply the {@link EpochJumps}.
+ *
+ * <p>The records depend on nothing but the copy, because each static voter writes them by itself.
+ */
+public final class RecoveryRecords {
+
+    private RecoveryRecords() {
+    }
+
+    /** The records for a copy; none if it has no metadata yet, or is the unused result of a recovery. */
+    public static List<MetadataRecord> of(MetadataImage copy) {
+        if (copy.isEmpty() || isJustRecovered(copy)) {
+            return List.of();
+        }
+        MetadataVersion version = copy.metadataVersion();
+        List<MetadataRecord> records = new ArrayList<>();
+        records.add(MetadataRecord.of(ProducerIdsRecord.builder().brokerId(-1).brokerEpoch(-1)
+                .nextProducerId(EpochJumps.recoveredProducerId(copy)).build()));
+        for (TopicImage topic : copy.topics().byId().values()) {
+            topic.partitions().forEach((number, partition) -> records.add(PartitionImage
+                    .awaitingComparison(partition.assignment(),
+                            Math.addExact(partition.leaderEpoch(), EpochJumps.LEADER_EPOCH),
+                            Math.addExact(partition.partitionEpoch(), EpochJumps.PARTITION_EPOCH))
+                    .toRecord(topic.id(), number, version)));
+        }
+        long brokerEpoch = EpochJumps.brokerEpochAt(copy.cluster(), 0) + EpochJumps.BROKER_EPOCH;
+        for (BrokerImage broker : copy.cluster().brokers().values()) {
+            records.add(new BrokerImage(broker.registration().toBuilder().brokerEpoch(brokerEpoch).fenced(true)
+                    .inControlledShutdown(false).build()).toRecord(version));
+        }
+        return records;
+    }
+
+    private static boolean isJustRecovered(MetadataImage copy) {
+        return !copy.cluster().brokers().isEmpty()
+                && copy.cluster().brokers().values().stream().allMatch(BrokerImage::isAbsentSinceRecovery)
+                && copy.topics().byId().values().stream().flatMap(topic -> topic.partitions().values().stream())
+                        .allMatch(PartitionImage::awaitsComparison);
+    }
+}
