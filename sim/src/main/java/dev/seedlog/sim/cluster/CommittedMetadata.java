@@ -80,6 +80,12 @@ public final class CommittedMetadata implements QuorumObserver {
         observers.forEach(each -> each.startWaits(nodeId, what));
     }
 
+    /** The quorum is recovered from a copy that ends at this offset. Later offsets and all epochs are used again. */
+    public void rewindTo(long endOffset) {
+        newestOffset = Math.min(newestOffset, endOffset - 1);
+        lastElection = new Election(-1, -1);
+    }
+
     /** The image that a node has applied last. */
     public MetadataImage appliedBy(int nodeId) {
         return applied.getOrDefault(nodeId, MetadataImage.EMPTY);

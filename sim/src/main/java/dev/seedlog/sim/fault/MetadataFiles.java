@@ -1,16 +1,12 @@
 package dev.seedlog.sim.fault;
 
-import dev.seedlog.base.BufferSlice;
-import dev.seedlog.base.Nanos;
 import dev.seedlog.base.TopicPartition;
-import dev.seedlog.env.DiskFile;
 import dev.seedlog.env.RandomSource;
 import dev.seedlog.log.file.LogFileNames;
-import dev.seedlog.log.file.SmallFiles;
-import dev.seedlog.node.ToolShard;
 import dev.seedlog.raft.SnapshotId;
 import dev.seedlog.raft.message.MetadataPartition;
 import dev.seedlog.record.BatchCursor;
+import dev.seedlog.sim.cluster.ReplicaLog;
 import dev.seedlog.simworld.SimDisk;
 import dev.seedlog.simworld.SimNode;
 import dev.seedlog.simworld.SimWorld;
@@ -25,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 /** The files of a node's metadata log: damages them for good, and shows how far their repair is. */
 public final class MetadataFiles {
 
-    private static final TopicPartition PARTITION = new TopicPartition(MetadataPartition.TOPIC,
+    static final TopicPartition PARTITION = new TopicPartition(MetadataPartition.TOPIC,
             MetadataPartition.INDEX);
     private static final String REPAIR_MARKER = ".seedlog_repair";
     private static final int LENGTH_AT = 8;
@@ -114,21 +110,22 @@ public final class MetadataFiles {
 
     /** Copies the log and {@code meta.properties} into a directory of a machine whose process is stopped. */
     public void copyTo(SimWorld world, SimNode machine, String target) {
+        backUp().copyTo(world, machine, target);
+    }
+
+    /** The log and {@code meta.properties} as they are now. */
+    public MetadataBackup backUp() {
         String parent = directory.substring(0, directory.lastIndexOf('/'));
         Map<String, byte[]> files = new TreeMap<>();
         files.put(LogFileNames.META_PROPERTIES, disk.content(parent + "/" + LogFileNames.META_PROPERTIES));
         names("").forEach(name -> files.put(PARTITION + "/" + name, disk.content(directory + "/" + name)));
-        machine.start(1, (env, control) -> new ToolShard(() -> {
-            env.disk().createDirectories(target + "/" + PARTITION);
-            files.forEach((name, content) -> {
-                DiskFile file = SmallFiles.recreate(env.disk(), target + "/" + name);
-                if (content.length > 0) {
-                    file.write(0, new BufferSlice[] {BufferSlice.of(content)}, 1);
-                }
-                file.close();
-            });
-            control.stopped();
-        }));
-        world.runUntil(() -> !machine.running(), Nanos.ofSeconds(1));
+        return new MetadataBackup(files, ReplicaLog.read(disk, directory, Long.MAX_VALUE).endOffset());
+    }
+
+    /** Removes the log from the disk of a stopped node, if it is there. */
+    public void lose() {
+        if (disk.isDirectory(directory)) {
+            disk.loseDirectory(directory);
+        }
     }
 }

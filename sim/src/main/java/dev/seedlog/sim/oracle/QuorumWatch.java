@@ -29,6 +29,12 @@ public final class QuorumWatch implements QuorumObserver {
         metadata.whenNewer((before, after) -> new EligibleWatch(before, after, isDamaged).check());
     }
 
+    /** Forgets all leaders and batches, because the quorum is recovered from a copy that may lack them. */
+    public void forget() {
+        leaders.clear();
+        committed.clear();
+    }
+
     @Override
     public void leads(int nodeId, int epoch) {
         int leader = leaders.computeIfAbsent(epoch, unseen -> nodeId);

@@ -40,6 +40,7 @@ public final class ClusterOracle {
     private final ServerCluster cluster;
     private final FaultBudget budget;
     private final Recorder recorder;
+    private final QuorumWatch quorum;
     private final ReplicaWatch replicas;
     private final Set<String> unavailableTopics = new TreeSet<>();
     private @Nullable Clients clients;
@@ -54,7 +55,7 @@ public final class ClusterOracle {
         this.cluster = cluster;
         this.budget = budget;
         recorder = new Recorder(world::nowNanos, Extras.of("seed", seed)).withTopicIds(cluster.metadata()::topicId);
-        new QuorumWatch(
+        quorum = new QuorumWatch(
                 cluster.metadata(),
                 (broker, partition) -> cluster.broker(broker)
                         .filter(server -> DamagedFiles.isDamaged(server, partition))
@@ -87,6 +88,12 @@ public final class ClusterOracle {
             recorder.beyondBudget();
         }
         budget.diskLost(server);
+    }
+
+    /** Allows the loss of the metadata from an offset on. The records of the partitions must still survive. */
+    public void beforeQuorumRecovery(long endOffset) {
+        quorum.forget();
+        cluster.metadata().rewindTo(endOffset);
     }
 
     /** Allows the logs of a topic to advance their start by requests that are not in the history. */

@@ -4,6 +4,7 @@ import dev.seedlog.base.TopicPartition;
 import dev.seedlog.client.FeatureCalls;
 import dev.seedlog.metadata.MetadataVersion;
 import dev.seedlog.metadata.PartitionImage;
+import dev.seedlog.sim.fault.MetadataBackup;
 import dev.seedlog.testkit.SimulatedCluster;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.IntList;
@@ -137,6 +138,18 @@ public final class Scenario implements AutoCloseable {
     /** A node's copy of the metadata log. */
     public ScenarioMetadataLog metadataLogOf(ScenarioNode node) {
         return new ScenarioMetadataLog(story, node);
+    }
+
+    /**
+     * Kills all nodes, removes all their metadata logs, and runs {@code seedlog recover} on each static voter. The
+     * nodes stay stopped. The metadata after the backup is lost, but no record of a topic that it has may be.
+     */
+    public Scenario recoverQuorumFrom(MetadataBackup backup) {
+        nodes.forEach(node -> metadataLogOf(node.kill()).lose());
+        cluster().oracle().beforeQuorumRecovery(backup.endOffset());
+        nodes.stream().filter(node -> node.node().isController())
+                .forEach(node -> metadataLogOf(node).recoverFrom(backup));
+        return this;
     }
 
     /** Reassigns partitions. */

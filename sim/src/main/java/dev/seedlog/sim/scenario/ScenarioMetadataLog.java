@@ -2,6 +2,7 @@ package dev.seedlog.sim.scenario;
 
 import dev.seedlog.env.RandomSource;
 import dev.seedlog.node.RecoverOptions;
+import dev.seedlog.sim.fault.MetadataBackup;
 import dev.seedlog.sim.fault.MetadataFiles;
 import dev.seedlog.simworld.SimNode;
 import java.util.ArrayList;
@@ -71,6 +72,29 @@ public final class ScenarioMetadataLog {
             new ScenarioMetadataLog(story, source).files.copyTo(story.cluster().world(), machine,
                     paths.get(paths.size() - 1));
         }
+        return recover(paths);
+    }
+
+    /** Runs {@code seedlog recover --execute} on the stopped node, with a backup that the operator brings to it. */
+    ScenarioMetadataLog recoverFrom(MetadataBackup backup) {
+        String path = "/backup-to-" + backup.endOffset();
+        backup.copyTo(story.cluster().world(), node.node().machine(), path);
+        return recover(List.of(path));
+    }
+
+    /** Copies the log as it is now, for {@link Scenario#recoverQuorumFrom}. */
+    public MetadataBackup backUp() {
+        story.cluster().note(node + " has a backup of its metadata");
+        return files.backUp();
+    }
+
+    /** Removes the log of the stopped node. */
+    void lose() {
+        files.lose();
+    }
+
+    private ScenarioMetadataLog recover(List<String> paths) {
+        SimNode machine = node.node().machine();
         node.node().server().recover(new RecoverOptions(paths, null, true), story.cluster()::note);
         node.expectDown();
         if (machine.fatalReason() != null) {

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import dev.seedlog.client.ConfigCalls;
 import dev.seedlog.client.PlacementCalls;
 import dev.seedlog.client.RecordCalls;
+import dev.seedlog.client.TopicCalls;
 import dev.seedlog.histories.Invocation;
 import dev.seedlog.histories.OpValue;
 import dev.seedlog.sim.workload.history.Recorder;
@@ -30,6 +31,18 @@ public final class ScenarioOperator {
     public ScenarioOperator move(String partition, ScenarioNode... nodes) {
         List<Integer> ids = Stream.of(nodes).map(ScenarioNode::id).toList();
         admin.have(partition + " is to be on " + ids, PlacementCalls.reassign(Story.partition(partition), ids));
+        return this;
+    }
+
+    /** Raises the number of partitions of a topic. */
+    public ScenarioOperator grow(String topic, int partitions) {
+        admin.have(topic + " has " + partitions + " partitions", TopicCalls.addPartitions(topic, partitions));
+        return this;
+    }
+
+    /** Requests an unclean leader election, which gives up the replicas that do not run. */
+    public ScenarioOperator electUncleanly(String partition) {
+        admin.have(partition + " has an unclean election", PlacementCalls.electUnclean(Story.partition(partition)));
         return this;
     }
 

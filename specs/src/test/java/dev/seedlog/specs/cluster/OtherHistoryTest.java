@@ -188,6 +188,8 @@ class OtherHistoryTest {
 
         assertTrue(recover(1, List.of("/copy"), null, true).contains("different histories"));
         assertNull(recover(1, List.of(), "/copy", false));
+        assertTrue(printed.containsAll(List.of("What may be lost:",
+                "  - records that only a broker has which does not return, if you give it up")), printed::toString);
         assertEquals(before, files(controller).records());
         assertEquals(names, controller.disk().names("/data", true));
 
