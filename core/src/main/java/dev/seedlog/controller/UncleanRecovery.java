@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Chooses the leader of a partition for which no replica is known to have every acknowledged record (KIP-966). The
  * replicas report their log ends, and the most recent log wins. On a tie, a replica that lost nothing wins, because the
- * other one may have a gap.
+ * other one may have a gap. A log that contradicts the committed records of another one is left out.
  *
  * <p>The controller waits for all registered brokers with a replica, or with unclean leader elections for the active
  * ones. After a timeout it stops waiting, unless the winner is incomplete.
@@ -81,6 +81,7 @@ final class UncleanRecovery {
             }
         }
         return candidates.stream()
+                .filter(each -> candidates.stream().noneMatch(other -> each.logEnd.contradictsCommitted(other.logEnd)))
                 .reduce((best, next) -> next.beats(best) ? next : best).orElse(null);
     }
 

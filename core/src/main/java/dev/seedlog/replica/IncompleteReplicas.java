@@ -4,7 +4,6 @@ import dev.seedlog.base.Uuid;
 import dev.seedlog.log.PartitionLog;
 import dev.seedlog.metadata.DirectoryIds;
 import dev.seedlog.metadata.PartitionImage;
-import dev.seedlog.metadata.ReplicaLogEnd;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -53,8 +52,8 @@ final class IncompleteReplicas {
         }
         log.clearIncomplete();
         if (partition.needsUncleanRecovery() && log.isOnline()) {
-            reports.repeatLogEnd(replica.id(), replica.assignedDirectory(), new ReplicaLogEnd(partition.leaderEpoch(),
-                    log.leaderEpochs().epochOf(log.logEndOffset() - 1), log.logEndOffset()));
+            reports.repeatLogEnd(replica.id(), replica.assignedDirectory(),
+                    LogEndReports.endOf(log, partition.leaderEpoch()));
         } else {
             reports.stopLogEnd(replica.id());
         }

@@ -4,6 +4,8 @@ import dev.seedlog.base.Nanos;
 import dev.seedlog.base.Uuid;
 import dev.seedlog.env.Timer;
 import dev.seedlog.env.Timers;
+import dev.seedlog.log.EpochEntry;
+import dev.seedlog.log.PartitionLog;
 import dev.seedlog.machine.Reply;
 import dev.seedlog.metadata.ReplicaLogEnd;
 import dev.seedlog.metadata.TopicPartitionId;
@@ -11,6 +13,8 @@ import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.message.AssignReplicasToDirsResponse;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /**
  * Reports the log ends of replicas whose partitions wait for an unclean recovery. They are repeated each second,
@@ -38,6 +42,18 @@ final class LogEndReports extends ReplicaReports<LogEndReports.Report, AssignRep
         super(timers, "log end report", INTERVAL_NANOS);
         this.sender = sender;
         this.timer = timers.create("log end report", this::repeatAll);
+    }
+
+    /** The end of a log while its partition is in this leader epoch. */
+    static ReplicaLogEnd endOf(PartitionLog log, int leaderEpoch) {
+        SortedMap<Integer, Long> uncommitted = new TreeMap<>();
+        for (EpochEntry entry : log.leaderEpochs().entries()) {
+            if (entry.startOffset() >= log.highWatermark() && entry.startOffset() < log.logEndOffset()) {
+                uncommitted.put(entry.epoch(), entry.startOffset());
+            }
+        }
+        return new ReplicaLogEnd(leaderEpoch, log.leaderEpochs().epochOf(log.logEndOffset() - 1), log.logEndOffset(),
+                log.highWatermark(), uncommitted);
     }
 
     void repeat(TopicPartitionId partition, Report report) {

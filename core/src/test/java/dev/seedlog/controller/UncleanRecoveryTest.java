@@ -14,6 +14,7 @@ import dev.seedlog.wire.message.AssignReplicasToDirsRequest.PartitionData;
 import dev.seedlog.wire.message.AssignReplicasToDirsRequest.TopicData;
 import dev.seedlog.wire.message.CreateTopicsRequest.CreatableTopicConfig;
 import java.util.List;
+import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -42,7 +43,7 @@ class UncleanRecoveryTest {
 
     /** Reports a log end, and returns the leader. */
     private int report(int broker, int lastEpoch, long endOffset) {
-        return report(broker, new ReplicaLogEnd(partition().leaderEpoch(), lastEpoch, endOffset));
+        return report(broker, new ReplicaLogEnd(partition().leaderEpoch(), lastEpoch, endOffset, 0, new TreeMap<>()));
     }
 
     private int report(int broker, ReplicaLogEnd logEnd) {
@@ -75,7 +76,8 @@ class UncleanRecoveryTest {
     void aReportFromAnEarlierLeaderEpochDoesNotCount() {
         report(0, -1, 0);
         report(1, 4, 50);
-        assertEquals(PartitionImage.NO_LEADER, report(2, new ReplicaLogEnd(partition().leaderEpoch() - 1, 4, 50)));
+        assertEquals(PartitionImage.NO_LEADER,
+                report(2, new ReplicaLogEnd(partition().leaderEpoch() - 1, 4, 50, 0, new TreeMap<>())));
     }
 
     @Test

@@ -6,6 +6,7 @@ import static dev.seedlog.sim.scenario.TopicOption.replicas;
 import static dev.seedlog.testkit.SeedlogCluster.simulated;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.metadata.PartitionImage;
@@ -118,6 +119,32 @@ class RecoveryStoriesTest {
                 assertArrayEquals(t.cluster().node(1).disk().content(SEGMENT),
                         t.cluster().node(id).disk().content(SEGMENT));
             }
+        }
+    }
+
+    /** Figure 8 of the Raft paper: a later leader commits a record of an earlier epoch, and appends nothing itself. */
+    @Test
+    void aCommittedRecordWinsAgainstAnUncommittedOneOfALaterEpoch() {
+        try (var t = Scenario.on(simulated(12).controllers(1).brokers(3))
+                .topic("orders", partitions(1), replicas(3), minIsr(2))) {
+            ScenarioProducer producer = t.producer().send(10).expectAcked(10);
+            MetadataBackup old = backUp(t);
+            ScenarioNode first = t.leaderOf(ORDERS);
+            ScenarioNode second = t.followersOf(ORDERS).get(0);
+            ScenarioNode third = t.followersOf(ORDERS).get(1).stop();
+            first.isolateFrom(second);
+            producer.send(1);
+            t.runFor(500);
+            first.kill();
+            t.expectLeader(ORDERS, second).expectServing();
+            t.runFor(500).producerPinnedTo(second).acksLeader().send(1).expectAcked(1);
+            second.kill();
+            first.heal().start();
+            third.start();
+            producer.expectAcked(11);
+            start(t.runFor(6_000).recoverQuorumFrom(old), 1, 2, 3, 4);
+            assertNotEquals(second, t.leaderOf(ORDERS));
+            t.consumer().expectReadsExactly(11);
         }
     }
 
