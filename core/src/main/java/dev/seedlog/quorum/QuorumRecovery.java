@@ -163,9 +163,21 @@ public final class QuorumRecovery {
             lines.add("WARNING: the changes from offset " + end + " to " + committed + " were committed, and are not in"
                     + " this copy.");
         }
+        if (outrunsSharedCopy()) {
+            lines.add("WARNING: this node's copy is newer than those of --from. All controllers need the same copy:"
+                    + " run this command with this one on each of them, also on those that are done.");
+        }
         lines.addAll(possibleLosses());
         lines.add("A newer copy loses less. Brokers have copies, too: run this command without --execute on each.");
         return lines;
+    }
+
+    /** Whether this static voter would get another log than the voters that take the operator's copy. */
+    private boolean outrunsSharedCopy() {
+        List<SurvivingCopy> brought =
+                copies.stream().filter(copy -> !copy.source().equals(config.metadataLogDir())).toList();
+        return !isDynamic() && config.voters().size() > 1 && !isChosen && !brought.isEmpty()
+                && brought.get(0).files().end().compareTo(requireBest().files().end()) < 0;
     }
 
     private List<String> possibleLosses() {

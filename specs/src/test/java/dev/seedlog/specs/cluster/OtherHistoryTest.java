@@ -203,6 +203,18 @@ class OtherHistoryTest {
     }
 
     @Test
+    void recoverWarnsIfAStaticVoterWouldGetAnotherCopyThanTheOthers() {
+        start(14, COMBINED, COMBINED, COMBINED);
+        cluster.node(1).stop();
+        createTopicThrough(cluster.node(2), "later");
+        files(cluster.node(1)).copyTo(cluster.world(), cluster.node(2).kill().machine(), "/old");
+        assertNull(recover(2, List.of(), null, false));
+        assertFalse(printed.toString().contains("need the same copy"), printed::toString);
+        assertNull(recover(2, List.of("/old"), null, false));
+        assertTrue(printed.toString().contains("need the same copy"), printed::toString);
+    }
+
+    @Test
     void aNodeThatHasCommittedMoreThanTheRecoveredCopyStops() {
         start(13, CONTROLLER, BROKER);
         SimulatedNode controller = cluster.node(1);
