@@ -188,6 +188,8 @@ class OtherHistoryTest {
 
         assertTrue(recover(1, List.of("/copy"), null, true).contains("different histories"));
         assertNull(recover(1, List.of(), "/copy", false));
+        assertTrue(printed.containsAll(List.of("What may be lost:",
+                "  - records that only a broker has which does not return, if you give it up")), printed::toString);
         assertEquals(before, files(controller).records());
         assertEquals(names, controller.disk().names("/data", true));
 
@@ -198,6 +200,18 @@ class OtherHistoryTest {
                 controller.disk().content("/data/" + kept + "/" + name)));
         startAnotherHistory(1, 2);
         assertTrue(knowsTopic(cluster.node(2), "precious"), printed::toString);
+    }
+
+    @Test
+    void recoverWarnsIfAStaticVoterWouldGetAnotherCopyThanTheOthers() {
+        start(14, COMBINED, COMBINED, COMBINED);
+        cluster.node(1).stop();
+        createTopicThrough(cluster.node(2), "later");
+        files(cluster.node(1)).copyTo(cluster.world(), cluster.node(2).kill().machine(), "/old");
+        assertNull(recover(2, List.of(), null, false));
+        assertFalse(printed.toString().contains("need the same copy"), printed::toString);
+        assertNull(recover(2, List.of("/old"), null, false));
+        assertTrue(printed.toString().contains("need the same copy"), printed::toString);
     }
 
     @Test
