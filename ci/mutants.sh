@@ -12,6 +12,8 @@ set -euo pipefail
 cd "$(dirname "$0")/.."
 # shellcheck source=ci/lib.sh
 source ci/lib.sh
+# shellcheck source=ci/lib/sim-tests.sh
+source ci/lib/sim-tests.sh
 
 TRIAL_MINUTES=15
 logs=target/mutants
@@ -28,12 +30,9 @@ done
 [[ $from =~ ^[1-9][0-9]*$ ]] || fail "--from needs a seed"
 [[ $share =~ ^([1-9][0-9]*)/([1-9][0-9]*)$ ]] && ((BASH_REMATCH[1] <= BASH_REMATCH[2])) || fail "--share needs N/M"
 
-# Runs `Trials` in a working directory of its module, as a test.
 trials() {
-    (cd sim && exec timeout --foreground "${TRIAL_MINUTES}m" "${JAVA_HOME:+$JAVA_HOME/bin/}java" -Xmx1g -XX:+UseSerialGC \
-        -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m --add-opens=java.base/jdk.internal.misc=ALL-UNNAMED \
-        --enable-native-access=ALL-UNNAMED -Dseedlog.log.level=off "-Dseedlog.mutants.from=$from" \
-        -cp "target/test-classes:target/classes:$(<target/test.classpath)" dev.seedlog.sim.mutant.Trials "$@")
+    run_sim_program "$TRIAL_MINUTES" -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m \
+        "-Dseedlog.mutants.from=$from" dev.seedlog.sim.mutant.Trials "$@"
 }
 
 # decide PART BUG FINDER: runs one trial, and prints its line
@@ -52,8 +51,7 @@ decide() {
 }
 
 mkdir -p "$logs"
-./mvnw -q -B -ntp -pl sim -am -DskipTests -Dcheckstyle.skip package dependency:build-classpath \
-    -Dmdep.outputFile=target/test.classpath >"$logs/build.log" 2>&1 || fail "the build: $(cat "$logs/build.log")"
+build_sim_tests "$logs/build.log"
 all=$(trials)
 for name in "$@"; do
     grep -qE "^$name |^[a-z]+ $name " <<<"$all" || fail "there is no bug or part '$name'; --list shows them"
@@ -66,7 +64,7 @@ if $only_list; then
     exit
 fi
 
-export -f trials decide
+export -f run_sim_program trials decide
 export TRIAL_MINUTES logs from
 xargs -P "$(nproc)" -L 1 bash -c 'decide "$@"' decide <<<"$selected" || fail "some trials have failed"
 echo "all $(wc -l <<<"$selected") trials are fine"
