@@ -54,24 +54,22 @@ final class QuorumPeers {
     private final Consumer<RaftInput> kernel;
     private final PeerMessages messages;
     private final Map<Integer, Peer> peers = new TreeMap<>();
-    private final Consumer<String> onForeign;
+    private final ClusterMembership membership;
     private final OtherLeaders otherLeaders;
     private final Consumer<Runnable> guard;
     private final ConnectionMeter connections;
     private @Nullable HistoryCheck history;
-    private boolean known;
 
     /**
      * Creates it without connections.
      *
-     * @param onForeign called if another node belongs to another cluster
      * @param guard runs the work for a response, which may read the log
      */
     QuorumPeers(ShardEnv env, QuorumSettings settings, RecordReader recordReader, Consumer<RaftInput> kernel,
-            Consumer<String> onForeign, OtherLeaders otherLeaders, Consumer<Runnable> guard) {
+            ClusterMembership membership, OtherLeaders otherLeaders, Consumer<Runnable> guard) {
         this.otherLeaders = otherLeaders;
         this.guard = guard;
-        this.onForeign = onForeign;
+        this.membership = membership;
         this.connections = new ConnectionMeter(env.clock()::nanoTime);
         this.env = env;
         this.settings = settings;
@@ -88,11 +86,6 @@ final class QuorumPeers {
     /** Begins to send the requests of a new kernel. */
     void open(HistoryCheck check) {
         history = check;
-    }
-
-    /** This node has metadata of the cluster, so it does not stop because another node belongs to another one. */
-    void belongsToCluster() {
-        known = true;
     }
 
     /** Sends a request. The kernel gets the response or the failure as an input. */
@@ -259,23 +252,8 @@ final class QuorumPeers {
         @Override
         public void onResponse(WireReader body, short version) {
             RaftResponse response = messages.read(api, body, version);
-            checkCluster(response);
+            membership.onResponse(from, response.error() != ErrorCode.INCONSISTENT_CLUSTER_ID);
             guard.accept(() -> onResponse.accept(response));
-        }
-
-        /**
-         * Checks the cluster id of a response. A node that was in this cluster before only logs the error; a new one
-         * stops.
-         */
-        private void checkCluster(RaftResponse response) {
-            if (response.error() != ErrorCode.INCONSISTENT_CLUSTER_ID) {
-                known = true;
-            } else if (known) {
-                LOG.warn("{} does not belong to cluster {}", from, settings.clusterId());
-            } else {
-                onForeign.accept("this node belongs to cluster " + settings.clusterId()
-                        + ", and the controller at " + from + " to another");
-            }
         }
 
         @Override

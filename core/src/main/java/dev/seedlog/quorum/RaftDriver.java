@@ -84,6 +84,7 @@ public final class RaftDriver implements PartitionLog.Listener, RaftEffects.Driv
     private final Clock clock;
     private final SnapshotStore snapshots;
     private final Timer repairTimer;
+    private final ClusterMembership membership;
     private final QuorumPeers peers;
     private ControlHistory controls;
     private final ArrayDeque<RaftInput> inputs = new ArrayDeque<>();
@@ -122,8 +123,9 @@ public final class RaftDriver implements PartitionLog.Listener, RaftEffects.Driv
         this.repairTimer = env.timers().create("metadata log repair", () -> guarded(this::beginRepair));
         OtherLeaders otherLeaders = new OtherLeaders(env.timers(), settings.timeouts(),
                 () -> controls.lastVersion() >= ControlHistory.DYNAMIC_VOTERS_VERSION, this::failUnlessLeader);
+        this.membership = new ClusterMembership(settings.clusterId(), () -> controls.lastVoters().size(), this::fail);
         this.peers =
-                new QuorumPeers(env, settings, recordReader, this::give, this::fail, otherLeaders, this::whileRunning);
+                new QuorumPeers(env, settings, recordReader, this::give, membership, otherLeaders, this::whileRunning);
         this.controls = new ControlHistory(settings.staticVoters());
     }
 
@@ -170,7 +172,7 @@ public final class RaftDriver implements PartitionLog.Listener, RaftEffects.Driv
         peers.open(new HistoryCheck(settings.clusterId(), kernel, new MetadataLogView(log, snapshots),
                 new MetadataLogReader(log)));
         if (log.logEndOffset() > 0) {
-            peers.belongsToCluster();
+            membership.onMetadataFound();
         }
         effects =
                 new RaftEffects(this, settings, listener, env, builder, recordReader, observer, log, snapshots, peers);

@@ -54,9 +54,8 @@ public record MetaProperties(@Nullable String clusterId, int nodeId, @Nullable U
         if (version == 1 && (clusterId == null || node == null)) {
             throw new CorruptFileException(path, (clusterId == null ? CLUSTER_ID : NODE_ID) + " is missing");
         }
-        boolean hasOwner = clusterId != null || node != null;
         boolean isNewer = values.containsKey(NODE_ID) || values.containsKey(DIRECTORY_ID);
-        if (!values.containsKey(VERSION) && (isNewer || !hasOwner)) {
+        if (!values.containsKey(VERSION) && (isNewer || node == null)) {
             // Otherwise a damaged file could look like that of a directory without an owner, which gets a new identity.
             throw new CorruptFileException(path, VERSION + " is missing");
         }

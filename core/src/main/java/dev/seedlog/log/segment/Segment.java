@@ -443,8 +443,15 @@ public final class Segment {
         return LogFileNames.file(directory, baseOffset, LogFileNames.LOG) + logEnding;
     }
 
-    /** A region of the file of batches. The caller must release it. */
+    /**
+     * A region of the file of batches. The caller must release it.
+     *
+     * @throws CorruptFileException if another process has cut the file. Sending the region would close a connection
+     */
     public FileRegion region(int position, int lengthBytes) {
+        if (file.size() < (long) position + lengthBytes) {
+            throw new CorruptFileException(file.path(), "it ends before byte " + (position + lengthBytes));
+        }
         return file.region(position, lengthBytes);
     }
 

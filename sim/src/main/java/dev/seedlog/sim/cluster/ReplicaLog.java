@@ -108,7 +108,7 @@ public record ReplicaLog(long firstOffset, long endOffset, TreeMap<Long, Entry> 
     }
 
     private static long forEachBatch(SimDisk disk, String directory, long offset, Consumer<RecordBatch> action) {
-        List<String> segments = segments(disk, directory);
+        List<String> segments = withRecords(disk, directory);
         long end = firstOffset(disk, directory);
         for (int i = 0; i < segments.size(); i++) {
             end = Math.max(end, LogFileNames.offsetOf(segments.get(i)));
@@ -146,13 +146,23 @@ public record ReplicaLog(long firstOffset, long endOffset, TreeMap<Long, Entry> 
 
     /** The base offset of the first segment in a directory; 0 if there is none. */
     public static long firstOffset(SimDisk disk, String directory) {
-        List<String> segments = segments(disk, directory);
+        List<String> segments = withRecords(disk, directory);
         return segments.isEmpty() ? 0 : LogFileNames.offsetOf(segments.get(0));
     }
 
     /** Whether a compacted segment replaces others at present. */
     public static boolean isBeingReplaced(SimDisk disk, String directory) {
         return disk.names(directory, false).stream().anyMatch(name -> name.endsWith(LogFileNames.SWAP));
+    }
+
+    /** The segments, with a compacted one in the place of the first one that it replaces. It hides the other ones. */
+    private static List<String> withRecords(SimDisk disk, String directory) {
+        TreeMap<Long, String> byOffset = new TreeMap<>();
+        for (String suffix : List.of(LogFileNames.LOG, LogFileNames.LOG + LogFileNames.SWAP)) {
+            disk.names(directory, false).stream().filter(name -> name.endsWith(suffix))
+                    .forEach(name -> byOffset.put(LogFileNames.offsetOf(name), name));
+        }
+        return List.copyOf(byOffset.values());
     }
 
     /** The names of the segments in a directory. */

@@ -1,5 +1,7 @@
 package dev.seedlog.sim.fault;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.env.RandomSource;
 import dev.seedlog.log.file.CorruptFileException;
@@ -8,12 +10,13 @@ import dev.seedlog.log.file.OffsetCheckpoint;
 import dev.seedlog.sim.cluster.ReplicaLog;
 import dev.seedlog.sim.cluster.ServerNode;
 import dev.seedlog.sim.draw.FaultKind;
+import dev.seedlog.sim.fault.file.FileFault;
 import dev.seedlog.simworld.SimDisk;
 import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Kills a node, and deletes derived files before the restart: checkpoints of log directories, indexes and leader
+ * Kills a node, and deletes, empties or cuts derived files before the restart: checkpoints, indexes and leader
  * epochs. The broker rebuilds them from the records, so no record may be lost.
  *
  * <p>Only the log start offset checkpoint cannot always be rebuilt. It is kept if DeleteRecords has advanced a log
@@ -24,7 +27,9 @@ final class CheckpointLoss {
     private static final List<String> CHECKPOINTS = List.of(LogFileNames.RECOVERY_POINTS, LogFileNames.LOG_STARTS,
             LogFileNames.HIGH_WATERMARKS, LogFileNames.CLEANER_OFFSETS);
     private static final List<String> BESIDE_RECORDS = List.of(LogFileNames.INDEX, LogFileNames.TIME_INDEX,
-            LogFileNames.LEADER_EPOCHS);
+            LogFileNames.TXN_INDEX, LogFileNames.LEADER_EPOCHS);
+    private static final List<FileFault.Kind> LOSSES =
+            List.of(FileFault.Kind.LOST, FileFault.Kind.EMPTY, FileFault.Kind.CUT);
 
     private final FaultSite site;
     private final ServerNode server;
@@ -47,7 +52,8 @@ final class CheckpointLoss {
         for (String directory : server.directories()) {
             for (String path : derived(directory)) {
                 if (random.nextInt(2) == 0) {
-                    disk().lose(path);
+                    FileFault fault = FileFault.draw(path, disk().content(path), LOSSES, random);
+                    requireNonNull(fault).inject(disk(), path, null);
                     lost = true;
                 }
             }

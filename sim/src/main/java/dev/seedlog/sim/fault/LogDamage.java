@@ -11,6 +11,7 @@ import dev.seedlog.sim.cluster.DamagedFiles;
 import dev.seedlog.sim.cluster.ReplicaLog;
 import dev.seedlog.sim.cluster.ServerNode;
 import dev.seedlog.sim.draw.FaultKind;
+import dev.seedlog.sim.fault.file.FileFault;
 import dev.seedlog.sim.workload.history.Recorder;
 import dev.seedlog.simworld.SimDisk;
 import java.util.ArrayList;
@@ -30,11 +31,11 @@ import org.jspecify.annotations.Nullable;
  * below the recovery point and, unless it is lasting, before a power failure. Until then, damaged records may be
  * unreadable. But clients must never see a wrong record, and the node must not stop.
  *
- * <p>Producer snapshots and leader epochs are rebuilt from the segments, so they may be damaged at any time.
+ * <p>The other files of a log are rebuilt from the segments, so they may get a {@link FileFault} at any time.
  *
- * <p>Fields without a checksum are never damaged: a batch's base offset and leader epoch. Neither are the header fields
- * that brokers, like Kafka's, use without checking the checksum. So a misdirected write leaves a gap only at the start
- * of a batch, where the missing length shows it, and overwrites only records.
+ * <p>A batch's base offset and leader epoch are never damaged, because consumers would believe them, as Kafka's do. The
+ * sweep damages these fields. So a misdirected write leaves a gap only at the start of a batch, where the missing
+ * length shows it, and overwrites only records.
  */
 public final class LogDamage {
 
@@ -47,7 +48,9 @@ public final class LogDamage {
     private static final int SECTOR_BYTES = 512;
     private static final int MAX_DRAWS = 5;
     private static final int DERIVED_ONE_IN = 3;
-    private static final int NO_ASCII_BIT = 7;
+    private static final List<FileFault.Kind> IN_PLACE = List.of(FileFault.Kind.FLIP, FileFault.Kind.ZEROS);
+    private static final List<String> ALWAYS_DERIVED = List.of(LogFileNames.LEADER_EPOCHS, LogFileNames.INDEX,
+            LogFileNames.TIME_INDEX, LogFileNames.TXN_INDEX, LogFileNames.SEGMENTS);
 
     private final FaultSite site;
     private final ServerNode server;
@@ -151,7 +154,7 @@ public final class LogDamage {
         return batches(segment.path).stream().anyMatch(other -> other.position + other.sizeBytes == end);
     }
 
-    /** Flips a bit of a rebuildable file. Without a checksum, only a bit that never turns a digit into another one. */
+    /** Flips a bit of a file that can be rebuilt, or writes zeros into it. */
     private void flipDerived(long nanos, RandomSource random) {
         List<TopicPartition> partitions = recorder.partitions();
         if (damage != null || partitions.isEmpty()) {
@@ -163,10 +166,9 @@ public final class LogDamage {
             return;
         }
         String name = names.get(random.nextInt(names.size()));
-        int sizeBytes = disk().content(directory + "/" + name).length;
-        if (sizeBytes > 0) {
-            int bit = name.endsWith(LogFileNames.SNAPSHOT) ? random.nextInt(Byte.SIZE) : NO_ASCII_BIT;
-            Runnable repair = disk().rot(directory + "/" + name, random.nextInt(sizeBytes), 1 << bit);
+        FileFault fault = FileFault.draw(name, disk().content(directory + "/" + name), IN_PLACE, random);
+        if (fault != null) {
+            Runnable repair = fault.inject(disk(), directory + "/" + name, null);
             begin(FaultKind.BIT_ROT, nanos, new DamagedBatches(List.of(), repair));
         }
     }
@@ -176,7 +178,7 @@ public final class LogDamage {
         List<String> all = List.copyOf(disk().names(directory, false));
         long start = all.stream().filter(name -> name.endsWith(SEGMENT_SUFFIX)).mapToLong(LogFileNames::offsetOf).min()
                 .orElse(0);
-        return all.stream().filter(name -> name.equals(LogFileNames.LEADER_EPOCHS)
+        return all.stream().filter(name -> ALWAYS_DERIVED.stream().anyMatch(name::endsWith)
                 || name.endsWith(LogFileNames.SNAPSHOT) && (start == 0 || LogFileNames.offsetOf(name) > start))
                 .toList();
     }
@@ -261,13 +263,14 @@ public final class LogDamage {
         return server.node().bootstrap() == null ? 0 : server.node().incarnation();
     }
 
-    /** Draws a position in a batch: in its length, in its magic and checksum, or in its records if it has any. */
+    /** Draws a position in a batch: in its length, in its header from the magic on, or in its records if it has any. */
     private static int place(RandomSource random, int sizeBytes) {
         int kind = random.nextInt(6);
-        if (kind > 1 && sizeBytes > RecordBatch.HEADER_SIZE_BYTES) {
+        if (kind > 2 && sizeBytes > RecordBatch.HEADER_SIZE_BYTES) {
             return RecordBatch.HEADER_SIZE_BYTES + random.nextInt(sizeBytes - RecordBatch.HEADER_SIZE_BYTES);
         }
-        return (kind == 0 ? LENGTH_AT : MAGIC_AT) + random.nextInt(Integer.BYTES);
+        return kind == 0 ? LENGTH_AT + random.nextInt(Integer.BYTES)
+                : MAGIC_AT + random.nextInt(RecordBatch.HEADER_SIZE_BYTES - MAGIC_AT);
     }
 
     /** Restores the bytes before a power failure, unless the damage is lasting. */

@@ -6,6 +6,7 @@ import dev.seedlog.log.file.LogFileNames;
 import dev.seedlog.raft.SnapshotId;
 import dev.seedlog.raft.message.MetadataPartition;
 import dev.seedlog.record.BatchCursor;
+import dev.seedlog.record.RecordBatch;
 import dev.seedlog.sim.cluster.ReplicaLog;
 import dev.seedlog.simworld.SimDisk;
 import dev.seedlog.simworld.SimNode;
@@ -52,7 +53,7 @@ public final class MetadataFiles {
         return damage(random, names.subList(Math.max(0, names.size() - 1), names.size()), Long.MAX_VALUE);
     }
 
-    /** Spares the base offset and the leader epoch, which no checksum covers. */
+    /** A snapshot keeps its base offsets and leader epochs, because nothing reads them. */
     private @Nullable String damage(RandomSource random, List<String> names, long belowOffset) {
         if (names.isEmpty()) {
             return null;
@@ -62,9 +63,10 @@ public final class MetadataFiles {
         List<Integer> positions = new ArrayList<>();
         BatchCursor cursor = new BatchCursor().wrap(new UnsafeBuffer(content), 0, content.length);
         while (cursor.next() == BatchCursor.Step.BATCH && cursor.batch().baseOffset() < belowOffset) {
-            int place = random.nextInt(Integer.BYTES + cursor.batch().sizeBytes() - MAGIC_AT);
-            positions.add(cursor.batch().bufferOffset()
-                    + (place < Integer.BYTES ? LENGTH_AT + place : MAGIC_AT + place - Integer.BYTES));
+            int sizeBytes = random.nextInt(2) == 0 ? RecordBatch.HEADER_SIZE_BYTES : cursor.batch().sizeBytes();
+            int place = random.nextInt(sizeBytes);
+            boolean isUnread = place < MAGIC_AT && name.endsWith(SnapshotId.SUFFIX);
+            positions.add(cursor.batch().bufferOffset() + (isUnread ? LENGTH_AT + place % Integer.BYTES : place));
         }
         if (positions.isEmpty()) {
             return null;

@@ -12,6 +12,7 @@ import dev.seedlog.metadata.BrokerImage;
 import dev.seedlog.sim.cluster.CommittedMetadata;
 import dev.seedlog.sim.cluster.ReplicaLog;
 import dev.seedlog.sim.cluster.ServerNode;
+import dev.seedlog.sim.fault.file.FileFault;
 import dev.seedlog.simworld.SimDisk;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The mistakes on the disk of a stopped broker: a partition's directory is emptied, removed or restored from a backup,
- * a segment is deleted, or a log directory is restored from a backup.
+ * a segment is deleted, emptied or cut, or a log directory is restored from a backup.
  *
  * <p>A mistake needs a trace. After a kill, the last seconds have left none, so segments are deleted and partitions are
  * restored only after a clean shutdown. A restored log directory is older than the broker's registration or than its
@@ -29,6 +30,8 @@ import org.jspecify.annotations.Nullable;
  * in a log.
  */
 final class OperatorMistakes {
+
+    private static final List<FileFault.Kind> CUTS = List.of(FileFault.Kind.EMPTY, FileFault.Kind.CUT);
 
     private final ServerNode server;
     private final CommittedMetadata metadata;
@@ -93,6 +96,10 @@ final class OperatorMistakes {
             String log = FaultSite.one(segmented, random);
             String segment = FaultSite.one(segments(log), random);
             mistakes.add(inLog(log, () -> delete(log, segment.substring(0, segment.indexOf('.')))));
+            FileFault cut = FileFault.draw(segment, disk().content(log + "/" + segment), CUTS, random);
+            if (cut != null) {
+                mistakes.add(inLog(log, () -> cut.inject(disk(), log + "/" + segment, null)));
+            }
         }
         closed.stream().filter(log -> logBackups.containsKey(log) && logBackups.get(log).endOffset < endOffset(log))
                 .findFirst()

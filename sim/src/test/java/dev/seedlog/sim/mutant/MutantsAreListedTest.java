@@ -67,6 +67,9 @@ class MutantsAreListedTest {
         for (TransactionBug bug : TransactionBug.values()) {
             planted.add(bug + " " + bug.story());
         }
+        for (SweepBug bug : SweepBug.values()) {
+            planted.add(bug + " " + SweepBug.STORY);
+        }
         assertEquals(planted, found(STORY));
     }
 

@@ -2,6 +2,7 @@ package dev.seedlog.sim.mutant;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Each scenario fails if its bug is planted. */
@@ -11,11 +12,14 @@ final class ScenarioTrials {
     }
 
     static Stream<Trial> all() {
-        return Stream.concat(
+        return Stream.of(
                 Stream.of(ClusterBug.values()).map(bug -> trial(bug.name(), bug.bug(), "scenario.HardStoriesTest",
                         bug.story(), "ClusterFailure")),
                 Stream.of(TransactionBug.values()).map(bug -> trial(bug.name(), bug.bug(),
-                        "client.KnownTransactionBugsTest", bug.story(), "Assertion")));
+                        "client.KnownTransactionBugsTest", bug.story(), "Assertion")),
+                Stream.of(SweepBug.values()).map(bug -> trial(bug.name(), bug.bug(), "sweep.SweepTest",
+                        SweepBug.STORY, "Assertion")))
+                .flatMap(Function.identity());
     }
 
     private static Trial trial(String name, Bug bug, String testClass, String story, String failure) {

@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -31,7 +30,7 @@ public final class Sweep {
     public static void main(String[] arguments) {
         List<SweepCase> all = SweepCase.all();
         List<SweepCase> cases = arguments.length == 0 ? select(all, Long.getLong("seedlog.sweep.seed", 1))
-                : all.stream().filter(each -> Pattern.compile(arguments[0]).matcher(each.toString()).find()).toList();
+                : all.stream().filter(each -> each.matches(arguments[0])).toList();
         System.err.println(cases.size() + " of " + all.size() + " cases");
         Map<SweepCase, String> outcomes = new ConcurrentHashMap<>();
         AtomicInteger next = new AtomicInteger();
@@ -40,7 +39,9 @@ public final class Sweep {
                 outcomes.put(each, SweepRun.outcomeOf(each));
                 System.err.println("ok " + each + ": " + outcomes.get(each));
             } catch (AssertionError | RuntimeException e) {
-                System.err.println("FAILED " + each + ": " + e);
+                String why = e.toString().lines().limit(cases.size() == 1 ? Long.MAX_VALUE : 2)
+                        .collect(Collectors.joining("\n"));
+                System.err.println("FAILED " + each + ": " + why);
             }
         });
         if (outcomes.size() < cases.size()) {

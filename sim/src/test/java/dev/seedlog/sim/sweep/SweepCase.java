@@ -5,6 +5,7 @@ import dev.seedlog.testkit.SimulatedNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 
 /**
  * One run of the sweep: one fault in one file of one node.
@@ -69,6 +70,11 @@ record SweepCase(Role role, State state, String path, String file, FileFault fau
         int number = alike.indexOf(path);
         return kind.substring(0, kind.indexOf('/') + 1)
                 + (number == alike.size() - 1 ? "last" : number == 0 ? "first" : "middle") + suffix;
+    }
+
+    /** Whether a part of the description matches a regular expression. */
+    boolean matches(String pattern) {
+        return Pattern.compile(pattern).matcher(toString()).find();
     }
 
     @Override

@@ -2,10 +2,14 @@ package dev.seedlog.sim.fault.file;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.seedlog.env.RandomSource;
 import dev.seedlog.simworld.SimDisk;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -67,6 +71,22 @@ public record FileFault(Kind kind, String field, int position, int amount) {
             addFaults(all, structure, content);
         }
         return all;
+    }
+
+    /**
+     * Draws a fault of a file: first one of these kinds, then its place.
+     *
+     * @return null if the file has no fault of these kinds
+     */
+    public static @Nullable FileFault draw(String name, byte[] content, List<Kind> kinds, RandomSource random) {
+        Map<Kind, List<FileFault>> byKind = allOf(name, content, false).stream()
+                .filter(fault -> kinds.contains(fault.kind))
+                .collect(Collectors.groupingBy(FileFault::kind, TreeMap::new, Collectors.toList()));
+        if (byKind.isEmpty()) {
+            return null;
+        }
+        List<FileFault> alike = List.copyOf(byKind.values()).get(random.nextInt(byKind.size()));
+        return alike.get(random.nextInt(alike.size()));
     }
 
     private static void addFaults(List<FileFault> all, FileLayout.Structure structure, byte[] content) {
