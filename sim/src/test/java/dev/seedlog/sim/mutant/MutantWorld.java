@@ -6,25 +6,26 @@ import static net.bytebuddy.matcher.ElementMatchers.takesArguments;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.util.List;
 import java.util.function.BiFunction;
 import net.bytebuddy.ByteBuddy;
 import net.bytebuddy.asm.Advice;
 import net.bytebuddy.dynamic.ClassFileLocator;
 import net.bytebuddy.pool.TypePool;
 
-/** Loads Seedlog's classes once more, with one planted bug. The correct classes are not affected. */
+/** Loads Seedlog's classes once more, with planted bugs. The correct classes are not affected. */
 final class MutantWorld extends ClassLoader {
 
     private static final String OURS = "dev.seedlog.";
     /** SLF4J has one provider in a JVM, and timelines need its lines. */
     private static final String LOGGING = "dev.seedlog.logging.";
 
-    private final Bug bug;
+    private final List<Bug> bugs;
     private final ClassFileLocator classFiles;
 
-    private MutantWorld(Bug bug) {
+    private MutantWorld(List<Bug> bugs) {
         super(MutantWorld.class.getClassLoader());
-        this.bug = bug;
+        this.bugs = bugs;
         this.classFiles = ClassFileLocator.ForClassLoader.of(getParent());
     }
 
@@ -38,18 +39,23 @@ final class MutantWorld extends ClassLoader {
 
     /** A function that is loaded with the classes of a bug. */
     static BiFunction<String, Long, String> with(Bug bug, Class<?> function) {
-        MutantWorld world = new MutantWorld(bug);
+        return with(List.of(bug), function);
+    }
+
+    /** The same for a bug with parts in several classes. */
+    static BiFunction<String, Long, String> with(List<Bug> parts, Class<?> function) {
+        MutantWorld world = new MutantWorld(parts);
         try {
             Class<?> run = world.loadClass(function.getName());
             return cast(run.getDeclaredConstructor().newInstance());
         } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException("cannot make the world of " + bug, e);
+            throw new IllegalStateException("cannot make the world of " + parts, e);
         }
     }
 
     /** Loads a class, and all that it uses, with a bug. */
     static Class<?> load(Bug bug, Class<?> type) throws ClassNotFoundException {
-        return new MutantWorld(bug).loadClass(type.getName());
+        return new MutantWorld(List.of(bug)).loadClass(type.getName());
     }
 
     @SuppressWarnings("unchecked")
@@ -69,16 +75,18 @@ final class MutantWorld extends ClassLoader {
     }
 
     private Class<?> define(String name) throws ClassNotFoundException {
-        byte[] bytes = name.equals(bug.className()) ? plant(name) : read(name);
+        Bug bug = bugs.stream().filter(each -> each.className().equals(name)).findFirst().orElse(null);
+        byte[] bytes = bug == null ? read(name) : plant(bug);
         return defineClass(name, bytes, 0, bytes.length);
     }
 
     /** Throws if the bug does not fit its method any more. */
     static void checkPlantable(Bug bug) {
-        new MutantWorld(bug).plant(bug.className());
+        new MutantWorld(List.of(bug)).plant(bug);
     }
 
-    private byte[] plant(String name) {
+    private byte[] plant(Bug bug) {
+        String name = bug.className();
         var type = TypePool.Default.of(classFiles).describe(name).resolve();
         String[] method = bug.method().split("/");
         var methods = named(method[0]).and(takesArguments(Integer.parseInt(method[1])));

@@ -13,7 +13,7 @@ class PlantableBugsTest {
                 Stream.of(CheckBug.values()).map(CheckBug::bug),
                 Stream.of(SharedCheckBug.values()).map(SharedCheckBug::bug),
                 Stream.of(SingleFaultBug.values()).map(SingleFaultBug::bug),
-                Stream.of(SweepBug.values()).map(SweepBug::bug),
+                Stream.of(SweepBug.values()).flatMap(bug -> bug.parts().stream()),
                 Stream.of(ClusterBug.values()).map(ClusterBug::bug),
                 Stream.of(TransactionBug.values()).map(TransactionBug::bug))
                 .flatMap(Function.identity()).distinct().forEach(MutantWorld::checkPlantable);

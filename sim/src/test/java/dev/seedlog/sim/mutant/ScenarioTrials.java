@@ -2,6 +2,7 @@ package dev.seedlog.sim.mutant;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -13,18 +14,18 @@ final class ScenarioTrials {
 
     static Stream<Trial> all() {
         return Stream.of(
-                Stream.of(ClusterBug.values()).map(bug -> trial(bug.name(), bug.bug(), "scenario.HardStoriesTest",
-                        bug.story(), "ClusterFailure")),
-                Stream.of(TransactionBug.values()).map(bug -> trial(bug.name(), bug.bug(),
+                Stream.of(ClusterBug.values()).map(bug -> trial(bug.name(), List.of(bug.bug()),
+                        "scenario.HardStoriesTest", bug.story(), "ClusterFailure")),
+                Stream.of(TransactionBug.values()).map(bug -> trial(bug.name(), List.of(bug.bug()),
                         "client.KnownTransactionBugsTest", bug.story(), "Assertion")),
-                Stream.of(SweepBug.values()).map(bug -> trial(bug.name(), bug.bug(), "sweep.SweepTest",
+                Stream.of(SweepBug.values()).map(bug -> trial(bug.name(), bug.parts(), "sweep.SweepTest",
                         SweepBug.STORY, "Assertion")))
                 .flatMap(Function.identity());
     }
 
-    private static Trial trial(String name, Bug bug, String testClass, String story, String failure) {
+    private static Trial trial(String name, List<Bug> parts, String testClass, String story, String failure) {
         return new Trial("scenarios", name, story, () -> {
-            String verdict = MutantWorld.with(bug, VerdictOfStory.class)
+            String verdict = MutantWorld.with(parts, VerdictOfStory.class)
                     .apply("dev.seedlog.sim." + testClass + "#" + story, 0L);
             assertTrue(verdict.contains(failure), verdict.isEmpty() ? "the scenario passes" : verdict);
             return "the scenario fails";

@@ -24,7 +24,7 @@ class SweepTest {
             LEADER RUNNING plain-0/0+32.log, .*base offset | batches overwritten
             LEADER RUNNING plain-0/0+32.log, .*leader epoch | batches overwritten
             LEADER RUNNING compacted-0/0+.log, .*base offset .byte [1-9].. | records fetched again
-            LEADER KILLED plain-0/0+48.log, .*base offset .byte 4.. | records fetched again
+            LEADER KILLED plain-0/0+48.log, .*base offset .byte 424 | records fetched again
             LEADER KILLED plain-0/0+48.log, .*leader epoch .byte 4.. | records fetched again
             LEADER RUNNING plain-0/0+16.index, .*position | rebuilt
             LEADER STOPPED plain-0/0+.timeindex, .*timestamp | rebuilt
