@@ -75,6 +75,12 @@ public final class DamagedRanges {
         return ranges.isEmpty();
     }
 
+    /** Whether the log lacks nothing but damaged batches: it has no hole, and its producer state is complete. */
+    public boolean isOnlyOfBytes() {
+        return markers.stream().allMatch(marker -> marker.kind() == DamageMarker.Kind.DAMAGED)
+                && ranges.stream().noneMatch(DamagedRange::isHole);
+    }
+
     /** The ranges, in ascending order. */
     public List<DamagedRange> all() {
         return ranges;

@@ -1,8 +1,10 @@
 package dev.seedlog.log;
 
 import dev.seedlog.env.Disk;
+import dev.seedlog.env.DiskDone;
 import dev.seedlog.log.file.CheckpointText;
 import dev.seedlog.log.file.CorruptFileException;
+import dev.seedlog.log.file.FileReplacement;
 import dev.seedlog.log.file.LogFileNames;
 import dev.seedlog.log.file.SmallFiles;
 import dev.seedlog.log.segment.SegmentSummary;
@@ -79,6 +81,18 @@ public record Manifest(long startOffset, long gapsBelow, long epochsChecksum, Li
         Iterator<Long> next = values.iterator();
         return new SegmentSummary(next.next().intValue(), next.next(), next.next(), next.next(), next.next(),
                 next.next(), next.next());
+    }
+
+    /** This manifest with gaps allowed below an offset, and without the summaries of the segments that get them. */
+    public Manifest withGaps(long belowOffset, List<Long> baseOffsets) {
+        return new Manifest(startOffset, Math.max(gapsBelow, belowOffset), epochsChecksum, segments.stream()
+                .map(each -> baseOffsets.contains(each.baseOffset) ? new Listed(each.baseOffset, null) : each)
+                .toList());
+    }
+
+    /** Replaces the file in the directory of a log that is not loaded. */
+    public void write(Disk disk, String directory, DiskDone done) {
+        FileReplacement.start(disk, directory, LogFileNames.SEGMENTS, encode(), done);
     }
 
     byte[] encode() {

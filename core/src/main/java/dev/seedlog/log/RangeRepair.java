@@ -11,6 +11,7 @@ import dev.seedlog.log.file.LogFileNames;
 import dev.seedlog.log.segment.BatchScan;
 import dev.seedlog.log.segment.DamagedRange;
 import dev.seedlog.log.segment.Segment;
+import dev.seedlog.record.DamagedBatches;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -61,14 +62,30 @@ public final class RangeRepair {
         return offset < log.compactedBelow ? log.logStartOffset : Math.max(offset, log.logStartOffset);
     }
 
-    /**
-     * Whether the original batches alone repair the range. They do not if the producer state was rebuilt without them.
-     * In the compacted part, another replica may still have records whose tombstones this one has removed.
-     */
+    /** Whether the original batches alone repair the range. They do not if the producer state lacks them. */
     public boolean canOverwrite() {
         return log.damage.segmentOf(range) == segment && !segment.damage().isSkippedByReplay() && !range.isHole()
                 && range.overlaps(log.logStartOffset, log.logEndOffset) && range.sizeBytes() <= MAX_OVERWRITE_BYTES
-                && range.startOffset() >= Math.max(log.logStartOffset, log.compactedBelow);
+                && range.startOffset() >= log.logStartOffset;
+    }
+
+    /**
+     * The damaged bytes of a range that {@linkplain #canOverwrite can be overwritten}, if this replica or its earlier
+     * leaders may have compacted it; otherwise null.
+     *
+     * @throws dev.seedlog.log.file.LogDirectoryOffline if they cannot be read
+     */
+    public @Nullable DamagedBatches readIfCompacted() {
+        if (range.startOffset() >= Math.max(log.compactedBelow, log.config.compacts() ? log.gapsBelow : 0)) {
+            return null;
+        }
+        return log.search(() -> new DamagedBatches(readDamaged(), range.endOffset()));
+    }
+
+    private byte[] readDamaged() {
+        byte[] damaged = new byte[range.sizeBytes()];
+        segment.file().read(range.startPosition(), new UnsafeBuffer(damaged), 0, damaged.length);
+        return damaged;
     }
 
     /** Sets the damaged bytes aside, and writes the original batches in their place. The log reports the end. */
@@ -112,13 +129,12 @@ public final class RangeRepair {
     }
 
     private void setAside() {
-        UnsafeBuffer damaged = new UnsafeBuffer(new byte[range.sizeBytes()]);
-        segment.file().read(range.startPosition(), damaged, 0, range.sizeBytes());
+        byte[] damaged = readDamaged();
         copyPath = LogFileNames.file(log.directory, range.startOffset(), LogFileNames.LOG)
                 + log.context.newStrayEnding(log.directory, "damaged");
         DiskFile copy = log.context.disk().open(copyPath, OpenMode.CREATE_NEW);
         try {
-            copy.write(0, new BufferSlice[] {new BufferSlice(damaged, 0, range.sizeBytes())}, 1);
+            copy.write(0, new BufferSlice[] {BufferSlice.of(damaged)}, 1);
             copy.flush((generation, end, failure) -> proceed(failure, this::flushDirectory));
         } finally {
             copy.close();

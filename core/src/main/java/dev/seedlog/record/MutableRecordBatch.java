@@ -1,8 +1,10 @@
 package dev.seedlog.record;
 
+import dev.seedlog.base.BufferSlice;
 import dev.seedlog.base.LateInit;
 import java.nio.ByteOrder;
 import org.agrona.MutableDirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * The fields of a batch that the leader changes in place before it appends it. A flyweight that is wrapped for each
@@ -82,6 +84,19 @@ public final class MutableRecordBatch {
         buffer.putShort(offset + RecordBatch.PRODUCER_EPOCH_AT, RecordBatch.NO_PRODUCER_EPOCH, ByteOrder.BIG_ENDIAN);
         buffer.putInt(offset + RecordBatch.BASE_SEQUENCE_AT, RecordBatch.NO_SEQUENCE, ByteOrder.BIG_ENDIAN);
         sealCrc();
+    }
+
+    /** Returns a batch of one offset, without records, producer or timestamp. */
+    public static BufferSlice empty(long baseOffset, int leaderEpoch) {
+        UnsafeBuffer bytes = new UnsafeBuffer(new byte[RecordBatch.HEADER_SIZE_BYTES]);
+        bytes.putByte(RecordBatch.MAGIC_AT, RecordBatch.MAGIC);
+        MutableRecordBatch empty = new MutableRecordBatch().wrap(bytes, 0);
+        empty.baseOffset(baseOffset);
+        empty.partitionLeaderEpoch(leaderEpoch);
+        empty.removeRecords();
+        empty.removeProducer();
+        empty.maxTimestamp(TimestampType.CREATE_TIME, RecordBatch.NO_TIMESTAMP);
+        return new BufferSlice(bytes, 0, RecordBatch.HEADER_SIZE_BYTES);
     }
 
     /** Updates the checksum. The size of the batch must have been validated. */

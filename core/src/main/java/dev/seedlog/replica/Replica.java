@@ -29,6 +29,7 @@ public final class Replica {
     @LateInit
     private PartitionImage metadata;
     private @Nullable PartitionImage awaitingLead;
+    private boolean repairFailed;
     private Uuid assignedDirectory = DirectoryIds.UNASSIGNED;
 
     Replica(Uuid topicId, String topic, int partition, boolean olderThanProcess) {
@@ -112,7 +113,17 @@ public final class Replica {
     /** Whether the log has damage while this broker is in the ISR, and another member could lead in its place. */
     boolean shouldResign(int brokerId, BrokerRegistrations brokers) {
         return !requireLog().damage().isEmpty() && metadata.isr().containsInt(brokerId)
-                && metadata.isr().stream().anyMatch(id -> id != brokerId && brokers.isActive(id));
+                && metadata.isr().stream().anyMatch(id -> id != brokerId && brokers.isActive(id) && mayRepairThis(id));
+    }
+
+    /** A follower with damage of its own is tried once. Otherwise damaged replicas would resign in turn for ever. */
+    private boolean mayRepairThis(int otherBrokerId) {
+        return !repairFailed || leader == null || !leader.isKnownDamaged(otherBrokerId);
+    }
+
+    /** Records whether this replica has followed a leader that could not repair its present damage. */
+    void setRepairFailed(boolean failed) {
+        repairFailed = failed;
     }
 
     /**

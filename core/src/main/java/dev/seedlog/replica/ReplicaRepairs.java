@@ -17,6 +17,7 @@ import dev.seedlog.replica.follower.ReplicaFetcherManager;
 import dev.seedlog.replica.leader.IsrProposal;
 import dev.seedlog.replica.leader.IsrProposals;
 import dev.seedlog.replica.leader.IsrResponse;
+import dev.seedlog.replica.leader.PartitionLeader;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.message.AlterPartitionResponse;
 import java.util.LinkedHashMap;
@@ -30,6 +31,9 @@ import org.slf4j.LoggerFactory;
  * Repairs the replicas of a shard whose logs have damaged ranges. Such a replica resigns from leadership and the ISR if
  * another member can lead, and its fetcher gets the range from the leader. The last ISR member keeps leading.
  *
+ * <p>If the damaged leader of a compacted log cannot repair a follower, the follower defers its repair and rejoins the
+ * ISR. The leader then resigns once, because that follower may be able to repair it.
+ *
  * <p>Invariant: a replica gives up valid records only after the leader has sent them, and the controller has confirmed
  * that the replica is in neither the ISR nor the ELR. Until then it may be elected, and is better than an empty one.
  */
@@ -39,6 +43,7 @@ public final class ReplicaRepairs implements DamageListener {
     private static final long CHECK_INTERVAL_NANOS = Nanos.ofMillis(200);
     /** A damaged range is read again at every 25th check, in case an operator has restored it. */
     private static final int CHECKS_PER_READ = 25;
+    private static final long CHECKS_PER_RETRY = PartitionLeader.REPAIR_RETRY_NANOS / CHECK_INTERVAL_NANOS;
 
     private final ShardEnv env;
     private final int brokerId;
@@ -59,6 +64,8 @@ public final class ReplicaRepairs implements DamageListener {
         /** Counts such changes: a resignation from before one allows no truncation. */
         private int changes;
         private int checks;
+        /** The checks since the fetcher has deferred the repair. */
+        private int deferredChecks;
         private boolean resigning;
     }
 
@@ -130,7 +137,10 @@ public final class ReplicaRepairs implements DamageListener {
         if (log.damage().isEmpty()) {
             LOG.info("Partition {}: the log has no damage any more", replica);
             repairs.remove(replica);
+            replica.setRepairFailed(false);
             onRepaired.accept(log);
+        } else {
+            retryIfDeferred(replica, repair);
         }
         if (repair.outdated && isUsable(log)) {
             repair.outdated = false;
@@ -141,10 +151,27 @@ public final class ReplicaRepairs implements DamageListener {
         } else if (replica.awaitingLead() != null) {
             replicas.roles().update(replica);
         }
-        boolean truncates = following.isRefetchable(log) && !replica.metadata().isr().containsInt(brokerId);
-        if (!repair.resigning && (truncates || replica.shouldResign(brokerId, replicas))) {
+        boolean truncates = isRefetchable(log) && !replica.metadata().isr().containsInt(brokerId);
+        if (!repair.resigning
+                && (truncates || !following.isRepairDeferred(log) && replica.shouldResign(brokerId, replicas))) {
             resign(replica, repair, truncates);
         }
+    }
+
+    private void retryIfDeferred(Replica replica, Repair repair) {
+        PartitionLog log = replica.requireLog();
+        repair.deferredChecks = following.isRepairDeferred(log) ? repair.deferredChecks + 1 : 0;
+        repair.outdated |= repair.deferredChecks > CHECKS_PER_RETRY;
+        if (repair.deferredChecks == 1) {
+            LOG.warn("Partition {}: leader {} is damaged too and cannot repair {}; broker {} rejoins the ISR and"
+                    + " retries later. If this lasts, see 'seedlog give-up'", replica, replica.metadata().leader(),
+                    log.damage().all().get(0), brokerId);
+            replica.setRepairFailed(true);
+        }
+    }
+
+    private boolean isRefetchable(PartitionLog log) {
+        return following.refetchOffset(log) != ReplicaFetcherManager.NO_OFFSET;
     }
 
     private void acceptHoles(PartitionLog log) {
@@ -171,7 +198,7 @@ public final class ReplicaRepairs implements DamageListener {
                         repair.resigning = false;
                         LOG.info("Partition {}: broker {} has resigned because of damage; leader {}, ISR {}", replica,
                                 brokerId, state.leaderId(), state.isr());
-                        if (truncates && changes == repair.changes && following.isRefetchable(replica.requireLog())
+                        if (truncates && changes == repair.changes && isRefetchable(replica.requireLog())
                                 && following.epochOf(replica.requireLog()) == partition.leaderEpoch()) {
                             truncate(replica);
                         }
@@ -186,11 +213,11 @@ public final class ReplicaRepairs implements DamageListener {
 
     private void truncate(Replica replica) {
         PartitionLog log = replica.requireLog();
+        long offset = following.refetchOffset(log);
         RangeRepair first = RangeRepair.ofFirstRange(log);
         if (first == null) {
             return;
         }
-        long offset = first.refetchOffset();
         LOG.warn("Partition {}: fetches its log again from offset {} on, to repair {}", replica, offset,
                 first.range());
         env.probes().hit("replica.repair.truncated");

@@ -257,8 +257,11 @@ public final class PartitionReader {
             }
         } catch (LogDirectoryOffline | CorruptFileException e) {
             ErrorCode error = lookup.errorOf(e);
+            if (e instanceof CorruptFileException && reader.isFollower()) {
+                ((PartitionLeader) served).onFollowerMetDamage(reader.brokerId());
+            }
             // Another ISR member will serve the records, so the client gets an error that it retries.
-            boolean isLast = served instanceof PartitionLeader leader && leader.isrStatus().members() == 1;
+            boolean isLast = served instanceof PartitionLeader leader && !leader.hasWholeFollower();
             partition.fail(isLast ? error : ErrorCode.KAFKA_STORAGE_ERROR);
             if (e instanceof CorruptFileException) {
                 metrics.mark(served.log().partition().topic(), TopicMeter.FAILED_FETCH_REQUESTS, 1);

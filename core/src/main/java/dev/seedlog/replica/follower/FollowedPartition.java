@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Invariants: the fetch offset is the log end offset, and everything before it is held by this replica. So there is
  * no fetch during a truncation, nor, with flushed acknowledgements, before the log is flushed. The log is only
  * truncated to offsets from the current leader, never to this broker's own high watermark. A log with damage is fetched
- * at its first damaged range instead ({@link FollowerRepair}).
+ * at its first damaged range instead ({@link FollowerRepair}), unless that {@linkplain #deferRepair is deferred}.
  */
 public final class FollowedPartition {
 
@@ -33,6 +33,7 @@ public final class FollowedPartition {
     private @Nullable BufferSlice appendAfterTruncation;
     /** Null unless the log has damage. */
     private @Nullable FollowerRepair repair;
+    private boolean repairDeferred;
     private long leaderHighWatermark = UNKNOWN;
     private long leaderStartOffset = UNKNOWN;
     /** The offsets that the leader has for this partition, if it is in the fetch session. */
@@ -69,11 +70,30 @@ public final class FollowedPartition {
     }
 
     private void beginRepair() {
-        RangeRepair first = RangeRepair.ofFirstRange(log);
+        RangeRepair first = repairDeferred ? null : RangeRepair.ofFirstRange(log);
         repair = first == null ? null : new FollowerRepair(log, first);
     }
 
-    /** The repair of the log's damage; null without damage. */
+    /**
+     * Continues at the log end, because the leader cannot read what the repair needs, and knows no whole ISR member.
+     * The replica then rejoins the ISR with its damage, so that the partition stays writable.
+     *
+     * @return false if there is no repair, the log is not compacted, or it lacks more than damaged batches
+     */
+    boolean deferRepair() {
+        if (repair == null || !log.config().compacts() || !log.damage().isOnlyOfBytes()) {
+            return false;
+        }
+        repair = null;
+        repairDeferred = true;
+        return true;
+    }
+
+    boolean isRepairDeferred() {
+        return repairDeferred;
+    }
+
+    /** The repair of the log's damage; null without damage, and if it is deferred. */
     @Nullable FollowerRepair repair() {
         return repair;
     }
@@ -240,7 +260,7 @@ public final class FollowedPartition {
             return cursor.problem();
         }
         if (repair != null) {
-            repair.take(records.slice(0, lengthBytes), leaderHighWatermark);
+            repair.take(records.slice(0, lengthBytes), leaderHighWatermark, leaderGapsBelow);
         } else if (gapsBelow > log.gapsBelow()) {
             // Otherwise the next start would take the gap for a loss. The batches are fetched again.
             become(PartitionFetchState.TRUNCATING);

@@ -1,18 +1,18 @@
 package dev.seedlog.replica.follower;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.base.BufferSlice;
 import dev.seedlog.log.PartitionLog;
 import dev.seedlog.log.RangeRepair;
-import dev.seedlog.log.segment.DamagedRange;
 import dev.seedlog.record.BatchCursor;
-import dev.seedlog.record.RecordBatch;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Fetches the first damaged range of a follower's log again, in one leader epoch. The follower fetches here instead of
  * at its log end, so the leader does not add it to the ISR.
  *
- * <p>Usually the leader's batches fit the damaged bytes exactly, and are written in their place. Otherwise the log has
+ * <p>Usually the leader has the {@link OriginalBatches}, and they replace the damaged bytes. Otherwise the log has
  * to be truncated before the damage. The valid records after it may be the only readable ones, so the follower first
  * reads all of them from the leader, without storing them.
  */
@@ -31,21 +31,22 @@ final class FollowerRepair {
     }
 
     private final PartitionLog log;
-    private final DamagedRange range;
     private final RangeRepair repair;
     private State state = State.COLLECTING;
     private long fetchOffset;
     private long agreedOffset;
-    private byte @Nullable [] batches;
-    private int collectedBytes;
+    private long refetchOffset;
+    private @Nullable OriginalBatches batches;
 
     FollowerRepair(PartitionLog log, RangeRepair repair) {
         this.log = log;
-        this.range = repair.range();
         this.repair = repair;
-        this.fetchOffset = range.startOffset();
-        if (!repair.canOverwrite()) {
-            probeFrom(repair.refetchOffset());
+        this.refetchOffset = repair.refetchOffset();
+        if (repair.canOverwrite()) {
+            batches = new OriginalBatches(repair.range(), log.leaderEpochs(), repair.readIfCompacted());
+            fetchOffset = batches.nextOffset();
+        } else {
+            probeFrom(refetchOffset);
         }
     }
 
@@ -76,8 +77,13 @@ final class FollowerRepair {
         return state == State.REFETCHABLE;
     }
 
+    /** The offset where the log must be truncated, once it {@linkplain #isRefetchable is refetchable}. */
+    long refetchOffset() {
+        return refetchOffset;
+    }
+
     /** Takes the valid batches of a response, which may have none. */
-    void take(BufferSlice fetched, long leaderHighWatermark) {
+    void take(BufferSlice fetched, long leaderHighWatermark, long leaderGapsBelow) {
         if (!isFetching()) {
             return;
         }
@@ -86,8 +92,14 @@ final class FollowerRepair {
         boolean isAtLeadersEnd = fetched.lengthBytes() == 0 && fetchOffset >= leaderHighWatermark;
         if (state == State.COLLECTING) {
             if (isAtLeadersEnd || !collect(cursor)) {
-                probeFrom(repair.refetchOffset());
+                probeFrom(refetchOffset);
             }
+            return;
+        }
+        if (log.config().compacts() && log.logStartOffset() < refetchOffset && refetchOffset < leaderGapsBelow) {
+            // The leader may have removed tombstones whose keys still have values before the truncation.
+            refetchOffset = log.logStartOffset();
+            probeFrom(refetchOffset);
             return;
         }
         while (cursor.next() == BatchCursor.Step.BATCH) {
@@ -101,28 +113,16 @@ final class FollowerRepair {
 
     /** Returns false if the batches are not those that the range had. */
     private boolean collect(BatchCursor cursor) {
-        if (batches == null) {
-            batches = new byte[range.sizeBytes()];
+        OriginalBatches collected = requireNonNull(batches);
+        OriginalBatches.Progress progress = OriginalBatches.Progress.INCOMPLETE;
+        while (progress == OriginalBatches.Progress.INCOMPLETE && cursor.next() == BatchCursor.Step.BATCH) {
+            progress = collected.offer(cursor.batch());
         }
-        while (fetchOffset < range.endOffset() && cursor.next() == BatchCursor.Step.BATCH) {
-            RecordBatch batch = cursor.batch();
-            // Batches with the same offset and leader epoch are the same in all replicas (KIP-101).
-            if (batch.baseOffset() != fetchOffset || batch.sizeBytes() > batches.length - collectedBytes
-                    || batch.partitionLeaderEpoch() != log.leaderEpochs().epochOf(fetchOffset)) {
-                return false;
-            }
-            batch.buffer().getBytes(batch.bufferOffset(), batches, collectedBytes, batch.sizeBytes());
-            collectedBytes += batch.sizeBytes();
-            fetchOffset = batch.nextOffset();
+        fetchOffset = collected.nextOffset();
+        if (progress == OriginalBatches.Progress.COMPLETE) {
+            state = State.OVERWRITING;
+            repair.overwrite(collected.bytes());
         }
-        if (fetchOffset < range.endOffset()) {
-            return true;
-        }
-        if (fetchOffset > range.endOffset() || collectedBytes < batches.length) {
-            return false;
-        }
-        state = State.OVERWRITING;
-        repair.overwrite(batches);
-        return true;
+        return progress != OriginalBatches.Progress.UNAVAILABLE;
     }
 }

@@ -164,8 +164,12 @@ final class ReplicaFetcher {
 
     /** The truncation of a log is durable. */
     void onAppendable(FollowedPartition partition) {
-        partition.onAppendable();
-        touched.add(partition);
+        try {
+            partition.onAppendable();
+            touched.add(partition);
+        } catch (LogDirectoryOffline e) {
+            unusable(partition, e);
+        }
     }
 
     /** The log start offset has advanced. */
@@ -258,6 +262,8 @@ final class ReplicaFetcher {
         changed.add(PartitionKey.of(partition));
         if (error == ErrorCode.OFFSET_OUT_OF_RANGE) {
             locator.locate(partition);
+        } else if (error == ErrorCode.CORRUPT_MESSAGE && partition.deferRepair()) {
+            touched.add(partition);
         } else if (error != ErrorCode.NONE) {
             fail(partition, error);
         } else if (data.divergingEpoch().endOffset() >= 0) {

@@ -10,6 +10,8 @@ public interface ReplicaFetcherManager {
 
     /** The log is not followed. */
     int NO_EPOCH = -1;
+    /** The log is not to be truncated. */
+    long NO_OFFSET = -1;
 
     /** For a cluster with one broker. */
     ReplicaFetcherManager NONE = new ReplicaFetcherManager() {
@@ -65,8 +67,16 @@ public interface ReplicaFetcherManager {
     /** The leader epoch in which a log is followed, or {@link #NO_EPOCH}. */
     int epochOf(PartitionLog log);
 
-    /** Whether a followed log has damage that needs a truncation, and its leader has sent what that would remove. */
-    default boolean isRefetchable(PartitionLog log) {
+    /**
+     * The offset where a followed log must be truncated to repair its damage. It is {@link #NO_OFFSET} until the leader
+     * has sent all that the truncation would remove.
+     */
+    default long refetchOffset(PartitionLog log) {
+        return NO_OFFSET;
+    }
+
+    /** Whether a damaged log is followed at its end, because its leader cannot repair it. */
+    default boolean isRepairDeferred(PartitionLog log) {
         return false;
     }
 

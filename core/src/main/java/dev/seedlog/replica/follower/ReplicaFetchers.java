@@ -82,10 +82,17 @@ public final class ReplicaFetchers implements ReplicaFetcherManager {
     }
 
     @Override
-    public boolean isRefetchable(PartitionLog log) {
+    public long refetchOffset(PartitionLog log) {
         Followed followed = byLog.get(log);
-        return followed != null && followed.partition.state() == PartitionFetchState.FETCHING
-                && followed.partition.repair() != null && followed.partition.repair().isRefetchable();
+        FollowerRepair repair = followed == null || followed.partition.state() != PartitionFetchState.FETCHING ? null
+                : followed.partition.repair();
+        return repair != null && repair.isRefetchable() ? repair.refetchOffset() : NO_OFFSET;
+    }
+
+    @Override
+    public boolean isRepairDeferred(PartitionLog log) {
+        Followed followed = byLog.get(log);
+        return followed != null && followed.partition.isRepairDeferred();
     }
 
     @Override

@@ -24,6 +24,8 @@ final class FollowerProgress {
     private long lastFetchNanos;
     private boolean everCaughtUp;
     private long caughtUpNanos;
+    private boolean metDamage;
+    private long metDamageNanos;
     /** The follower's session while the partition is idle in it; otherwise null. */
     private @Nullable FollowerLiveness idleSession;
 
@@ -82,6 +84,7 @@ final class FollowerProgress {
             // The follower repairs its log, or has lost records. The high watermark must not wait for it.
             everCaughtUp = false;
         }
+        metDamage &= epoch == brokerEpoch;
         sentBytes = 0;
         hasFetched = true;
         brokerEpoch = epoch;
@@ -89,6 +92,17 @@ final class FollowerProgress {
         startOffset = logStartOffset;
         leaderEndAtLastFetch = Math.max(leaderEndAtLastFetch, leaderEndOffset);
         lastFetchNanos = nowNanos;
+    }
+
+    /** The last fetch has failed at the leader's damage. */
+    void onMetDamage(long nowNanos) {
+        metDamage = true;
+        metDamageNanos = nowNanos;
+    }
+
+    /** Whether a fetch of the follower's current process has failed at the leader's damage within this time. */
+    boolean hasMetDamage(long nowNanos, long withinNanos) {
+        return metDamage && nowNanos - metDamageNanos <= withinNanos;
     }
 
     /** Records the size of the batches that were read for the last fetch. */

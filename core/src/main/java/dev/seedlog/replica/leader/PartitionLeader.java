@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.seedlog.base.BufferSlice;
 import dev.seedlog.base.Invariant;
+import dev.seedlog.base.Nanos;
 import dev.seedlog.log.LogRead;
 import dev.seedlog.log.PartitionLog;
 import dev.seedlog.log.file.LogDirectoryOffline;
@@ -27,6 +28,9 @@ import org.slf4j.LoggerFactory;
  * within an epoch. Consumers read up to the high watermark, and acks=all waits for it.
  */
 public final class PartitionLeader extends ServedPartition {
+
+    /** The time after which a follower retries a repair that has failed at the leader's damage. */
+    public static final long REPAIR_RETRY_NANOS = Nanos.ofSeconds(300);
 
     private static final Logger LOG = LoggerFactory.getLogger(PartitionLeader.class);
 
@@ -184,6 +188,30 @@ public final class PartitionLeader extends ServedPartition {
      */
     public LogRead readForFollower(long offset, int maxBytes, boolean minOneBatch) {
         return log.readForFollower(offset, maxBytes, minOneBatch);
+    }
+
+    /** A follower has asked for records that this log cannot read, so it lacks them or repairs its own log. */
+    public void onFollowerMetDamage(int brokerId) {
+        FollowerProgress follower = replicas.follower(brokerId);
+        if (follower != null && log.config().compacts()) {
+            follower.onMetDamage(context.nowNanos());
+        }
+    }
+
+    /** Whether a follower may be in the ISR although it is not whole, because it has deferred its repair. */
+    public boolean isKnownDamaged(int brokerId) {
+        FollowerProgress follower = replicas.follower(brokerId);
+        return follower != null && follower.hasMetDamage(context.nowNanos(), 2 * REPAIR_RETRY_NANOS);
+    }
+
+    /** Whether another ISR member may be whole, and so can serve the records that this log cannot read. */
+    public boolean hasWholeFollower() {
+        for (FollowerProgress follower : replicas.followers()) {
+            if (replicas.isCommitted(follower.brokerId()) && !isKnownDamaged(follower.brokerId())) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Validates a follower's offset without returning records. */

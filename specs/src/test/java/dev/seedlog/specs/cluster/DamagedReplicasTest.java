@@ -187,19 +187,6 @@ class DamagedReplicasTest {
         cluster.awaitUntil("compaction goes on", () -> records(3).length < 2 * SEGMENT_BATCHES * batchBytes);
     }
 
-    /** The leader may still have records whose tombstones the follower has removed, so the logs are not mixed. */
-    @Test
-    void damageInTheCompactedPartFetchesTheWholeLog() {
-        cluster.config("log.cleaner.enable", "true").config("seedlog.scrub.pause.ms", "1000");
-        start("compact", 1, 2, 3);
-        cluster.runFor(Duration.ofSeconds(15));
-        byte[] compacted = records(3);
-        flip(3, 0, IN_MAGIC);
-
-        cluster.awaitUntil("the log is fetched again", () -> Arrays.equals(compacted, records(3)));
-        assertEquals(compacted.length, setAsideBytes(3));
-    }
-
     @Test
     void writesDoNotWaitForAFollowerUnderRepair() {
         startScrubbing(1, 2, 3);

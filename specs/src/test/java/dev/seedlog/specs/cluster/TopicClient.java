@@ -100,6 +100,13 @@ final class TopicClient {
         }
     }
 
+    /** Sends a batch with acks=all. It does not count as {@link #acknowledged}. */
+    ErrorCode produce(int broker, BufferSlice batch) {
+        ProduceResponse response = cluster.node(broker).call(Api.PRODUCE, 9, request(batch, ALL, 9),
+                ProduceResponse::read);
+        return ErrorCode.forCode(response.responses().get(0).partitionResponses().get(0).errorCode());
+    }
+
     /** Sends this many records, which must all be acknowledged. */
     void produceAll(int broker, int count) {
         for (int i = 0; i < count; i++) {
@@ -114,8 +121,11 @@ final class TopicClient {
 
     private ProduceRequest nextRecord(short acks, int version) {
         var bytes = Batches.at(++lastTimestampMs).keyed().records(1, 20);
-        var partition = ProduceRequest.PartitionProduceData.builder()
-                .records(Payload.of(new BufferSlice(bytes, 0, bytes.capacity()))).build();
+        return request(new BufferSlice(bytes, 0, bytes.capacity()), acks, version);
+    }
+
+    private ProduceRequest request(BufferSlice batch, short acks, int version) {
+        var partition = ProduceRequest.PartitionProduceData.builder().records(Payload.of(batch)).build();
         var topic = version < FIRST_PRODUCE_BY_ID
                 ? ProduceRequest.TopicProduceData.builder().name(name)
                 : ProduceRequest.TopicProduceData.builder().topicId(id);

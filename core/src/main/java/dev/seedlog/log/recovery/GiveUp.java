@@ -1,0 +1,123 @@
+package dev.seedlog.log.recovery;
+
+import dev.seedlog.base.TopicPartition;
+import dev.seedlog.env.DiskDone;
+import dev.seedlog.env.DiskException;
+import dev.seedlog.env.DiskFile;
+import dev.seedlog.env.ShardEnv;
+import dev.seedlog.log.Manifest;
+import dev.seedlog.log.file.CorruptFileException;
+import dev.seedlog.log.file.DamageMarker;
+import dev.seedlog.log.segment.DamagedRange;
+import dev.seedlog.log.segment.Segment;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Gives up the damaged batches of a stopped replica, on an operator's order. Their offsets become a gap with a reason,
+ * so the replica counts as whole, and the other replicas can fetch its log.
+ *
+ * <p>A segment is replaced only when its damaged bytes are durable elsewhere, and the manifest allows the gap. After a
+ * crash, each segment has all its damage or none of it.
+ */
+public final class GiveUp {
+
+    private final StoppedLog log;
+    private final List<SegmentExcision> excisions = new ArrayList<>();
+    private final List<String> remaining = new ArrayList<>();
+    private final List<DiskFile> written = new ArrayList<>();
+    private final ArrayDeque<Consumer<DiskDone>> steps = new ArrayDeque<>();
+
+    /**
+     * Finds the damage of a partition in a log directory, and changes nothing.
+     *
+     * @throws CorruptFileException if the log must be recovered first
+     */
+    public GiveUp(ShardEnv env, String logDirectory, TopicPartition partition) {
+        log = new StoppedLog(env, logDirectory, partition);
+        if (log.isSwapping()) {
+            throw new CorruptFileException(log.directory(), "a compaction is incomplete; start and stop the broker");
+        }
+        log.findDamage();
+        log.contents.segments().all().forEach(this::examine);
+        log.markers.stream().filter(marker -> marker.kind() == DamageMarker.Kind.MISSING).forEach(marker -> remaining
+                .add("The records from offset " + marker.offset() + " to the next segment are missing."));
+    }
+
+    private void examine(Segment segment) {
+        List<DamagedRange> ranges = new ArrayList<>(segment.damage().ranges());
+        // The next batch shows where a range ends. Without it, offsets would be used again.
+        if (ranges.removeIf(range -> range.endPosition() == segment.sizeBytes() && hasNoBatchAfter(segment))) {
+            remaining.add("The last batch of the log is damaged. It can be given up once another batch follows it.");
+        }
+        if (!ranges.isEmpty()) {
+            excisions.add(new SegmentExcision(log, segment, ranges));
+        }
+    }
+
+    private boolean hasNoBatchAfter(Segment segment) {
+        return log.contents.segments().all().stream()
+                .noneMatch(other -> other.baseOffset() > segment.baseOffset() && other.sizeBytes() > 0);
+    }
+
+    /** The ranges that {@link #execute} removes, in ascending order. */
+    public List<DamagedRange> ranges() {
+        return excisions.stream().flatMap(excision -> excision.ranges().stream()).toList();
+    }
+
+    /** One sentence for each damage that {@link #execute} leaves as it is. */
+    public List<String> remaining() {
+        return remaining;
+    }
+
+    /**
+     * Removes the {@link #ranges}, of which there must be one. The broker must be stopped.
+     *
+     * @return the ending of the files with the set-aside bytes
+     */
+    public String execute(DiskDone done) {
+        String ending = log.context.newStrayEnding(log.directory(), "given-up");
+        excisions.forEach(excision -> excision.prepare(ending, written));
+        written.forEach(file -> steps.add(next -> file.flush((generation, end, failure) -> next.onDone(failure))));
+        steps.add(this::flushDirectory);
+        if (log.manifest != null) {
+            List<Long> baseOffsets = excisions.stream().map(excision -> excision.segment().baseOffset()).toList();
+            long endOffset = ranges().get(ranges().size() - 1).endOffset();
+            Manifest manifest = log.manifest.withGaps(endOffset, baseOffsets);
+            steps.add(next -> manifest.write(log.context.disk(), log.directory(), next));
+        }
+        steps.add(next -> {
+            close();
+            excisions.forEach(SegmentExcision::replace);
+            flushDirectory(next);
+        });
+        proceed(null, done);
+        return ending;
+    }
+
+    private void flushDirectory(DiskDone next) {
+        log.context.disk().flushDirectory(log.directory(), next);
+    }
+
+    private void proceed(@Nullable DiskException failure, DiskDone done) {
+        if (failure != null || steps.isEmpty()) {
+            done.onDone(failure);
+            return;
+        }
+        try {
+            steps.remove().accept(result -> proceed(result, done));
+        } catch (DiskException e) {
+            done.onDone(e);
+        }
+    }
+
+    /** Closes all files. */
+    public void close() {
+        written.forEach(DiskFile::close);
+        written.clear();
+        log.close();
+    }
+}

@@ -1,0 +1,79 @@
+package dev.seedlog.log.recovery;
+
+import dev.seedlog.base.BufferSlice;
+import dev.seedlog.env.DiskFile;
+import dev.seedlog.env.OpenMode;
+import dev.seedlog.log.EpochEntry;
+import dev.seedlog.log.LeaderEpochs;
+import dev.seedlog.log.file.CorruptFileException;
+import dev.seedlog.log.file.DamageMarker;
+import dev.seedlog.log.file.LogFileNames;
+import dev.seedlog.log.file.SmallFiles;
+import dev.seedlog.log.segment.DamagedRange;
+import dev.seedlog.log.segment.Segment;
+import dev.seedlog.record.MutableRecordBatch;
+import java.util.List;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/**
+ * Replaces a segment of a stopped log by a copy without its damaged ranges, and sets their bytes aside. A leader epoch
+ * that begins in a range keeps an empty batch, because replicas derive their epochs from the batches (KIP-101).
+ *
+ * @param ranges the ranges to remove, in ascending order
+ */
+record SegmentExcision(StoppedLog log, Segment segment, List<DamagedRange> ranges) {
+
+    private static final int CHUNK_BYTES = 1_024 * 1_024;
+
+    /**
+     * Writes the copy and the set-aside bytes, and adds their open files to {@code unflushed}. Recovery deletes a copy
+     * that has not replaced the segment.
+     */
+    void prepare(String strayEnding, List<DiskFile> unflushed) {
+        // The next start rebuilds the indexes and the producer state from this segment on.
+        new DamageMarker(DamageMarker.Kind.UNREPLAYED, segment.baseOffset()).put(log.context.disk(), log.directory());
+        DiskFile copy = SmallFiles.recreate(log.context.disk(), path(segment.baseOffset()) + LogFileNames.CLEANED);
+        unflushed.add(copy);
+        int position = 0;
+        for (DamagedRange range : ranges) {
+            append(copy, position, range.startPosition());
+            appendEpochStarts(copy, range);
+            position = range.endPosition();
+            if (!range.isHole()) {
+                // Two ranges may begin at one offset, if the first one has no offsets.
+                DiskFile aside = log.context.disk().open(path(range.startOffset()) + strayEnding, OpenMode.CREATE);
+                unflushed.add(aside);
+                append(aside, range.startPosition(), range.endPosition());
+            }
+        }
+        append(copy, position, segment.sizeBytes());
+    }
+
+    /** Renames the flushed copy to the segment's name. */
+    void replace() {
+        log.context.disk().rename(path(segment.baseOffset()) + LogFileNames.CLEANED, path(segment.baseOffset()));
+    }
+
+    private void append(DiskFile target, int fromPosition, int toPosition) {
+        UnsafeBuffer chunk = new UnsafeBuffer(new byte[Math.min(CHUNK_BYTES, toPosition - fromPosition)]);
+        for (long position = fromPosition; position < toPosition; position += CHUNK_BYTES) {
+            int lengthBytes = (int) Math.min(CHUNK_BYTES, toPosition - position);
+            if (segment.file().read(position, chunk, 0, lengthBytes) < lengthBytes) {
+                throw new CorruptFileException(segment.file().path(), "it was truncated meanwhile");
+            }
+            target.write(target.size(), new BufferSlice[] {new BufferSlice(chunk, 0, lengthBytes)}, 1);
+        }
+    }
+
+    private void appendEpochStarts(DiskFile target, DamagedRange range) {
+        LeaderEpochs epochs = log.contents.epochs();
+        epochs.entries().stream().map(EpochEntry::startOffset).distinct()
+                .filter(offset -> range.overlaps(offset, offset + 1))
+                .map(offset -> MutableRecordBatch.empty(offset, epochs.epochOf(offset)))
+                .forEach(batch -> target.write(target.size(), new BufferSlice[] {batch}, 1));
+    }
+
+    private String path(long offset) {
+        return LogFileNames.file(log.directory(), offset, LogFileNames.LOG);
+    }
+}

@@ -1,0 +1,148 @@
+package dev.seedlog.log.recovery;
+
+import dev.seedlog.base.TopicPartition;
+import dev.seedlog.env.DirectoryEntry;
+import dev.seedlog.env.DiskDone;
+import dev.seedlog.env.ShardEnv;
+import dev.seedlog.log.LogContents;
+import dev.seedlog.log.LogKind;
+import dev.seedlog.log.LogLocation;
+import dev.seedlog.log.LogView;
+import dev.seedlog.log.Manifest;
+import dev.seedlog.log.SegmentVerification;
+import dev.seedlog.log.config.LogConfig;
+import dev.seedlog.log.file.DamageMarker;
+import dev.seedlog.log.file.DirectoryCheckpoints;
+import dev.seedlog.log.file.DirectoryHealth;
+import dev.seedlog.log.file.LogFileNames;
+import dev.seedlog.log.file.LogOffsets;
+import dev.seedlog.log.segment.LogContext;
+import dev.seedlog.log.segment.Segment;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** A log as a tool reads it, without recovery and without changing a file. It knows the marked damage. */
+final class StoppedLog implements LogView {
+
+    private static final int MAX_OPEN_FILES = 16;
+
+    final LogContext context;
+    final LogContents contents;
+    final List<DamageMarker> markers;
+    /** Null if it is lost. Then recovery accepts any gap. */
+    final @Nullable Manifest manifest;
+    private final String directory;
+    private final List<String> names;
+
+    /** Lists the files of a partition in a log directory. */
+    StoppedLog(ShardEnv env, String logDirectory, TopicPartition partition) {
+        this.context = new LogContext(env, new DirectoryHealth(logDirectory, reason -> {}), new NoCheckpoints(),
+                MAX_OPEN_FILES);
+        LogLocation location = LogLocation.of(context, partition);
+        this.directory = location.directory();
+        this.contents = LogContents.empty(location);
+        this.names = env.disk().list(directory).stream().map(DirectoryEntry::name).sorted().toList();
+        this.markers = names.stream().map(DamageMarker::of).filter(Objects::nonNull).toList();
+        this.manifest = Manifest.read(env.disk(), directory);
+    }
+
+    /** Whether a compaction was replacing segments, so that only recovery can tell which ones count. */
+    boolean isSwapping() {
+        return names.stream().anyMatch(name -> name.endsWith(LogFileNames.SWAP));
+    }
+
+    /** Opens the segments, loads the leader epochs, and verifies the segments that the broker has marked. */
+    void findDamage() {
+        contents.damage().track(this);
+        contents.epochs().load(context, directory, Long.MAX_VALUE,
+                checksum -> manifest == null || checksum == manifest.epochsChecksum());
+        for (String name : names) {
+            long offset = LogFileNames.offsetOf(name);
+            if (offset >= 0 && LogFileNames.isFile(name, offset, LogFileNames.LOG)) {
+                contents.segments().add(Segment.open(context, directory, offset, LogConfig.DEFAULT));
+            }
+        }
+        contents.segments().all().stream().filter(this::isMarked).forEach(this::verify);
+    }
+
+    private boolean isMarked(Segment segment) {
+        return markers.stream().anyMatch(marker -> marker.isOfBytes() && marker.offset() == segment.baseOffset());
+    }
+
+    private void verify(Segment segment) {
+        SegmentVerification verification =
+                SegmentVerification.inRecovery(context, this, contents, segment, Long.MAX_VALUE, Long.MAX_VALUE);
+        while (!verification.advance()) {
+            // A tool has no other work, so it does not yield between the slices.
+        }
+    }
+
+    void close() {
+        contents.segments().all().forEach(Segment::close);
+    }
+
+    @Override
+    public String directory() {
+        return directory;
+    }
+
+    @Override
+    public LogKind kind() {
+        return LogKind.REPLICA;
+    }
+
+    @Override
+    public long logStartOffset() {
+        return manifest == null ? 0 : manifest.startOffset();
+    }
+
+    @Override
+    public long logEndOffset() {
+        return Long.MAX_VALUE;
+    }
+
+    /** Always true, so that finding damage writes no marker. */
+    @Override
+    public boolean isClosed() {
+        return true;
+    }
+
+    @Override
+    public long gapsBelow() {
+        return manifest == null ? Long.MAX_VALUE : manifest.gapsBelow();
+    }
+
+    /** The file of the leader epochs may be older than the last batches. */
+    @Override
+    public int certainEpochOf(long offset) {
+        return -1;
+    }
+
+    /** Rejects each use: the checkpoints belong to the broker, and reading segments needs none. */
+    private static final class NoCheckpoints implements DirectoryCheckpoints {
+        @Override
+        public void checkpoint(TopicPartition partition, LogOffsets offsets, DiskDone done) {
+            throw rejection();
+        }
+
+        @Override
+        public void recordsLost(DiskDone done) {
+            throw rejection();
+        }
+
+        @Override
+        public long cleanedUpTo(TopicPartition partition) {
+            throw rejection();
+        }
+
+        @Override
+        public void cleaned(TopicPartition partition, long offset, DiskDone done) {
+            throw rejection();
+        }
+
+        private static IllegalStateException rejection() {
+            return new IllegalStateException("a tool uses no checkpoints");
+        }
+    }
+}

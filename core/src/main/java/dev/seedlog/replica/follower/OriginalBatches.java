@@ -1,0 +1,82 @@
+package dev.seedlog.replica.follower;
+
+import dev.seedlog.log.LeaderEpochs;
+import dev.seedlog.log.segment.DamagedRange;
+import dev.seedlog.record.DamagedBatches;
+import dev.seedlog.record.RecordBatch;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Collects the batches that a damaged range had, from those of the leader.
+ *
+ * <p>Without compaction, batches with the same offset and leader epoch are the same in all replicas (KIP-101). In the
+ * compacted part, the damaged bytes must identify each batch. The leader's other batches are skipped: this replica has
+ * removed them, perhaps together with the tombstones of their keys.
+ */
+final class OriginalBatches {
+
+    /** The result so far. */
+    enum Progress {
+        /** More batches are needed, from {@link #nextOffset} on. */
+        INCOMPLETE,
+        /** {@link #bytes} has all batches. */
+        COMPLETE,
+        /** The leader does not have the batches, or nothing proves that it has. */
+        UNAVAILABLE
+    }
+
+    private final DamagedRange range;
+    private final LeaderEpochs epochs;
+    private final @Nullable DamagedBatches evidence;
+    private byte[] bytes = new byte[0];
+    private int collectedBytes;
+    private long nextOffset;
+
+    /**
+     * Starts without a batch.
+     *
+     * @param evidence the damaged bytes if the range is in the compacted part; otherwise null
+     */
+    OriginalBatches(DamagedRange range, LeaderEpochs epochs, @Nullable DamagedBatches evidence) {
+        this.range = range;
+        this.epochs = epochs;
+        this.evidence = evidence;
+        // The leader may have damage of its own in the gap before the first batch.
+        long storedOffset = evidence == null ? -1 : evidence.baseOffsetAt(0);
+        this.nextOffset = range.overlaps(storedOffset, storedOffset + 1) ? storedOffset : range.startOffset();
+    }
+
+    /** The offset of the next batch to offer. */
+    long nextOffset() {
+        return nextOffset;
+    }
+
+    /** The batches, once they are complete. They have the size of the range. */
+    byte[] bytes() {
+        return bytes;
+    }
+
+    /** Takes or skips the leader's next valid batch. */
+    Progress offer(RecordBatch batch) {
+        if (isOriginal(batch)) {
+            bytes = collectedBytes == 0 ? new byte[range.sizeBytes()] : bytes;
+            batch.buffer().getBytes(batch.bufferOffset(), bytes, collectedBytes, batch.sizeBytes());
+            collectedBytes += batch.sizeBytes();
+        } else if (evidence == null) {
+            return Progress.UNAVAILABLE;
+        }
+        nextOffset = batch.nextOffset();
+        if (collectedBytes == range.sizeBytes() && (evidence != null || nextOffset == range.endOffset())) {
+            return Progress.COMPLETE;
+        }
+        return nextOffset < range.endOffset() ? Progress.INCOMPLETE : Progress.UNAVAILABLE;
+    }
+
+    private boolean isOriginal(RecordBatch batch) {
+        if (batch.baseOffset() < nextOffset || batch.partitionLeaderEpoch() != epochs.epochOf(batch.baseOffset())) {
+            return false;
+        }
+        return evidence != null ? evidence.wasAt(collectedBytes, batch)
+                : batch.baseOffset() == nextOffset && batch.sizeBytes() <= range.sizeBytes() - collectedBytes;
+    }
+}

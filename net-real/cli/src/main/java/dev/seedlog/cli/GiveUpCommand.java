@@ -1,0 +1,46 @@
+package dev.seedlog.cli;
+
+import dev.seedlog.base.LateInit;
+import dev.seedlog.base.config.NodeConfig;
+import dev.seedlog.node.GiveUpProgram;
+import java.io.PrintWriter;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** Gives up the damaged records of a replica that no other replica can repair. */
+@Command(name = "give-up", mixinStandardHelpOptions = true, versionProvider = BuildVersion.class, sortOptions = false,
+        description = {"Gives up damaged records that no replica can repair.", "",
+            "This command shows the damaged batches of a partition on this broker. With --execute, it sets their bytes"
+                    + " aside and leaves a gap, so that the replica counts as whole. The damaged replicas then fetch"
+                    + " its log. See specs/guides/repair.md."},
+        footer = {"Exit status: 0 shown or done, 2 usage or configuration, 5 the log cannot be read or written."})
+public final class GiveUpCommand implements Callable<Integer> {
+
+    @Spec
+    @LateInit
+    private CommandSpec spec;
+
+    @Parameters(paramLabel = "PARTITION", description = "The topic and the partition, such as orders-0.")
+    @LateInit
+    private String partition;
+
+    @Mixin
+    private NodeOptions options = new NodeOptions();
+
+    @Option(names = "--execute", description = "Carries out the plan. This broker must be stopped.")
+    private boolean execute;
+
+    @Override
+    public Integer call() {
+        PrintWriter out = spec.commandLine().getOut();
+        return OfflineTool.exitStatusOf(spec, () -> {
+            NodeConfig config = options.configure(System.getenv(), spec.commandLine().getErr());
+            OfflineTool.run("give-up", config, new GiveUpProgram(config, partition, execute, out::println));
+        });
+    }
+}

@@ -1,0 +1,327 @@
+package dev.seedlog.specs.cluster;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.seedlog.base.BufferSlice;
+import dev.seedlog.base.TopicPartition;
+import dev.seedlog.client.GroupCalls;
+import dev.seedlog.node.GiveUpProgram;
+import dev.seedlog.record.BatchBuilder;
+import dev.seedlog.record.CodecInstances;
+import dev.seedlog.record.Codecs;
+import dev.seedlog.record.Compression;
+import dev.seedlog.testkit.SeedlogCluster;
+import dev.seedlog.testkit.SimulatedCluster;
+import dev.seedlog.testkit.SimulatedNode;
+import dev.seedlog.testkit.TopicSpec;
+import dev.seedlog.wire.ErrorCode;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * Damaged replicas of a compacted log repair each other, or stay writable until an operator gives the records up. Each
+ * batch has one record, all values have one size, and a segment has five batches.
+ */
+class DamagedCompactedLogsTest {
+
+    private static final String DAMAGED = "kafka.server:type=ReplicaManager,name=DamagedReplicaCount";
+    private static final String OFFSETS = "__consumer_offsets";
+    private static final List<Integer> ALL = List.of(1, 2, 3);
+    private static final int IN_BASE_OFFSET = 0;
+    private static final int IN_CHECKSUM = 18;
+    private static final int IN_RECORD = 70;
+
+    @AutoClose
+    private final SimulatedCluster cluster = SeedlogCluster.simulated(1)
+            .roles("broker", "broker", "broker", "controller")
+            .config("log.flush.interval.messages", "1").config("log.flush.offset.checkpoint.interval.ms", "1000")
+            .config("log.roll.ms", "4").config("log.cleaner.backoff.ms", "500").config("min.insync.replicas", "2")
+            .config("log.cleaner.min.cleanable.ratio", "0.01").config("log.cleaner.delete.retention.ms", "1000")
+            .config("offsets.topic.num.partitions", "1").config("offsets.topic.replication.factor", "3")
+            .config("seedlog.scrub.pause.ms", "1000").build();
+    @AutoClose
+    private final Codecs codecs = new Codecs(CodecInstances.pureJava());
+    private final Set<String> liveKeys = new TreeSet<>();
+    private TopicClient topic;
+    private int records;
+
+    private void start(String cleanupPolicy, List<Integer> compactingBrokers) {
+        ALL.forEach(id -> cluster.node(id).config("log.cleaner.enable", "" + compactingBrokers.contains(id)));
+        cluster.start();
+        topic = TopicClient.create(cluster, TopicSpec.named("prices").replicas(1, 2, 3)
+                .configs(Map.of("cleanup.policy", cleanupPolicy, "retention.ms", "-1")));
+    }
+
+    private int leader() {
+        return cluster.leaderOf("prices", 0).id();
+    }
+
+    private void write(String key, @Nullable BufferSlice value) {
+        BatchBuilder batch = new BatchBuilder(codecs).begin(0, Compression.NONE);
+        batch.append(1_000 + records++, BufferSlice.of(key.getBytes(UTF_8)), value);
+        assertEquals(ErrorCode.NONE, topic.produce(leader(), batch.build()));
+    }
+
+    private void put(String key) {
+        write(key, BufferSlice.of(new byte[20]));
+        liveKeys.add(key);
+    }
+
+    private void delete(String key) {
+        write(key, null);
+        liveKeys.remove(key);
+    }
+
+    /** The key of the record at an offset, unless the test has chosen one. */
+    private static String keyOf(int offset) {
+        return "k" + (100 + offset);
+    }
+
+    /** Writes new keys up to an offset. */
+    private void fillTo(int endOffset) {
+        IntStream.range(records, endOffset).forEach(offset -> put(keyOf(offset)));
+    }
+
+    private void letCleanersRun() {
+        cluster.runFor(Duration.ofSeconds(6));
+    }
+
+    private StoredPartition replica(int broker) {
+        return replica(broker, "prices");
+    }
+
+    private StoredPartition replica(int broker, String name) {
+        return new StoredPartition(cluster.node(broker).disk(), "/data/" + name + "-0");
+    }
+
+    private void awaitWhole(String name) {
+        cluster.awaitUntil("all replicas are whole", () -> ALL.stream()
+                .allMatch(id -> replica(id, name).isWhole() && cluster.node(id).metric(DAMAGED) == 0));
+        cluster.awaitIsr(name, 0, ALL);
+        cluster.runFor(Duration.ofSeconds(1));
+    }
+
+    private void assertHealed() {
+        awaitWhole("prices");
+        put("last");
+        ALL.forEach(id -> assertEquals(liveKeys, replica(id).liveKeys(), "the keys of broker " + id));
+    }
+
+    /** The positions are in the base offset, the length, the leader epoch, the magic, the checksum and the record. */
+    @ParameterizedTest
+    @ValueSource(ints = {IN_BASE_OFFSET, 11, 15, 16, IN_CHECKSUM, IN_RECORD})
+    void threeDamagedReplicasRepairEachOther(int positionInBatch) {
+        start("compact", ALL);
+        fillTo(30);
+        letCleanersRun();
+        ALL.forEach(id -> replica(id).flip(5 * id + 2, positionInBatch));
+
+        assertHealed();
+        ALL.forEach(id -> assertTrue(replica(id).setAsideBytes() <= 2L * replica(id).batchBytes(1)));
+    }
+
+    @Test
+    void committedOffsetsSurviveThreeDamagedReplicas() {
+        start("compact", ALL);
+        TopicPartition prices = new TopicPartition("prices", 0);
+        for (int group = 0; group < 12; group++) {
+            assertTrue(cluster.call(GroupCalls.commitOffset("group" + group, prices, group)).isOk());
+            cluster.runFor(Duration.ofMillis(10));
+        }
+        letCleanersRun();
+        ALL.forEach(id -> replica(id, OFFSETS).flip(2L * id, IN_RECORD));
+
+        awaitWhole(OFFSETS);
+        for (int group = 0; group < 12; group++) {
+            assertEquals(Map.of(prices, (long) group),
+                    cluster.call(GroupCalls.committedOffsets("group" + group)).value());
+        }
+        assertTrue(cluster.call(GroupCalls.commitOffset("group0", prices, 100)).isOk());
+    }
+
+    /** The other two have damage in a superseded record, which the compacted replica cannot send. */
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 3})
+    void replicasThatHaveCompactedDifferentlyFarRepairEachOther(int compacted) {
+        start("compact", List.of(compacted));
+        IntStream.range(0, 10).forEach(offset -> put("often"));
+        fillTo(30);
+        letCleanersRun();
+        ALL.forEach(id -> replica(id).flip(id == compacted ? 17 : 2L * id, IN_RECORD));
+
+        assertHealed();
+    }
+
+    /** The value of "gone" is at offset 2 and its tombstone at 7. A replica that compacts removes both. */
+    private void startWithADeletedKey(List<Integer> compactingBrokers) {
+        // The oracle expects every tombstone to stay.
+        cluster.allowDataLoss().allowUnavailable("prices");
+        start("compact", compactingBrokers);
+        fillTo(2);
+        put("gone");
+        fillTo(7);
+        delete("gone");
+        fillTo(15);
+        letCleanersRun();
+        fillTo(30);
+        letCleanersRun();
+        ALL.forEach(id -> assertEquals(!compactingBrokers.contains(id), replica(id).offsets().contains(7L)));
+    }
+
+    /** The leader's batch with the deleted value is within the damaged range, and has exactly its size. */
+    @ParameterizedTest
+    @ValueSource(ints = {IN_BASE_OFFSET, IN_CHECKSUM, IN_RECORD})
+    void aDeletedKeyDoesNotComeBackFromALeaderThatHasCompactedLess(int positionInBatch) {
+        startWithADeletedKey(List.of(3));
+        replica(3).flip(3, positionInBatch);
+
+        assertHealed();
+        assertFalse(replica(3).offsets().contains(2L));
+    }
+
+    @Test
+    void bytesThatProveNothingAreRepairedWithTheWholeLog() {
+        startWithADeletedKey(List.of(3));
+        replica(3).zero(3);
+
+        assertHealed();
+        assertTrue(replica(3).setAsideBytes() > 20L * replica(3).batchBytes(1));
+    }
+
+    /** The damaged batch is the tombstone. A truncation before its segment would keep the value. */
+    @Test
+    void aDeletedKeyDoesNotComeBackFromALeaderThatHasCompactedMore() {
+        startWithADeletedKey(List.of(1, 2));
+        replica(3).flip(7, IN_CHECKSUM);
+
+        assertHealed();
+    }
+
+    /** Returns the actions that restore the batch, by broker. */
+    private List<Runnable> damageAllReplicasAt(long offset) {
+        fillTo(30);
+        letCleanersRun();
+        List<Runnable> restores = ALL.stream().map(id -> replica(id).flip(offset, IN_RECORD)).toList();
+        cluster.awaitUntil("all find it", () -> ALL.stream().allMatch(id -> cluster.node(id).metric(DAMAGED) == 1));
+        cluster.runFor(Duration.ofSeconds(10));
+        return restores;
+    }
+
+    @Test
+    void aPartitionWithoutAWholeCopyStaysWritable() {
+        cluster.allowUnavailable("prices");
+        start("compact", ALL);
+        damageAllReplicasAt(7);
+        int leader = leader();
+
+        for (int second = 0; second < 30; second++) {
+            put("second");
+            cluster.runFor(Duration.ofSeconds(1));
+            assertEquals(ALL, cluster.isrOf("prices", 0));
+            assertEquals(leader, leader());
+        }
+        assertEquals(ErrorCode.CORRUPT_MESSAGE.code(),
+                topic.fetch(leader, 13, 7, -1).responses().get(0).partitions().get(0).errorCode());
+        ALL.forEach(id -> assertEquals(0, replica(id).setAsideBytes()));
+    }
+
+    @Test
+    void followersRetryADeferredRepair() {
+        start("compact", ALL);
+        damageAllReplicasAt(7).get(leader() - 1).run();
+        cluster.runFor(Duration.ofMinutes(5));
+
+        assertHealed();
+    }
+
+    private String giveUp(SimulatedNode broker, boolean execute) {
+        List<String> lines = new ArrayList<>();
+        assertNull(broker.run(new GiveUpProgram(broker.nodeConfig(), "prices-0", execute, lines::add)).exitReason());
+        return String.join("\n", lines);
+    }
+
+    @Test
+    void withoutExecuteGivingUpOnlyShowsItsPlan() {
+        cluster.allowUnavailable("prices");
+        start("compact", ALL);
+        damageAllReplicasAt(7);
+        SimulatedNode broker = cluster.node(3).stop();
+        List<String> names = replica(3).names();
+
+        assertTrue(giveUp(broker, false).contains("offsets from 7 to before 8"));
+        assertEquals(names, replica(3).names());
+        assertFalse(replica(3).isWhole());
+    }
+
+    /** Offset 0 begins a leader epoch, 7 is within a segment, and 24 ends one. */
+    @ParameterizedTest
+    @ValueSource(ints = {0, 7, 24})
+    void givingUpARangeOnOneReplicaHealsAll(int offset) {
+        giveUpAndHeal("compact", offset);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 7, 24, 27})
+    void aTopicWithoutCompactionCanGiveUpARangeToo(int offset) {
+        giveUpAndHeal("delete", offset);
+    }
+
+    private void giveUpAndHeal(String cleanupPolicy, int offset) {
+        cluster.allowDataLoss();
+        start(cleanupPolicy, ALL);
+        damageAllReplicasAt(offset);
+        SimulatedNode broker = cluster.node(leader() % 3 + 1).stop();
+        StoredPartition replica = replica(broker.id());
+        int batchBytes = replica.batchBytes(offset);
+
+        giveUp(broker, true);
+        broker.start();
+
+        liveKeys.remove(keyOf(offset));
+        assertHealed();
+        assertEquals(batchBytes, replica.setAsideBytes());
+    }
+
+    /** The power fails a little later each time, until the command has ended before it. */
+    @Test
+    void aPowerCutWhileGivingUpLosesNothingElse() {
+        cluster.allowDataLoss();
+        start("compact", ALL);
+        damageAllReplicasAt(7);
+        SimulatedNode broker = cluster.node(3).stop();
+        for (long micros = 50; !replica(3).isWhole(); micros += micros / 2) {
+            broker.machine().start(1, new GiveUpProgram(broker.nodeConfig(), "prices-0", true, line -> {}));
+            cluster.runFor(Duration.ofNanos(1_000 * micros));
+            broker.powerCut();
+        }
+        assertTrue(replica(3).setAsideBytes() >= replica(3).batchBytes(1));
+        broker.start();
+
+        liveKeys.remove(keyOf(7));
+        assertHealed();
+    }
+
+    @Test
+    void theLastBatchIsNotGivenUp() {
+        cluster.allowUnavailable("prices");
+        start("compact", ALL);
+        damageAllReplicasAt(29);
+
+        assertTrue(giveUp(cluster.node(3).stop(), true).contains("The last batch of the log is damaged"));
+        assertFalse(replica(3).isWhole());
+    }
+}
