@@ -17,7 +17,6 @@ import dev.seedlog.replica.follower.ReplicaFetcherManager;
 import dev.seedlog.replica.leader.IsrProposal;
 import dev.seedlog.replica.leader.IsrProposals;
 import dev.seedlog.replica.leader.IsrResponse;
-import dev.seedlog.replica.leader.PartitionLeader;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.message.AlterPartitionResponse;
 import java.util.LinkedHashMap;
@@ -43,7 +42,8 @@ public final class ReplicaRepairs implements DamageListener {
     private static final long CHECK_INTERVAL_NANOS = Nanos.ofMillis(200);
     /** A damaged range is read again at every 25th check, in case an operator has restored it. */
     private static final int CHECKS_PER_READ = 25;
-    private static final long CHECKS_PER_RETRY = PartitionLeader.REPAIR_RETRY_NANOS / CHECK_INTERVAL_NANOS;
+    /** A deferred repair is retried every ten seconds. Each failure shows the leader that the damage lasts. */
+    private static final int CHECKS_PER_RETRY = 50;
 
     private final ShardEnv env;
     private final int brokerId;
@@ -161,12 +161,13 @@ public final class ReplicaRepairs implements DamageListener {
     private void retryIfDeferred(Replica replica, Repair repair) {
         PartitionLog log = replica.requireLog();
         repair.deferredChecks = following.isRepairDeferred(log) ? repair.deferredChecks + 1 : 0;
-        repair.outdated |= repair.deferredChecks > CHECKS_PER_RETRY;
         if (repair.deferredChecks == 1) {
             LOG.warn("Partition {}: leader {} is damaged too and cannot repair {}; broker {} rejoins the ISR and"
                     + " retries later. If this lasts, see 'seedlog give-up'", replica, replica.metadata().leader(),
                     log.damage().all().get(0), brokerId);
             replica.setRepairFailed(true);
+        } else if (repair.deferredChecks > 0 && repair.deferredChecks % CHECKS_PER_RETRY == 0) {
+            following.retryRepair(log);
         }
     }
 

@@ -33,7 +33,8 @@ public final class FollowedPartition {
     private @Nullable BufferSlice appendAfterTruncation;
     /** Null unless the log has damage. */
     private @Nullable FollowerRepair repair;
-    private boolean repairDeferred;
+    /** The repair that has failed at the leader's damage, until the leader responds to it without an error. */
+    private @Nullable FollowerRepair deferredRepair;
     private long leaderHighWatermark = UNKNOWN;
     private long leaderStartOffset = UNKNOWN;
     /** The offsets that the leader has for this partition, if it is in the fetch session. */
@@ -70,7 +71,8 @@ public final class FollowedPartition {
     }
 
     private void beginRepair() {
-        RangeRepair first = repairDeferred ? null : RangeRepair.ofFirstRange(log);
+        deferredRepair = null;
+        RangeRepair first = RangeRepair.ofFirstRange(log);
         repair = first == null ? null : new FollowerRepair(log, first);
     }
 
@@ -84,13 +86,20 @@ public final class FollowedPartition {
         if (repair == null || !log.config().compacts() || !log.damage().isOnlyOfBytes()) {
             return false;
         }
+        deferredRepair = repair;
         repair = null;
-        repairDeferred = true;
         return true;
     }
 
+    /** Repeats the fetch at which a deferred repair has failed. The replica stays in the ISR if it fails again. */
+    void retryRepair() {
+        if (deferredRepair != null && state == PartitionFetchState.FETCHING) {
+            repair = deferredRepair;
+        }
+    }
+
     boolean isRepairDeferred() {
-        return repairDeferred;
+        return deferredRepair != null;
     }
 
     /** The repair of the log's damage; null without damage, and if it is deferred. */
@@ -260,6 +269,7 @@ public final class FollowedPartition {
             return cursor.problem();
         }
         if (repair != null) {
+            deferredRepair = null;
             repair.take(records.slice(0, lengthBytes), leaderHighWatermark, leaderGapsBelow);
         } else if (gapsBelow > log.gapsBelow()) {
             // Otherwise the next start would take the gap for a loss. The batches are fetched again.
@@ -367,7 +377,9 @@ public final class FollowedPartition {
             return;
         }
         become(PartitionFetchState.FETCHING);
-        beginRepair();
+        if (deferredRepair == null || repair != null) {
+            beginRepair();
+        }
         if (appendAfterTruncation != null) {
             BufferSlice batches = appendAfterTruncation;
             appendAfterTruncation = null;

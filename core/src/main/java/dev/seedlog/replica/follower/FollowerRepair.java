@@ -79,7 +79,7 @@ final class FollowerRepair {
 
     /** The offset where the log must be truncated, once it {@linkplain #isRefetchable is refetchable}. */
     long refetchOffset() {
-        return refetchOffset;
+        return Math.max(refetchOffset, log.logStartOffset());
     }
 
     /** Takes the valid batches of a response, which may have none. */

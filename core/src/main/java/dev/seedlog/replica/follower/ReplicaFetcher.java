@@ -172,6 +172,12 @@ final class ReplicaFetcher {
         }
     }
 
+    /** See {@link FollowedPartition#retryRepair}. */
+    void retryRepair(FollowedPartition partition) {
+        partition.retryRepair();
+        changed.add(PartitionKey.of(partition));
+    }
+
     /** The log start offset has advanced. */
     void onStartMoved(FollowedPartition partition) {
         changed.add(PartitionKey.of(partition));

@@ -80,6 +80,10 @@ public interface ReplicaFetcherManager {
         return false;
     }
 
+    /** Tests with one fetch whether the leader can continue a deferred repair. */
+    default void retryRepair(PartitionLog log) {
+    }
+
     /** Stops following a partition. */
     void unfollow(PartitionLog log);
 

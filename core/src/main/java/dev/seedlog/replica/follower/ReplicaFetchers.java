@@ -96,6 +96,14 @@ public final class ReplicaFetchers implements ReplicaFetcherManager {
     }
 
     @Override
+    public void retryRepair(PartitionLog log) {
+        Followed followed = byLog.get(log);
+        if (followed != null) {
+            followed.fetcher.retryRepair(followed.partition);
+        }
+    }
+
+    @Override
     public void unfollow(PartitionLog log) {
         Followed followed = byLog.remove(log);
         if (followed != null) {

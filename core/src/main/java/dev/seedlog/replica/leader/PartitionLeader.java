@@ -29,10 +29,9 @@ import org.slf4j.LoggerFactory;
  */
 public final class PartitionLeader extends ServedPartition {
 
-    /** The time after which a follower retries a repair that has failed at the leader's damage. */
-    public static final long REPAIR_RETRY_NANOS = Nanos.ofSeconds(300);
-
     private static final Logger LOG = LoggerFactory.getLogger(PartitionLeader.class);
+    /** A follower that has not failed at this log's damage for so long may be whole. It retries more often. */
+    private static final long KNOWN_DAMAGED_NANOS = Nanos.ofSeconds(30);
 
     private final PartitionLog log;
     private final LeaderContext context;
@@ -201,7 +200,7 @@ public final class PartitionLeader extends ServedPartition {
     /** Whether a follower may be in the ISR although it is not whole, because it has deferred its repair. */
     public boolean isKnownDamaged(int brokerId) {
         FollowerProgress follower = replicas.follower(brokerId);
-        return follower != null && follower.hasMetDamage(context.nowNanos(), 2 * REPAIR_RETRY_NANOS);
+        return follower != null && follower.hasMetDamage(context.nowNanos(), KNOWN_DAMAGED_NANOS);
     }
 
     /** Whether another ISR member may be whole, and so can serve the records that this log cannot read. */

@@ -228,7 +228,7 @@ class DamagedCompactedLogsTest {
         damageAllReplicasAt(7);
         int leader = leader();
 
-        for (int second = 0; second < 30; second++) {
+        for (int second = 0; second < 70; second++) {
             put("second");
             cluster.runFor(Duration.ofSeconds(1));
             assertEquals(ALL, cluster.isrOf("prices", 0));
@@ -243,7 +243,6 @@ class DamagedCompactedLogsTest {
     void followersRetryADeferredRepair() {
         start("compact", ALL);
         damageAllReplicasAt(7).get(leader() - 1).run();
-        cluster.runFor(Duration.ofMinutes(5));
 
         assertHealed();
     }
