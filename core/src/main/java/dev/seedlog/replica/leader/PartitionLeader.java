@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.seedlog.base.BufferSlice;
 import dev.seedlog.base.Invariant;
+import dev.seedlog.base.Nanos;
 import dev.seedlog.log.LogRead;
 import dev.seedlog.log.PartitionLog;
 import dev.seedlog.log.file.LogDirectoryOffline;
@@ -29,6 +30,8 @@ import org.slf4j.LoggerFactory;
 public final class PartitionLeader extends ServedPartition {
 
     private static final Logger LOG = LoggerFactory.getLogger(PartitionLeader.class);
+    /** A follower that has not failed at this log's damage for so long may be whole. It retries more often. */
+    private static final long KNOWN_DAMAGED_NANOS = Nanos.ofSeconds(30);
 
     private final PartitionLog log;
     private final LeaderContext context;
@@ -184,6 +187,30 @@ public final class PartitionLeader extends ServedPartition {
      */
     public LogRead readForFollower(long offset, int maxBytes, boolean minOneBatch) {
         return log.readForFollower(offset, maxBytes, minOneBatch);
+    }
+
+    /** A follower has asked for records that this log cannot read, so it lacks them or repairs its own log. */
+    public void onFollowerMetDamage(int brokerId) {
+        FollowerProgress follower = replicas.follower(brokerId);
+        if (follower != null && log.config().compacts()) {
+            follower.onMetDamage(context.nowNanos());
+        }
+    }
+
+    /** Whether a follower may be in the ISR although it is not whole, because it has deferred its repair. */
+    public boolean isKnownDamaged(int brokerId) {
+        FollowerProgress follower = replicas.follower(brokerId);
+        return follower != null && follower.hasMetDamage(context.nowNanos(), KNOWN_DAMAGED_NANOS);
+    }
+
+    /** Whether another ISR member may be whole, and so can serve the records that this log cannot read. */
+    public boolean hasWholeFollower() {
+        for (FollowerProgress follower : replicas.followers()) {
+            if (replicas.isCommitted(follower.brokerId()) && !isKnownDamaged(follower.brokerId())) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Validates a follower's offset without returning records. */
