@@ -2,17 +2,22 @@ package dev.seedlog.client;
 
 import dev.seedlog.base.HostPort;
 import dev.seedlog.wire.Api;
+import dev.seedlog.wire.SetAsideField;
 import dev.seedlog.wire.message.DescribeClusterRequest;
 import dev.seedlog.wire.message.DescribeClusterResponse;
+import dev.seedlog.wire.message.DescribeLogDirsRequest;
+import dev.seedlog.wire.message.DescribeLogDirsResponse;
 import java.util.Comparator;
 import java.util.List;
+import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
-/** The admin call that describes the brokers of a cluster (KIP-700). */
+/** The admin calls that describe the brokers of a cluster (KIP-700). */
 public final class ClusterCalls {
 
     /** The first version that can include fenced brokers (KIP-1073). */
     private static final short FIRST_VERSION_OF_FENCED = 2;
+    private static final short FIRST_LOG_DIRS_VERSION_WITH_TAGS = 2;
 
     private ClusterCalls() {
     }
@@ -38,6 +43,18 @@ public final class ClusterCalls {
                             .map(broker -> new Broker(broker.brokerId(), new HostPort(broker.host(), broker.port()),
                                     broker.rack(), broker.isFenced()))
                             .sorted(Comparator.comparing(Broker::id)).toList());
+                });
+    }
+
+    /** The set-aside bytes of a broker. Apache Kafka does not report them. */
+    public static AdminCall<OptionalLong> setAsideBytes(AdminCall.Target broker) {
+        return new SimpleCall<>(Api.DESCRIBE_LOG_DIRS, broker, version -> DescribeLogDirsRequest.builder()
+                .topics(List.of())
+                .unknownTaggedFields(version >= FIRST_LOG_DIRS_VERSION_WITH_TAGS ? SetAsideField.of(0) : List.of())
+                .build(), (body, version) -> {
+                    DescribeLogDirsResponse response = DescribeLogDirsResponse.read(body, version);
+                    return response.errorCode() != 0 ? AdminCall.Response.failed(response.errorCode(), null)
+                            : AdminCall.Response.of(SetAsideField.in(response.unknownTaggedFields()));
                 });
     }
 }

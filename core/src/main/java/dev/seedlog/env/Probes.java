@@ -51,4 +51,9 @@ public interface Probes {
     default void deleted(Uuid topicId, String directory, long logStartOffset) {
         // Only the simulator checks retention.
     }
+
+    /** A log has all records of a set-aside file again, so the file is about to be renamed or deleted. */
+    default void refetched(Uuid topicId, String directory, String fileName) {
+        // Only the simulator compares the file with the log.
+    }
 }

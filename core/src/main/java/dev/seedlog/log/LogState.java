@@ -62,6 +62,8 @@ final class LogState implements LogView {
     long setAsideCommittedRecords;
     /** Counts truncations: the result of a flush that began before one is void. */
     long truncations;
+    /** Counts the changes of {@link #damage} and the ends of truncations. Bytes may have been set aside before each. */
+    long repairEvents;
     /** The log was truncated, but its files still have the old records after the log's end. */
     boolean truncationDeferred;
     /** The compaction that reads the log's segments now. */

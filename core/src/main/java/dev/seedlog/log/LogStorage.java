@@ -36,7 +36,12 @@ final class LogStorage {
         this.truncation = new LogTruncation(state, flushes, appender, retention, this::onTruncated);
         this.reader = new LogReader(state, this::onReadable);
         this.compactable = new CompactableStorage(this);
-        state.damage.listen(() -> listener.onDamageSuspected(log), () -> listener.onDamageChanged(log));
+        state.damage.listen(() -> listener.onDamageSuspected(log), this::onDamageChanged);
+    }
+
+    private void onDamageChanged() {
+        state.repairEvents++;
+        listener.onDamageChanged(log);
     }
 
     /** Reports all events from now on as those of this log. */
@@ -71,6 +76,7 @@ final class LogStorage {
     }
 
     private void onTruncated() {
+        state.repairEvents++;
         try {
             retention.resume();
         } catch (LogDirectoryOffline e) {

@@ -9,6 +9,7 @@ import dev.seedlog.forwarding.BrokerConnections;
 import dev.seedlog.forwarding.BrokerRequests;
 import dev.seedlog.log.LogScrubber;
 import dev.seedlog.log.PartitionLog;
+import dev.seedlog.log.SetAsideCleaner;
 import dev.seedlog.log.compaction.LogCleaner;
 import dev.seedlog.log.config.CleanerConfig;
 import dev.seedlog.log.directory.LogStore;
@@ -53,6 +54,7 @@ final class DataPlane {
     private final LogMaintenance maintenance;
     private final IsrChecks isrChecks;
     private final LogCleaner cleaner;
+    private final SetAsideCleaner setAside;
     private final ReplicaRepairs repairs;
     private final EffectiveBrokerConfigs brokerConfigs;
     private final BrokerLogins logins;
@@ -97,14 +99,27 @@ final class DataPlane {
         LogScrubber scrubber = new LogScrubber(env, replicas::compactableLogs,
                 (double) config.config().getLong(BrokerConfigKeys.SEEDLOG_SCRUB_BYTES_PER_SECOND) / owners.count(),
                 config.config().getLong(BrokerConfigKeys.SEEDLOG_SCRUB_PAUSE_MS));
+        setAside = new SetAsideCleaner(env, replicas::compactableLogs,
+                env.shards().self() == 0 ? directories.stream().map(LogStore::path).toList() : List.of(),
+                config.config().getLong(BrokerConfigKeys.SEEDLOG_SET_ASIDE_MAX_BYTES));
         IsrUpdates resignations = new IsrUpdates(env, config.nodeId(), () -> replicas.epoch(config.nodeId()),
                 controller);
         repairs = new ReplicaRepairs(env, config.nodeId(), replicas, replication.following(), resignations, scrubber,
-                cleaner::onRepaired);
+                this::onRepaired);
         replicas.repairWith(repairs);
         brokers = new BrokerConnections(toBrokers, config.nodeId(), config.interBrokerListenerName().orElseThrow(),
                 metadata);
         verifier = new TransactionVerifier(env, brokers, metadata, config.config());
+    }
+
+    private void onRepaired(PartitionLog log) {
+        cleaner.onRepaired(log);
+        setAside.onRepaired();
+    }
+
+    /** The shard's part of the broker's set-aside bytes. */
+    long setAsideBytes() {
+        return setAside.sizeBytes();
     }
 
     BrokerLogins logins() {
@@ -133,6 +148,7 @@ final class DataPlane {
         isrChecks.start();
         cleaner.start();
         repairs.start();
+        setAside.start();
     }
 
     /** Applies a metadata change. */
@@ -184,6 +200,7 @@ final class DataPlane {
         metrics.report(report);
         throttles.report(report);
         repairs.report(report);
+        setAside.report(report);
         verifier.report(report);
         cleaner.report(report, replicas.directories().all().stream().map(LogStore::path).toList());
     }
@@ -200,6 +217,7 @@ final class DataPlane {
         isrChecks.stop();
         cleaner.stop();
         repairs.stop();
+        setAside.stop();
         turns.stop();
         replicas.stop();
         brokers.close();

@@ -95,6 +95,11 @@ final class ServiceHost implements BrokerShard {
     }
 
     @Override
+    public long setAsideBytes() {
+        return data.setAsideBytes();
+    }
+
+    @Override
     public PartitionLookup partitions() {
         return partitions;
     }

@@ -30,4 +30,8 @@ public interface LogObserver {
 
     /** A node deletes the records of a log below {@code logStartOffset}; their segments are still there. */
     void deleted(SimNode node, Uuid topicId, String directory, long logStartOffset);
+
+    /** A node is about to rename or delete a set-aside file, because its log has all the records again. */
+    default void refetched(SimNode node, Uuid topicId, String directory, String fileName) {
+    }
 }

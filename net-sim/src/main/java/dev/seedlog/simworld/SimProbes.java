@@ -79,6 +79,11 @@ public final class SimProbes {
             public void deleted(Uuid topicId, String directory, long logStartOffset) {
                 logs.deleted(node, topicId, directory, logStartOffset);
             }
+
+            @Override
+            public void refetched(Uuid topicId, String directory, String fileName) {
+                logs.refetched(node, topicId, directory, fileName);
+            }
         };
     }
 }

@@ -53,6 +53,12 @@ final class TurnProbes implements Probes {
         node.deleted(topicId, directory, logStartOffset);
     }
 
+    /** Reported at once, while the file is still there. */
+    @Override
+    public void refetched(Uuid topicId, String directory, String fileName) {
+        node.refetched(topicId, directory, fileName);
+    }
+
     void endTurn() {
         while (!reports.isEmpty()) {
             reports.poll().run();

@@ -190,6 +190,7 @@ public final class BrokerConfigKeys {
     public static final ConfigKey SEEDLOG_RESPONSE_SEND_TIMEOUT_MS = key("seedlog.response.send.timeout.ms");
     public static final ConfigKey SEEDLOG_SCRUB_BYTES_PER_SECOND = key("seedlog.scrub.bytes.per.second");
     public static final ConfigKey SEEDLOG_SCRUB_PAUSE_MS = key("seedlog.scrub.pause.ms");
+    public static final ConfigKey SEEDLOG_SET_ASIDE_MAX_BYTES = key("seedlog.set.aside.max.bytes");
     public static final ConfigKey SEEDLOG_SHARDS = key("seedlog.shards");
     public static final ConfigKey SEEDLOG_TRANSACTION_STATE_MAX_BYTES = key("seedlog.transaction.state.max.bytes");
     public static final ConfigKey SEEDLOG_TURN_MAX_WORK = key("seedlog.turn.max.work");

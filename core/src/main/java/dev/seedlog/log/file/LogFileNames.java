@@ -2,6 +2,7 @@ package dev.seedlog.log.file;
 
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.base.Uuid;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** The names of files and directories in a log directory, as in Kafka. */
@@ -56,9 +57,11 @@ public final class LogFileNames {
     public static final String DELETE_DIRECTORY = "-delete";
     /** The suffix of a partition's directory with a copy from another log directory. */
     public static final String FUTURE_DIRECTORY = "-future";
-    /** The suffix of directories and segments that are set aside, and never changed again. */
+    /** The suffix of directories and segments that are set aside, and never written again. */
     public static final String STRAY = "-stray";
 
+    private static final String REFETCHED = LOG + ".refetched-";
+    private static final Pattern STRAY_SEGMENT = Pattern.compile("(\\d{20})\\.log\\.[a-z-]+-([0-9a-f]{16}-stray)");
     private static final int OFFSET_DIGITS = 20;
     private static final int MAX_NAME_LENGTH = 255;
     private static final int HEX_DIGITS = 16;
@@ -140,6 +143,21 @@ public final class LogFileNames {
         StringBuilder ending = new StringBuilder().append('.').append(why).append('-');
         appendHex(ending, unique);
         return ending.append(STRAY).toString();
+    }
+
+    /** Whether a name is that of a segment's file with the suffix of {@link #straySegment}. */
+    public static boolean isStraySegment(String name) {
+        return STRAY_SEGMENT.matcher(name).matches();
+    }
+
+    /** The new name of such a file whose records the log has again: {@code <offset>.log.refetched-<hex>-stray}. */
+    public static String refetched(String straySegment) {
+        return STRAY_SEGMENT.matcher(straySegment).replaceFirst("$1" + REFETCHED + "$2");
+    }
+
+    /** Whether a set-aside file has the name of {@link #refetched}. */
+    public static boolean isRefetched(String name) {
+        return name.startsWith(REFETCHED, OFFSET_DIGITS);
     }
 
     private static String renamedDirectory(TopicPartition partition, Uuid unique, String why, String ending) {

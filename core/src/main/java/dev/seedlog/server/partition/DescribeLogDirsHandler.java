@@ -8,6 +8,7 @@ import dev.seedlog.replica.Replica;
 import dev.seedlog.replica.Replicas;
 import dev.seedlog.request.RequestContext;
 import dev.seedlog.wire.ErrorCode;
+import dev.seedlog.wire.SetAsideField;
 import dev.seedlog.wire.WireMessage;
 import dev.seedlog.wire.message.DescribeLogDirsRequest;
 import dev.seedlog.wire.message.DescribeLogDirsResponse;
@@ -15,11 +16,12 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Handles DescribeLogDirs, versions 1 to 5 (KIP-113). Version 4 has the size and the free space of the file system
- * (KIP-827), version 5 whether a directory is cordoned (KIP-1066).
+ * (KIP-827), version 5 whether a directory is cordoned (KIP-1066). A request may ask for the {@link SetAsideField}.
  */
 public final class DescribeLogDirsHandler {
 
@@ -29,11 +31,13 @@ public final class DescribeLogDirsHandler {
 
     private final Replicas replicas;
     private final Disk disk;
+    private final LongSupplier setAsideBytes;
 
     /** Creates the handler. */
-    public DescribeLogDirsHandler(Replicas replicas, Disk disk) {
+    public DescribeLogDirsHandler(Replicas replicas, Disk disk, LongSupplier setAsideBytes) {
         this.replicas = replicas;
         this.disk = disk;
+        this.setAsideBytes = setAsideBytes;
     }
 
     void handle(RequestContext context, DescribeLogDirsRequest request) {
@@ -41,7 +45,11 @@ public final class DescribeLogDirsHandler {
         for (LogStore directory : replicas.directories().all()) {
             results.add(describe(directory, request));
         }
-        context.respond(DescribeLogDirsResponse.builder().results(results).build());
+        DescribeLogDirsResponse.Builder response = DescribeLogDirsResponse.builder().results(results);
+        if (SetAsideField.in(request.unknownTaggedFields()).isPresent()) {
+            response.unknownTaggedFields(SetAsideField.of(setAsideBytes.getAsLong()));
+        }
+        context.respond(response.build());
     }
 
     private DescribeLogDirsResponse.DescribeLogDirsResult describe(LogStore directory,

@@ -4,6 +4,7 @@ import dev.seedlog.server.pipeline.Parts;
 import dev.seedlog.server.pipeline.ShardOwnership;
 import dev.seedlog.server.pipeline.Splitter;
 import dev.seedlog.wire.ErrorCode;
+import dev.seedlog.wire.SetAsideField;
 import dev.seedlog.wire.message.DescribeLogDirsRequest;
 import dev.seedlog.wire.message.DescribeLogDirsResponse;
 import dev.seedlog.wire.message.DescribeLogDirsResponse.DescribeLogDirsPartition;
@@ -32,7 +33,10 @@ final class DescribeLogDirsSplitter implements Splitter<DescribeLogDirsRequest, 
                 byPath.merge(result.logDir(), result, DescribeLogDirsSplitter::both);
             }
         }
-        return DescribeLogDirsResponse.builder().results(new ArrayList<>(byPath.values())).build();
+        var joined = DescribeLogDirsResponse.builder().results(new ArrayList<>(byPath.values()));
+        responses.stream().flatMapToLong(response -> SetAsideField.in(response.unknownTaggedFields()).stream())
+                .reduce(Long::sum).ifPresent(sizeBytes -> joined.unknownTaggedFields(SetAsideField.of(sizeBytes)));
+        return joined.build();
     }
 
     private static DescribeLogDirsResult both(DescribeLogDirsResult one, DescribeLogDirsResult other) {

@@ -77,7 +77,8 @@ final class PartitionApis {
                 .ownedByShards(new DescribeLogDirsSplitter())
                 .needs(AclOperation.DESCRIBE, ResourceType.CLUSTER)
                 .failsWith(DescribeLogDirsHandler::failed)
-                .handledBy(new DescribeLogDirsHandler(shard.replicas(), shard.env().disk())::handle);
+                .handledBy(new DescribeLogDirsHandler(shard.replicas(), shard.env().disk(),
+                        shard::setAsideBytes)::handle);
         apis.serve(Api.ALTER_REPLICA_LOG_DIRS, AlterReplicaLogDirsRequest::read)
                 .ownedByShards(new TopicSplitter<>(new AlterReplicaLogDirsTopics(),
                         AlterReplicaLogDirsResponse.topicAccessors()))

@@ -37,6 +37,9 @@ public interface BrokerShard {
     /** The replicas of this shard. Handlers of clients' requests use {@link #partitions} instead. */
     Replicas replicas();
 
+    /** The shard's part of the broker's set-aside bytes. */
+    long setAsideBytes();
+
     /** Finds the partitions of this shard for a client with a grant. */
     PartitionLookup partitions();
 

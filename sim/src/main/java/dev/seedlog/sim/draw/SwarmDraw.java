@@ -143,6 +143,11 @@ public final class SwarmDraw {
         // Nothing else may ever read a damaged batch. Frequent passes cost events, so most runs have few.
         node.put("seedlog.scrub.pause.ms", random.nextInt(4) == 0 ? "2000" : "20000");
         node.put("seedlog.directory.epoch.interval.ms", random.nextInt(2) == 0 ? "3000" : "60000");
+        // The logs of a run are far smaller than the default.
+        RandomSource setAside = random.fork("set-aside limit");
+        if (setAside.nextInt(2) == 0) {
+            node.put("seedlog.set.aside.max.bytes", String.valueOf(500 * setAside.nextInt(3)));
+        }
     }
 
     /** Draws the limit of open log files. In half of the runs it is so low that files are closed and opened again. */

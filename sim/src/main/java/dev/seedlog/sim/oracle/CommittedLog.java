@@ -20,6 +20,8 @@ final class CommittedLog {
     long startOffset;
     /** The offset after the last committed record. */
     long endOffset;
+    /** The largest high watermark that any replica has reported. Unlike {@link #endOffset}, it never lags. */
+    long maxHighWatermark;
     private final TreeMap<Long, Entry> records = new TreeMap<>();
     /** The first offsets of the open transactions, by producer id. */
     private final Map<Long, Long> openTransactions = new HashMap<>();

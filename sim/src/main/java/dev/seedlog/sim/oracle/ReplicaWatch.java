@@ -134,7 +134,12 @@ public final class ReplicaWatch implements LogObserver {
     @Override
     public void committed(SimNode node, Uuid topicId, String directory, long highWatermark, long lastStableOffset) {
         TopicPartition partition = partition(directory);
-        if (partition != null && highWatermark > log(topicId, partition).endOffset) {
+        if (partition == null) {
+            return;
+        }
+        CommittedLog log = log(topicId, partition);
+        log.maxHighWatermark = Math.max(log.maxHighWatermark, highWatermark);
+        if (highWatermark > log.endOffset) {
             Change change = change(node, topicId, directory);
             change.highWatermark = Math.max(change.highWatermark, highWatermark);
             change.lastStableOffset = lastStableOffset;
@@ -159,6 +164,16 @@ public final class ReplicaWatch implements LogObserver {
             }
         }
         log.startOffset = Math.max(log.startOffset, logStartOffset);
+    }
+
+    @Override
+    public void refetched(SimNode node, Uuid topicId, String directory, String fileName) {
+        String violation = SetAsideCheck.violation(node.disk(), directory, fileName,
+                log(topicId, requireNonNull(partition(directory))).maxHighWatermark);
+        if (violation != null) {
+            recorder.broken("deleted-too-early",
+                    node.name() + " takes " + directory + "/" + fileName + " for refetched, but " + violation);
+        }
     }
 
     /** Checks the markers of all transactions at the end of a run, when the last batches have been read. */

@@ -143,4 +143,9 @@ public final class RunRecording implements RunObserver, IoObserver, LogObserver 
         oracle.deleted(node, topicId, directory, logStartOffset);
         replicas.change(node.name(), directory, track -> track.setStartOffset(logStartOffset));
     }
+
+    @Override
+    public void refetched(SimNode node, Uuid topicId, String directory, String fileName) {
+        oracle.refetched(node, topicId, directory, fileName);
+    }
 }

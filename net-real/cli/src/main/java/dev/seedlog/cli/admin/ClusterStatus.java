@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -69,11 +70,15 @@ final class ClusterStatus {
         brokers.stream().filter(broker -> !broker.isFenced()).forEach(broker -> probes.put(broker.id(), session
                 .start("reach broker " + broker.id(), ClusterCalls.brokers(new AdminCall.BrokerAt(broker.address())),
                         maxWait)));
+        Map<Integer, Pending<OptionalLong>> setAside = new TreeMap<>();
+        brokers.stream().filter(broker -> !broker.isFenced()).forEach(broker -> setAside.put(broker.id(), session
+                .start("describe the log directories of broker " + broker.id(),
+                        ClusterCalls.setAsideBytes(new AdminCall.BrokerAt(broker.address())), maxWait)));
         MetadataResponse metadata = session.call("describe the topics", MetadataCalls.describe(null));
         List<MetadataResponsePartition> partitions =
                 metadata.topics().stream().flatMap(topic -> topic.partitions().stream()).toList();
 
-        report.table("BROKERS", brokers(brokers, probes, partitions));
+        report.table("BROKERS", brokers(brokers, probes, setAside, partitions));
         List<UnhealthyPartition> unhealthy = UnhealthyPartition.findAll(session, metadata);
         // This request is last: without an active controller, it blocks its connection.
         Object leader = addQuorum(session.start("describe the quorum", QuorumCalls.describe(), maxWait));
@@ -93,8 +98,8 @@ final class ClusterStatus {
     }
 
     private Table brokers(List<ClusterCalls.Broker> brokers, Map<Integer, Pending<?>> probes,
-            List<MetadataResponsePartition> partitions) {
-        Table table = new Table("ID", "ADDRESS", "RACK", "STATE", "LEADERS", "REPLICAS");
+            Map<Integer, Pending<OptionalLong>> setAside, List<MetadataResponsePartition> partitions) {
+        Table table = new Table("ID", "ADDRESS", "RACK", "STATE", "LEADERS", "REPLICAS", "SET ASIDE");
         for (ClusterCalls.Broker broker : brokers) {
             Pending<?> probe = probes.get(broker.id());
             String state = probe == null ? "fenced" : probe.error() == ErrorCode.NONE ? UP : UNREACHABLE;
@@ -103,9 +108,16 @@ final class ClusterStatus {
             }
             table.add(broker.id(), broker.address(), broker.rack(), state,
                     partitions.stream().filter(partition -> partition.leaderId() == broker.id()).count(),
-                    partitions.stream().filter(partition -> partition.replicaNodes().containsInt(broker.id())).count());
+                    partitions.stream().filter(partition -> partition.replicaNodes().containsInt(broker.id())).count(),
+                    sizeOf(setAside.get(broker.id())));
         }
         return table;
+    }
+
+    /** Null if the broker is down, is not Seedlog, or the user may not describe the cluster. */
+    private static @Nullable Cell sizeOf(@Nullable Pending<OptionalLong> call) {
+        return call == null || call.error() != ErrorCode.NONE || call.get().isEmpty() ? null
+                : Cell.ofBytes(call.get().getAsLong());
     }
 
     /** Adds the voters, and returns the value that names their leader. */

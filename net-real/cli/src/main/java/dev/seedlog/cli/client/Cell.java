@@ -19,6 +19,19 @@ import org.jspecify.annotations.Nullable;
 public record Cell(String text, @Nullable Object value) {
 
     private static final Pattern CONTROL = Pattern.compile("\\p{Cc}");
+    private static final List<String> UNITS = List.of("KiB", "MiB", "GiB", "TiB");
+    private static final int UNIT_FACTOR = 1_024;
+
+    /** A size: with a binary unit for people, and in bytes for programs. */
+    public static Cell ofBytes(long bytes) {
+        String text = bytes + " B";
+        double size = bytes;
+        for (int unit = 0; unit < UNITS.size() && size >= UNIT_FACTOR; unit++) {
+            size /= UNIT_FACTOR;
+            text = String.format(Locale.ROOT, "%.1f %s", size, UNITS.get(unit));
+        }
+        return new Cell(text, bytes);
+    }
 
     /** A string of a response in which an empty one means none. */
     public static @Nullable String noneIfEmpty(String text) {

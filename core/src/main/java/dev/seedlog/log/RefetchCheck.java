@@ -1,0 +1,209 @@
+package dev.seedlog.log;
+
+import dev.seedlog.base.FileRegion;
+import dev.seedlog.env.DiskException;
+import dev.seedlog.env.DiskFile;
+import dev.seedlog.env.OpenMode;
+import dev.seedlog.log.file.LogFileNames;
+import dev.seedlog.log.segment.BatchScan;
+import dev.seedlog.log.segment.Segment;
+import dev.seedlog.record.RecordBatch;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Supplier;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Checks in slices whether a log has all records of a set-aside file again, committed and flushed.
+ *
+ * <p>The file must consist of complete batches. For each one, the log must have a valid batch with an equal header: the
+ * same offsets, leader epoch, length and checksum. That batch is the original, even if the file's records are damaged.
+ * A damaged header proves nothing, so its file counts as different.
+ */
+final class RefetchCheck {
+
+    /** The result of a step. */
+    enum Result {
+        /** More steps follow. */
+        RUNNING,
+        /** The log is behind the file, or a disk operation is pending. A later step continues. */
+        WAITING,
+        /** The log has all records. This holds only for the current turn. */
+        REFETCHED,
+        /** The file may have something that the log lacks. */
+        DIFFERENT
+    }
+
+    /** The bytes of the file that one step compares, unless a batch is larger. */
+    static final int SLICE_BYTES = 256 * 1_024;
+
+    private final LogStorage storage;
+    private final LogState log;
+    private final String name;
+    private final long sizeBytes;
+    private final Runnable onDiskDone;
+    private final List<Segment> compared = new ArrayList<>();
+    private long position;
+    private long endOffset;
+    private int pendingOperations;
+    private boolean prefetched;
+    private boolean flushed;
+
+    /** Prepares to check a file in the log's directory. {@code onDiskDone} follows the pending disk operations. */
+    RefetchCheck(LogStorage storage, String name, long sizeBytes, Runnable onDiskDone) {
+        this.storage = storage;
+        this.log = storage.state;
+        this.name = name;
+        this.sizeBytes = sizeBytes;
+        this.onDiskDone = onDiskDone;
+        this.endOffset = LogFileNames.offsetOf(name);
+    }
+
+    /** Whether a disk operation is pending. */
+    boolean isBlocked() {
+        return pendingOperations > 0;
+    }
+
+    /**
+     * Takes the next step. The log must have no damage, and must not have been truncated since the first step.
+     *
+     * @param buffer returns a buffer with room for a slice
+     */
+    Result advance(Supplier<UnsafeBuffer> buffer) {
+        if (isBlocked() || log.highWatermark < (position < sizeBytes ? endOffset + 1 : endOffset)) {
+            return Result.WAITING;
+        }
+        if (position == sizeBytes) {
+            return log.search(this::finish);
+        }
+        // The file may be on a bad sector, or deleted by an operator. Neither takes the log directory offline.
+        int lengthBytes;
+        try {
+            DiskFile file = log.context.disk().open(log.directory + "/" + name, OpenMode.READ);
+            try {
+                if (file.size() != sizeBytes) {
+                    return Result.DIFFERENT;
+                }
+                if (!prefetched) {
+                    return prefetchSlice(file);
+                }
+                lengthBytes = file.read(position, buffer.get(), 0, SLICE_BYTES);
+            } finally {
+                file.close();
+            }
+        } catch (DiskException e) {
+            return Result.DIFFERENT;
+        }
+        prefetched = false;
+        return lengthBytes < RecordBatch.HEADER_SIZE_BYTES ? Result.DIFFERENT
+                : log.search(() -> compareSlice(buffer.get(), lengthBytes));
+    }
+
+    private Result prefetchSlice(DiskFile file) {
+        prefetched = true;
+        prefetch(file, position, SLICE_BYTES);
+        return log.search(() -> {
+            Segment segment = log.segments.get(Math.max(0, log.segments.floor(endOffset)));
+            // The last batch of a slice reaches beyond its end.
+            prefetch(segment.file(), segment.positionBefore(endOffset), SLICE_BYTES + SegmentVerification.SLICE_BYTES);
+            return Result.WAITING;
+        });
+    }
+
+    private void prefetch(DiskFile file, long from, int maxBytes) {
+        long lengthBytes = Math.min(maxBytes, file.size() - from);
+        if (lengthBytes > 0) {
+            FileRegion region = file.region(from, (int) lengthBytes);
+            try {
+                // If the prefetch fails, the read fails too.
+                file.prefetch(region, failure -> onOperation());
+                pendingOperations++;
+            } finally {
+                region.release();
+            }
+        }
+    }
+
+    private Result compareSlice(UnsafeBuffer slice, int lengthBytes) {
+        RecordBatch header = new RecordBatch();
+        BatchScan scan = log.context.scan();
+        Segment scanned = null;
+        for (long at = 0; at + RecordBatch.HEADER_SIZE_BYTES <= lengthBytes; at += header.sizeBytes()) {
+            long offset = header.wrap(slice, (int) at).baseOffset();
+            if (offset < Math.max(endOffset, log.logStartOffset) || log.segments.floor(offset) < 0) {
+                return Result.DIFFERENT;
+            }
+            if (header.nextOffset() > log.highWatermark) {
+                return Result.WAITING;
+            }
+            Segment segment = log.segments.get(log.segments.floor(offset));
+            boolean isNext = segment == scanned && scan.next() == BatchScan.Step.BATCH
+                    && scan.batch().baseOffset() == offset;
+            if (!isNext && !segment.locate(offset, 0) || !isOriginal(scan, header)
+                    || position + header.sizeBytes() > sizeBytes) {
+                return Result.DIFFERENT;
+            }
+            if (segment != scanned && !compared.contains(segment)) {
+                compared.add(segment);
+            }
+            scanned = segment;
+            position += header.sizeBytes();
+            endOffset = header.nextOffset();
+        }
+        return Result.RUNNING;
+    }
+
+    /** Whether the scan's batch is valid and has this header. */
+    private static boolean isOriginal(BatchScan scan, RecordBatch header) {
+        RecordBatch batch = scan.batch();
+        for (int i = 0; i < RecordBatch.HEADER_SIZE_BYTES; i++) {
+            if (batch.buffer().getByte(batch.bufferOffset() + i) != header.buffer()
+                    .getByte(header.bufferOffset() + i)) {
+                return false;
+            }
+        }
+        return scan.isCrcValid();
+    }
+
+    /** Flushes the compared segments itself, because after a start the flushed end comes from a checkpoint. */
+    private Result finish() {
+        if (!log.segments.all().containsAll(compared)) {
+            // Compaction or retention has removed a segment, so the comparison starts again.
+            compared.clear();
+            position = 0;
+            endOffset = LogFileNames.offsetOf(name);
+            flushed = false;
+            return Result.RUNNING;
+        }
+        if (log.flushedEndOffset < endOffset) {
+            storage.flushes.request();
+            return Result.WAITING;
+        }
+        if (compared.stream().anyMatch(segment -> !segment.file().path().endsWith(LogFileNames.LOG))) {
+            // A compacted segment still has its temporary name.
+            return Result.WAITING;
+        }
+        if (flushed) {
+            return Result.REFETCHED;
+        }
+        flushed = true;
+        pendingOperations += compared.size() + 1;
+        compared.forEach(segment -> segment.file().flush((generation, end, failure) -> onFlushed(failure)));
+        log.context.disk().flushDirectory(log.directory, this::onFlushed);
+        return Result.WAITING;
+    }
+
+    private void onFlushed(@Nullable DiskException failure) {
+        if (failure != null && !log.closed) {
+            log.context.health().fail("flushing " + log.directory, failure);
+        }
+        onOperation();
+    }
+
+    private void onOperation() {
+        if (--pendingOperations == 0) {
+            onDiskDone.run();
+        }
+    }
+}

@@ -1,0 +1,128 @@
+package dev.seedlog.log;
+
+import dev.seedlog.base.Nanos;
+import dev.seedlog.env.ShardEnv;
+import dev.seedlog.env.Timer;
+import dev.seedlog.metric.MetricName;
+import dev.seedlog.metric.MetricReport;
+import java.util.ArrayDeque;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Measures the set-aside bytes of a shard, and applies {@code seedlog.set.aside.max.bytes} to the {@link SetAsideFiles}
+ * of each replica. A round visits the logs that have such files, or may have new ones. Rounds are frequent after a
+ * repair, so that the files are compared before retention or compaction changes the log.
+ */
+public final class SetAsideCleaner {
+
+    private static final long MIN_PAUSE_NANOS = Nanos.ofMillis(100);
+    private static final long MAX_PAUSE_NANOS = Nanos.ofSeconds(10);
+    /** A slice takes two steps, so a shard compares about 64 MiB/s. */
+    private static final long STEP_NANOS = Nanos.ofMillis(2);
+
+    private final Supplier<List<PartitionLog>> logs;
+    private final long maxBytes;
+    private final SetAsideDirectories directories;
+    private final Timer timer;
+    private final Map<LogStorage, SetAsideFiles> files = new LinkedHashMap<>();
+    private final ArrayDeque<SetAsideFiles> leftInRound = new ArrayDeque<>();
+    private @Nullable SetAsideFiles current;
+    /** The buffer for slices, while a round runs. */
+    private @Nullable UnsafeBuffer buffer;
+    private long pauseNanos = MAX_PAUSE_NANOS;
+    private boolean running;
+
+    /**
+     * Creates a cleaner that is not started yet.
+     *
+     * @param logs returns all logs of the shard
+     * @param logDirectories the paths of the log directories on the first shard; none on the others
+     * @param maxBytes {@code seedlog.set.aside.max.bytes}
+     */
+    public SetAsideCleaner(ShardEnv env, Supplier<List<PartitionLog>> logs, List<String> logDirectories,
+            long maxBytes) {
+        this.logs = logs;
+        this.maxBytes = maxBytes;
+        this.directories = new SetAsideDirectories(env, logDirectories);
+        this.timer = env.timers().create("set-aside cleaner", this::advance);
+    }
+
+    /** Starts the first round. */
+    public void start() {
+        running = true;
+        directories.start();
+        timer.startIn(0);
+    }
+
+    /** Stops for good. */
+    public void stop() {
+        running = false;
+        directories.stop();
+        timer.stop();
+    }
+
+    /** A log has no damage any more, and may have new set-aside files. */
+    public void onRepaired() {
+        pauseNanos = MIN_PAUSE_NANOS;
+        resume();
+    }
+
+    /** The size of all set-aside files and directories, as last measured. */
+    public long sizeBytes() {
+        return directories.sizeBytes() + files.values().stream().mapToLong(SetAsideFiles::sizeBytes).sum();
+    }
+
+    /** Reports all set-aside bytes, and those that the limit applies to. */
+    public void report(MetricReport report) {
+        report.gauge(MetricName.of("kafka.log", "LogManager", "SetAsideBytes"), sizeBytes());
+        report.gauge(MetricName.of("kafka.log", "LogManager", "SetAsideRefetchedBytes"),
+                files.values().stream().mapToLong(SetAsideFiles::refetchedBytes).sum());
+    }
+
+    private void resume() {
+        if (running) {
+            timer.startIn(STEP_NANOS);
+        }
+    }
+
+    private void advance() {
+        if (current == null) {
+            findLogs();
+        } else if (current.isBlocked()) {
+            timer.startIn(MAX_PAUSE_NANOS);
+            return;
+        } else if (current.advance(this::buffer)) {
+            resume();
+            return;
+        }
+        current = leftInRound.poll();
+        if (current != null) {
+            current.beginRound();
+            resume();
+        } else {
+            buffer = null;
+            timer.startIn(pauseNanos);
+            pauseNanos = Math.min(MAX_PAUSE_NANOS, pauseNanos + pauseNanos / 2);
+        }
+    }
+
+    private void findLogs() {
+        for (PartitionLog log : logs.get()) {
+            files.computeIfAbsent(log.storage(), storage -> new SetAsideFiles(storage, maxBytes, this::resume));
+        }
+        files.values().removeIf(each -> !each.isUsable());
+        files.values().stream().filter(SetAsideFiles::needsRound).forEach(leftInRound::add);
+    }
+
+    private UnsafeBuffer buffer() {
+        if (buffer == null) {
+            buffer = new UnsafeBuffer(new byte[RefetchCheck.SLICE_BYTES]);
+        }
+        return buffer;
+    }
+}

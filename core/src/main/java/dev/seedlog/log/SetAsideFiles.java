@@ -1,0 +1,165 @@
+package dev.seedlog.log;
+
+import dev.seedlog.env.DiskException;
+import dev.seedlog.log.file.CorruptFileException;
+import dev.seedlog.log.file.LogDirectoryOffline;
+import dev.seedlog.log.file.LogFileNames;
+import dev.seedlog.log.file.StrayFiles;
+import java.util.ArrayDeque;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The set-aside files in a replica's directory. A file whose records the log has again is renamed to {@code
+ * *.refetched-<hex>-stray} if it fits into the limit, and is deleted otherwise. All other files stay.
+ *
+ * <p>Invariant: a file is deleted only in the turn in which its {@link RefetchCheck} ends. The name only counts a file
+ * towards the limit. It is no proof, because the log may have lost the records since.
+ */
+final class SetAsideFiles {
+
+    private static final Logger LOGGER = LoggerFactory.getLogger(SetAsideFiles.class);
+
+    private final LogStorage storage;
+    private final LogState log;
+    private final long maxBytes;
+    private final Runnable onDiskDone;
+    private final Map<String, RefetchCheck> checks = new LinkedHashMap<>();
+    /** The files that are not checked again until the log is truncated or repaired. */
+    private final Set<String> different = new LinkedHashSet<>();
+    private final ArrayDeque<String> leftInRound = new ArrayDeque<>();
+    private Map<String, Long> sizes = new TreeMap<>();
+    private long seenChanges = -1;
+
+    /**
+     * Creates it without files.
+     *
+     * @param maxBytes the limit for refetched files
+     * @param onDiskDone called when the disk operations of a check have ended
+     */
+    SetAsideFiles(LogStorage storage, long maxBytes, Runnable onDiskDone) {
+        this.storage = storage;
+        this.log = storage.state;
+        this.maxBytes = maxBytes;
+        this.onDiskDone = onDiskDone;
+    }
+
+    /** A number that grows with each event that may set bytes aside. */
+    private long changes() {
+        return log.truncations + log.repairEvents;
+    }
+
+    /** Whether the log is open, and its directory online. */
+    boolean isUsable() {
+        return !log.closed && log.context.health().isOnline();
+    }
+
+    /** Whether the directory has set-aside files, or may have new ones. */
+    boolean needsRound() {
+        return !sizes.isEmpty() || seenChanges != changes();
+    }
+
+    /** Lists the files. {@link #advance} then visits each one. */
+    void beginRound() {
+        if (seenChanges != changes()) {
+            seenChanges = changes();
+            checks.clear();
+            different.clear();
+        }
+        leftInRound.clear();
+        if (isUsable()) {
+            sizes = StrayFiles.sizes(log.context.disk(), log.directory, name -> name.endsWith(LogFileNames.STRAY));
+            checks.keySet().retainAll(sizes.keySet());
+            leftInRound.addAll(sizes.keySet());
+        }
+    }
+
+    /** Whether the current file waits for the disk. */
+    boolean isBlocked() {
+        RefetchCheck check = checks.get(leftInRound.peek());
+        return check != null && check.isBlocked() && isUsable();
+    }
+
+    /** Takes a step with the current file; false if the round has ended. */
+    boolean advance(Supplier<UnsafeBuffer> buffer) {
+        while (!leftInRound.isEmpty() && !needsCheck(leftInRound.peek())) {
+            leftInRound.poll();
+        }
+        String name = leftInRound.peek();
+        if (name == null || !isUsable() || !log.kind.isRepairable() || !storage.isAppendable()
+                || !log.damage.isEmpty() || seenChanges != changes()) {
+            return false;
+        }
+        RefetchCheck check = checks.computeIfAbsent(name,
+                any -> new RefetchCheck(storage, name, sizeOf(name), onDiskDone));
+        RefetchCheck.Result result;
+        try {
+            result = check.advance(buffer);
+        } catch (LogDirectoryOffline | CorruptFileException e) {
+            // The directory's listener knows, or the scrubber verifies the segment.
+            checks.remove(name);
+            return false;
+        }
+        if (result != RefetchCheck.Result.RUNNING && !check.isBlocked()) {
+            leftInRound.poll();
+        }
+        if (result == RefetchCheck.Result.DIFFERENT) {
+            checks.remove(name);
+            different.add(name);
+        } else if (result == RefetchCheck.Result.REFETCHED) {
+            checks.remove(name);
+            applyLimit(name);
+        }
+        return true;
+    }
+
+    private boolean needsCheck(String name) {
+        return LogFileNames.isStraySegment(name) && sizeOf(name) > 0 && !different.contains(name)
+                && (!LogFileNames.isRefetched(name) || refetchedBytes() > maxBytes);
+    }
+
+    private void applyLimit(String name) {
+        String path = log.directory + "/" + name;
+        long sizeBytes = sizeOf(name);
+        log.context.probes().refetched(log.topicId, log.directory, name);
+        try {
+            if (refetchedBytes() + (LogFileNames.isRefetched(name) ? 0 : sizeBytes) > maxBytes) {
+                log.context.disk().delete(path);
+                LOGGER.info("Partition {}: deleted {} ({} bytes), which exceeds seedlog.set.aside.max.bytes; the log"
+                        + " has all its records again", log.partition, path, sizeBytes);
+            } else {
+                String renamed = LogFileNames.refetched(name);
+                log.context.disk().rename(path, log.directory + "/" + renamed);
+                sizes.put(renamed, sizeBytes);
+                LOGGER.info("Partition {}: renamed {} to {}; the log has all its records again", log.partition, path,
+                        renamed);
+            }
+            sizes.remove(name);
+        } catch (DiskException e) {
+            if (e.kind() != DiskException.Kind.NOT_FOUND) {
+                log.context.health().fail("deleting or renaming " + path, e);
+            }
+        }
+    }
+
+    private long sizeOf(String name) {
+        return sizes.getOrDefault(name, 0L);
+    }
+
+    /** The size of all files. */
+    long sizeBytes() {
+        return StrayFiles.sum(sizes);
+    }
+
+    /** The size of the files that count towards the limit. */
+    long refetchedBytes() {
+        return sizes.keySet().stream().filter(LogFileNames::isRefetched).mapToLong(this::sizeOf).sum();
+    }
+}
