@@ -402,17 +402,21 @@ public final class Replicas implements PartitionLog.Listener, BrokerRegistration
         replication.directories().stopLogEnd(replica.id());
         moved.remove(replica);
         if (log != null) {
-            delete(log, replica);
+            delete(log, replica, why == ErrorCode.UNKNOWN_TOPIC_OR_PARTITION);
         }
         opener.onDeleted(replica);
     }
 
-    private void delete(PartitionLog log, Replica replica) {
+    private void delete(PartitionLog log, Replica replica, boolean withTopic) {
         byLog.remove(log);
         replication.following().unfollow(log);
         directories.removed(log);
         try {
-            directories.of(log).delete(log);
+            if (withTopic) {
+                directories.of(log).deleteWithTopic(log);
+            } else {
+                directories.of(log).delete(log);
+            }
         } catch (LogDirectoryOffline e) {
             LOG.warn("The deleted log of {} could not be renamed: {}", replica, e.getMessage());
         }

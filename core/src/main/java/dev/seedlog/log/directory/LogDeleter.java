@@ -9,6 +9,8 @@ import dev.seedlog.log.PartitionLog;
 import dev.seedlog.log.file.LogFileNames;
 import dev.seedlog.log.file.SmallFiles;
 import dev.seedlog.log.segment.LogContext;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
@@ -36,13 +38,17 @@ public final class LogDeleter {
         this.forget = forget;
     }
 
-    /** Renames a log's directory, and deletes it after the configured delay. */
-    void delete(PartitionLog log) {
+    /**
+     * Renames a log's directory, and deletes it after the configured delay.
+     *
+     * @param withTopic whether the topic was deleted, so that nobody needs the files that were set aside
+     */
+    void delete(PartitionLog log, boolean withTopic) {
         close(log);
         String renamed = context.health().directory() + "/" + LogFileNames.deletedDirectory(log.partition(),
                 uniqueId());
         rename(log.directory(), renamed, "deleting ");
-        context.timers().create("log directory delete", () -> deleteRenamed(renamed))
+        context.timers().create("log directory delete", () -> deleteRenamed(renamed, withTopic))
                 .startIn(Math.min(log.config().fileDeleteDelayMs(), Long.MAX_VALUE / NANOS_PER_MS) * NANOS_PER_MS);
     }
 
@@ -80,13 +86,13 @@ public final class LogDeleter {
     }
 
     /** Flushes the new name first. Otherwise a power failure could restore the old name with some of the files. */
-    private void deleteRenamed(String directory) {
+    private void deleteRenamed(String directory, boolean withTopic) {
         whileOpen(directory, () -> context.disk().flushDirectory(context.health().directory(),
                 failure -> whileOpen(directory, () -> {
                     if (failure != null) {
                         throw failure;
                     }
-                    deleteNow(context.disk(), directory);
+                    deleteNow(context.disk(), directory, withTopic);
                 })));
     }
 
@@ -100,14 +106,31 @@ public final class LogDeleter {
         }
     }
 
-    /** Deletes a directory and its files. The operator may have done so before, to free the space at once. */
-    static void deleteNow(Disk disk, String directory) {
-        if (disk.exists(directory)) {
-            for (DirectoryEntry entry : disk.list(directory)) {
+    /**
+     * Deletes a directory and its files. The operator may have done so before, to free the space at once.
+     *
+     * @param withTopic if false, set-aside files stay unless they were refetched, and the directory is set aside
+     */
+    static void deleteNow(Disk disk, String directory, boolean withTopic) {
+        if (!disk.exists(directory)) {
+            return;
+        }
+        List<String> kept = new ArrayList<>();
+        for (DirectoryEntry entry : disk.list(directory)) {
+            if (!withTopic && LogFileNames.isStraySegment(entry.name()) && !LogFileNames.isRefetched(entry.name())) {
+                kept.add(entry.name());
+            } else {
                 SmallFiles.deleteIfExists(disk, directory + "/" + entry.name());
             }
-            SmallFiles.deleteIfExists(disk, directory);
         }
+        if (kept.isEmpty()) {
+            SmallFiles.deleteIfExists(disk, directory);
+            return;
+        }
+        String stray =
+                directory.substring(0, directory.lastIndexOf(LogFileNames.DELETE_DIRECTORY)) + LogFileNames.STRAY;
+        disk.rename(directory, stray);
+        LOGGER.warn("{} keeps the set-aside files {} of a replica that was moved or removed", stray, kept);
     }
 
     private Uuid uniqueId() {

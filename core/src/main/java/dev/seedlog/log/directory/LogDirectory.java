@@ -250,7 +250,7 @@ public final class LogDirectory implements DirectoryCheckpoints, LogStore {
     /** Deletes renamed directories. Their names are durable by now, so a power failure cannot restore the old ones. */
     private boolean deleteLeftovers() {
         try {
-            found.deleted().forEach(directory -> LogDeleter.deleteNow(env.disk(), directory));
+            found.deleted().forEach(directory -> LogDeleter.deleteNow(env.disk(), directory, false));
         } catch (DiskException e) {
             health.fail("deleting what an earlier process has renamed", e);
         }

@@ -65,12 +65,18 @@ public interface LogStore extends CleanerCheckpoints {
     LogDeleter deleter();
 
     /**
-     * Deletes a log of this shard: renames its directory at once, and deletes it after the configured delay.
+     * Deletes a log of this shard: renames its directory at once, and deletes it after the configured delay. Its
+     * set-aside files stay.
      *
      * @throws LogDirectoryOffline if that fails
      */
     default void delete(PartitionLog log) {
-        deleter().delete(log);
+        deleter().delete(log, false);
+    }
+
+    /** Like {@link #delete}, for a deleted topic: the set-aside files are deleted too. */
+    default void deleteWithTopic(PartitionLog log) {
+        deleter().delete(log, true);
     }
 
     /**

@@ -2,8 +2,12 @@ package dev.seedlog.specs.cluster;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.seedlog.base.TopicPartition;
+import dev.seedlog.client.PlacementCalls;
+import dev.seedlog.client.TopicCalls;
 import dev.seedlog.log.file.LogFileNames;
 import dev.seedlog.simworld.SimDisk;
 import dev.seedlog.testkit.SeedlogCluster;
@@ -32,6 +36,7 @@ class SetAsideBytesTest {
     private static final String SET_ASIDE = "kafka.log:type=LogManager,name=SetAsideBytes";
     private static final String REFETCHED = "kafka.log:type=LogManager,name=SetAsideRefetchedBytes";
     private static final Duration SEVERAL_ROUNDS = Duration.ofSeconds(25);
+    private static final Duration DELETION_AND_MEASUREMENT = Duration.ofSeconds(130);
     private static final int BATCHES = 20;
     private static final int SEGMENT_BATCHES = 5;
     private static final int IN_BASE_OFFSET = 7;
@@ -120,9 +125,8 @@ class SetAsideBytesTest {
         assertEquals(topic.acknowledged(), topic.awaitAllRead());
     }
 
-    /** The new leader writes other records at the same offsets, and commits them. */
-    @Test
-    void aDivergedTailStaysUntilTheOperatorDeletesIt() {
+    /** Broker 1 loses three batches. The new leader writes other records at the same offsets, and commits them. */
+    private void diverge() {
         cluster.allowDataLoss();
         start();
         cluster.node(2).stop();
@@ -132,6 +136,32 @@ class SetAsideBytesTest {
         cluster.awaitLeader("orders", 0, 2);
         topic.produceAll(2, SEGMENT_BATCHES);
         startAgain(1);
+    }
+
+    @Test
+    void aDivergedTailOutlivesTheReassignmentOfItsReplica() {
+        diverge();
+        expectSetAside(1, 3, 0);
+
+        cluster.call(PlacementCalls.reassign(new TopicPartition("orders", 0), List.of(2)));
+        cluster.runFor(DELETION_AND_MEASUREMENT);
+        assertFalse(disk(1).isDirectory(LOG));
+        assertEquals(3 * batchBytes, cluster.node(1).metric(SET_ASIDE));
+    }
+
+    @Test
+    void aDivergedTailIsDeletedWithItsTopic() {
+        diverge();
+        expectSetAside(1, 3, 0);
+
+        cluster.call(TopicCalls.delete("orders"));
+        cluster.runFor(DELETION_AND_MEASUREMENT);
+        assertEquals(List.of(), disk(1).names("/data", true).stream().filter(name -> name.contains("orders")).toList());
+    }
+
+    @Test
+    void aDivergedTailStaysUntilTheOperatorDeletesIt() {
+        diverge();
         expectSetAside(1, 3, 0);
 
         restartWithLimit(1, 0);
