@@ -30,13 +30,10 @@ import org.jspecify.annotations.Nullable;
  * @param rack {@code broker.rack}
  * @param logDirs the ids of the online log directories
  * @param previousBrokerEpoch the last broker epoch if no data was lost since, or -1 ({@link #previousEpoch})
- * @param histories the processes that used the online log directories before this one
- * @param epochs the epochs of the online log directories
- * @param unassigned the logs that recovered metadata does not assign to the broker
+ * @param evidence what the controller needs to find lost and unassigned logs
  */
 public record BrokerRegistration(int brokerId, String clusterId, List<BrokerRegistrationRequest.Listener> listeners,
-        @Nullable String rack, List<Uuid> logDirs, long previousBrokerEpoch,
-        List<DirectoryHistory> histories, DirectoryEpochs epochs, UnassignedLogs unassigned) {
+        @Nullable String rack, List<Uuid> logDirs, long previousBrokerEpoch, Evidence evidence) {
 
     private static final short PLAINTEXT = 0;
     private static final long NO_EPOCH = -1;
@@ -45,14 +42,19 @@ public record BrokerRegistration(int brokerId, String clusterId, List<BrokerRegi
     public BrokerRegistration {
         listeners = List.copyOf(listeners);
         logDirs = List.copyOf(logDirs);
-        histories = List.copyOf(histories);
     }
 
-    /** A registration of directories whose histories and epochs are not known. */
-    public BrokerRegistration(int brokerId, String clusterId, List<BrokerRegistrationRequest.Listener> listeners,
-            String rack, List<Uuid> logDirs, long previousBrokerEpoch) {
-        this(brokerId, clusterId, listeners, rack, logDirs, previousBrokerEpoch, List.of(), DirectoryEpochs.NONE,
-                UnassignedLogs.NONE);
+    /**
+     * The content of Seedlog's tagged fields.
+     *
+     * @param histories the processes that used the online log directories before this one
+     * @param epochs the epochs of the online log directories
+     * @param unassigned the logs that recovered metadata does not assign to the broker
+     */
+    public record Evidence(List<DirectoryHistory> histories, DirectoryEpochs epochs, UnassignedLogs unassigned) {
+
+        /** Nothing is known about the directories. */
+        public static final Evidence NONE = new Evidence(List.of(), DirectoryEpochs.NONE, UnassignedLogs.NONE);
     }
 
     /**
@@ -74,9 +76,9 @@ public record BrokerRegistration(int brokerId, String clusterId, List<BrokerRegi
                 .toList();
         return new BrokerRegistration(config.nodeId(), node.directories().requireClusterId(), endpoints,
                 config.config().getString(BrokerConfigKeys.BROKER_RACK), replicas.directories().onlineIds(),
-                previousEpoch(node.directories().data(), metadata, config.nodeId()), histories,
-                DirectoryEpochTimer.epochsOf(node.directories().data()),
-                UnassignedLogFinder.find(node.directories().data(), metadata, config.nodeId()));
+                previousEpoch(node.directories().data(), metadata, config.nodeId()),
+                new Evidence(histories, DirectoryEpochTimer.epochsOf(node.directories().data()),
+                        UnassignedLogFinder.find(node.directories().data(), metadata, config.nodeId())));
     }
 
     /**
@@ -112,7 +114,7 @@ public record BrokerRegistration(int brokerId, String clusterId, List<BrokerRegi
      */
     public BrokerRegistration again(BrokerRegistration now) {
         return hasLostNothing() ? now : new BrokerRegistration(now.brokerId, now.clusterId, now.listeners, now.rack,
-                now.logDirs, NO_EPOCH, now.histories, now.epochs, now.unassigned);
+                now.logDirs, NO_EPOCH, now.evidence);
     }
 
     private static boolean hasAllData(LogDirectory directory, MetadataImage metadata, BrokerImage registered) {
@@ -172,14 +174,14 @@ public record BrokerRegistration(int brokerId, String clusterId, List<BrokerRegi
         SupportedFeatures.CURRENT.ranges().forEach((name, range) -> features.add(
                 BrokerRegistrationRequest.Feature.builder().name(name).minSupportedVersion(range.min())
                         .maxSupportedVersion(range.max()).build()));
-        List<UnknownTaggedField> evidence = new ArrayList<>();
+        List<UnknownTaggedField> fields = new ArrayList<>();
         if (!hasLostNothing()) {
-            evidence.add(DirectoryHistory.toField(histories));
+            fields.add(DirectoryHistory.toField(evidence.histories));
         }
-        evidence.addAll(epochs.toFields());
-        evidence.addAll(unassigned.toFields());
+        fields.addAll(evidence.epochs.toFields());
+        fields.addAll(evidence.unassigned.toFields());
         return BrokerRegistrationRequest.builder().brokerId(brokerId).clusterId(clusterId)
                 .incarnationId(incarnationId).listeners(listeners).features(features).rack(rack).logDirs(logDirs)
-                .previousBrokerEpoch(previousBrokerEpoch).unknownTaggedFields(evidence).build();
+                .previousBrokerEpoch(previousBrokerEpoch).unknownTaggedFields(fields).build();
     }
 }

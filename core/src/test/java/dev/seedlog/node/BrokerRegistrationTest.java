@@ -17,7 +17,8 @@ class BrokerRegistrationTest {
     private static final Uuid DIRECTORY = new Uuid(1, 2);
 
     private static BrokerRegistration saying(long previousEpoch, Uuid... directories) {
-        return new BrokerRegistration(1, "cluster", List.of(), "rack", List.of(directories), previousEpoch);
+        return new BrokerRegistration(1, "cluster", List.of(), "rack", List.of(directories), previousEpoch,
+                BrokerRegistration.Evidence.NONE);
     }
 
     @Test

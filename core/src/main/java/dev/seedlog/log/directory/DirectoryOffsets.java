@@ -145,9 +145,9 @@ final class DirectoryOffsets {
         LogOffsets offsets = reported.getOrDefault(partition, new LogOffsets(0, 0, 0));
         boolean known = compactionKnown || !LogKind.of(partition, directory).mayBeCompacted();
         long compactedBelow = compacted.getOrDefault(partition, known ? 0 : RecoveryHints.NOT_KNOWN);
-        return new RecoveryHints(offsets.recoveryPoint(), offsets.logStartOffset(), offsets.highWatermark(), clean,
-                isStartKnown(partition), compactedBelow, machineWasBooted, pointsAreThere,
-                usedByKafka.contains(partition));
+        return new RecoveryHints(offsets.recoveryPoint(), offsets.logStartOffset(), offsets.highWatermark(),
+                isStartKnown(partition), compactedBelow, pointsAreThere,
+                new RecoveryHints.LastRun(clean, machineWasBooted, usedByKafka.contains(partition)));
     }
 
     /**

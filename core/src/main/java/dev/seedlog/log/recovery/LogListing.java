@@ -78,7 +78,7 @@ final class LogListing {
 
     /** A log has a manifest before it has a recovery point or a gap. Kafka does not keep it up to date. */
     private void readManifest(boolean exists) {
-        if (hints.usedByKafka()) {
+        if (hints.lastRun().wasKafka()) {
             if (exists) {
                 log.context.disk().delete(log.directory + "/" + LogFileNames.SEGMENTS);
                 changes.onDirectoryChanged();

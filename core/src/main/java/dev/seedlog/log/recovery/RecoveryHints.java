@@ -11,17 +11,14 @@ import java.util.List;
  * @param recoveryPoint all records below it are flushed; 0 if unknown
  * @param logStartOffset the first offset that may be read; 0 if unknown
  * @param highWatermark the high watermark; 0 if unknown
- * @param clean whether the last shutdown was clean, so that the whole log is flushed
  * @param startKnown whether this log start is certain: a checkpoint has it, or nothing of the log was durable yet
  * @param compactedBelow the end of the compacted part, where offsets may be missing; {@link #NOT_KNOWN} if it is
  *     unknown
- * @param machineWasBooted whether the machine was rebooted since the log was open, so that unflushed records may be
- *     lost
  * @param pointsKnown whether the recovery points of the directory could be read
- * @param usedByKafka whether Kafka has used the log last, so that only its own files are up to date
+ * @param lastRun how the last process has left the log
  */
-public record RecoveryHints(long recoveryPoint, long logStartOffset, long highWatermark, boolean clean,
-        boolean startKnown, long compactedBelow, boolean machineWasBooted, boolean pointsKnown, boolean usedByKafka) {
+public record RecoveryHints(long recoveryPoint, long logStartOffset, long highWatermark, boolean startKnown,
+        long compactedBelow, boolean pointsKnown, LastRun lastRun) {
 
     /** It is unknown whether the log was ever compacted, and up to which offset. */
     public static final long NOT_KNOWN = Long.MAX_VALUE;
@@ -29,7 +26,26 @@ public record RecoveryHints(long recoveryPoint, long logStartOffset, long highWa
     private static final long MAX_OFFSETS_LOST = Integer.MAX_VALUE / 2;
     /** Nothing is known, so recovery reads and checks the whole log. */
     public static final RecoveryHints UNKNOWN =
-            new RecoveryHints(0, 0, 0, false, false, NOT_KNOWN, false, false, true);
+            new RecoveryHints(0, 0, 0, false, NOT_KNOWN, false, new LastRun(false, false, true));
+
+    /**
+     * The end of the last process that used a log.
+     *
+     * @param clean whether its shutdown was clean, so that the whole log is flushed
+     * @param machineWasBooted whether the machine was rebooted since, so that unflushed records may be lost
+     * @param wasKafka whether it was Kafka, so that only Kafka's files are up to date
+     */
+    public record LastRun(boolean clean, boolean machineWasBooted, boolean wasKafka) {
+    }
+
+    /** Whether the last shutdown was clean. */
+    public boolean clean() {
+        return lastRun.clean;
+    }
+
+    boolean machineWasBooted() {
+        return lastRun.machineWasBooted;
+    }
 
     /** The end of the records that a crash cannot remove, because they were committed or flushed. */
     long heldUpTo() {
@@ -41,12 +57,12 @@ public record RecoveryHints(long recoveryPoint, long logStartOffset, long highWa
      * an operator took earlier may lack the leader epochs and the index entries of its last records.
      */
     boolean wasClosed(SnapshotFiles snapshots) {
-        return clean && (recoveryPoint <= 0 || snapshots.contains(recoveryPoint));
+        return clean() && (recoveryPoint <= 0 || snapshots.contains(recoveryPoint));
     }
 
     /** Whether the record at this offset was flushed, or has stayed in the page cache. */
     boolean survivesCrash(long offset) {
-        return !machineWasBooted || clean || offset < recoveryPoint;
+        return !machineWasBooted() || clean() || offset < recoveryPoint;
     }
 
     /**
@@ -90,7 +106,7 @@ public record RecoveryHints(long recoveryPoint, long logStartOffset, long highWa
         if (compactedBelow <= log.logEndOffset) {
             return compactedBelow;
         }
-        return log.kind == LogKind.COPY || machineWasBooted ? log.logEndOffset : 0;
+        return log.kind == LogKind.COPY || machineWasBooted() ? log.logEndOffset : 0;
     }
 
     /** The end of the compacted part in the cleaner checkpoint; 0 if it is not known. */
@@ -103,7 +119,7 @@ public record RecoveryHints(long recoveryPoint, long logStartOffset, long highWa
      * it ever was compacted, a power failure is the more likely reason for a gap.
      */
     long gapsBelow() {
-        return compactedBelow == NOT_KNOWN && machineWasBooted ? 0 : compactedBelow;
+        return compactedBelow == NOT_KNOWN && machineWasBooted() ? 0 : compactedBelow;
     }
 
     /**
@@ -137,7 +153,7 @@ public record RecoveryHints(long recoveryPoint, long logStartOffset, long highWa
      */
     boolean isSegmentLostBefore(long baseOffset, long expectedOffset, boolean isCopy) {
         long missing = baseOffset - expectedOffset;
-        return machineWasBooted && !clean && missing > 0
+        return machineWasBooted() && !clean() && missing > 0
                 && (isCopy || pointsKnown && baseOffset > recoveryPoint && missing <= MAX_OFFSETS_LOST);
     }
 }

@@ -9,8 +9,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.seedlog.base.Nanos;
 import dev.seedlog.base.Uuid;
 import dev.seedlog.metadata.BrokerImage;
-import dev.seedlog.metadata.DirectoryEpochs;
-import dev.seedlog.metadata.UnassignedLogs;
 import dev.seedlog.node.BrokerRegistration;
 import dev.seedlog.simworld.SimOptions;
 import dev.seedlog.testkit.SeedlogCluster;
@@ -62,8 +60,7 @@ class BrokerLifecycleTest {
         var listener = BrokerRegistrationRequest.Listener.builder().name("PLAINTEXT").host(node.host())
                 .port(node.address().port()).build();
         var registration = new BrokerRegistration(1, cluster.clusterId(), List.of(listener), null,
-                broker().logDirs(), -1, List.of(), DirectoryEpochs.NONE,
-                UnassignedLogs.NONE);
+                broker().logDirs(), -1, BrokerRegistration.Evidence.NONE);
         assertEquals(0, cluster.call(node.controllerAddress(), Api.BROKER_REGISTRATION, 4,
                 registration.request(new Uuid(7, 7)), BrokerRegistrationResponse::read).errorCode());
     }
