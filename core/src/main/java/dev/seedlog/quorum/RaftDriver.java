@@ -23,10 +23,8 @@ import dev.seedlog.raft.ControlHistory;
 import dev.seedlog.raft.QuorumDescription;
 import dev.seedlog.raft.QuorumState;
 import dev.seedlog.raft.QuorumStateFile;
-import dev.seedlog.raft.RaftEffect;
 import dev.seedlog.raft.RaftInput;
 import dev.seedlog.raft.RaftKernel;
-import dev.seedlog.raft.RaftOutput;
 import dev.seedlog.raft.RaftRequest;
 import dev.seedlog.raft.RaftResponse;
 import dev.seedlog.raft.RaftRole;
@@ -38,19 +36,13 @@ import dev.seedlog.record.BatchBuilder;
 import dev.seedlog.record.RecordReader;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.Payload;
-import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Runs the Raft kernel on disk, network and clock: it passes events to the kernel and executes its effects.
- *
- * <p>The kernel runs one step at a time. Events that its effects cause are queued for the next step. The listener is
- * called between steps and may append.
- */
+/** Runs a replica of the metadata log on disk, network and clock: it opens the log, runs the kernel, and repairs. */
 public final class RaftDriver implements PartitionLog.Listener, RaftEffects.Driver {
 
     /** The states of a replica, in order. FAILED may follow any other, and OPENING follows DAMAGED. */
@@ -80,15 +72,13 @@ public final class RaftDriver implements PartitionLog.Listener, RaftEffects.Driv
     private final RecordReader recordReader;
     private final QuorumObserver observer;
     private final RaftListener listener;
-    private final Timer timer;
+    private final KernelSteps steps;
     private final Clock clock;
     private final SnapshotStore snapshots;
     private final Timer repairTimer;
     private final ClusterMembership membership;
     private final QuorumPeers peers;
     private ControlHistory controls;
-    private final ArrayDeque<RaftInput> inputs = new ArrayDeque<>();
-    private final ArrayDeque<Runnable> callbacks = new ArrayDeque<>();
     private State state = State.NEW;
     @LateInit
     private QuorumOpening opening;
@@ -98,8 +88,6 @@ public final class RaftDriver implements PartitionLog.Listener, RaftEffects.Driv
     private MetadataLogReader reader;
     private @Nullable RaftEffects effects;
     private @Nullable RaftKernel kernel;
-    private boolean stepping;
-    private boolean notifying;
     private boolean hasRejectedJoin;
     private boolean hasPartitions;
     private long appendedAt = NO_OFFSET;
@@ -118,7 +106,7 @@ public final class RaftDriver implements PartitionLog.Listener, RaftEffects.Driv
         this.observer = observer;
         this.listener = listener;
         this.clock = new ElapsedClock(env.clock());
-        this.timer = env.timers().create("raft", () -> give(new RaftInput.TimerFired()));
+        this.steps = new KernelSteps(env, settings.nodeId(), clock, () -> give(new RaftInput.TimerFired()));
         this.snapshots = new SnapshotStore(env.disk(), QuorumOpening.path(directory));
         this.repairTimer = env.timers().create("metadata log repair", () -> guarded(this::beginRepair));
         OtherLeaders otherLeaders = new OtherLeaders(env.timers(), settings.timeouts(),
@@ -200,8 +188,7 @@ public final class RaftDriver implements PartitionLog.Listener, RaftEffects.Driv
         } else {
             damage = found.getMessage();
             become(State.DAMAGED);
-            inputs.clear();
-            callbacks.clear();
+            steps.clear();
             leave();
             repairTimer.startIn(0);
             // The batches of this turn are in receive buffers, which are reused after it.
@@ -224,7 +211,7 @@ public final class RaftDriver implements PartitionLog.Listener, RaftEffects.Driv
     }
 
     private void leave() {
-        timer.stop();
+        steps.stopTimer();
         repairTimer.stop();
         peers.close();
         if (effects != null) {
@@ -234,11 +221,7 @@ public final class RaftDriver implements PartitionLog.Listener, RaftEffects.Driv
 
     @Override
     public void give(RaftInput input) {
-        if (state != State.RUNNING) {
-            return;
-        }
-        inputs.add(input);
-        if (!stepping) {
+        if (state == State.RUNNING && steps.add(input)) {
             try {
                 guarded(this::step);
                 runCallbacks();
@@ -249,51 +232,20 @@ public final class RaftDriver implements PartitionLog.Listener, RaftEffects.Driv
     }
 
     private void step() {
-        stepping = true;
-        try {
-            while (!inputs.isEmpty() && state == State.RUNNING) {
-                RaftInput input = inputs.poll();
-                RaftOutput output = requireKernel().step(input, clock.nanoTime());
-                if (LOGGER.isTraceEnabled()) {
-                    LOGGER.trace("node {} at {}: {} -> {}", settings.nodeId(), env.clock().epochMillis(),
-                            input, output.effects());
-                }
-                for (RaftEffect effect : output.effects()) {
-                    requireEffects().carryOut(effect);
-                }
-                arm(output.nextDeadlineNanos());
-            }
-        } finally {
-            stepping = false;
-        }
-    }
-
-    private void arm(long deadlineNanos) {
-        if (deadlineNanos == RaftOutput.NO_DEADLINE) {
-            timer.stop();
-        } else {
-            timer.startIn(deadlineNanos - clock.nanoTime());
-        }
+        steps.run(requireKernel(), requireEffects(), () -> state == State.RUNNING);
     }
 
     @Override
     public void later(Runnable callback) {
-        callbacks.add(callback);
+        steps.later(callback);
     }
 
     private void runCallbacks() {
-        if (notifying) {
-            return;
-        }
-        notifying = true;
-        try {
-            while (!callbacks.isEmpty() && state != State.FAILED) {
-                Runnable callback = callbacks.poll();
+        steps.runCallbacks(callback -> {
+            if (state != State.FAILED) {
                 guarded(callback);
             }
-        } finally {
-            notifying = false;
-        }
+        });
     }
 
     /** Writes the appends of this turn, then requests the flushes for the kernel. */
@@ -320,7 +272,7 @@ public final class RaftDriver implements PartitionLog.Listener, RaftEffects.Driv
      * @return the offset of the first record; -1 if this replica does not lead that epoch
      */
     public long append(int epoch, int recordCount, SlicePayload batch) {
-        Invariant.check(!stepping, "quorum-append-step", "append during a step of the kernel");
+        steps.requireIdle();
         appendedAt = NO_OFFSET;
         give(new RaftInput.ClientAppend(nextHandle++, epoch, recordCount, batch));
         return state == State.RUNNING ? appendedAt : NO_OFFSET;
@@ -389,7 +341,7 @@ public final class RaftDriver implements PartitionLog.Listener, RaftEffects.Driv
         become(State.STOPPED);
         leave();
         if (onShutdown != null) {
-            callbacks.add(onShutdown);
+            steps.later(onShutdown);
             onShutdown = null;
         }
     }
@@ -428,8 +380,7 @@ public final class RaftDriver implements PartitionLog.Listener, RaftEffects.Driv
             return;
         }
         become(State.FAILED);
-        inputs.clear();
-        callbacks.clear();
+        steps.clear();
         leave();
         listener.onFatal(why);
     }
