@@ -26,6 +26,7 @@ final class SweepRun {
             Map.entry("quorum.repair.begun", "metadata fetched again"),
             Map.entry("replica.repair.truncated", "records fetched again"),
             Map.entry("log.damage.overwritten", "batches overwritten"),
+            Map.entry("log.stray", "records fetched again"),
             Map.entry("log.truncation.set-aside", "records fetched again"),
             Map.entry("log.recovery.cut", "records fetched again"),
             Map.entry("log.scrub.segment-restored", "written again"),

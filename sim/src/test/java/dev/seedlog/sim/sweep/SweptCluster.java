@@ -94,7 +94,7 @@ final class SweptCluster {
                 "seedlog.scrub.pause.ms", String.valueOf(SCRUB_PAUSE.toMillis())));
         for (String interval : List.of("log.cleaner.backoff.ms", "log.retention.check.interval.ms",
                 "log.flush.offset.checkpoint.interval.ms", "replica.high.watermark.checkpoint.interval.ms",
-                "log.flush.start.offset.checkpoint.interval.ms")) {
+                "log.flush.start.offset.checkpoint.interval.ms", "seedlog.directory.epoch.interval.ms")) {
             settings.put(interval, "1500");
         }
         return settings;
