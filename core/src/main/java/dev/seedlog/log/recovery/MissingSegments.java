@@ -101,8 +101,7 @@ final class MissingSegments {
     /** Compares a closed segment with the next one. Where gaps have a reason, only its summary shows a loss. */
     private void checkBatches(Segment segment) {
         int number = log.segments.floor(segment.baseOffset());
-        if (number < 0 || log.segments.get(number) != segment || segment == log.segments.active()
-                || !segment.damage().ranges().isEmpty()) {
+        if (number < 0 || log.segments.get(number) != segment || segment == log.segments.active()) {
             return;
         }
         long nextBase = log.segments.get(number + 1).baseOffset();
@@ -110,7 +109,12 @@ final class MissingSegments {
         if (nextBase <= log.logStartOffset) {
             return;
         }
-        if (segment.baseOffset() < log.gapsBelow && summary != null
+        if (!segment.damage().ranges().isEmpty()) {
+            // A file that ends inside a batch shows as damage, but it has lost records like one with a hole.
+            if (summary != null && segment.sizeBytes() < summary.sizeBytes()) {
+                missing.vanished();
+            }
+        } else if (segment.baseOffset() < log.gapsBelow && summary != null
                 && segment.baseOffset() < requireNonNull(log.manifest).lastBaseOffset()
                 && segment.contradicts(summary)) {
             onHole(segment.baseOffset(), nextBase, "the segment has other batches than it had");

@@ -101,6 +101,18 @@ class DurabilityMarkerTest {
         assertFalse(hasAllData(FIRST), "the loss is remembered");
     }
 
+    /** Seed 189985733066 on commit a02ecf26: the replica was elected, although one in the ELR had the records. */
+    @Test
+    void aSegmentThatEndsInsideABatchIsADataLoss() {
+        String first = LogFileNames.file(writtenAndFlushed().directory(), 0, LogFileNames.LOG);
+        world.directory.checkpoint(failure -> {});
+        world.turns(5);
+        disk.kill();
+        disk.put(first, Arrays.copyOf(disk.content(first), 30));
+        world.start();
+        assertLacksFirstRecord(world.load());
+    }
+
     @Test
     void aMissingCheckpointedLogIsADataLoss() {
         String log = writtenAndFlushed().directory();
