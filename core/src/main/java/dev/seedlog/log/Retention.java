@@ -103,10 +103,10 @@ final class Retention {
             // A segment expires after retention.ms (log.retention.ms, log.retention.minutes, log.retention.hours).
             boolean old = config.retentionMs() >= 0 && nowMs - segment.retentionTimestampMs() > config.retentionMs();
             boolean surplus = surplusBytes >= segment.sizeBytes();
-            if (old || surplus) {
+            if (old && segment.damage().ranges().isEmpty() || surplus) {
                 expired = number + 1;
-            } else if (segment.hasRecords()) {
-                // A segment without records expires with the next one, because a restart forgets its age.
+            } else if (!old && segment.hasRecords()) {
+                // A segment of unknown age expires with the next one: it has no records, or damage hides some.
                 break;
             }
             surplusBytes -= segment.sizeBytes();

@@ -132,6 +132,17 @@ final class DamageRecovery {
         }
     }
 
+    /** Whether the last process knew of a hole that begins at this offset. Retention has not made that gap. */
+    boolean isMarkedAsHole(long offset) {
+        return markers.contains(new DamageMarker(DamageMarker.Kind.MISSING, offset));
+    }
+
+    /** The offset of the first hole that the last process knew of; {@link Long#MAX_VALUE} if there is none. */
+    long firstMarkedHole() {
+        return markers.stream().filter(marker -> marker.kind() == DamageMarker.Kind.MISSING)
+                .mapToLong(DamageMarker::offset).min().orElse(Long.MAX_VALUE);
+    }
+
     /** Whether the last process has left markers of damage. */
     boolean hasMarkers() {
         return !markers.isEmpty();

@@ -67,9 +67,9 @@ final class LogListing {
             changes.onDirectoryChanged();
         }
         boolean clean = hints.wasClosed(log.snapshots) & loadEpochs();
+        long rebuildFrom = damage.readMarkers(entries, baseOffsets);
         noteMissingBeginning();
         log.logStartOffset = hints.logStartOffset();
-        long rebuildFrom = damage.readMarkers(entries, baseOffsets);
         // The epochs may have been rebuilt without the batches that an operator has restored since.
         log.epochsCheckedBelow = Math.min(log.epochsCheckedBelow, rebuildFrom);
         untrustedFrom = Math.min(clean ? Long.MAX_VALUE : hints.firstUntrusted(baseOffsets, log), rebuildFrom);
@@ -111,17 +111,21 @@ final class LogListing {
         return true;
     }
 
-    /** Notes vanished first segments. If retention deleted them, the leader epochs begin at the remaining ones. */
+    /**
+     * Notes vanished first segments. If retention deleted them, the leader epochs begin at the remaining ones. Without
+     * the checkpoint of the log start, only the marker of an earlier start shows the loss.
+     */
     private void noteMissingBeginning() {
-        if (baseOffsets.isEmpty() || !hints.startKnown() || baseOffsets.get(0) <= hints.logStartOffset()
-                || log.epochs.beginFrom(baseOffsets.get(0))) {
+        long startOffset = hints.startKnown() ? hints.logStartOffset() : damage.firstMarkedHole();
+        if (baseOffsets.isEmpty() || baseOffsets.get(0) <= startOffset
+                || hints.startKnown() && log.epochs.beginFrom(baseOffsets.get(0))) {
             return;
         }
         LOGGER.warn("Log {} begins at offset {}; its records from offset {} on are missing", log.directory,
-                baseOffsets.get(0), hints.logStartOffset());
+                baseOffsets.get(0), startOffset);
         log.context.probes().hit("log.recovery.beginning-lost");
-        missing.from(hints.logStartOffset());
-        missingSegments.expectFirst(hints.logStartOffset());
+        missing.from(startOffset);
+        missingSegments.expectFirst(startOffset);
     }
 
     /**

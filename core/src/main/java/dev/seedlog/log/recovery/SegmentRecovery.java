@@ -146,6 +146,7 @@ final class SegmentRecovery {
     /** Whether the segments before this one were deleted, and a power cut brought some of them back. */
     private boolean followsDeleted(Segment segment) {
         return followsChecked(segment) && !log.config.compacts() && checkedEndOffset < segment.baseOffset()
+                && !damage.isMarkedAsHole(checkedEndOffset)
                 && hints.isDeletedBeforeHoleAt(segment.baseOffset(), log.snapshots, changes.isTruncationMarked());
     }
 

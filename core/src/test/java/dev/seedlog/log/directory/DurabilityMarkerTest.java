@@ -22,6 +22,8 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Each kind of shutdown or crash leaves the right durability marker in the log directory. */
 class DurabilityMarkerTest {
@@ -111,6 +113,58 @@ class DurabilityMarkerTest {
         disk.put(first, Arrays.copyOf(disk.content(first), 30));
         world.start();
         assertLacksFirstRecord(world.load());
+    }
+
+    /** Seed 189985733314 on commit a02ecf26: the hole passed for deleted records, and the leader deleted them too. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aKnownHoleAtTheStartOutlastsTheCheckpoints(boolean isEmptied) {
+        String first = LogFileNames.file(writtenAndFlushed().directory(), 0, LogFileNames.LOG);
+        world.directory.checkpoint(failure -> {});
+        world.turns(5);
+        disk.kill();
+        if (isEmptied) {
+            disk.put(first, new byte[0]);
+        } else {
+            disk.delete(first);
+        }
+        world.start();
+        assertLacksFirstRecord(world.load());
+
+        disk.kill();
+        disk.delete(LogWorld.PATH + "/" + LogFileNames.RECOVERY_POINTS);
+        world.start();
+        PartitionLog log = world.load();
+        assertEquals(0, log.logStartOffset());
+        assertEquals(0, log.damage().all().get(0).startOffset());
+    }
+
+    /** Seed 189985733370 on commit a02ecf26: the newest records of the segment were the damaged ones. */
+    @Test
+    void aDamagedSegmentExpiresWithTheNextOne() {
+        world.config = LogConfig.DEFAULT.withSegmentBytes(200).withSegmentMs(Long.MAX_VALUE);
+        world.start();
+        PartitionLog written = world.create();
+        long nowMs = world.env.clock().epochMillis();
+        for (long timestampMs : new long[] {1_000, nowMs, nowMs}) {
+            LogWorld.append(written, Batches.at(timestampMs).records(1, 10), 0);
+        }
+        written.requestFlush();
+        world.turns(5);
+        world.directory.checkpoint(failure -> {});
+        world.turns(5);
+        disk.kill();
+        String first = LogFileNames.file(written.directory(), 0, LogFileNames.LOG);
+        byte[] bytes = disk.content(first);
+        bytes[bytes.length - 1] ^= 1;
+        disk.put(first, bytes);
+        disk.delete(LogFileNames.file(written.directory(), 0, LogFileNames.INDEX));
+        world.start();
+
+        PartitionLog log = world.load();
+        log.highWatermark(3);
+        assertEquals(1, log.damage().all().get(0).startOffset());
+        assertEquals(0, log.applyRetention());
     }
 
     @Test
