@@ -66,10 +66,8 @@ final class Retention {
         if (offset > log.logStartOffset) {
             log.logStartOffset = offset;
             log.context.probes().deleted(log.topicId, log.directory, offset);
-            if (!log.segments.hasBase(offset)) {
-                // No file name shows a start within a segment, so it gets a second copy.
-                flushes.manifest().update();
-            }
+            // Without its checkpoint, only this copy of the start distinguishes deleted segments from vanished ones.
+            flushes.manifest().update();
             onStartMoved();
         }
     }

@@ -111,14 +111,10 @@ final class LogListing {
         return true;
     }
 
-    /**
-     * Notes vanished first segments. If retention deleted them, the leader epochs begin at the remaining ones. Without
-     * the checkpoint of the log start, only the marker of an earlier start shows the loss.
-     */
+    /** Notes vanished first segments. */
     private void noteMissingBeginning() {
-        long startOffset = hints.startKnown() ? hints.logStartOffset() : damage.firstMarkedHole();
-        if (baseOffsets.isEmpty() || baseOffsets.get(0) <= startOffset
-                || hints.startKnown() && log.epochs.beginFrom(baseOffsets.get(0))) {
+        long startOffset = baseOffsets.isEmpty() ? Long.MAX_VALUE : expectedStart(baseOffsets.get(0));
+        if (baseOffsets.isEmpty() || baseOffsets.get(0) <= startOffset) {
             return;
         }
         LOGGER.warn("Log {} begins at offset {}; its records from offset {} on are missing", log.directory,
@@ -126,6 +122,21 @@ final class LogListing {
         log.context.probes().hit("log.recovery.beginning-lost");
         missing.from(startOffset);
         missingSegments.expectFirst(startOffset);
+    }
+
+    /**
+     * The offset where the log should begin. If retention deleted the first segments, the leader epochs begin at the
+     * remaining ones. Without the checkpoint of the log start, the manifest or the marker of a hole shows a loss.
+     */
+    private long expectedStart(long firstBaseOffset) {
+        boolean wasDeleted = log.epochs.beginFrom(firstBaseOffset);
+        if (hints.startKnown()) {
+            return wasDeleted ? firstBaseOffset : hints.logStartOffset();
+        }
+        Manifest manifest = log.manifest;
+        long listedStart = wasDeleted || manifest == null || manifest.segments().isEmpty() ? firstBaseOffset
+                : Math.max(manifest.startOffset(), hints.logStartOffset());
+        return Math.min(listedStart, damage.firstMarkedHole());
     }
 
     /**

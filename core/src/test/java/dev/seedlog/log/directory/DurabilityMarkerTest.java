@@ -139,14 +139,29 @@ class DurabilityMarkerTest {
         assertEquals(0, log.damage().all().get(0).startOffset());
     }
 
+    /** The same seed: the first start after the loss had no checkpoint and no leader epochs. */
+    @Test
+    void theManifestShowsAVanishedFirstSegment() {
+        String log = writtenAndFlushed().directory();
+        world.directory.checkpoint(failure -> {});
+        world.turns(5);
+        disk.kill();
+        disk.delete(LogFileNames.file(log, 0, LogFileNames.LOG));
+        disk.delete(log + "/" + LogFileNames.LEADER_EPOCHS);
+        disk.delete(LogWorld.PATH + "/" + LogFileNames.LOG_STARTS);
+        world.start();
+
+        assertLacksFirstRecord(world.load());
+    }
+
     /** Seed 189985733370 on commit a02ecf26: the newest records of the segment were the damaged ones. */
     @Test
     void aDamagedSegmentExpiresWithTheNextOne() {
         world.config = LogConfig.DEFAULT.withSegmentBytes(200).withSegmentMs(Long.MAX_VALUE);
+        world.nowMs += world.config.retentionMs();
         world.start();
         PartitionLog written = world.create();
-        long nowMs = world.env.clock().epochMillis();
-        for (long timestampMs : new long[] {1_000, nowMs, nowMs}) {
+        for (long timestampMs : new long[] {1_000, world.nowMs, world.nowMs}) {
             LogWorld.append(written, Batches.at(timestampMs).records(1, 10), 0);
         }
         written.requestFlush();
