@@ -114,11 +114,13 @@ public final class AlterPartitionReassignmentsHandler {
                             + factor + " to " + wanted.size() + ".");
         }
         List<Integer> removing = sorted(without(partition.replicas(), wanted));
-        List<Integer> adding = sorted(without(wanted, partition.replicas()));
+        // An earlier request's new replicas stay new, even if this one removes them, so a cancellation drops them.
+        List<Integer> added = without(wanted, partition.replicas());
+        added.addAll(partition.assignment().adding());
         List<Integer> replicas = new ArrayList<>(wanted);
         replicas.addAll(removing);
         return changes.changer(topic, partition, image.cluster()::isActive)
-                .assignment(replicas, removing, adding).change(topic.id(), asked.partitionIndex());
+                .assignment(replicas, removing, sorted(added)).change(topic.id(), asked.partitionIndex());
     }
 
     /**

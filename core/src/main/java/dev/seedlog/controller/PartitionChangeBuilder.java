@@ -150,7 +150,7 @@ final class PartitionChangeBuilder {
         }
         List<Integer> newIsr = without(isr, removing);
         List<Integer> newReplicas = without(replicas, removing);
-        List<Integer> awaited = adding.size() < removing.size() ? newReplicas : adding;
+        List<Integer> awaited = adding.size() < removing.size() ? newReplicas : without(adding, removing);
         if (newIsr.isEmpty() || newReplicas.isEmpty() || !newIsr.containsAll(awaited)) {
             return;
         }

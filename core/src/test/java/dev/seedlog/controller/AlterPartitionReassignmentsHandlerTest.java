@@ -96,6 +96,46 @@ class AlterPartitionReassignmentsHandlerTest {
         assertEquals(ErrorCode.NO_REASSIGNMENT_IN_PROGRESS, error(cancel().errorCode()));
     }
 
+    @Test
+    void aRepeatedReassignmentIsStillCancelled() {
+        move(3, 4);
+        PartitionImage once = partition();
+        move(3, 4);
+        assertEquals(once, partition());
+
+        cancel();
+        assertEquals(IntList.of(0, 1, 2), partition().replicas());
+    }
+
+    @Test
+    void aRepeatedReassignmentStillWaitsForTheNewReplica() {
+        move(0, 1, 2, 3);
+        move(0, 1, 2, 3);
+
+        assertEquals(IntList.of(3), list().get(0).partitions().get(0).addingReplicas());
+    }
+
+    @Test
+    void cancellationDropsTheNewReplicasOfAllRequests() {
+        move(3);
+        move(4);
+        cancel();
+
+        assertEquals(IntList.of(0, 1, 2), partition().replicas());
+    }
+
+    @Test
+    void aReassignmentDoesNotWaitForTheNewReplicaThatALaterOneRemoves() {
+        move(0, 1, 3);
+        move(0, 1, 4);
+        alterIsr(0, 1, 2, 4);
+        assertEquals(IntList.of(0, 1, 4), partition().replicas());
+
+        move(0, 1, 3);
+        move(0, 1, 4);
+        assertEquals(List.of(), list());
+    }
+
     /** The added replica alone has committed nothing, so the former replicas in the ELR have all committed records. */
     @Test
     void cancellationNeedsALiveOldReplicaWithAllRecords() {

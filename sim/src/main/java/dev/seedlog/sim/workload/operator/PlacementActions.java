@@ -89,13 +89,15 @@ final class PlacementActions {
         }));
     }
 
-    /** Checks the replicas of a listed reassignment. */
+    /**
+     * Checks the replicas of a listed reassignment. As in Kafka, a replica is both added and removed if a second
+     * reassignment no longer wants it.
+     */
     private void look(TopicPartition partition, PlacementCalls.Moving moving) {
         Set<Integer> replicas = new TreeSet<>(moving.replicas());
-        Set<Integer> both = new TreeSet<>(moving.adding());
-        both.retainAll(moving.removing());
         if (replicas.size() != moving.replicas().size() || !replicas.containsAll(moving.adding())
-                || !replicas.containsAll(moving.removing()) || !both.isEmpty()
+                || !replicas.containsAll(moving.removing())
+                || moving.adding().containsAll(replicas) || moving.removing().containsAll(replicas)
                 || moving.adding().isEmpty() && moving.removing().isEmpty()) {
             workload.recorder().broken("wrong-reassignment", partition + " has a wrong reassignment: " + moving);
         }
