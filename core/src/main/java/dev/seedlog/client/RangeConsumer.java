@@ -33,6 +33,8 @@ public final class RangeConsumer {
     private final List<String> topics;
     /** Assigned partitions without a committed offset, which still have to seek to their start. */
     private final List<TopicPartition> uncommitted = new ArrayList<>();
+    /** Partitions whose committed offset no fetch has confirmed yet. It may be after the end of the log. */
+    private final SortedSet<TopicPartition> unconfirmed = new TreeSet<>();
     /** The offset of the first record in the current response that the listener did not get, or {@link #NONE}. */
     private long firstSkipped = NONE;
     private long delivered;
@@ -77,6 +79,11 @@ public final class RangeConsumer {
         isCloseRequested = true;
     }
 
+    /** Whether the consumer waits for its group to assign the partitions. */
+    public boolean isJoining() {
+        return member != null && member.state() != MemberState.STABLE;
+    }
+
     /** Closes the consumer if it has read everything. */
     private void endTurn() {
         if (isClosing) {
@@ -86,8 +93,7 @@ public final class RangeConsumer {
             requireNonNull(member).seek(partition, requireNonNull(settings.starts().get(partition)));
         }
         uncommitted.clear();
-        boolean isAssigned = member == null || member.state() == MemberState.STABLE;
-        if (isCloseRequested || isAssigned && !ends.isEmpty() && unfinished().isEmpty()) {
+        if (isCloseRequested || !isJoining() && !ends.isEmpty() && unfinished().isEmpty()) {
             isCloseRequested = true;
             isClosing = true;
             stalls.stop();
@@ -119,7 +125,9 @@ public final class RangeConsumer {
 
     private List<TopicPartition> unfinished() {
         Collection<TopicPartition> assigned = member == null ? fetcher.assigned() : member.owned();
-        return assigned.stream().filter(partition -> fetcher.position(partition) < end(partition)).toList();
+        return assigned.stream()
+                .filter(partition -> unconfirmed.contains(partition) || fetcher.position(partition) < end(partition))
+                .toList();
     }
 
     /** A member that is joining has a coordinator, and waits for the other members. */
@@ -164,6 +172,7 @@ public final class RangeConsumer {
         public void onFetched(TopicPartition partition, ClientChannel channel, long position, long nextPosition,
                 long highWatermark) {
             stalls.onProgress(partition);
+            unconfirmed.remove(partition);
             if (delivered > flushed && !listener.flush()) {
                 delivered = flushed;
                 firstSkipped = position;
@@ -237,7 +246,9 @@ public final class RangeConsumer {
 
         @Override
         public void onResumed(GroupGeneration generation, TopicPartition partition, long offset) {
-            if (offset < 0 && settings.starts().containsKey(partition)) {
+            if (offset >= 0) {
+                unconfirmed.add(partition);
+            } else if (settings.starts().containsKey(partition)) {
                 uncommitted.add(partition);
             }
         }

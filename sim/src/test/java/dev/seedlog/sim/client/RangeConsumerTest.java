@@ -1,12 +1,14 @@
 package dev.seedlog.sim.client;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.base.BufferSlice;
 import dev.seedlog.base.Nanos;
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.client.ClientChannel;
 import dev.seedlog.client.FetcherSettings;
+import dev.seedlog.client.GroupCalls;
 import dev.seedlog.client.GroupProtocol;
 import dev.seedlog.client.GroupSettings;
 import dev.seedlog.client.Partitioner;
@@ -96,6 +98,16 @@ class RangeConsumerTest {
     }
 
     @Test
+    void aCommittedOffsetAfterTheEndOfTheLogIsReset() {
+        SortedMap<TopicPartition, Long> offsets = new TreeMap<>(ends);
+        offsets.replaceAll((partition, end) -> end + 1);
+        assertEquals(ErrorCode.NONE, cluster.call(GroupCalls.commitOffsets("group", offsets)).error());
+        Reader reader = new Reader("group", Long.MAX_VALUE, ends, true);
+        reader.expectedResets = PARTITIONS;
+        assertEquals(RECORDS, reader.awaitClosed().size());
+    }
+
+    @Test
     void anOutageIsAStallAndIdlenessIsNone() {
         Reader reader = new Reader(null, Long.MAX_VALUE, new TreeMap<>(), true);
         cluster.stepUntil(() -> reader.flushed.size() == RECORDS);
@@ -151,6 +163,7 @@ class RangeConsumerTest {
         private final boolean canFlush;
         private Timer start;
         private int stalls;
+        private int expectedResets;
         private ErrorCode commitError;
 
         private Reader(String group, long maxRecords, SortedMap<TopicPartition, Long> until, boolean canFlush) {
@@ -192,7 +205,7 @@ class RangeConsumerTest {
 
         @Override
         public void onOutOfRange(TopicPartition partition, long position) {
-            throw new AssertionError(partition + " lacks " + position);
+            assertTrue(expectedResets-- > 0, partition + " lacks " + position);
         }
 
         @Override
