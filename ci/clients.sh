@@ -94,16 +94,6 @@ allow() {
         >"$node/acls" || fail "kafka-acls: $(tail -n 5 "$node/acls")"
 }
 
-# Adds the credential with which brokers log in, also to themselves. `seedlog cluster --secure` adds it by formatting.
-add_broker_credential() {
-    local password
-    password=$(sed -n 's/^listener\.name\.brokers\..* password="\(.*\)";$/\1/p' "$NODE_SECURITY/server.properties")
-    "$java" "${short_lived[@]}" -cp "$class_path" kafka.admin.ConfigCommand --bootstrap-server "$bootstrap" \
-        --command-config "$NODE_SECURITY/admin.properties" --alter --entity-type users --entity-name node \
-        --add-config "SCRAM-SHA-512=[password=$password]" >"$node/credential" \
-        || fail "kafka-configs: $(tail -n 5 "$node/credential")"
-}
-
 # Writes the client's configuration: client.properties for Kafka's clients, librdkafka.properties for others. Both are
 # empty without -secure. With it, the user alice may use what has a client's prefix, and with kafka-tools the cluster.
 configure_client() {
@@ -119,7 +109,6 @@ configure_client() {
         resources+=(--topic "$prefix" --group "$prefix" --transactional-id "$prefix")
     done
     class_path_of kafka-tools
-    add_broker_credential
     allow --resource-pattern-type prefixed "${resources[@]}"
     [[ $client != kafka-tools ]] || allow --cluster
 }

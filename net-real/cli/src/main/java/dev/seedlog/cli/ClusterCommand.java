@@ -97,6 +97,15 @@ public final class ClusterCommand implements Callable<Integer> {
         }
     }
 
+    /** With other voters than before, some of the nodes could elect a leader that lacks the cluster's metadata. */
+    private void requireSameSize() throws IOException {
+        int before = LocalCluster.sizeIn(folder);
+        if (before != 0 && before != nodes) {
+            throw new ConfigException(folder + " has a cluster of " + before + (before == 1 ? " node" : " nodes")
+                    + "; start it with --nodes " + before + ", or start a new cluster with another --dir");
+        }
+    }
+
     /** Checks and prints the ports, and creates the certificates of a secure cluster. */
     private LocalCluster prepare(PrintWriter out) throws IOException {
         if (brokerPort != null && !secure) {
@@ -113,6 +122,7 @@ public final class ClusterCommand implements Callable<Integer> {
         if (metricsPort != 0) {
             ranges.add(new Range("metrics", "--metrics-port", metricsPort));
         }
+        requireSameSize();
         ports.requireFree(ranges);
         out.println("starting " + nodes + (nodes == 1 ? " node" : " nodes") + " in " + folder
                 + "; Ctrl-C stops the cluster");

@@ -12,7 +12,8 @@ import java.util.List;
 
 /**
  * The certificates, users and settings of a protected local cluster. All connections use TLS, and clients and nodes log
- * in with passwords. Nodes also need the common certificate.
+ * in with passwords. Nodes also need the common certificate. They use PLAIN, because SCRAM needs a credential in the
+ * metadata, which a cluster that first ran without security lacks.
  */
 final class ClusterSecurity {
 
@@ -62,7 +63,6 @@ final class ClusterSecurity {
     }
 
     private List<String> server(String users) {
-        String ofControllers = secret();
         return List.of(
                 "listener.security.protocol.map=CLIENTS:SASL_SSL,BROKERS:SASL_SSL,CONTROLLER:SASL_SSL",
                 "inter.broker.listener.name=BROKERS",
@@ -78,14 +78,16 @@ final class ClusterSecurity {
                 "listener.name.clients.scram-sha-512.sasl.jaas.config=" + SCRAM + ";",
                 "listener.name.clients.plain.sasl.jaas.config=" + PLAIN + " " + users,
                 "sasl.mechanism.controller.protocol=PLAIN",
-                "listener.name.controller.plain.sasl.jaas.config=" + PLAIN + " username=\"node\" password=\""
-                        + ofControllers + "\" user_node=\"" + ofControllers + "\";",
-                "sasl.mechanism.inter.broker.protocol=SCRAM-SHA-512",
-                "listener.name.brokers.sasl.enabled.mechanisms=SCRAM-SHA-512",
-                "listener.name.brokers.scram-sha-512.sasl.jaas.config=" + SCRAM + " username=\"node\" password=\""
-                        + secret() + "\";",
+                "listener.name.controller.plain.sasl.jaas.config=" + nodeLogin(),
+                "sasl.mechanism.inter.broker.protocol=PLAIN",
+                "listener.name.brokers.plain.sasl.jaas.config=" + nodeLogin(),
                 "authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer",
                 "super.users=User:admin;User:node");
+    }
+
+    private static String nodeLogin() {
+        String password = secret();
+        return PLAIN + " username=\"node\" password=\"" + password + "\" user_node=\"" + password + "\";";
     }
 
     private List<String> client(String name, String password) {

@@ -2,10 +2,12 @@ package dev.seedlog.cli;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.seedlog.base.config.BrokerConfigKeys;
 import dev.seedlog.base.config.Config;
 import dev.seedlog.base.config.ConfigException;
 import dev.seedlog.base.config.NodeConfig;
 import dev.seedlog.base.config.NodeLogin;
+import dev.seedlog.log.file.LogFileNames;
 import dev.seedlog.metadata.ClusterFeatures;
 import dev.seedlog.metadata.MetadataRecord;
 import dev.seedlog.metadata.ScramCredentialText;
@@ -20,6 +22,7 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -76,6 +79,23 @@ public final class LocalCluster implements AutoCloseable {
         return folder.resolve("node-" + node);
     }
 
+    /** The number of nodes with which the cluster in a folder last ran; 0 if no node is formatted. */
+    static int sizeIn(Path folder) throws IOException {
+        if (!Files.isDirectory(folder)) {
+            return 0;
+        }
+        try (DirectoryStream<Path> nodes = Files.newDirectoryStream(folder, "node-*")) {
+            for (Path node : nodes) {
+                Path file = node.resolve("server.properties");
+                if (Files.exists(file) && Files.exists(node.resolve("data").resolve(LogFileNames.META_PROPERTIES))) {
+                    return Config.of(PropertiesFile.read(file)).getList(BrokerConfigKeys.CONTROLLER_QUORUM_VOTERS)
+                            .size();
+                }
+            }
+        }
+        return 0;
+    }
+
     /**
      * Protects the nodes that are started from now on.
      *
@@ -114,7 +134,7 @@ public final class LocalCluster implements AutoCloseable {
         }
     }
 
-    /** The credentials with which the brokers of a new cluster log in to each other. */
+    /** The credentials with which the brokers of a new cluster log in to each other, if overrides select SCRAM. */
     private static List<MetadataRecord> credentials(NodeConfig node) {
         NodeLogin login = node.sasl().brokerLogin();
         if (login == null || !login.mechanism().isScram() || Formatter.isFormatted(node)) {

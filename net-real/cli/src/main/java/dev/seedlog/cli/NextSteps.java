@@ -33,7 +33,7 @@ final class NextSteps {
         }
         lines.addAll(List.of(
                 "  " + seedlog + " status",
-                "  " + seedlog + " topic create orders -p 6",
+                "  " + seedlog + " topic create orders -p 6 --if-not-exists",
                 "  seq 10 | " + seedlog + " produce orders",
                 "  " + seedlog + " consume orders --group billing -n 4",
                 "  " + seedlog + " group describe billing"));

@@ -48,6 +48,16 @@ class ClusterCommandTest {
     }
 
     @Test
+    void aFolderKeepsTheNumberOfItsNodes() throws IOException {
+        Path node = Files.createDirectories(folder.resolve("node-2/data")).getParent();
+        Files.writeString(node.resolve("server.properties"), "controller.quorum.voters=1@a:1,2@a:2,3@a:3");
+        assertEquals(0, LocalCluster.sizeIn(folder), "a start that failed before the formatting does not count");
+        Files.createFile(node.resolve("data/meta.properties"));
+        String printed = reject(folder, "--nodes 1");
+        assertTrue(printed.contains("has a cluster of 3 nodes; start it with --nodes 3"), printed);
+    }
+
+    @Test
     void withProxiesClientsUseTheProxyPorts() {
         ClusterPorts ports = new ClusterPorts(2, 21_000, 2_000);
         assertEquals("localhost:23001", ports.address(2));
@@ -79,13 +89,18 @@ class ClusterCommandTest {
     /** Returns the error of a command that is rejected before it writes anything. */
     private String reject(String arguments) {
         Path cluster = folder.resolve("cluster");
+        String error = reject(cluster, arguments);
+        assertFalse(Files.exists(cluster));
+        return error;
+    }
+
+    private static String reject(Path cluster, String arguments) {
         List<String> all = new ArrayList<>(List.of("cluster", "--dir", cluster.toString()));
         all.addAll(List.of(arguments.split(" ")));
         StringWriter err = new StringWriter();
         assertEquals(ExitStatus.USAGE, SeedlogCommand.execute(
                 SeedlogCommand.commandLine(Main.commands(), "cluster").setErr(new PrintWriter(err, true)),
                 all.toArray(String[]::new)));
-        assertFalse(Files.exists(cluster));
         return err.toString();
     }
 }

@@ -9,6 +9,7 @@ import dev.seedlog.base.config.SecurityProtocol;
 import java.io.Reader;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
@@ -32,24 +33,43 @@ class SecureClusterTest {
     Path folder;
 
     @Test
-    void nodesLogInToEachOtherOverTls() throws Exception {
+    void aClusterThatRanWithoutSecurityReplicatesWithIt() throws Exception {
         int port = NodePorts.free().client();
-        ForkedJvm cluster = ForkedJvm.start(folder.resolve("out"), Map.of(), "dev.seedlog.cli.main.Main",
-                List.of("cluster", "--secure", "--nodes", "2", "--base-port", String.valueOf(port), "--dir",
-                        folder.resolve("cluster").toString(), "--override", "min.insync.replicas=2"));
-        try {
-            cluster.awaitLine("node 1 is ready");
-            cluster.awaitLine("node 2 is ready");
-            produce(port);
-        } finally {
-            cluster.terminate();
-        }
-        Path file = folder.resolve("cluster/node-1/server.properties");
-        NodeConfig node = NodeConfig.of(Config.of(PropertiesParser.parse(Files.readString(file), file.toString())));
+        run(port);
+        assertEquals("PLAIN as node", run(port, "--secure").sasl().brokerLogin().toString());
+    }
+
+    @Test
+    void nodesLogInToEachOtherOverTls() throws Exception {
+        NodeConfig node = run(NodePorts.free().client(), "--secure",
+                "-o", "sasl.mechanism.inter.broker.protocol=SCRAM-SHA-512",
+                "-o", "listener.name.brokers.sasl.enabled.mechanisms=SCRAM-SHA-512",
+                "-o", "listener.name.brokers.scram-sha-512.sasl.jaas.config=org.apache.kafka.common.security.scram"
+                        + ".ScramLoginModule required username=\"node\" password=\"secret\";");
         assertEquals(SecurityProtocol.SASL_SSL, node.interBrokerProtocol());
         assertEquals("SCRAM-SHA-512 as node", node.sasl().brokerLogin().toString());
         assertEquals(SecurityProtocol.SASL_SSL, node.controllerProtocol());
         assertEquals("PLAIN as node", node.sasl().controllerLogin().toString());
+    }
+
+    /** Starts and stops two nodes, and returns the configuration of the first. A secure cluster gets a record. */
+    private NodeConfig run(int port, String... options) throws Exception {
+        List<String> arguments = new ArrayList<>(List.of("cluster", "--nodes", "2", "--base-port", String.valueOf(port),
+                "--dir", folder.resolve("cluster").toString(), "--override", "min.insync.replicas=2"));
+        arguments.addAll(List.of(options));
+        ForkedJvm cluster = ForkedJvm.start(folder.resolve("out-" + options.length), Map.of(),
+                "dev.seedlog.cli.main.Main", arguments);
+        try {
+            cluster.awaitLine("node 1 is ready");
+            cluster.awaitLine("node 2 is ready");
+            if (arguments.contains("--secure")) {
+                produce(port);
+            }
+        } finally {
+            cluster.terminate();
+        }
+        Path file = folder.resolve("cluster/node-1/server.properties");
+        return NodeConfig.of(Config.of(PropertiesParser.parse(Files.readString(file), file.toString())));
     }
 
     /** The record is only acknowledged after the other broker has fetched it. */
