@@ -7,6 +7,7 @@ import dev.seedlog.env.Timer;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -66,6 +67,24 @@ final class PartitionQueue {
 
     void remove(ProducerBatch batch) {
         batches.remove(batch);
+    }
+
+    /** Replaces a batch by its two halves. */
+    void replace(ProducerBatch batch, ProducerBatch first, ProducerBatch second) {
+        int index = batches.indexOf(batch);
+        batches.set(index, first);
+        batches.add(index + 1, second);
+        first.setNumber(batch.number());
+        second.setNumber(batch.number());
+        batches.subList(index + 1, batches.size()).forEach(later -> later.setNumber(later.number() + 1));
+        added++;
+    }
+
+    /** Removes the batches that match, and returns them in order. */
+    List<ProducerBatch> removeIf(Predicate<ProducerBatch> filter) {
+        List<ProducerBatch> removed = batches.stream().filter(filter).toList();
+        batches.removeIf(filter);
+        return removed;
     }
 
     /** Sets the current leader. */

@@ -25,11 +25,18 @@ public final class Partitioner {
 
     private final String topic;
     private final Compression compression;
+    private final int maxRecordsBytes;
     private int sticky;
     private int stickyBytes;
 
     /** A partitioner that begins with a random partition for records without a key. */
     public Partitioner(String topic, Compression compression, RandomSource random) {
+        this(topic, compression, BATCH_BYTES, random);
+    }
+
+    /** A partitioner for a topic that accepts at most {@code maxRecordsBytes} of records in a batch. */
+    public Partitioner(String topic, Compression compression, int maxRecordsBytes, RandomSource random) {
+        this.maxRecordsBytes = Math.min(BATCH_BYTES, maxRecordsBytes);
         this.topic = topic;
         this.compression = compression;
         this.sticky = random.nextInt(Integer.MAX_VALUE);
@@ -72,7 +79,7 @@ public final class Partitioner {
         while (from < records.size()) {
             int to = from + 1;
             int bytes = records.get(from).sizeBytes();
-            while (to < records.size() && bytes + records.get(to).sizeBytes() <= BATCH_BYTES) {
+            while (to < records.size() && bytes + records.get(to).sizeBytes() <= maxRecordsBytes) {
                 bytes += records.get(to++).sizeBytes();
             }
             batches.add(new ProducerBatch(partition, compression, records.subList(from, to)));

@@ -18,6 +18,11 @@ final class ProduceErrors {
         return certain().contains(error);
     }
 
+    /** Whether a batch exceeds the topic's {@code max.message.bytes} or {@code segment.bytes}. */
+    static boolean isTooLarge(ErrorCode error) {
+        return error == ErrorCode.MESSAGE_TOO_LARGE || error == ErrorCode.RECORD_LIST_TOO_LARGE;
+    }
+
     private static Set<ErrorCode> certain() {
         return EnumSet.of(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, ErrorCode.UNKNOWN_TOPIC_ID,
                 ErrorCode.INVALID_TOPIC_EXCEPTION, ErrorCode.MESSAGE_TOO_LARGE, ErrorCode.RECORD_LIST_TOO_LARGE,

@@ -38,6 +38,9 @@ import org.jspecify.annotations.Nullable;
  * the session ends and the sequence numbers are reset (KIP-360). Like Kafka's producer, it then assumes that the
  * rejected batch is not in the log, and sends it again in the next session. Batches that were sent to other partitions
  * and have no result yet never get one.
+ *
+ * <p>A {@linkplain ProducerSettings#gapless() gapless} producer splits a batch that is too large for its topic
+ * (KIP-126). After a failure it sends no new batch, and the failed batch's partition gets no later record.
  */
 public final class Producer {
 
@@ -52,6 +55,7 @@ public final class Producer {
     private final ProducerSessions sessions;
     private final Timer delivery;
     private @Nullable ProducerSession session;
+    private boolean isHalted;
 
     /** A producer that shares {@code cluster} with others of the same client. */
     public Producer(ShardEnv env, ClusterClient cluster, ProducerSettings settings, BatchBuilder builder,
@@ -79,6 +83,10 @@ public final class Producer {
 
     /** Adds a batch to the queue of its partition. {@link #advance} sends it. */
     public void add(ProducerBatch batch) {
+        if (isHalted) {
+            abandon(batch);
+            return;
+        }
         queues.computeIfAbsent(batch.partition(), this::newQueue).add(batch);
         if (settings.deliveryTimeoutNanos() != ProducerSettings.NEVER) {
             batch.setDeadline(env.clock().nanoTime() + settings.deliveryTimeoutNanos());
@@ -198,16 +206,19 @@ public final class Producer {
 
     private void build(ProducerBatch batch) {
         PartitionQueue queue = requireNonNull(queues.get(batch.partition()));
+        build(batch, settings.idempotent() ? queue.takeSequences(batch.values().size()) : 0);
+    }
+
+    private void build(ProducerBatch batch, int baseSequence) {
         builder.begin(0, batch.compression()).transactional(sessions.transactionalId() != null);
         if (settings.idempotent()) {
-            builder.producer(requireNonNull(session).producerId(), session.epoch(),
-                    queue.takeSequences(batch.values().size()));
+            builder.producer(requireNonNull(session).producerId(), session.epoch(), baseSequence);
         }
         for (int i = 0; i < batch.values().size(); i++) {
             ProducerRecord record = batch.records().get(i);
             builder.append(record.timestampMs(), record.key(), batch.values().get(i), record.headers());
         }
-        batch.built(session, BufferSlice.of(builder.build().toByteArray()));
+        batch.built(session, baseSequence, BufferSlice.of(builder.build().toByteArray()));
     }
 
     private void responded(ProducerBatch batch, ClientChannel channel, PartitionProduceResponse response,
@@ -233,7 +244,10 @@ public final class Producer {
             List<NodeEndpoint> endpoints) {
         switch (error) {
             case OUT_OF_ORDER_SEQUENCE_NUMBER, INVALID_PRODUCER_EPOCH, UNKNOWN_PRODUCER_ID -> {
-                if (queue.isHead(batch)) {
+                if (queue.isHead(batch) && settings.gapless() && batch.mayBeAppended()) {
+                    // The log may have these records, for example in the batch that this one was split from.
+                    giveUp(queue, batch, error);
+                } else if (queue.isHead(batch)) {
                     queue.retryAll();
                     endSession(error);
                 } else {
@@ -247,11 +261,26 @@ public final class Producer {
                         queue.backOff();
                     }
                     cluster.requestMetadata();
+                } else if (settings.gapless() && ProduceErrors.isTooLarge(error) && batch.records().size() > 1) {
+                    split(queue, batch);
+                } else if (settings.gapless() && !queue.isHead(batch)) {
+                    // The earlier batches get their results first.
+                    queue.backOff();
                 } else {
                     giveUp(queue, batch, error);
                 }
             }
         }
+    }
+
+    /** The halves keep the sequence numbers of their records, so later batches stay valid. */
+    private void split(PartitionQueue queue, ProducerBatch batch) {
+        int middle = batch.records().size() / 2;
+        ProducerBatch first = batch.slice(0, middle);
+        ProducerBatch second = batch.slice(middle, batch.records().size());
+        build(first, batch.sequence(0));
+        build(second, batch.sequence(middle));
+        queue.replace(batch, first, second);
     }
 
     /**
@@ -272,20 +301,42 @@ public final class Producer {
 
     private void giveUp(PartitionQueue queue, ProducerBatch batch, ErrorCode error) {
         queue.remove(batch);
-        if (batch.mayBeAppended()) {
-            listener.onUnknown(batch);
-        } else {
-            listener.onRejected(batch, error);
-        }
-        if (settings.idempotent() && batch.built()) {
+        fail(batch, error);
+        if (settings.gapless()) {
+            queue.removeIf(later -> true).forEach(this::abandon);
+            halt();
+        } else if (settings.idempotent() && batch.built()) {
             // The batch's sequence numbers may be missing in the log.
             endSession(error);
         }
     }
 
+    private void fail(ProducerBatch batch, ErrorCode error) {
+        if (batch.mayBeAppended()) {
+            listener.onUnknown(batch);
+        } else {
+            listener.onRejected(batch, error);
+        }
+    }
+
+    private void abandon(ProducerBatch batch) {
+        batch.returned(false);
+        fail(batch, ErrorCode.OPERATION_NOT_ATTEMPTED);
+    }
+
+    /** Fails all batches that have no sequence numbers yet. The others still get their results. */
+    private void halt() {
+        isHalted = true;
+        queues.values().forEach(queue -> queue.removeIf(batch -> !batch.built()).forEach(this::abandon));
+    }
+
     private void endSession(ErrorCode why) {
+        int before = pending();
         for (PartitionQueue queue : queues.values()) {
             queue.removeSent().forEach(listener::onUnknown);
+        }
+        if (settings.gapless() && pending() < before) {
+            halt();
         }
         ProducerSession next = sessions.next(session, why);
         session = null;
@@ -312,13 +363,8 @@ public final class Producer {
             while (queue.head() != null) {
                 ProducerBatch batch = queue.head();
                 sent |= batch.built();
-                batch.returned(false);
                 queue.remove(batch);
-                if (batch.mayBeAppended()) {
-                    listener.onUnknown(batch);
-                } else {
-                    listener.onRejected(batch, ErrorCode.OPERATION_NOT_ATTEMPTED);
-                }
+                abandon(batch);
             }
         }
         return sent;

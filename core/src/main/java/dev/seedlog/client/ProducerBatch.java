@@ -24,6 +24,7 @@ public final class ProducerBatch {
     private ClusterView.@Nullable Leader sentTo;
     private @Nullable BufferSlice bytes;
     private ErrorCode lastError = ErrorCode.NONE;
+    private int baseSequence;
     private int attempts;
     private boolean inFlight;
     private boolean mayBeAppended;
@@ -144,9 +145,24 @@ public final class ProducerBatch {
     }
 
     /** Sets the encoded batch. Its bytes are the same in every attempt of a session. */
-    void built(@Nullable ProducerSession by, BufferSlice batchBytes) {
+    void built(@Nullable ProducerSession by, int firstSequence, BufferSlice batchBytes) {
         session = by;
+        baseSequence = firstSequence;
         bytes = batchBytes;
+    }
+
+    /** The sequence number of a record of the encoded batch. */
+    int sequence(int index) {
+        return baseSequence + index & Integer.MAX_VALUE;
+    }
+
+    /** A batch that is not encoded yet, with a range of the records and the history of this one. */
+    ProducerBatch slice(int from, int to) {
+        ProducerBatch part = new ProducerBatch(partition, compression, records.subList(from, to));
+        part.topicId = topicId;
+        part.mayBeAppended = mayBeAppended;
+        part.deadlineNanos = deadlineNanos;
+        return part;
     }
 
     /** Discards the encoded batch, because the next attempt belongs to another session. */

@@ -2,7 +2,7 @@ package dev.seedlog.client;
 
 import dev.seedlog.wire.ErrorCode;
 
-/** Callbacks of a {@link Producer}. Each batch ends with exactly one of the last three. */
+/** Callbacks of a {@link Producer}. Each batch, or each part of a split one, ends with one of the last three. */
 public interface ProducerListener {
 
     /** The producer has a new id or epoch, so its sequence numbers begin at 0 again. */

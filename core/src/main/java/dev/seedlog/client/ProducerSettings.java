@@ -9,9 +9,10 @@ package dev.seedlog.client;
  * @param timeoutMs time limit for replication, after which the broker responds with an error
  * @param retryBackoffNanos the first delay of a partition after an error
  * @param deliveryTimeoutNanos {@code delivery.timeout.ms}, or {@link #NEVER}
+ * @param gapless whether each partition gets a prefix of its records, see {@link Producer}; needs idempotence
  */
 public record ProducerSettings(short acks, boolean idempotent, int maxInFlight, int timeoutMs,
-        long retryBackoffNanos, long deliveryTimeoutNanos) {
+        long retryBackoffNanos, long deliveryTimeoutNanos, boolean gapless) {
 
     /** Retries do not expire. */
     public static final long NEVER = Long.MAX_VALUE;
@@ -23,10 +24,19 @@ public record ProducerSettings(short acks, boolean idempotent, int maxInFlight, 
         this(acks, idempotent, maxInFlight, timeoutMs, retryBackoffNanos, NEVER);
     }
 
+    /** Settings of a producer that continues after a failed batch. */
+    public ProducerSettings(short acks, boolean idempotent, int maxInFlight, int timeoutMs, long retryBackoffNanos,
+            long deliveryTimeoutNanos) {
+        this(acks, idempotent, maxInFlight, timeoutMs, retryBackoffNanos, deliveryTimeoutNanos, false);
+    }
+
     /** Validates the combination. */
     public ProducerSettings {
         if (idempotent && (acks != -1 || maxInFlight > MAX_IDEMPOTENT_IN_FLIGHT)) {
             throw new IllegalArgumentException("an idempotent producer needs acks=-1 and at most 5 in flight");
+        }
+        if (gapless && !idempotent) {
+            throw new IllegalArgumentException("a gapless producer must be idempotent");
         }
         if (maxInFlight < 1) {
             throw new IllegalArgumentException("maxInFlight must be at least 1");

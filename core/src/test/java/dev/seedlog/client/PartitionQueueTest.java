@@ -147,7 +147,7 @@ class PartitionQueueTest {
 
     private static void send(PartitionQueue queue, ProducerBatch batch, ClusterView.Leader leader) {
         assertSame(batch, queue.sendable());
-        batch.built(SESSION, BufferSlice.EMPTY);
+        batch.built(SESSION, 0, BufferSlice.EMPTY);
         batch.sent(Uuid.ZERO, leader);
     }
 

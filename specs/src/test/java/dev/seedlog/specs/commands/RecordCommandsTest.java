@@ -15,6 +15,7 @@ import java.io.OutputStream;
 import java.io.PipedInputStream;
 import java.io.PipedOutputStream;
 import java.io.SequenceInputStream;
+import java.util.List;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
@@ -135,6 +136,22 @@ class RecordCommandsTest {
         run.fails(ExitStatus.FAILURE, "cannot produce record 2 for small-0")
                 .fails(ExitStatus.FAILURE, "(MESSAGE_TOO_LARGE); 1 of 2 sent records were acknowledged");
         assertEquals("1\n", run.out());
+    }
+
+    @Test
+    void batchesFitTheLimitOfTheTopic() {
+        cluster.createTopic(TopicSpec.named("narrow").config("max.message.bytes", "500"));
+        String lines = IntStream.range(0, 1_000).mapToObj("%0100d\n"::formatted).collect(Collectors.joining());
+        command().input(lines).run("produce narrow").succeeds();
+        assertEquals(lines, consume("narrow --until end"));
+    }
+
+    @Test
+    void noPartitionGetsARecordAfterOneThatIsTooLarge() {
+        cluster.createTopic(TopicSpec.named("prefix").partitions(2).config("max.message.bytes", "1000"));
+        command().input("0 a\n1 b\n0 " + "x".repeat(2_000) + "\n0 c\n1 d\n").run("produce prefix -f '%p %v\\n'")
+                .fails(ExitStatus.FAILURE, "more than the topic's max.message.bytes=1000; 'seedlog config set");
+        assertEquals(List.of("a", "b"), consume("prefix --until end").lines().sorted().toList());
     }
 
     @Test

@@ -35,6 +35,8 @@ import org.jspecify.annotations.Nullable;
  * One run of {@code produce}, in three threads. One reads the input, the session's event loop sends, and the command's
  * thread prints the acknowledgements. A record takes memory from a budget until it is printed, so a slow cluster or a
  * slow reader of the output slows down the input.
+ *
+ * <p>A record that may be too large for the topic is sent alone, so that no partition gets a later one if it fails.
  */
 final class ProduceRun {
 
@@ -50,7 +52,9 @@ final class ProduceRun {
     private final ClientSession session;
     private final MetadataResponseTopic topic;
     private final String name;
+    private final Compression compression;
     private final RecordPrinter printer;
+    private final BatchLimit limit;
     private final Semaphore budget = new Semaphore(BUDGET_BYTES);
     private final BlockingQueue<Result> results = new LinkedBlockingQueue<>();
     /** The records that were passed to the producer. */
@@ -63,6 +67,9 @@ final class ProduceRun {
     private Producer producer;
     @LateInit
     private Partitioner partitioner;
+
+    /** The size up to which the topic accepts a record. It belongs to the thread that reads the input. */
+    private int acceptedBytes;
 
     /** These belong to the command's thread. */
     private long settled;
@@ -88,18 +95,21 @@ final class ProduceRun {
         this.session = session;
         this.topic = topic;
         this.name = requireNonNull(topic.name());
+        this.compression = compression;
         this.printer = printer;
-        session.execute(clients -> start(clients, compression));
+        this.limit = BatchLimit.of(session, name);
+        this.acceptedBytes = limit.recordsBytes(0);
+        session.execute(this::start);
     }
 
-    private void start(SessionProgram clients, Compression compression) {
+    private void start(SessionProgram clients) {
         long timeoutNanos = session.timeout().toNanos();
         // The broker reports slow replication before the client gives up the connection.
         int replicationTimeoutMs = (int) Math.min(Integer.MAX_VALUE, session.timeout().toMillis() / 3 + 1);
         ProducerSettings settings = new ProducerSettings(ACKS_ALL, true, MAX_IN_FLIGHT, replicationTimeoutMs,
-                RETRY_BACKOFF_NANOS, timeoutNanos);
+                RETRY_BACKOFF_NANOS, timeoutNanos, true);
         clients.cluster().want(List.of(name));
-        partitioner = new Partitioner(name, compression, clients.env().random());
+        partitioner = new Partitioner(name, compression, limit.recordsBytes(Integer.MAX_VALUE), clients.env().random());
         producer = new Producer(clients.env(), clients.cluster(), settings, new BatchBuilder(clients.codecs()),
                 new Results(clients));
     }
@@ -214,12 +224,17 @@ final class ProduceRun {
                 if (record.partition() >= topic.partitions().size()) {
                     throw Topics.missingPartition(topic, record.partition());
                 }
-                chunk.add(record);
-                chunkBytes += cost(record);
-                if (chunkBytes >= CHUNK_BYTES) {
+                boolean mayBeTooLarge = record.sizeBytes() > acceptedBytes;
+                if (mayBeTooLarge || chunkBytes >= CHUNK_BYTES) {
                     submit(List.copyOf(chunk), chunkBytes);
                     chunk.clear();
                     chunkBytes = 0;
+                }
+                if (mayBeTooLarge) {
+                    submitAlone(record);
+                } else {
+                    chunk.add(record);
+                    chunkBytes += cost(record);
                 }
             }
         } catch (CommandFailure e) {
@@ -227,6 +242,22 @@ final class ProduceRun {
             throw e;
         }
         submit(chunk, chunkBytes);
+    }
+
+    private void submitAlone(ProducerRecord record) throws InterruptedException {
+        awaitSettled();
+        submit(List.of(record), cost(record));
+        awaitSettled();
+        // A compressed record proves nothing about another one of its size.
+        if (compression == Compression.NONE || limit.bytes().isEmpty()) {
+            acceptedBytes = record.sizeBytes();
+        }
+    }
+
+    /** The budget is whole when all submitted records have their results. */
+    private void awaitSettled() throws InterruptedException {
+        budget.acquire(BUDGET_BYTES);
+        budget.release(BUDGET_BYTES);
     }
 
     private void submit(List<ProducerRecord> records, int costBytes) throws InterruptedException {
@@ -293,8 +324,9 @@ final class ProduceRun {
         /** After a timeout, the error of the last attempt says more. */
         private CommandFailure explain(String verb, ProducerBatch batch, ErrorCode why) {
             String records = batch.records().size() == 1 ? " record " : " the batch that begins with record ";
+            ErrorCode error = batch.lastError() == ErrorCode.NONE ? why : batch.lastError();
             return clients.failure(verb + records + batch.records().get(0).number() + " for " + batch.partition(),
-                    batch.lastError() == ErrorCode.NONE ? why : batch.lastError(), null);
+                    error, limit.explain(batch, error));
         }
 
         private void add(Result result) {
