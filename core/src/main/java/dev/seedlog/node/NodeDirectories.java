@@ -75,8 +75,8 @@ final class NodeDirectories implements LogDirectory.Listener {
      *
      * @return true if a directory has the cluster id; otherwise {@link #found} or {@link #join} must follow, unless it
      *     is configured
-     * @throws IllegalStateException if a directory belongs to another node, two belong to different clusters, or the
-     *     metadata log is not in the configured directory
+     * @throws IllegalStateException if a directory belongs to another node or to ZooKeeper, two belong to different
+     *     clusters, or the metadata log is not in the configured directory
      * @throws CorruptFileException if the file with the id is corrupt
      * @throws DiskException if no directory has a cluster id and one cannot be read, since that may have one
      */
@@ -87,6 +87,7 @@ final class NodeDirectories implements LogDirectory.Listener {
             try {
                 MetaProperties identity = env.disk().exists(path) ? DirectoryIdentity.read(env.disk(), path) : null;
                 if (identity != null) {
+                    requireNotOfZooKeeper(path);
                     found.put(path, identity);
                 }
             } catch (DiskException e) {
@@ -106,6 +107,19 @@ final class NodeDirectories implements LogDirectory.Listener {
         clusterId = config.clusterId().orElse(clusterId);
         found.forEach((path, identity) -> owner(identity.directoryId()).resolve(path, identity));
         return isFormatted;
+    }
+
+    /**
+     * A KRaft cluster does not know the topics of ZooKeeper, and would set their partitions aside. A broker that Kafka
+     * has migrated has a metadata log.
+     */
+    private void requireNotOfZooKeeper(String path) {
+        if (!env.disk().exists(config.metadataLogDir() + "/" + METADATA_LOG)
+                && DirectoryIdentity.isOfZooKeeper(env.disk(), path)) {
+            throw new IllegalStateException("log directory " + path + " belongs to a Kafka broker with ZooKeeper, and"
+                    + " Seedlog only has KRaft. All files are kept. Migrate the cluster with Kafka 3.9 first, or use"
+                    + " another directory; see specs/guides/upgrade.md, \"From ZooKeeper\"");
+        }
     }
 
     /** With empty metadata, a node could found its cluster again, and would set all partitions aside. */
@@ -226,7 +240,8 @@ final class NodeDirectories implements LogDirectory.Listener {
         if (!used.isEmpty()) {
             throw new IllegalStateException("the metadata directory " + config.metadataLogDir()
                     + " has no metadata log, but there are partitions in " + String.join(", ", used)
-                    + ": restore the metadata log, or remove the partitions to start an empty cluster");
+                    + ". They may be the only copy of their records, so keep them. Mount or restore the metadata log,"
+                    + " or see specs/guides/repair.md, \"A lost quorum\". An empty cluster needs other directories");
         }
     }
 

@@ -9,6 +9,7 @@ import dev.seedlog.log.file.LogFileNames;
 import dev.seedlog.metadata.FeaturesImage;
 import dev.seedlog.metadata.MetadataRecord;
 import dev.seedlog.metadata.SupportedFeatures;
+import dev.seedlog.metadata.UnsupportedFeatureException;
 import dev.seedlog.raft.SnapshotId;
 import dev.seedlog.record.RecordBatch;
 import dev.seedlog.record.RecordReader;
@@ -45,14 +46,21 @@ public final class MetadataPreflight {
     /**
      * Validates the metadata.
      *
-     * @throws dev.seedlog.metadata.UnsupportedFeatureException with each finalized feature that is not supported
+     * @throws UnsupportedFeatureException with each finalized feature that is not supported
      * @throws dev.seedlog.metadata.MetadataReplayException if a record type is unknown
      * @throws CorruptFileException if {@code bootstrap.checkpoint} is corrupt
      */
     public static void check(Disk disk, RecordReader reader, NodeConfig node) {
         MetadataPreflight preflight = new MetadataPreflight(disk, reader);
         preflight.read(node);
-        preflight.features.checkSupported(SupportedFeatures.CURRENT);
+        try {
+            preflight.features.checkSupported(SupportedFeatures.CURRENT);
+        } catch (UnsupportedFeatureException e) {
+            throw new UnsupportedFeatureException("the metadata directory " + node.metadataLogDir() + " was written by"
+                    + " Apache Kafka or another release of Seedlog, and " + e.getMessage() + ". All files are kept."
+                    + " Start that version again, and change these levels with its kafka-features.sh, such as 'disable"
+                    + " --feature group.version'; see specs/guides/upgrade.md, \"From Apache Kafka\"");
+        }
     }
 
     private void read(NodeConfig node) {

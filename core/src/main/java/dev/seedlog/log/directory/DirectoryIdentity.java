@@ -31,6 +31,12 @@ public record DirectoryIdentity(@Nullable String clusterId, int nodeId, @Nullabl
         }
     }
 
+    /** Whether a broker with ZooKeeper has formatted a directory. */
+    public static boolean isOfZooKeeper(Disk disk, String directory) {
+        byte[] bytes = SmallFiles.read(disk, directory + "/" + LogFileNames.META_PROPERTIES);
+        return bytes != null && MetaProperties.isOfZooKeeper(bytes);
+    }
+
     /**
      * Returns the properties for a directory.
      *

@@ -63,8 +63,8 @@ public final class LogDeleter {
         close(log);
         String renamed = setAside(log.partition(), log.directory(), reason);
         LOGGER.warn("The log of {} with topic id {} (offsets {} to {}) is set aside as {}: {}. To serve it again,"
-                + " stop the broker, correct partition.metadata and rename the directory back; to free its {} bytes,"
-                + " delete it",
+                + " stop the broker, correct partition.metadata and rename the directory back; its {} bytes may be the"
+                + " only copy of these records",
                 log.partition(), log.topicId(), log.logStartOffset(), log.logEndOffset(), renamed, reason,
                 log.sizeBytes());
     }

@@ -70,6 +70,11 @@ public record MetaProperties(@Nullable String clusterId, int nodeId, @Nullable U
         return new MetaProperties(clusterId, node == null ? -1 : CheckpointText.smallNumber(path, node), directoryId);
     }
 
+    /** Whether a valid file has version 0, which only brokers with ZooKeeper write. */
+    static boolean isOfZooKeeper(byte[] bytes) {
+        return parse(new String(bytes, StandardCharsets.ISO_8859_1)).getOrDefault(VERSION, "0").equals("0");
+    }
+
     /** Parses Java's properties format, as far as this file uses it: keys and values have no blanks or line breaks. */
     static SortedMap<String, String> parse(String text) {
         SortedMap<String, String> values = new TreeMap<>();

@@ -126,7 +126,7 @@ final class DamagedTail {
         if (setAsideBytes > 0) {
             log.context.probes().hit("log.recovery.set-aside");
             LOGGER.warn("Log {} ends at offset {}, where {}. {} bytes of valid batches behind it are set aside in files"
-                    + " that end with {}: rename one to end with .log to read it with kafka-dump-log, or delete it",
+                    + " that end with {}: rename one to end with .log to read it with kafka-dump-log",
                     log.directory, endOffset, problem, setAsideBytes, ending);
         } else {
             LOGGER.info("Log {} ends at offset {}, where {}; no valid batch follows", log.directory, endOffset,

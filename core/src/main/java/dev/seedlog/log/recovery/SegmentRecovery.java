@@ -202,8 +202,8 @@ final class SegmentRecovery {
                     + ", offset "
                     + requireCheck().endOffset() + ": " + requireCheck().problem()
                     + ". These records were flushed to the disk, so they"
-                    + " are damaged, not torn by a crash; restore the file, or delete the partition's directory and let"
-                    + " it be replicated again");
+                    + " are damaged, not torn by a crash; restore the file, or, if another replica is in sync, move the"
+                    + " partition's directory out of the log directory and let it be replicated again");
         }
         int number = log.segments.floor(segment.baseOffset());
         tail = requireCheck().isMisplaced() ? new DamagedTail(log, number, null, 0)

@@ -132,7 +132,8 @@ class KafkaDirectoryTest {
         startOnCopy(node);
         node.awaitExit().retire();
         assertEquals(2, node.exitStatus());
-        assertTrue(node.exitReason().contains("group.version"), node.exitReason());
+        assertTrue(node.exitReason().matches(".*written by Apache Kafka.*group.version=1.*kafka-features.sh.*"),
+                node.exitReason());
     }
 
     @Test

@@ -1,11 +1,13 @@
 package dev.seedlog.specs.broker.storage;
 
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.specs.broker.SingleNodeTest;
 import dev.seedlog.testkit.SimulatedCluster;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -48,6 +50,22 @@ class MetadataDirectoryTest extends SingleNodeTest {
         assertTrue(node.exitReason().startsWith("the metadata directory /other has no metadata log"),
                 node.exitReason());
         assertEquals(List.of("t-0"), logs("/data"));
+        node.retire();
+    }
+
+    @Test
+    void aDirectoryOfZooKeeperIsNamedAndKept() {
+        createTopic("t", 1);
+        node.kill();
+        node.disk().loseDirectory(OTHER_DIRECTORY);
+        node.disk().provide(OTHER_DIRECTORY);
+        byte[] identity = "version=0\nbroker.id=1001\ncluster.id=old\n".getBytes(StandardCharsets.US_ASCII);
+        node.disk().overwrite("/data/meta.properties", identity);
+        assertFalse(tryStartAgain());
+        assertTrue(node.exitReason().startsWith("log directory /data belongs to a Kafka broker with ZooKeeper"),
+                node.exitReason());
+        assertEquals(List.of("t-0"), logs("/data"));
+        assertArrayEquals(identity, node.disk().content("/data/meta.properties"));
         node.retire();
     }
 
