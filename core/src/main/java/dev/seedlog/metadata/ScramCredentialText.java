@@ -34,7 +34,7 @@ public final class ScramCredentialText {
             throw new IllegalArgumentException("a credential must be SCRAM-SHA-256=[name=NAME,password=PASSWORD] or the"
                     + " same with SCRAM-SHA-512");
         }
-        hash = mechanism == SaslMechanism.SCRAM_SHA_256 ? ScramHash.SHA_256 : ScramHash.SHA_512;
+        hash = hashOf(mechanism);
         for (String item : text.substring(equals + 2, text.length() - 1).split(",")) {
             int at = item.indexOf('=');
             String key = at < 0 ? item : item.substring(0, at).strip();
@@ -58,6 +58,23 @@ public final class ScramCredentialText {
         return new ScramCredentialText(text).record(random);
     }
 
+    /** The text of a credential. Its password is salted, so it may have any character. */
+    public static String format(SaslMechanism mechanism, String name, String password, RandomSource random) {
+        byte[] salt = newSalt(random);
+        byte[] salted = SaltedPassword.compute(hashOf(mechanism), password, salt, ScramHash.MIN_ITERATIONS);
+        Base64.Encoder base64 = Base64.getEncoder();
+        return mechanism.mechanismName() + "=[name=" + name + ",salt=" + base64.encodeToString(salt)
+                + ",saltedpassword=" + base64.encodeToString(salted) + "]";
+    }
+
+    private static ScramHash hashOf(SaslMechanism mechanism) {
+        return mechanism == SaslMechanism.SCRAM_SHA_256 ? ScramHash.SHA_256 : ScramHash.SHA_512;
+    }
+
+    private static byte[] newSalt(RandomSource random) {
+        return SaslCredentials.nonce(random).getBytes(StandardCharsets.US_ASCII);
+    }
+
     private MetadataRecord record(RandomSource random) {
         String name = values.getOrDefault("name", "");
         if (name.isEmpty() || values.containsKey("password") == values.containsKey("saltedpassword")
@@ -72,7 +89,7 @@ public final class ScramCredentialText {
                     + ScramHash.MAX_ITERATIONS + " iterations, not " + iterations);
         }
         byte[] salt = values.containsKey("salt") ? Base64.getDecoder().decode(values.get("salt"))
-                : SaslCredentials.nonce(random).getBytes(StandardCharsets.US_ASCII);
+                : newSalt(random);
         byte[] salted = values.containsKey("saltedpassword") ? Base64.getDecoder().decode(values.get("saltedpassword"))
                 : SaltedPassword.compute(hash, requireNonNull(values.get("password")), salt, iterations);
         return MetadataRecord.of(UserScramCredentialRecord.builder().name(name).mechanism(hash.id())

@@ -11,6 +11,7 @@ import dev.seedlog.env.ShardProgram;
 import dev.seedlog.log.directory.LogDirectory;
 import dev.seedlog.log.file.CorruptFileException;
 import dev.seedlog.log.file.LogDirectoryOffline;
+import dev.seedlog.metadata.MetadataRecord;
 import dev.seedlog.quorum.InitialMetadata;
 import dev.seedlog.quorum.MetadataBootstrap;
 import dev.seedlog.quorum.QuorumSettings;
@@ -36,6 +37,7 @@ final class FormatShard implements ShardProgram, NodeDirectories.Listener {
     private final NodeControl control;
     private final Codecs codecs;
     private final NodeDirectories directories;
+    private final List<MetadataRecord> firstRecords = new ArrayList<>();
     private boolean failed;
 
     FormatShard(NodeConfig config, CodecInstances instances, FormatOptions options, ShardEnv env, NodeControl control) {
@@ -50,6 +52,8 @@ final class FormatShard implements ShardProgram, NodeDirectories.Listener {
     @Override
     public void start() {
         guarded(() -> {
+            firstRecords.addAll(options.firstRecords());
+            firstRecords.addAll(InitialMetadata.credentials(config, env.random()));
             if (directories.identify()) {
                 requireSame();
             } else {
@@ -120,11 +124,11 @@ final class FormatShard implements ShardProgram, NodeDirectories.Listener {
     private InitialMetadata initialMetadata() {
         if (!options.voters().isStandalone()) {
             return new InitialMetadata(options.voters().voterSet(config.controllerListenerNames().get(0)), false,
-                    options.firstRecords());
+                    firstRecords);
         }
         Endpoints endpoints = NodeListeners.voterEndpoints(config, env.network(), true);
         return InitialMetadata.ofSoleVoter(QuorumSettings.of(config, options.clusterId(), endpoints),
-                directories.metadata().requireDirectoryId(), options.firstRecords());
+                directories.metadata().requireDirectoryId(), firstRecords);
     }
 
     private void close() {

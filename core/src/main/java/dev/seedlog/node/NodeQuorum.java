@@ -10,6 +10,7 @@ import dev.seedlog.env.ShardEnv;
 import dev.seedlog.forwarding.ControllerChannels;
 import dev.seedlog.log.directory.LogDirectory;
 import dev.seedlog.log.file.LogDirectoryOffline;
+import dev.seedlog.metadata.MetadataRecord;
 import dev.seedlog.metric.MetricReport;
 import dev.seedlog.quorum.ControllerHost;
 import dev.seedlog.quorum.InitialMetadata;
@@ -22,6 +23,7 @@ import dev.seedlog.quorum.QuorumObserver;
 import dev.seedlog.quorum.QuorumSettings;
 import dev.seedlog.raft.Endpoints;
 import dev.seedlog.record.RecordReader;
+import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -39,6 +41,7 @@ final class NodeQuorum {
     private final QuorumObserver observer;
     private final MetadataListener onMetadata;
     private final Consumer<String> onFatal;
+    private List<MetadataRecord> credentials = List.of();
     private @Nullable ShardEnv toControllers;
     private @Nullable MetadataQuorum quorum;
     private @Nullable MetadataMetrics metrics;
@@ -56,7 +59,7 @@ final class NodeQuorum {
     }
 
     /**
-     * Checks that the metadata on disk can be read, before anything is changed.
+     * Checks that the metadata on disk and the first credentials can be read, before anything is changed.
      *
      * @throws IllegalStateException if this node would found its cluster again, without the existing partitions
      */
@@ -65,6 +68,7 @@ final class NodeQuorum {
             node.directories().requireNoLostMetadata();
         }
         MetadataPreflight.check(env.disk(), new RecordReader(node.codecs()), config);
+        credentials = InitialMetadata.credentials(config, env.random());
     }
 
     /** Starts to follow the metadata, as a node without the controller role. */
@@ -78,7 +82,7 @@ final class NodeQuorum {
         QuorumSettings settings = QuorumSettings.of(config, node.directories().requireClusterId(), role.endpoints());
         LogDirectory directory = node.directories().metadata();
         MetadataBootstrap.prepare(env, directory, node.codecs(),
-                InitialMetadata.atStart(config, settings, directory.requireDirectoryId()), first -> {
+                InitialMetadata.atStart(config, settings, directory.requireDirectoryId(), credentials), first -> {
                     create(settings);
                     ControllerHost controller = requireQuorum().addController(role.controller(first), lingerNanos());
                     requireQuorum().start(hasPartitions());

@@ -2,15 +2,21 @@ package dev.seedlog.quorum;
 
 import dev.seedlog.base.Uuid;
 import dev.seedlog.base.config.BrokerConfigKeys;
+import dev.seedlog.base.config.ConfigException;
+import dev.seedlog.base.config.ConfigKey;
 import dev.seedlog.base.config.NodeConfig;
 import dev.seedlog.base.config.ProcessRole;
+import dev.seedlog.env.RandomSource;
 import dev.seedlog.metadata.BootstrapRecords;
 import dev.seedlog.metadata.ClusterFeatures;
 import dev.seedlog.metadata.MetadataRecord;
+import dev.seedlog.metadata.ScramCredentialText;
 import dev.seedlog.raft.ReplicaKey;
 import dev.seedlog.raft.Voter;
 import dev.seedlog.raft.VoterSet;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,12 +34,31 @@ public record InitialMetadata(VoterSet voters, boolean isProvisional, List<Metad
     }
 
     /** The content with which a controller formats an empty directory when it starts; null if it must not. */
-    public static @Nullable InitialMetadata atStart(NodeConfig node, QuorumSettings settings, Uuid directoryId) {
-        List<MetadataRecord> records = BootstrapRecords.checkpoint(ClusterFeatures.LATEST);
+    public static @Nullable InitialMetadata atStart(NodeConfig node, QuorumSettings settings, Uuid directoryId,
+            List<MetadataRecord> credentials) {
+        List<MetadataRecord> records = new ArrayList<>(BootstrapRecords.checkpoint(ClusterFeatures.LATEST));
+        records.addAll(credentials);
         if (node.clusterId().isPresent() && !node.voters().isEmpty() && !isWholeCluster(node)) {
             return new InitialMetadata(VoterSet.EMPTY, true, records);
         }
         return MetadataBootstrap.isSoleVoter(node) ? ofSoleVoter(settings, directoryId, records) : null;
+    }
+
+    /**
+     * The records of {@code seedlog.format.scram.credentials}.
+     *
+     * @param random makes the salts
+     * @throws ConfigException if a credential is malformed
+     */
+    public static List<MetadataRecord> credentials(NodeConfig node, RandomSource random) {
+        ConfigKey key = BrokerConfigKeys.SEEDLOG_FORMAT_SCRAM_CREDENTIALS;
+        String text = node.config().getString(key);
+        try {
+            return text == null || text.isBlank() ? List.of() : Stream.of(text.strip().split("(?<=])\\s+(?=SCRAM-)"))
+                    .map(credential -> ScramCredentialText.parse(credential, random)).toList();
+        } catch (IllegalArgumentException e) {
+            throw node.config().invalid(key, String.valueOf(e.getMessage()));
+        }
     }
 
     /** Whether a voter is configured as a cluster of one node, so that waiting for other nodes would be in vain. */

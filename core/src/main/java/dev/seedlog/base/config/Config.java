@@ -216,7 +216,7 @@ public final class Config {
     }
 
     /** An exception for an invalid value, with its source. */
-    ConfigException invalid(ConfigKey key, String why) {
+    public ConfigException invalid(ConfigKey key, String why) {
         Optional<ConfigEntry> entry = entry(key);
         String source = entry.map(written -> written.source() + ": ").orElse("");
         String value = entry.map(ConfigEntry::value).orElse(String.valueOf(key.defaultText()));

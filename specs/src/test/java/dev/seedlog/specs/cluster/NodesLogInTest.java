@@ -31,6 +31,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Clusters whose nodes log in to each other: SCRAM between brokers, PLAIN at controllers. */
 class NodesLogInTest {
@@ -103,6 +105,23 @@ class NodesLogInTest {
             cluster.node(1).kill();
             cluster.awaitLeader("orders", 0, 2);
             topic.produceAll(2, 3);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void theFirstCredentialsCanBeInTheConfiguration(boolean runsFormatCommand) {
+        try (SimulatedCluster cluster = oneControllerTwoBrokers().build()) {
+            cluster.config("seedlog.cluster.id", cluster.clusterId()).config("seedlog.format.scram.credentials",
+                    "SCRAM-SHA-512=[name=node,password=first] " + ScramCredentialText
+                            .format(SaslMechanism.SCRAM_SHA_256, "app", "app", new SeededRandom(1)));
+            if (runsFormatCommand) {
+                cluster.node(1).format();
+            }
+            cluster.nodes().forEach(SimulatedNode::start);
+            cluster.awaitServing();
+
+            TopicClient.create(cluster, TopicSpec.named("orders").replicas(2, 3).minInsyncReplicas(2)).produceAll(2, 3);
         }
     }
 
