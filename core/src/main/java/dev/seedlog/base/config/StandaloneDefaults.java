@@ -9,6 +9,11 @@ import java.util.List;
  */
 public final class StandaloneDefaults {
 
+    /** An example for error messages: the variables that replace these defaults on the first of three nodes. */
+    public static final String CLUSTER_VARIABLES = "KAFKA_NODE_ID=1 (its own id) KAFKA_PROCESS_ROLES=broker,controller"
+            + " KAFKA_LISTENERS=PLAINTEXT://:9092,CONTROLLER://:9093 KAFKA_CONTROLLER_LISTENER_NAMES=CONTROLLER"
+            + " KAFKA_CONTROLLER_QUORUM_VOTERS=1@kafka-1:9093,2@kafka-2:9093,3@kafka-3:9093 (all controllers)";
+
     private static final String SOURCE = "built in, as there is no configuration file";
     private static final List<ConfigEntry> OF_NODE = List.of(
             entry("node.id", "1"),

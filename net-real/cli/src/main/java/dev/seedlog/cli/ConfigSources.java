@@ -5,6 +5,7 @@ import dev.seedlog.base.config.ConfigEntry;
 import dev.seedlog.base.config.ConfigException;
 import dev.seedlog.base.config.EnvironmentEntries;
 import dev.seedlog.base.config.StandaloneDefaults;
+import dev.seedlog.base.config.ZooKeeperSettings;
 import dev.seedlog.cli.image.ImageEnvironment;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
@@ -40,7 +41,11 @@ record ConfigSources(List<ConfigEntry> entries, List<String> warnings) {
         EnvironmentEntries fromEnvironment =
                 EnvironmentEntries.of(image.map(ImageEnvironment::otherVariables).orElse(environment));
         List<ConfigEntry> entries = new ArrayList<>(image.map(ImageEnvironment::entries).orElse(List.of()));
-        entries.addAll(fromEnvironment.entries());
+        List<String> warnings = new ArrayList<>();
+        List<ConfigEntry> variables = image.map(inside -> inside.parseValues(fromEnvironment.entries(), warnings::add))
+                .orElse(fromEnvironment.entries());
+        warnings.addAll(PropertiesFile.warnings(image.isPresent() ? variables : List.of()));
+        entries.addAll(variables);
         for (String override : overrides) {
             ConfigEntry entry = parseOverride(override);
             if (dataDirectory != null && (entry.name().equals(LOG_DIRS) || entry.name().equals(LOG_DIR))) {
@@ -58,11 +63,12 @@ record ConfigSources(List<ConfigEntry> entries, List<String> warnings) {
         Path properties = file != null ? file : image.flatMap(ImageEnvironment::mountedConfig).orElse(null);
         List<ConfigEntry> first = properties == null ? List.of() : readFile(properties);
         entries.addAll(0, first);
-        image.ifPresent(inside -> entries.addAll(inside.defaultsFor(entries)));
+        ZooKeeperSettings.check(entries, environment);
+        image.ifPresent(inside -> entries.addAll(inside.defaultsFor(entries, warnings::add)));
         if (properties == null) {
             entries.addAll(0, StandaloneDefaults.entriesFor(entries));
         }
-        List<String> warnings = new ArrayList<>(PropertiesFile.warnings(first));
+        warnings.addAll(PropertiesFile.warnings(first));
         if (!fromEnvironment.ignored().isEmpty()) {
             warnings.add("environment variables that name no configuration are ignored: "
                     + String.join(", ", fromEnvironment.ignored().stream().map(EnvironmentEntries::withHint).toList()));

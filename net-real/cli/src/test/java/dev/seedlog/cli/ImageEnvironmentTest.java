@@ -1,58 +1,26 @@
 package dev.seedlog.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.base.config.BrokerConfigKeys;
 import dev.seedlog.base.config.Config;
-import dev.seedlog.base.config.ConfigException;
 import dev.seedlog.base.config.NodeConfig;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.StringWriter;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
+import java.util.Properties;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The variables and files of Kafka's images, below a temporary root. ci/check-image.sh runs them in the image. */
-class ImageEnvironmentTest {
-
-    @TempDir
-    Path root;
-
-    private final Map<String, String> environment = new TreeMap<>();
-    private final StringWriter warnings = new StringWriter();
-
-    private NodeConfig configure(String... variables) {
-        environment.put("SEEDLOG_IMAGE_ROOT", root.toString());
-        for (String variable : variables) {
-            String[] nameAndValue = variable.split("=", 2);
-            environment.put(nameAndValue[0], nameAndValue[1]);
-        }
-        return new NodeOptions().configure(environment, new PrintWriter(warnings));
-    }
-
-    private void assertRejected(String text, String... variables) {
-        String error = assertThrows(ConfigException.class, () -> configure(variables)).getMessage();
-        assertTrue(error.contains(text), error);
-    }
-
-    private void write(String path, String text) throws IOException {
-        Files.createDirectories(root.resolve(path).getParent());
-        Files.writeString(root.resolve(path), text);
-    }
-
-    private static String value(Config config, String key) {
-        return config.entry(key).orElseThrow().value();
-    }
+class ImageEnvironmentTest extends ImageFixture {
 
     @Test
     void withoutVariablesOnlyTheClientListenerIsOpen() {
@@ -108,7 +76,7 @@ class ImageEnvironmentTest {
     @ParameterizedTest
     @CsvSource({"KAFKA_CONTROLLER_QUORUM_VOTERS=1@a:9093, 3", "KAFKA_CONTROLLER_QUORUM_VOTERS=1@localhost:9093, 3",
         "KAFKA_CONTROLLER_QUORUM_BOOTSTRAP_SERVERS=localhost:9093, 3", "KAFKA_NUM_PARTITIONS=2, 1",
-        "KAFKA_CFG_CONTROLLER_QUORUM_VOTERS=1@a:9093, 1", "'KAFKA_CFG_CONTROLLER_QUORUM_VOTERS=1@a:9093,2@b:9093', 3"})
+        "KAFKA_CFG_CONTROLLER_QUORUM_VOTERS=1@a:9093, 1"})
     void aSoleVoterHasTheReplicationFactorsOfTheOtherImage(String variable, int replicas) {
         Config config = configure(variable).config();
 
@@ -149,41 +117,56 @@ class ImageEnvironmentTest {
                 "KAFKA_SSL_KEY_CREDENTIALS=password");
     }
 
-    @Test
-    void bitnamisCertificatesAreRequiredOfClientsToo() throws IOException {
-        write("opt/bitnami/kafka/config/certs/kafka.keystore.pem", "certificate");
-        write("opt/bitnami/kafka/config/certs/kafka.keystore.key", "key");
+    @ParameterizedTest
+    @CsvSource({"c2VlZGxvZy1jYXNlcy0wMT, c2VlZGxvZy1jYXNlcy0wMQ", "c2VlZGxvZy1jYXNlcy0wMg, c2VlZGxvZy1jYXNlcy0wMg"})
+    void onlyAnotherSpellingOfTheClusterIdIsReplaced(String given, String used) throws IOException {
+        write("var/lib/kafka/data/meta.properties", "version=1\nnode.id=1\ncluster.id=c2VlZGxvZy1jYXNlcy0wMQ\n");
 
-        Config config = configure("KAFKA_TLS_TYPE=PEM").config();
+        assertEquals(Optional.of(used), configure("CLUSTER_ID=" + given).clusterId());
+    }
 
-        assertEquals("required", value(config, "ssl.client.auth"));
-        assertEquals("key", value(config, "ssl.keystore.key"));
-        assertTrue(value(config, "ssl.truststore.location").endsWith("certs/kafka.truststore.pem"));
+    @ParameterizedTest
+    @ValueSource(strings = {"a\\\n   b\n", " a\\u0062", "a\\\\b", "a\\nb", "a\n#b", "\u00e4", "a\\\r\n b"})
+    void valuesHaveTheSyntaxOfAPropertiesFile(String text) throws IOException {
+        Properties kafka = new Properties();
+        kafka.load(new ByteArrayInputStream(("key=" + text).getBytes(StandardCharsets.UTF_8)));
+
+        assertEquals(kafka.get("key"), value(configure("KAFKA_BROKER_RACK=" + text).config(), "broker.rack"));
     }
 
     @Test
-    void oneOfBitnamisListenersCanRequireCertificates() {
-        Config config = configure("KAFKA_TLS_CLIENT_AUTH=none", "KAFKA_TLS_CONTROLLER_CLIENT_AUTH=required").config();
+    void aLineBreakEndsAValue() {
+        Config config = configure("KAFKA_BROKER_RACK=a\nnum.partitions=4\nsecret").config();
 
-        assertEquals("required", value(config, "listener.name.controller.ssl.client.auth"));
-        assertEquals("", warnings.toString());
-        assertRejected("there is no listener CLIENTS", "KAFKA_TLS_CLIENTS_CLIENT_AUTH=required");
+        assertEquals("a", value(config, "broker.rack"));
+        assertEquals("4", value(config, "num.partitions"));
+        assertTrue(warnings.toString().contains("ends the value of environment variable KAFKA_BROKER_RACK"));
+        assertFalse(warnings.toString().contains("secret"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"KAFKA_ZOOKEEPER_CONNECT=a:2181, ZooKeeper", "KAFKA_CFG_ZOOKEEPER_CONNECT=a:2181, ZooKeeper",
+        "KAFKA_DEFAULT_REPLICATION_FACTOR=3, implies other nodes", "KAFKA_BROKER_ID=2, implies other nodes",
+        "KAFKA_PROCESS_ROLES=controller, implies other nodes",
+        "KAFKA_CONTROLLER_QUORUM_VOTER=1@a:9093, did you mean KAFKA_CONTROLLER_QUORUM_VOTERS",
+        "'KAFKA_CONTROLLER_QUORUM_VOTERS=1@a:9093,2@b:9093', '[node.id, process.roles, listeners]'"})
+    void aNodeOfAClusterDoesNotGetTheDefaultsOfASingleOne(String variable, String error) {
+        assertRejected(error, variable);
+        assertRejected("KAFKA_CONTROLLER_QUORUM_VOTERS=1@", variable);
     }
 
     @Test
-    void bitnamisUsersLogInWithPlain() {
-        Config config = configure("KAFKA_CFG_LISTENERS=SASL_PLAINTEXT://:9092,CONTROLLER://:9093",
-                "KAFKA_CFG_LISTENER_SECURITY_PROTOCOL_MAP=SASL_PLAINTEXT:SASL_PLAINTEXT,CONTROLLER:PLAINTEXT",
-                "KAFKA_CFG_INTER_BROKER_LISTENER_NAME=SASL_PLAINTEXT",
-                "KAFKA_CFG_SASL_MECHANISM_INTER_BROKER_PROTOCOL=PLAIN",
-                "KAFKA_CFG_LISTENER_NAME_SASL_PLAINTEXT_MAX_CONNECTIONS=9", "KAFKA_CLIENT_USERS=a",
-                "KAFKA_CLIENT_PASSWORDS=b\"", "KAFKA_INTER_BROKER_USER=c", "KAFKA_INTER_BROKER_PASSWORD=d").config();
+    void aFileForZooKeeperIsRejected() throws IOException {
+        write("mnt/shared/config/server.properties", "broker.id=1\nzookeeper.connect=a:2181\n");
 
-        assertEquals("org.apache.kafka.common.security.plain.PlainLoginModule required username=\"c\" password=\"d\""
-                + " user_a=\"b\\\"\" user_c=\"d\";",
-                value(config, "listener.name.sasl_plaintext.plain.sasl.jaas.config"));
-        assertEquals("9", value(config, "listener.name.sasl_plaintext.max.connections"));
-        assertRejected("--add-scram", "KAFKA_CFG_SASL_ENABLED_MECHANISMS=SCRAM-SHA-256");
-        assertRejected("2 users, but", "KAFKA_CLIENT_USERS=a,e");
+        assertRejected("server.properties:2) configures a broker for ZooKeeper");
+    }
+
+    @Test
+    void aBrokerWithAQuorumMayStillNameZooKeeperAndDoesNotAdvertiseLocalhost() {
+        NodeConfig node = configure("KAFKA_ZOOKEEPER_CONNECT=a:2181", "KAFKA_NODE_ID=2", "KAFKA_PROCESS_ROLES=broker",
+                "KAFKA_CONTROLLER_QUORUM_VOTERS=1@a:9093");
+
+        assertEquals("PLAINTEXT://:9092", value(node.config(), "advertised.listeners"));
     }
 }

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
@@ -23,8 +24,8 @@ public final class ImageEnvironment {
     /** The image sets this variable to {@code /}. */
     private static final String ROOT = "SEEDLOG_IMAGE_ROOT";
     private static final String SECRETS = "/etc/kafka/secrets/";
-    private static final List<String> MOUNTED_CONFIGS = List.of("/mnt/shared/config/server.properties",
-            "/bitnami/kafka/config/server.properties", "/opt/bitnami/kafka/config/server.properties");
+    private static final String MOUNTED_CONFIG = "/mnt/shared/config/server.properties";
+    private static final String INIT_SCRIPTS = "/docker-entrypoint-initdb.d";
     /** In ascending precedence. */
     private static final List<String> CLUSTER_IDS = List.of("CLUSTER_ID", "KAFKA_KRAFT_CLUSTER_ID", "KAFKA_CLUSTER_ID");
     private static final Map<String, String> KEYS_OF_STORES = Map.of(
@@ -34,18 +35,23 @@ public final class ImageEnvironment {
             "KAFKA_SSL_KEY_CREDENTIALS", SslConfigKeys.KEY_PASSWORD.name(),
             "KAFKA_SSL_KEYSTORE_CREDENTIALS", SslConfigKeys.KEYSTORE_PASSWORD.name(),
             "KAFKA_SSL_TRUSTSTORE_CREDENTIALS", SslConfigKeys.TRUSTSTORE_PASSWORD.name());
-    private static final List<String> BITNAMI_QUORUMS =
-            List.of("KAFKA_CFG_CONTROLLER_QUORUM_VOTERS", "KAFKA_CFG_CONTROLLER_QUORUM_BOOTSTRAP_SERVERS");
-    /** The start script reads the first. The second says what is always so. */
-    private static final List<String> WITHOUT_KEY = List.of("KAFKA_JMX_HOSTNAME", "KAFKA_ENABLE_KRAFT");
+    /** The start script and Bitnami's classes read these. KRaft is always enabled. */
+    private static final List<String> WITHOUT_KEY = List.of("KAFKA_JMX_HOSTNAME", "KAFKA_ENABLE_KRAFT",
+            BitnamiVariables.SKIP_FORMAT, BitnamiVariables.CONFIG_DIRECTORY);
 
     private final Container container;
+    private final boolean isBitnami;
 
     private ImageEnvironment(Container container) {
-        this.container = container;
+        this.container = BitnamiVariables.resolve(container);
+        this.isBitnami = BitnamiVariables.areUsed(container);
     }
 
-    /** The image in which a process with these variables runs; empty outside of it. */
+    /**
+     * The image in which a process with these variables runs; empty outside of it.
+     *
+     * @throws ConfigException if a variable of Bitnami's image cannot be honoured
+     */
     public static Optional<ImageEnvironment> of(Map<String, String> environment) {
         return Optional.ofNullable(environment.get(ROOT))
                 .map(root -> new ImageEnvironment(new Container(Path.of(root), environment)));
@@ -53,7 +59,8 @@ public final class ImageEnvironment {
 
     /** The properties file that was mounted at one of the places of the other images. */
     public Optional<Path> mountedConfig() {
-        return MOUNTED_CONFIGS.stream().map(container::path).filter(Files::exists).findFirst();
+        return Optional.of(container.path(MOUNTED_CONFIG)).filter(Files::exists)
+                .or(() -> BitnamiVariables.configFile(container, "server.properties"));
     }
 
     /** The variables that this class does not read itself. Bitnami's spelling of {@code sasl_ssl} is translated. */
@@ -63,7 +70,7 @@ public final class ImageEnvironment {
                 name.replaceFirst("^(KAFKA_CFG_LISTENER_NAME_\\w*SASL)_(SSL|PLAINTEXT)_", "$1__$2_"), value));
         Stream.of(CLUSTER_IDS, KEYS_OF_STORES.keySet(), KEYS_OF_PASSWORDS.keySet(), WITHOUT_KEY)
                 .forEach(names -> names.forEach(others::remove));
-        others.keySet().removeIf(BitnamiSecurity::reads);
+        others.keySet().removeIf(BitnamiVariables::isOfSecurity);
         return others;
     }
 
@@ -88,29 +95,51 @@ public final class ImageEnvironment {
     }
 
     /**
-     * The entries for keys that the user has not set.
+     * The entries of variables that spell a key, with their values read as in a properties file.
+     *
+     * @throws ConfigException if an escape is malformed
+     */
+    public List<ConfigEntry> parseValues(List<ConfigEntry> variables, Consumer<String> warn) {
+        return variables.stream().flatMap(variable -> VariableValues.parse(variable, warn).stream()).toList();
+    }
+
+    /**
+     * The entries that follow those of the user: defaults, and the cluster id of a formatted volume.
      *
      * @param given the entries of the user, in ascending precedence
-     * @throws ConfigException if a variable of Bitnami's image cannot be honoured
+     * @throws ConfigException if a variable cannot be honoured, or a node of a cluster lacks one
      */
-    public List<ConfigEntry> defaultsFor(List<ConfigEntry> given) {
+    public List<ConfigEntry> defaultsFor(List<ConfigEntry> given, Consumer<String> warn) {
         ImageSettings settings = new ImageSettings(given);
+        new ClusterVariables(container, settings).check();
         ImageListeners.addTo(settings);
-        new ImageVolumes(container, settings).addDefaults();
-        new BitnamiSecurity(container, settings).addDefaults();
-        if (isBitnamisSoleVoter(settings)) {
-            StandaloneDefaults.ofSingleNode().forEach(settings::addDefault);
+        new ImageVolumes(container, settings, warn).addDefaults(isBitnami);
+        new BitnamiTls(container, settings).addDefaults();
+        if (isBitnami) {
+            new BitnamiUsers(container, settings).addDefaults();
+        }
+        if (isBitnami && mountedConfig().isEmpty()) {
+            addBitnamisReplicas(settings, warn);
+        }
+        if (Files.exists(container.path(INIT_SCRIPTS))) {
+            warn.accept("the scripts in " + INIT_SCRIPTS + " are not run; run them from another container");
         }
         return settings.defaults();
     }
 
     /**
-     * Bitnami's image applies variables to a file with one replica for internal topics, and its set-ups of one node
-     * rely on that. {@code apache/kafka} drops its file if a variable is set.
+     * Bitnami's image applies variables to a file with one replica for internal topics, and its set-ups with fewer than
+     * three brokers rely on that. {@code apache/kafka} drops its file if a variable is set.
      */
-    private boolean isBitnamisSoleVoter(ImageSettings settings) {
-        return mountedConfig().isEmpty() && settings.list(BrokerConfigKeys.PROCESS_ROLES).size() != 1
-                && BITNAMI_QUORUMS.stream().flatMap(name -> container.variable(name).stream())
-                        .anyMatch(quorum -> !quorum.contains(","));
+    private static void addBitnamisReplicas(ImageSettings settings, Consumer<String> warn) {
+        if (ClusterVariables.hasOtherNodes(settings)
+                && !settings.list(BrokerConfigKeys.PROCESS_ROLES).equals(List.of("controller"))
+                && !settings.isSet(BrokerConfigKeys.OFFSETS_TOPIC_REPLICATION_FACTOR)) {
+            warn.accept("internal topics get one replica, as in Bitnami's image; with three brokers, set"
+                    + " KAFKA_CFG_OFFSETS_TOPIC_REPLICATION_FACTOR=3,"
+                    + " KAFKA_CFG_TRANSACTION_STATE_LOG_REPLICATION_FACTOR=3 and KAFKA_CFG_TRANSACTION_STATE_LOG_MIN_ISR=2");
+        }
+        StandaloneDefaults.ofSingleNode().forEach(entry -> settings
+                .addDefault(new ConfigEntry(entry.name(), entry.value(), "the default of Bitnami's image")));
     }
 }

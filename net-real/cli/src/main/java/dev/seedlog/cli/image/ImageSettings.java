@@ -7,22 +7,36 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** The settings of the user, not yet validated, and the defaults that the image adds to them. */
 final class ImageSettings {
 
     private static final String SOURCE = "the default of the image";
 
-    private final Map<String, String> values = new HashMap<>();
+    private final Map<String, ConfigEntry> entries = new HashMap<>();
     private final List<ConfigEntry> defaults = new ArrayList<>();
 
     ImageSettings(List<ConfigEntry> given) {
-        given.forEach(entry -> values.put(entry.name(), entry.value()));
+        given.forEach(entry -> entries.put(entry.name(), entry));
+    }
+
+    /** The entry of a key, unless it is unset or blank. */
+    Optional<ConfigEntry> entry(ConfigKey key) {
+        return entry(key.name());
+    }
+
+    private Optional<ConfigEntry> entry(String name) {
+        return Optional.ofNullable(entries.get(name)).filter(entry -> !entry.value().isBlank());
     }
 
     /** The items of a list; none if the key is unset or empty. */
     List<String> list(ConfigKey key) {
-        return Arrays.stream(values.getOrDefault(key.name(), "").split(",")).map(String::strip)
+        return list(key.name());
+    }
+
+    List<String> list(String name) {
+        return entry(name).stream().flatMap(entry -> Arrays.stream(entry.value().split(","))).map(String::strip)
                 .filter(item -> !item.isEmpty()).toList();
     }
 
@@ -36,10 +50,15 @@ final class ImageSettings {
     }
 
     void addDefault(ConfigEntry entry) {
-        if (values.getOrDefault(entry.name(), "").isBlank()) {
-            values.put(entry.name(), entry.value());
-            defaults.add(entry);
+        if (entry(entry.name()).isEmpty()) {
+            override(entry);
         }
+    }
+
+    /** Sets a key even if the user has set it. */
+    void override(ConfigEntry entry) {
+        entries.put(entry.name(), entry);
+        defaults.add(entry);
     }
 
     List<ConfigEntry> defaults() {

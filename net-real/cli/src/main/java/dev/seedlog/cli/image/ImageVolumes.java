@@ -5,12 +5,20 @@ import static dev.seedlog.base.config.BrokerConfigKeys.LOG_DIRS;
 import static dev.seedlog.base.config.BrokerConfigKeys.METADATA_LOG_DIR;
 import static dev.seedlog.base.config.BrokerConfigKeys.SEEDLOG_CLUSTER_ID;
 
+import dev.seedlog.base.config.ConfigEntry;
 import dev.seedlog.base.config.ConfigException;
+import dev.seedlog.log.directory.MetaProperties;
+import dev.seedlog.log.file.CorruptFileException;
 import dev.seedlog.log.file.LogFileNames;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.Base64;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The default log directory of a container, and the cluster id with which empty ones are formatted. */
 final class ImageVolumes {
@@ -39,13 +47,15 @@ final class ImageVolumes {
 
     private final Container container;
     private final ImageSettings settings;
+    private final Consumer<String> warn;
 
-    ImageVolumes(Container container, ImageSettings settings) {
+    ImageVolumes(Container container, ImageSettings settings, Consumer<String> warn) {
+        this.warn = warn;
         this.container = container;
         this.settings = settings;
     }
 
-    void addDefaults() {
+    void addDefaults(boolean isBitnami) {
         if (!settings.isSet(LOG_DIR)) {
             settings.addDefault(LOG_DIRS, container.path(defaultDirectory()).toString());
         }
@@ -56,11 +66,47 @@ final class ImageVolumes {
                 .allMatch(file -> Container.read(file, "a log directory").contains(DEFAULT_CLUSTER_ID))) {
             settings.addDefault(SEEDLOG_CLUSTER_ID, DEFAULT_CLUSTER_ID);
         }
+        identities.stream().findFirst().ifPresent(file -> keepClusterId(file, isBitnami));
+        if (identities.isEmpty() && BitnamiVariables.isTrue(container, BitnamiVariables.SKIP_FORMAT)) {
+            throw new ConfigException(BitnamiVariables.SKIP_FORMAT + " is set, but no log directory is formatted."
+                    + " Mount the node's volume, run 'seedlog format' once, or unset it");
+        }
         if (identities.isEmpty() && container.variable("KAFKA_INITIAL_CONTROLLERS").isPresent()) {
             throw new ConfigException("KAFKA_INITIAL_CONTROLLERS would let a controller vote after the loss of its"
                     + " volume. Set KAFKA_CFG_CONTROLLER_QUORUM_VOTERS instead, or unset it and run 'seedlog format"
                     + " --initial-controllers' once");
         }
+    }
+
+    /** The id on a volume prevails over another spelling of it, and in Bitnami's image over any other id. */
+    private void keepClusterId(Path identity, boolean isBitnami) {
+        ConfigEntry given = settings.entry(SEEDLOG_CLUSTER_ID).orElse(null);
+        String stored = clusterIdIn(identity);
+        if (given == null || stored == null || stored.equals(given.value())) {
+            return;
+        }
+        if (isBitnami || isSameUuid(stored, given.value())) {
+            warn.accept("the cluster id " + given.value() + " (" + given.source() + ") is ignored, because " + identity
+                    + " has " + stored + "; a node with an empty volume needs that id to join");
+            settings.override(new ConfigEntry(given.name(), stored, identity.toString()));
+        }
+    }
+
+    private static @Nullable String clusterIdIn(Path identity) {
+        try {
+            return MetaProperties.decode(identity.toString(),
+                    Container.read(identity, "a log directory").getBytes(StandardCharsets.UTF_8)).clusterId();
+        } catch (CorruptFileException e) {
+            // The node reports this when it opens the directory.
+            return null;
+        }
+    }
+
+    /** The last character of a UUID in Base64 has four unused bits, which older Kafkas cleared when they formatted. */
+    private static boolean isSameUuid(String one, String other) {
+        Base64.Decoder base64 = Base64.getUrlDecoder();
+        return Stream.of(one, other).allMatch(id -> id.matches("[\\w-]{22}"))
+                && Arrays.equals(base64.decode(one), base64.decode(other));
     }
 
     /** The known directory that has data, or else the one on a volume of the user. */
