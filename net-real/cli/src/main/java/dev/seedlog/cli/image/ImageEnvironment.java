@@ -137,7 +137,8 @@ public final class ImageEnvironment {
                 && !settings.isSet(BrokerConfigKeys.OFFSETS_TOPIC_REPLICATION_FACTOR)) {
             warn.accept("internal topics get one replica, as in Bitnami's image; with three brokers, set"
                     + " KAFKA_CFG_OFFSETS_TOPIC_REPLICATION_FACTOR=3,"
-                    + " KAFKA_CFG_TRANSACTION_STATE_LOG_REPLICATION_FACTOR=3 and KAFKA_CFG_TRANSACTION_STATE_LOG_MIN_ISR=2");
+                    + " KAFKA_CFG_TRANSACTION_STATE_LOG_REPLICATION_FACTOR=3"
+                    + " and KAFKA_CFG_TRANSACTION_STATE_LOG_MIN_ISR=2");
         }
         StandaloneDefaults.ofSingleNode().forEach(entry -> settings
                 .addDefault(new ConfigEntry(entry.name(), entry.value(), "the default of Bitnami's image")));
