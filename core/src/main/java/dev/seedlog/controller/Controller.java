@@ -142,7 +142,7 @@ public final class Controller implements ReplicatedMachine<MetadataRecord>, Cont
     }
 
     @Override
-    public void admit(Decision<MetadataRecord, ?> decision) {
+    public void admit(Decision<MetadataRecord, ?> decision, @Nullable String user) {
         budget.admit(image, usage, decision.records());
     }
 

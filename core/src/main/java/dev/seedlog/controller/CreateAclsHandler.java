@@ -62,8 +62,8 @@ public final class CreateAclsHandler {
     }
 
     private boolean exists(AclCreation wanted) {
-        var same = acls.byResource().get(new AclResource(wanted.resourceType(), wanted.resourcePatternType(),
-                wanted.resourceName()));
+        var same = acls.of(wanted.principal(), wanted.host()).byResource().get(
+                new AclResource(wanted.resourceType(), wanted.resourcePatternType(), wanted.resourceName()));
         return same != null && same.values().stream().anyMatch(filter(wanted)::matches);
     }
 

@@ -37,6 +37,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class MetadataCharges {
     private static final int ENTRY_BYTES = 256;
+    /** An ACL is also in the index of its principal and host. */
+    private static final int ACL_INDEX_BYTES = 96;
     private static final int REPLICA_BYTES = 48;
     private static final int ADDED = 1;
     private static final int REMOVED = -1;
@@ -129,7 +131,8 @@ final class MetadataCharges {
 
     private void acl(int sign, @Nullable AccessControlEntryRecord acl) {
         if (acl != null) {
-            charges.accept(MetadataAccount.ADMIN, sign * entryBytes(acl.resourceName(), acl.principal(), acl.host()));
+            charges.accept(MetadataAccount.ADMIN,
+                    sign * (ACL_INDEX_BYTES + entryBytes(acl.resourceName(), acl.principal(), acl.host())));
         }
     }
 

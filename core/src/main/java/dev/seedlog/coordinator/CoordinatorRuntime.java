@@ -9,6 +9,7 @@ import dev.seedlog.machine.MachineRejections;
 import dev.seedlog.machine.ProducerIdAndEpoch;
 import dev.seedlog.machine.RecordCodec;
 import dev.seedlog.machine.Reply;
+import dev.seedlog.machine.UserBudget;
 import dev.seedlog.metadata.MetadataDelta;
 import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.TopicImage;
@@ -25,7 +26,7 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.function.ToLongFunction;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Runs the coordinators on an internal topic. Each partition that this shard leads has its own machine. As in Kafka,
@@ -50,6 +51,7 @@ public final class CoordinatorRuntime<T, M extends CoordinatorMachine<T>> implem
     private final CoordinatorLoader<T> loader;
     private final CommitWaits commitWaits;
     private final TreeMap<Integer, CoordinatorPartition<T, M>> led = new TreeMap<>();
+    private @Nullable UserBudget budget;
 
     /**
      * Creates it without partitions.
@@ -86,9 +88,9 @@ public final class CoordinatorRuntime<T, M extends CoordinatorMachine<T>> implem
                 ? NO_PARTITION : partitionFor(key, found.partitionCount());
     }
 
-    /** The largest size that a machine on this shard returns; 0 without machines. */
-    public long maxSizeBytes(ToLongFunction<M> sizeBytes) {
-        return led.values().stream().mapToLong(partition -> sizeBytes.applyAsLong(partition.machine())).max().orElse(0);
+    /** Tells a budget how many partitions this shard leads, from now on. */
+    public void shareIn(UserBudget limit) {
+        budget = limit;
     }
 
     /** Kafka's mapping: the absolute value of the hash modulo the number of partitions; 0 for the smallest int. */
@@ -196,6 +198,7 @@ public final class CoordinatorRuntime<T, M extends CoordinatorMachine<T>> implem
             led.put(replica.partition(),
                     new CoordinatorPartition<>(env, replica.requireLeader(), metadata, machines.get(),
                             log, loader, failures, logs.commitTimeoutNanos()));
+            countLed();
         }
     }
 
@@ -212,6 +215,13 @@ public final class CoordinatorRuntime<T, M extends CoordinatorMachine<T>> implem
         CoordinatorPartition<T, M> partition = replica.topic().equals(topic) ? led.remove(replica.partition()) : null;
         if (partition != null) {
             partition.end();
+            countLed();
+        }
+    }
+
+    private void countLed() {
+        if (budget != null) {
+            budget.leads(led.size());
         }
     }
 }

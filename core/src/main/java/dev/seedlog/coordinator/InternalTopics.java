@@ -4,7 +4,7 @@ import java.util.List;
 
 /**
  * The topics of the coordinators. A coordinator loads all records of its partition into the heap, and the number of
- * partitions decides its share of the budget. So only brokers create, extend and write these topics, unless an operator
+ * partitions decides its share of the budget. So clients can neither extend nor write these topics, unless an operator
  * has set {@code seedlog.internal.topics.writable}.
  */
 public final class InternalTopics {

@@ -15,9 +15,6 @@ public interface CoordinatorMachine<T> extends ReplicatedMachine<T> {
      */
     Decision<T, Void> topicsDeleted(SortedSet<String> deleted, MetadataImage image, DecisionPoint at);
 
-    /** An estimate of the heap that the state takes. */
-    long sizeBytes();
-
     /** Follows the log: a marker ends a producer's transaction. Its records count from now on, or never. */
     default void transactionEnded(long producerId, boolean isCommitted) {
     }

@@ -2,21 +2,22 @@ package dev.seedlog.machine;
 
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The heap that a decision adds to the state of a coordinator.
  *
- * @param owner the group or transactional id that grows; a decision grows at most one
+ * @param entryId the group or transactional id that changes, or null; a decision grows at most one
  * @param bytes an estimate; never negative, so that a repeated deletion cannot make room for more than it frees
  * @param isNewEntry whether the decision adds a group, an offset or a transactional id, and does not only change one
  */
-public record Growth(String owner, long bytes, boolean isNewEntry) {
+public record Growth(@Nullable String entryId, long bytes, boolean isNewEntry) {
     /** The state does not grow. */
-    public static final Growth NONE = new Growth("", 0, false);
+    public static final Growth NONE = new Growth(null, 0, false);
 
     /** The growth if an entry gets another size. The size of an absent entry is 0. */
-    public static Growth between(String owner, long beforeBytes, long afterBytes) {
-        return afterBytes <= beforeBytes ? NONE : new Growth(owner, afterBytes - beforeBytes, beforeBytes == 0);
+    public static Growth between(String entryId, long beforeBytes, long afterBytes) {
+        return new Growth(entryId, Math.max(0, afterBytes - beforeBytes), beforeBytes == 0 && afterBytes > 0);
     }
 
     /** The growth of all records and volatile changes of a decision. */
@@ -33,7 +34,10 @@ public record Growth(String owner, long bytes, boolean isNewEntry) {
 
     /** The sum of both. */
     public Growth plus(Growth other) {
-        return other.bytes == 0 ? this : new Growth(other.owner, bytes + other.bytes, isNewEntry || other.isNewEntry);
+        if (other.bytes == 0) {
+            return entryId == null ? other : this;
+        }
+        return new Growth(other.entryId, bytes + other.bytes, isNewEntry || other.isNewEntry);
     }
 
     /** A change of volatile state that may add to it. */

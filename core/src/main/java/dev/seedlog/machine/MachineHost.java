@@ -149,7 +149,7 @@ public final class MachineHost<T> {
         try {
             Decision<T, A> decision = command.decide(point(request));
             if (!(command instanceof Command.Admitted)) {
-                machine.admit(decision);
+                machine.admit(decision, command.user());
             }
             decided = batched(decision);
         } catch (RejectedException e) {

@@ -1,5 +1,6 @@
 package dev.seedlog.machine;
 
+import org.jspecify.annotations.Nullable;
 /** State that is derived from a log. Only records change it, both new and replayed ones. */
 public interface ReplicatedMachine<T> {
 
@@ -16,9 +17,10 @@ public interface ReplicatedMachine<T> {
      * Checks a command's decision against the {@link StateBudget} of the machine, before anything is appended.
      * Decisions of timers are not checked.
      *
+     * @param user the {@link Command#user()} of the command
      * @throws RejectedException if the state would grow beyond its limit
      */
-    void admit(Decision<T, ?> decision);
+    void admit(Decision<T, ?> decision, @Nullable String user);
 
     /**
      * This node became the active leader: the whole log is applied and committed. Sessions restart with their full

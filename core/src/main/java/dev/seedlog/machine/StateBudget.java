@@ -19,8 +19,6 @@ import org.slf4j.LoggerFactory;
 public final class StateBudget {
     private static final Logger LOG = LoggerFactory.getLogger(StateBudget.class);
     private static final int STRING_OVERHEAD_BYTES = 48;
-    /** This part of a limit is reserved for the entries that exist, so that their clients can continue. */
-    private static final int RESERVED_PART = 8;
 
     private final String resource;
     private final ConfigKey key;
@@ -41,9 +39,9 @@ public final class StateBudget {
         this.clock = clock;
     }
 
-    /** A budget with another name, whose limit is a fraction of this one's. */
-    public StateBudget part(String name, double fraction) {
-        return new StateBudget(name, key, () -> (long) (fraction * max.getAsLong()), clock);
+    /** The limit of each account. */
+    long max() {
+        return max.getAsLong();
     }
 
     /** An upper bound for the heap that a string takes; 0 for null. */
@@ -57,28 +55,27 @@ public final class StateBudget {
      * @throws RejectedException with POLICY_VIOLATION if it would exceed the limit
      */
     public void admit(long used, long growth) {
-        admit(used, growth, max.getAsLong());
-    }
-
-    /** Like {@link #admit(long, long)}, but new entries cannot use the last eighth of the limit. */
-    public void admit(long used, Growth growth) {
-        long limit = max.getAsLong();
-        admit(used, growth.bytes(), growth.isNewEntry() ? limit - limit / RESERVED_PART : limit);
-    }
-
-    private void admit(long used, long growth, long limit) {
-        if (growth > 0 && used + growth > limit) {
-            rejections++;
-            String details = ": " + used + " of " + limit + " are used, and the request needs " + growth
-                    + " more. Delete what is no longer needed, or raise " + key + ".";
-            warnings.add(clock.nanoTime(), "Rejected a request that exceeds the budget " + resource, details);
-            throw new RejectedException(ErrorCode.POLICY_VIOLATION,
-                    "The request exceeds the budget " + resource + details);
+        if (growth > 0 && used + growth > max()) {
+            throw rejection(used, max(), growth, "");
         }
+    }
+
+    /** Counts and logs a rejection, and returns it. {@code reason} is empty, or a space and a sentence. */
+    RejectedException rejection(long used, long limit, long growth, String reason) {
+        rejections++;
+        String details = ": " + used + " of " + limit + " are used, and the request needs " + growth + " more." + reason
+                + " Delete what is no longer needed, or raise " + key + ".";
+        warnings.add(clock.nanoTime(), "Rejected a request that exceeds the budget " + resource, details);
+        return new RejectedException(ErrorCode.POLICY_VIOLATION,
+                "The request exceeds the budget " + resource + details);
     }
 
     /** Reports the budget with the size of its largest account. */
     public void report(MetricReport report, long used) {
-        BudgetMetrics.report(report, resource, used, max.getAsLong(), rejections);
+        report(report, used, max());
+    }
+
+    void report(MetricReport report, long used, long limit) {
+        BudgetMetrics.report(report, resource, used, limit, rejections);
     }
 }

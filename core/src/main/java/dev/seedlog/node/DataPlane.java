@@ -117,6 +117,12 @@ final class DataPlane {
         setAside.onRepaired();
     }
 
+    /** An estimate of the heap that the replicas and their producer ids take. */
+    long stateBytes() {
+        List<ProducerStates> ofLogs = producerStates();
+        return (long) NodeLimits.REPLICA_BYTES * ofLogs.size() + ProducerBudget.sizeBytes(ofLogs);
+    }
+
     /** The shard's part of the broker's set-aside bytes. */
     long setAsideBytes() {
         return setAside.sizeBytes();

@@ -1,5 +1,6 @@
 package dev.seedlog.node;
 
+import dev.seedlog.base.HeapShare;
 import dev.seedlog.base.config.BrokerConfigKeys;
 import dev.seedlog.base.config.NodeConfig;
 import dev.seedlog.base.config.ProcessRole;
@@ -10,15 +11,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Divides the memory budget of a node, which is half of its memory. Each shard has an equal part, so that charging
+ * Creates the memory budgets of a node from its {@link HeapShare}s. Each shard has an equal part, so that charging
  * needs no lock. The controller listeners have a part of their own, which the broker's clients cannot take.
  */
 final class MemoryBudgets {
 
     private static final Logger LOG = LoggerFactory.getLogger(MemoryBudgets.class);
-
-    /** The controller listeners of a broker get this part of the budget, in addition to it. */
-    private static final int CONTROLLER_PART = 4;
 
     private MemoryBudgets() {
     }
@@ -26,7 +24,7 @@ final class MemoryBudgets {
     /** The budget for the clients of one shard of a broker. */
     static MemoryBudget ofBrokerShard(ShardEnv env, NodeConfig node) {
         int shards = env.shards().count();
-        long limitBytes = nodeBytes(env) / shards;
+        long limitBytes = HeapShare.maxClientBytes(env.shards().memoryBytes()) / shards;
         // The shards divide queued.max.request.bytes.
         long configuredBytes = node.config().getLong(BrokerConfigKeys.QUEUED_MAX_REQUEST_BYTES);
         int frameBytes = node.config().getInt(BrokerConfigKeys.SOCKET_REQUEST_MAX_BYTES);
@@ -43,11 +41,9 @@ final class MemoryBudgets {
 
     /** The budget for the controller listeners. */
     static MemoryBudget ofController(ShardEnv env, NodeConfig node) {
-        return new MemoryBudget(nodeBytes(env) / (node.has(ProcessRole.BROKER) ? CONTROLLER_PART : 1), env.timers(),
-                env.probes());
+        long heapBytes = env.shards().memoryBytes();
+        return new MemoryBudget(node.has(ProcessRole.BROKER) ? HeapShare.CONTROLLER_CLIENTS.of(heapBytes)
+                : HeapShare.maxClientBytes(heapBytes), env.timers(), env.probes());
     }
 
-    private static long nodeBytes(ShardEnv env) {
-        return env.shards().memoryBytes() / 2;
-    }
 }

@@ -163,9 +163,8 @@ final class NodeDirectories implements LogDirectory.Listener {
     void open(List<String> chosen, @Nullable Uuid metadataDirectoryId) {
         opening = chosen.size();
         for (String path : chosen) {
-            int maxOpenFiles = NodeLimits.of(env, config).openLogFiles(env.shards().count());
-            all.add(new LogDirectory(env, path, maxOpenFiles, intervals(config.config()),
-                    this));
+            all.add(new LogDirectory(env, path, NodeLimits.of(env, config).ofDirectory(env.shards().count()),
+                    intervals(config.config()), this));
         }
         for (LogDirectory directory : all) {
             try {

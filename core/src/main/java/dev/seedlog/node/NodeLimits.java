@@ -1,10 +1,13 @@
 package dev.seedlog.node;
 
+import dev.seedlog.base.HeapShare;
 import dev.seedlog.base.config.BrokerConfigKeys;
 import dev.seedlog.base.config.ConfigKey;
 import dev.seedlog.base.config.NodeConfig;
 import dev.seedlog.base.config.ProcessRole;
 import dev.seedlog.env.ShardEnv;
+import dev.seedlog.log.segment.DirectoryLimits;
+import dev.seedlog.metric.MetricsPort;
 import dev.seedlog.record.CodecInstances;
 import dev.seedlog.record.Codecs;
 
@@ -17,15 +20,10 @@ import dev.seedlog.record.Codecs;
  * @param descriptors the number of files and sockets that the process may have open
  */
 record NodeLimits(NodeConfig node, long memoryBytes, long descriptors) {
-    /** A controller has two images, and needs about three times the size of one to write a snapshot. */
-    private static final int METADATA_PART = 16;
-    private static final int PRODUCERS_PART = 16;
-    private static final int QUOTAS_PART = 32;
     /** Requests, deferred requests and the cleaner each have a block. */
-    private static final int CODEC_BLOCK_PART = 16;
-    private static final int REPLICAS_PART = 4;
+    private static final int CODEC_BLOCKS = 3;
     /** The heap that a replica with one segment takes on its broker. */
-    private static final int REPLICA_BYTES = 8 * 1024;
+    static final int REPLICA_BYTES = 8 * 1024;
     /** All replicas may be written in one turn. Each has its active segment open then, and a file that it flushes. */
     private static final int DESCRIPTORS_PER_REPLICA = 2;
     private static final int REPLICA_DESCRIPTORS_PART = 3;
@@ -42,38 +40,40 @@ record NodeLimits(NodeConfig node, long memoryBytes, long descriptors) {
     }
 
     long metadataBytes() {
-        return get(BrokerConfigKeys.SEEDLOG_METADATA_MAX_BYTES, memoryBytes / METADATA_PART);
+        return bytes(BrokerConfigKeys.SEEDLOG_METADATA_MAX_BYTES, HeapShare.METADATA);
     }
 
-    /** The limit for the state of a coordinator, whose service chooses its default part of the memory. */
-    long coordinatorBytes(ConfigKey key, int part) {
-        return get(key, memoryBytes / part);
+    /** The value of a setting, or a share of the memory if it is not set. */
+    long bytes(ConfigKey key, HeapShare byDefault) {
+        return get(key, byDefault.of(memoryBytes));
     }
 
     long producerBytes() {
-        return get(BrokerConfigKeys.SEEDLOG_PRODUCER_STATE_MAX_BYTES, memoryBytes / PRODUCERS_PART);
+        return bytes(BrokerConfigKeys.SEEDLOG_PRODUCER_STATE_MAX_BYTES, HeapShare.PRODUCERS);
     }
 
     /** The memory for the usage of client quotas on a shard. */
     long quotaBytes(int shards) {
-        return memoryBytes / QUOTAS_PART / shards;
+        return HeapShare.QUOTAS.of(memoryBytes) / shards;
     }
 
     /** The codecs of a shard. */
     static Codecs codecs(ShardEnv env, CodecInstances instances) {
         return new Codecs(instances, (int) Math.min(Integer.MAX_VALUE,
-                env.shards().memoryBytes() / CODEC_BLOCK_PART / env.shards().count()));
+                HeapShare.CODECS.of(env.shards().memoryBytes()) / CODEC_BLOCKS / env.shards().count()));
     }
 
     /** The number of replicas on a broker. A controller assumes that no broker is smaller than itself. */
     long replicas() {
         return get(BrokerConfigKeys.SEEDLOG_BROKER_MAX_REPLICAS,
-                Math.min(memoryBytes / REPLICAS_PART / REPLICA_BYTES, descriptors / REPLICA_DESCRIPTORS_PART));
+                Math.min(HeapShare.REPLICAS.of(memoryBytes) / REPLICA_BYTES, descriptors / REPLICA_DESCRIPTORS_PART));
     }
 
-    /** The number of log files of a shard in a directory above which unused ones are closed. */
-    int openLogFiles(int shards) {
-        return (int) Math.max(1, openLogFiles() / (shards * node.logDirs().size()));
+    /** The limits of each shard in each log directory. */
+    DirectoryLimits ofDirectory(int shards) {
+        long parts = (long) shards * node.logDirs().size();
+        return new DirectoryLimits((int) Math.max(1, openLogFiles() / parts),
+                HeapShare.SEGMENTS.of(memoryBytes) / parts);
     }
 
     private long openLogFiles() {
@@ -96,7 +96,8 @@ record NodeLimits(NodeConfig node, long memoryBytes, long descriptors) {
         long ofLogs = !node.has(ProcessRole.BROKER) ? 0
                 : DESCRIPTORS_PER_REPLICA * Math.max(Math.min(replicas(), descriptors), openLogFiles());
         long reserved = Math.max(MIN_RESERVED_DESCRIPTORS, descriptors / RESERVED_DESCRIPTORS_PART);
-        return Math.max(descriptors - ofLogs - reserved, descriptors / MIN_CONNECTIONS_PART);
+        long ofMetrics = node.config().isSet(BrokerConfigKeys.SEEDLOG_METRICS_PORT) ? MetricsPort.MAX_CONNECTIONS : 0;
+        return Math.max(descriptors - ofLogs - reserved - ofMetrics, descriptors / MIN_CONNECTIONS_PART);
     }
 
     private long get(ConfigKey key, long derived) {

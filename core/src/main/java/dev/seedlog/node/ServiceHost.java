@@ -1,5 +1,6 @@
 package dev.seedlog.node;
 
+import dev.seedlog.base.HeapShare;
 import dev.seedlog.base.config.ConfigKey;
 import dev.seedlog.base.config.NodeConfig;
 import dev.seedlog.coordinator.CoordinatorLogSettings;
@@ -10,6 +11,7 @@ import dev.seedlog.forwarding.BrokerRequests;
 import dev.seedlog.machine.CoordinatorMachine;
 import dev.seedlog.machine.RecordCodec;
 import dev.seedlog.machine.StateBudget;
+import dev.seedlog.machine.UserBudget;
 import dev.seedlog.metadata.MetadataView;
 import dev.seedlog.metadata.TopicImage;
 import dev.seedlog.record.Codecs;
@@ -38,6 +40,7 @@ final class ServiceHost implements BrokerShard {
     private final ShardMailbox mailbox;
     private final RequestFailures failures;
     private final MemoryBudget memory;
+    private final UnusedHeap unusedHeap;
     private final ShardQuotas quotas;
     private final Authorizer authorizer;
     private final PartitionLookup partitions;
@@ -50,6 +53,8 @@ final class ServiceHost implements BrokerShard {
         this.mailbox = mailbox;
         failures = new RequestFailures(env.clock(), env.probes());
         memory = MemoryBudgets.ofBrokerShard(env, node);
+        unusedHeap = new UnusedHeap(memory, env.shards().memoryBytes() / env.shards().count(), env.timers());
+        unusedHeap.count(data::stateBytes);
         quotas = new ShardQuotas(env, metadata, QuotaWindows.ofClients(node.config()),
                 NodeLimits.of(env, node).quotaBytes(env.shards().count()), mailbox::sendToOthers);
         authorizer = StandardAuthorizer.of(node, metadata, env.clock(), memory);
@@ -58,20 +63,23 @@ final class ServiceHost implements BrokerShard {
 
     @Override
     public <T, M extends CoordinatorMachine<T>> CoordinatorRuntime<T, M> startCoordinators(
-            String topic, Supplier<M> machines, RecordCodec<T> codec, CoordinatorLogSettings logs) {
+            String topic, UserBudget budget, Supplier<M> machines, RecordCodec<T> codec, CoordinatorLogSettings logs) {
         CoordinatorRuntime<T, M> coordinators = new CoordinatorRuntime<>(topic, metadata::image, machines, codec,
                 env, data.codecs(), logs, new RequestFailures(env.clock(), env.probes()));
+        coordinators.shareIn(budget);
         data.replicas().listen(coordinators);
         return coordinators;
     }
 
     @Override
-    public StateBudget stateBudget(String topic, String name, ConfigKey maxBytes, int memoryDivisor) {
-        long totalBytes = NodeLimits.of(env, node).coordinatorBytes(maxBytes, memoryDivisor);
-        return new StateBudget(name, maxBytes, () -> {
+    public UserBudget stateBudget(String topic, String name, ConfigKey maxBytes, HeapShare byDefault) {
+        long totalBytes = NodeLimits.of(env, node).bytes(maxBytes, byDefault);
+        UserBudget budget = new UserBudget(new StateBudget(name, maxBytes, () -> {
             TopicImage found = metadata.image().topics().topic(topic);
             return found == null ? totalBytes : totalBytes / Math.max(1, found.partitionCount());
-        }, env.clock());
+        }, env.clock()));
+        unusedHeap.count(budget::usedBytes);
+        return budget;
     }
 
     @Override

@@ -8,6 +8,7 @@ import dev.seedlog.log.directory.DirectoryOwner;
 import dev.seedlog.log.directory.DirectoryShare;
 import dev.seedlog.log.directory.LogReport;
 import dev.seedlog.log.file.LogDirectoryOffline;
+import dev.seedlog.log.segment.DirectoryLimits;
 import dev.seedlog.server.shard.ApiRouting;
 import dev.seedlog.server.shard.ShardMailbox;
 import java.util.ArrayList;
@@ -24,11 +25,11 @@ final class SharedDirectories {
 
     /** Creates the worker's view of the directories. */
     SharedDirectories(ShardEnv env, ShardMailbox mailbox, List<ShardControlMessage.Directory> directories,
-            int maxOpenFiles, DirectoryShare.Listener listener) {
+            DirectoryLimits limits, DirectoryShare.Listener listener) {
         this.mailbox = mailbox;
         for (ShardControlMessage.Directory directory : directories) {
             Uuid id = directory.id() == null ? Uuid.ZERO : directory.id();
-            DirectoryShare share = new DirectoryShare(env, directory.path(), id, directory.logs(), maxOpenFiles,
+            DirectoryShare share = new DirectoryShare(env, directory.path(), id, directory.logs(), limits,
                     new Owner(directory.path()), listener);
             all.add(share);
             if (directory.offline() != null) {

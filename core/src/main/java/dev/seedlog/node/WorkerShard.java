@@ -111,7 +111,7 @@ final class WorkerShard implements ShardProgram {
         image = load.image();
         metadataOffset = load.offset();
         directories = new SharedDirectories(env, mailbox, load.directories(),
-                NodeLimits.of(env, config).openLogFiles(env.shards().count()), (share, reason) -> {
+                NodeLimits.of(env, config).ofDirectory(env.shards().count()), (share, reason) -> {
                     if (data != null) {
                         data.replicas().directoryOffline(share);
                     }

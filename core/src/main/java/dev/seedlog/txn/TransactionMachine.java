@@ -7,11 +7,11 @@ import dev.seedlog.machine.CoordinatorMachine;
 import dev.seedlog.machine.Decision;
 import dev.seedlog.machine.DecisionBuilder;
 import dev.seedlog.machine.DecisionPoint;
+import dev.seedlog.machine.EntrySizes;
 import dev.seedlog.machine.Growth;
 import dev.seedlog.machine.MachineTimers;
 import dev.seedlog.machine.ProducerIdAndEpoch;
 import dev.seedlog.machine.RejectedException;
-import dev.seedlog.machine.StateBudget;
 import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.message.DescribeTransactionsResponse;
@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 public final class TransactionMachine implements CoordinatorMachine<TransactionRecord> {
 
     private final MachineTimers<TransactionRecord> timers = new MachineTimers<>();
-    private final Transactions transactions = new Transactions();
+    private final Transactions transactions;
     private final MarkerSender markers;
     private final Probes probes;
     private final ProducerInit init;
@@ -33,15 +33,16 @@ public final class TransactionMachine implements CoordinatorMachine<TransactionR
     private final TransactionEnd end;
     private final TransactionExpiration expiration;
     private final TransactionListing listing;
-    private final StateBudget budget;
+    private final EntrySizes sizes;
 
     /**
      * Creates a machine without transactions. {@code probes} count timeouts, fenced producers and recovered
-     * transactions. {@code budget} limits the size of each partition's state.
+     * transactions. {@code sizes} counts the state in its budget, and is empty.
      */
     public TransactionMachine(TransactionConfig config, ProducerIds ids, MarkerSender markers, Probes probes,
-            StateBudget budget) {
-        this.budget = budget;
+            EntrySizes sizes) {
+        this.sizes = sizes;
+        transactions = new Transactions(sizes);
         this.markers = markers;
         this.probes = probes;
         end = new TransactionEnd(transactions, ids, markers);
@@ -135,13 +136,8 @@ public final class TransactionMachine implements CoordinatorMachine<TransactionR
     }
 
     @Override
-    public long sizeBytes() {
-        return transactions.sizeBytes();
-    }
-
-    @Override
-    public void admit(Decision<TransactionRecord, ?> decision) {
-        budget.admit(sizeBytes(), Growth.of(decision, transactions::growth));
+    public void admit(Decision<TransactionRecord, ?> decision, @Nullable String user) {
+        sizes.admit(Growth.of(decision, transactions::growth), user);
     }
 
     @Override

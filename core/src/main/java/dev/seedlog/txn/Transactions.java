@@ -6,6 +6,7 @@ import dev.seedlog.base.Nanos;
 import dev.seedlog.machine.Decision;
 import dev.seedlog.machine.DecisionBuilder;
 import dev.seedlog.machine.DecisionPoint;
+import dev.seedlog.machine.EntrySizes;
 import dev.seedlog.machine.Growth;
 import dev.seedlog.machine.ProducerIdAndEpoch;
 import dev.seedlog.machine.RejectedException;
@@ -22,7 +23,12 @@ final class Transactions {
     private final TreeMap<String, ProducerIdAndEpoch> renewed = new TreeMap<>();
     /** The start of the latest transaction, or the start of this coordinator if that was later. */
     private final TreeMap<String, Long> startNanos = new TreeMap<>();
-    private long sizeBytes;
+    private final EntrySizes sizes;
+
+    /** Creates it without ids. Each change is counted in {@code sizes}. */
+    Transactions(EntrySizes sizes) {
+        this.sizes = sizes;
+    }
 
     /** The state of an id, or null if it is unknown. */
     @Nullable Transaction find(String transactionalId) {
@@ -82,11 +88,6 @@ final class Transactions {
                         .ofMillis(transaction.value().transactionTimeoutMs());
     }
 
-    /** An estimate of the heap that all ids take. */
-    long sizeBytes() {
-        return sizeBytes;
-    }
-
     private long sizeBytes(String transactionalId) {
         Transaction transaction = byId.get(transactionalId);
         return transaction == null ? 0 : transaction.sizeBytes();
@@ -100,7 +101,7 @@ final class Transactions {
     }
 
     void apply(TransactionRecord record) {
-        sizeBytes -= sizeBytes(record.transactionalId());
+        long beforeBytes = sizeBytes(record.transactionalId());
         if (record.value() == null) {
             byId.remove(record.transactionalId());
             renewed.remove(record.transactionalId());
@@ -108,17 +109,17 @@ final class Transactions {
         } else {
             Transaction next = new Transaction(record.transactionalId(), record.value());
             byId.put(record.transactionalId(), next);
-            sizeBytes += next.sizeBytes();
             if (next.state() == TransactionState.ONGOING) {
                 // The producer has its epoch, so a delayed copy of its request must not get another one.
                 renewed.remove(record.transactionalId());
             }
         }
+        sizes.add(record.transactionalId(), sizeBytes(record.transactionalId()) - beforeBytes);
     }
 
     void clear() {
         byId.clear();
-        sizeBytes = 0;
+        sizes.clear();
         renewed.clear();
         startNanos.clear();
     }

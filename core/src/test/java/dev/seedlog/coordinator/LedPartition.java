@@ -11,10 +11,10 @@ import dev.seedlog.group.GroupConfig;
 import dev.seedlog.group.GroupCoordinatorMetrics;
 import dev.seedlog.group.GroupRecord;
 import dev.seedlog.group.GroupRecordCodec;
-import dev.seedlog.group.machine.GroupLimits;
 import dev.seedlog.group.machine.GroupMachine;
 import dev.seedlog.log.LogWorld;
 import dev.seedlog.log.MemoryDisk;
+import dev.seedlog.machine.EntrySizes;
 import dev.seedlog.machine.FakeClock;
 import dev.seedlog.machine.ProducerIdAndEpoch;
 import dev.seedlog.machine.Recorder;
@@ -83,7 +83,7 @@ final class LedPartition {
         replicas = LoneBroker.replicas(BROKER, world, codecs, clock, timers, () -> minInsyncReplicas, producerBytes);
         GroupConfig config = new GroupConfig(6_000, 60_000, 0, 100, 4_096, 600_000, 60_000);
         coordinators = new CoordinatorRuntime<>(TOPIC, () -> image, () -> new GroupMachine(config, new SeededRandom(3),
-                new GroupCoordinatorMetrics(clock::nanoTime), GroupLimits.of(TestBudgets.unlimited(clock))),
+                new GroupCoordinatorMetrics(clock::nanoTime), new EntrySizes(TestBudgets.unlimited(clock))),
                 new GroupRecordCodec(),
                 new ShardEnv(clock, timers, null, null, null, null, id -> rejecting, Probes.NONE),
                 codecs, logs, UnexpectedFailures.forbidden());

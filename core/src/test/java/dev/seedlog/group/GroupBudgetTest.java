@@ -11,7 +11,7 @@ import dev.seedlog.wire.message.OffsetCommitRequest.OffsetCommitRequestTopic;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The budget of a group coordinator covers what the next one loads, and large groups cannot take all of it. */
+/** The budget of a group coordinator covers what the next one loads, and one user cannot take all of it. */
 class GroupBudgetTest {
 
     private static final int BUDGET_BYTES = 100_000;
@@ -29,13 +29,9 @@ class GroupBudgetTest {
     }
 
     @Test
-    void largeGroupsShareOneLimitAlsoAfterAFailover() {
+    void aDeletedGroupReturnsItsBytesAlsoAfterAFailover() {
         int offsets = fill("first");
         story.failOver();
-        long beforeBytes = story.sizeBytes();
-        fill("second");
-        assertTrue(story.sizeBytes() - beforeBytes <= GroupSizes.MAX_SMALL_BYTES);
-
         assertEquals(0, story.delete("first"));
         assertEquals(offsets, fill("third"));
     }
@@ -75,7 +71,7 @@ class GroupBudgetTest {
                     .topics(List.of(OffsetCommitRequestTopic.builder().name("orders").partitions(
                             List.of(OffsetCommitRequestPartition.builder().partitionIndex(partition).build())).build()))
                     .build();
-            var reply = story.submit(groups -> groups.commit(request, (short) 9));
+            var reply = story.submit(groups -> groups.commit(request, (short) 9).by("User:greedy"));
             story.settle();
             if (Participant.outcome(reply) == ErrorCode.POLICY_VIOLATION) {
                 return partition;

@@ -7,9 +7,9 @@ import dev.seedlog.env.SeededRandom;
 import dev.seedlog.env.TimerQueue;
 import dev.seedlog.env.UnexpectedFailures;
 import dev.seedlog.group.classic.NameFilter;
-import dev.seedlog.group.machine.GroupLimits;
 import dev.seedlog.group.machine.GroupMachine;
 import dev.seedlog.machine.Command;
+import dev.seedlog.machine.EntrySizes;
 import dev.seedlog.machine.FakeClock;
 import dev.seedlog.machine.MachineHost;
 import dev.seedlog.machine.MachineRejections;
@@ -18,6 +18,7 @@ import dev.seedlog.machine.MemoryLog;
 import dev.seedlog.machine.ProducerIdAndEpoch;
 import dev.seedlog.machine.Recorder;
 import dev.seedlog.machine.TestBudgets;
+import dev.seedlog.machine.UserBudget;
 import dev.seedlog.metadata.MetadataDelta;
 import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.MetadataRecord;
@@ -62,7 +63,7 @@ final class GroupStory {
     private MachineHost<GroupRecord> host;
     private boolean commitsHeld;
     private int epoch;
-    private long budgetBytes = Long.MAX_VALUE;
+    private UserBudget budget = TestBudgets.unlimited(clock);
 
     /** A coordinator without groups. */
     GroupStory() {
@@ -81,14 +82,14 @@ final class GroupStory {
 
     /** Replaces the coordinator by one with this budget. */
     GroupStory budget(long maxBytes) {
-        budgetBytes = maxBytes;
+        budget = TestBudgets.of(maxBytes, clock);
         failOver();
         return this;
     }
 
     /** The size of the state that counts against the budget. */
     long sizeBytes() {
-        return machine.sizeBytes();
+        return budget.usedBytes();
     }
 
     /** Submits a command to the group machine. */
@@ -144,8 +145,7 @@ final class GroupStory {
     }
 
     private void begin() {
-        machine = new GroupMachine(config, random.fork("epoch " + epoch), metrics,
-                GroupLimits.of(TestBudgets.of(budgetBytes, clock)));
+        machine = new GroupMachine(config, random.fork("epoch " + epoch), metrics, new EntrySizes(budget));
         host = new MachineHost<>(machine, log, MachineRejections.COORDINATOR, clock, timers, Faults.NONE,
                 UnexpectedFailures.forbidden(), 10_000);
         host.begin(++epoch);

@@ -433,7 +433,7 @@ class MachineHostTest {
         }
 
         @Override
-        public void admit(Decision<String, ?> decision) {
+        public void admit(Decision<String, ?> decision, String user) {
             // The words have no limit.
         }
 

@@ -9,12 +9,13 @@ public final class TestBudgets {
     }
 
     /** A budget that no test reaches. */
-    public static StateBudget unlimited(Clock clock) {
-        return of(Long.MAX_VALUE, clock);
+    public static UserBudget unlimited(Clock clock) {
+        return of(Integer.MAX_VALUE, clock);
     }
 
     /** A budget with this limit. */
-    public static StateBudget of(long maxBytes, Clock clock) {
-        return new StateBudget("test", BrokerConfigKeys.SEEDLOG_GROUP_STATE_MAX_BYTES, () -> maxBytes, clock);
+    public static UserBudget of(long maxBytes, Clock clock) {
+        return new UserBudget(
+                new StateBudget("test", BrokerConfigKeys.SEEDLOG_GROUP_STATE_MAX_BYTES, () -> maxBytes, clock));
     }
 }

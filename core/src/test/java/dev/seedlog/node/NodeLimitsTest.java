@@ -26,8 +26,9 @@ class NodeLimitsTest {
 
     @Test
     void shardsAndDirectoriesShareTheOpenFiles() {
-        assertEquals(5, limits(1_024, "seedlog.log.open.files", "20", "log.dirs", "/x,/y").openLogFiles(2));
-        assertEquals(341, limits(1_024).openLogFiles(1));
+        assertEquals(5,
+                limits(1_024, "seedlog.log.open.files", "20", "log.dirs", "/x,/y").ofDirectory(2).maxOpenFiles());
+        assertEquals(341, limits(1_024).ofDirectory(1).maxOpenFiles());
     }
 
     @Test

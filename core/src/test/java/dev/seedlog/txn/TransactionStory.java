@@ -7,6 +7,7 @@ import dev.seedlog.env.Probes;
 import dev.seedlog.env.TimerQueue;
 import dev.seedlog.env.UnexpectedFailures;
 import dev.seedlog.machine.Command;
+import dev.seedlog.machine.EntrySizes;
 import dev.seedlog.machine.FakeClock;
 import dev.seedlog.machine.MachineHost;
 import dev.seedlog.machine.MachineRejections;
@@ -160,7 +161,7 @@ final class TransactionStory {
                     public void cancelAll() {
                         markers.clear();
                     }
-                }, Probes.NONE, TestBudgets.unlimited(clock));
+                }, Probes.NONE, new EntrySizes(TestBudgets.unlimited(clock)));
         host = new MachineHost<>(machine, log, MachineRejections.COORDINATOR, clock, timers, Faults.NONE,
                 UnexpectedFailures.forbidden(), 10_000);
         host.begin(++epoch);

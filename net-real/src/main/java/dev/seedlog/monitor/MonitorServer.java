@@ -1,47 +1,50 @@
 package dev.seedlog.monitor;
 
-import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpServer;
 import dev.seedlog.metric.MetricReport;
+import dev.seedlog.metric.MetricsPort;
 import dev.seedlog.metric.PrometheusText;
-import java.io.BufferedOutputStream;
+import dev.seedlog.monitor.HttpConnection.Status;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.net.InetSocketAddress;
-import java.nio.charset.StandardCharsets;
-import java.util.List;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.locks.LockSupport;
 
 /**
  * The HTTP server of a node: {@code /metrics} for Prometheus, {@code /healthz} and {@code /readyz} for probes.
  * Neither scrapes nor slow clients delay a probe.
+ *
+ * <p>The JDK's server is not used. It either accepts connections until the logs have no descriptors, or rejects probes
+ * while idle connections fill its limit.
  */
 public final class MonitorServer implements AutoCloseable {
 
-    private static final int OK = 200;
-    private static final int NOT_FOUND = 404;
-    private static final int METHOD_NOT_ALLOWED = 405;
-    private static final int UNAVAILABLE = 503;
     /** A turn takes milliseconds. One of this length never ends, or the machine cannot be used. */
     private static final long LONGEST_TURN_MS = 30_000;
     private static final long PROBE_TIMEOUT_MS = 800;
     private static final long SCRAPE_TIMEOUT_MS = 8_000;
-    private static final int MAX_EXCHANGES = 32;
+    private static final int READ_TIMEOUT_MS = 30_000;
+    private static final long ACCEPT_RETRY_NANOS = 100_000_000;
     private static final int MAX_SCRAPES = 4;
 
-    /** The seconds that a client may take to send its request, and to read the response. */
-    private static final List<String> TIME_LIMITS =
-            List.of("sun.net.httpserver.maxReqTime", "sun.net.httpserver.maxRspTime");
-    private static final String LONGEST_SECONDS = "30";
-
-    private final HttpServer server;
-    private final MonitorThreads threads = new MonitorThreads(MAX_EXCHANGES, MAX_SCRAPES);
+    private final ServerSocket listener;
     private final MonitoredNode node;
+    private final MonitorConnections connections = new MonitorConnections(MetricsPort.MAX_CONNECTIONS, MAX_SCRAPES);
+    /** The thread of a closed connection can still wait for the node, so threads have a limit of their own. */
+    private final Semaphore freeThreads = new Semaphore(2 * MetricsPort.MAX_CONNECTIONS);
+    private final ExecutorService threads = Executors.newCachedThreadPool(task -> {
+        Thread thread = new Thread(task, "monitor");
+        thread.setDaemon(true);
+        return thread;
+    });
 
-    private MonitorServer(HttpServer server, MonitoredNode node) {
-        this.server = server;
+    private MonitorServer(ServerSocket listener, MonitoredNode node) {
+        this.listener = listener;
         this.node = node;
-        server.setExecutor(threads);
-        server.createContext("/", this::handle);
     }
 
     /**
@@ -51,80 +54,95 @@ public final class MonitorServer implements AutoCloseable {
      * @throws IOException if the address cannot be bound
      */
     public static MonitorServer start(String host, int port, MonitoredNode node) throws IOException {
-        for (String limit : TIME_LIMITS) {
-            // By default there is none, so that slow clients would stop the scrapes.
-            if (System.getProperty(limit) == null) {
-                System.setProperty(limit, LONGEST_SECONDS);
-            }
+        ServerSocket listener = new ServerSocket();
+        try {
+            listener.bind(host.isEmpty() ? new InetSocketAddress(port) : new InetSocketAddress(host, port));
+        } catch (IOException e) {
+            listener.close();
+            throw e;
         }
-        InetSocketAddress address = host.isEmpty() ? new InetSocketAddress(port) : new InetSocketAddress(host, port);
-        MonitorServer started = new MonitorServer(HttpServer.create(address, 0), node);
-        started.server.start();
+        MonitorServer started = new MonitorServer(listener, node);
+        started.threads.execute(started::acceptAll);
         return started;
     }
 
     /** The port that it listens to. */
     public int port() {
-        return server.getAddress().getPort();
+        return listener.getLocalPort();
     }
 
-    private void handle(HttpExchange exchange) throws IOException {
-        try (exchange) {
-            if (!exchange.getRequestMethod().equals("GET")) {
-                respond(exchange, METHOD_NOT_ALLOWED, "only GET is supported\n");
-                return;
+    private void acceptAll() {
+        while (!listener.isClosed()) {
+            try {
+                Socket socket = listener.accept();
+                connections.add(socket);
+                freeThreads.acquire();
+                threads.execute(() -> serve(socket));
+            } catch (IOException e) {
+                // The server is closed, or the process has no descriptor at the moment.
+                LockSupport.parkNanos(ACCEPT_RETRY_NANOS);
+            } catch (InterruptedException | RejectedExecutionException e) {
+                break;
             }
-            switch (exchange.getRequestURI().getPath()) {
-                case "/metrics" -> scrape(exchange);
-                case "/healthz" -> respond(exchange, node.isAlive(LONGEST_TURN_MS),
-                        "an event loop is blocked");
-                case "/readyz" -> respond(exchange, node.isReady(PROBE_TIMEOUT_MS),
-                        "the broker is not unfenced, or the controller does not follow the metadata log");
-                default -> respond(exchange, NOT_FOUND, "there are /metrics, /healthz and /readyz\n");
-            }
+        }
+        connections.closeAll();
+    }
+
+    private void serve(Socket socket) {
+        try {
+            socket.setSoTimeout(READ_TIMEOUT_MS);
+            HttpConnection http = new HttpConnection(socket);
+            connections.received(socket);
+            handle(socket, http);
+        } catch (IOException e) {
+            // The client has gone, sent no HTTP, or given way to another one.
+        } finally {
+            connections.close(socket);
+            freeThreads.release();
         }
     }
 
-    private void scrape(HttpExchange exchange) throws IOException {
-        if (!threads.beginScrape()) {
-            respond(exchange, UNAVAILABLE, MAX_SCRAPES + " scrapes are running, which is the limit\n");
+    private void handle(Socket socket, HttpConnection http) throws IOException {
+        if (!http.method().equals("GET")) {
+            http.respond(Status.METHOD_NOT_ALLOWED, "only GET is supported");
             return;
         }
-        try {
-            writeMetrics(exchange);
-        } finally {
-            threads.endScrape();
+        switch (http.path()) {
+            case "/metrics" -> scrape(socket, http);
+            case "/healthz" -> respond(http, node.isAlive(LONGEST_TURN_MS), "an event loop is blocked");
+            case "/readyz" -> respond(http, node.isReady(PROBE_TIMEOUT_MS),
+                    "the broker is not unfenced, or the controller does not follow the metadata log");
+            default -> http.respond(Status.NOT_FOUND, "there are /metrics, /healthz and /readyz");
         }
     }
 
-    private void writeMetrics(HttpExchange exchange) throws IOException {
+    private void scrape(Socket socket, HttpConnection http) throws IOException {
+        if (!connections.beginScrape(socket)) {
+            http.respond(Status.UNAVAILABLE, MAX_SCRAPES + " scrapes are running, which is the limit");
+            return;
+        }
         MetricReport report = node.report(SCRAPE_TIMEOUT_MS);
+        connections.collected(socket);
         if (report == null) {
-            respond(exchange, UNAVAILABLE, "the node does not react\n");
+            http.respond(Status.UNAVAILABLE, "the node does not react");
             return;
         }
         JvmMetrics.addTo(report);
-        exchange.getResponseHeaders().set("Content-Type", "text/plain; version=0.0.4; charset=utf-8");
-        exchange.sendResponseHeaders(OK, 0);
-        try (OutputStream out = new BufferedOutputStream(exchange.getResponseBody())) {
-            PrometheusText.write(report, out);
-        }
+        http.stream("text/plain; version=0.0.4; charset=utf-8", out -> PrometheusText.write(report, out));
     }
 
-    private static void respond(HttpExchange exchange, boolean holds, String otherwise) throws IOException {
-        respond(exchange, holds ? OK : UNAVAILABLE, holds ? "ok\n" : otherwise + "\n");
-    }
-
-    private static void respond(HttpExchange exchange, int status, String text) throws IOException {
-        byte[] body = text.getBytes(StandardCharsets.UTF_8);
-        exchange.getResponseHeaders().set("Content-Type", "text/plain; charset=utf-8");
-        exchange.sendResponseHeaders(status, body.length);
-        exchange.getResponseBody().write(body);
+    private static void respond(HttpConnection http, boolean holds, String otherwise) throws IOException {
+        http.respond(holds ? Status.OK : Status.UNAVAILABLE, holds ? "ok" : otherwise);
     }
 
     @Override
     public void close() {
-        server.stop(0);
-        threads.close();
+        try {
+            listener.close();
+        } catch (IOException e) {
+            // The descriptor is released all the same.
+        }
+        threads.shutdownNow();
+        connections.closeAll();
     }
 }

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.seedlog.metric.MetricsPort;
 import java.io.IOException;
 import java.net.Socket;
 import java.net.URI;
@@ -16,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -125,6 +127,41 @@ class MonitorServerTest {
             assertEquals(200, statusOf("/metrics"));
         } finally {
             for (Socket socket : slow) {
+                socket.close();
+            }
+        }
+    }
+
+    @Test
+    void idleConnectionsGiveWay() throws Exception {
+        List<Socket> idle = new ArrayList<>();
+        try {
+            for (int i = 0; i <= MetricsPort.MAX_CONNECTIONS; i++) {
+                idle.add(new Socket("127.0.0.1", server.port()));
+            }
+            assertEquals(-1, idle.get(0).getInputStream().read());
+            assertEquals(200, statusOf("/readyz"));
+        } finally {
+            for (Socket socket : idle) {
+                socket.close();
+            }
+        }
+    }
+
+    @Test
+    void scrapesThatAreNeverReadGiveWay() throws Exception {
+        node.topics = IntStream.range(0, 2_000).mapToObj(number -> "t".repeat(5_000) + number).toList();
+        List<Socket> stalled = new ArrayList<>();
+        try {
+            for (int i = 0; i < 4; i++) {
+                Socket socket = new Socket("127.0.0.1", server.port());
+                stalled.add(socket);
+                socket.getOutputStream().write("GET /metrics HTTP/1.1\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
+                assertEquals('H', socket.getInputStream().read());
+            }
+            assertEquals(200, statusOf("/metrics"));
+        } finally {
+            for (Socket socket : stalled) {
                 socket.close();
             }
         }

@@ -7,11 +7,11 @@ import dev.seedlog.group.Group;
 import dev.seedlog.group.GroupConfig;
 import dev.seedlog.group.GroupCoordinatorMetrics;
 import dev.seedlog.group.GroupRecord;
-import dev.seedlog.group.GroupSizes;
 import dev.seedlog.group.Groups;
 import dev.seedlog.machine.Decision;
 import dev.seedlog.machine.DecisionBuilder;
 import dev.seedlog.machine.DecisionPoint;
+import dev.seedlog.machine.EntrySizes;
 import dev.seedlog.machine.Growth;
 import dev.seedlog.machine.MachineTimers;
 import dev.seedlog.wire.ErrorCode;
@@ -52,7 +52,7 @@ public final class ClassicGroups implements Groups {
      * @param sizes counts each change of a group
      */
     public ClassicGroups(GroupConfig config, RandomSource random, MachineTimers<GroupRecord> timers,
-            GroupCoordinatorMetrics metrics, GroupSizes sizes) {
+            GroupCoordinatorMetrics metrics, EntrySizes sizes) {
         this.config = config;
         this.random = random;
         this.timers = timers;

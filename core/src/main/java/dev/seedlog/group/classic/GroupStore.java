@@ -3,8 +3,8 @@ package dev.seedlog.group.classic;
 import static java.util.Objects.requireNonNull;
 
 import dev.seedlog.group.GroupRecord;
-import dev.seedlog.group.GroupSizes;
 import dev.seedlog.machine.DecisionBuilder;
+import dev.seedlog.machine.EntrySizes;
 import dev.seedlog.machine.Growth;
 import dev.seedlog.machine.RejectedException;
 import dev.seedlog.wire.ErrorCode;
@@ -18,9 +18,9 @@ import org.jspecify.annotations.Nullable;
 final class GroupStore {
 
     private final Map<String, ClassicGroup> byId = new LinkedHashMap<>();
-    private final GroupSizes sizes;
+    private final EntrySizes sizes;
 
-    GroupStore(GroupSizes sizes) {
+    GroupStore(EntrySizes sizes) {
         this.sizes = sizes;
     }
 

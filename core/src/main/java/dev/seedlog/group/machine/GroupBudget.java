@@ -1,29 +1,26 @@
 package dev.seedlog.group.machine;
 
 import dev.seedlog.group.GroupRecord;
-import dev.seedlog.group.GroupSizes;
 import dev.seedlog.group.classic.ClassicGroups;
 import dev.seedlog.group.offsets.OffsetStore;
 import dev.seedlog.group.offsets.PendingOffsets;
 import dev.seedlog.machine.Decision;
+import dev.seedlog.machine.EntrySizes;
 import dev.seedlog.machine.Growth;
 import dev.seedlog.wire.coordinator.OffsetCommitKey;
 import dev.seedlog.wire.coordinator.OffsetCommitValue;
+import org.jspecify.annotations.Nullable;
 
 /** Checks the decisions of a {@link GroupMachine} against the limits for its groups and offsets. */
-record GroupBudget(ClassicGroups groups, OffsetStore offsets, GroupSizes sizes, GroupLimits limits) {
+record GroupBudget(ClassicGroups groups, OffsetStore offsets, EntrySizes sizes) {
 
-    void admit(Decision<GroupRecord, ?> decision) {
+    void admit(Decision<GroupRecord, ?> decision, @Nullable String user) {
         Growth growth = Growth.of(decision, this::growth);
         if (growth.isNewEntry() && !decision.records().isEmpty()
                 && decision.records().get(0).key() instanceof OffsetCommitKey first) {
             growth = growth.plus(groups.growthByOffset(first.group()));
         }
-        limits.all().admit(sizes.totalBytes(), growth);
-        if (growth.bytes() > 0) {
-            limits.large().admit(sizes.largeBytes(), new Growth(growth.owner(),
-                    sizes.changeOfLargeBytes(growth.owner(), growth.bytes()), growth.isNewEntry()));
-        }
+        sizes.admit(growth, user);
     }
 
     /** The record of a group adds nothing to the volatile change that it comes with. */

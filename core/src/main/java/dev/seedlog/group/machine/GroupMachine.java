@@ -4,7 +4,6 @@ import dev.seedlog.env.RandomSource;
 import dev.seedlog.group.GroupConfig;
 import dev.seedlog.group.GroupCoordinatorMetrics;
 import dev.seedlog.group.GroupRecord;
-import dev.seedlog.group.GroupSizes;
 import dev.seedlog.group.classic.ClassicGroups;
 import dev.seedlog.group.classic.JoinCommand;
 import dev.seedlog.group.classic.NameFilter;
@@ -18,6 +17,7 @@ import dev.seedlog.machine.CoordinatorMachine;
 import dev.seedlog.machine.Decision;
 import dev.seedlog.machine.DecisionBuilder;
 import dev.seedlog.machine.DecisionPoint;
+import dev.seedlog.machine.EntrySizes;
 import dev.seedlog.machine.MachineTimers;
 import dev.seedlog.machine.ProducerIdAndEpoch;
 import dev.seedlog.metadata.MetadataImage;
@@ -49,12 +49,12 @@ import org.jspecify.annotations.Nullable;
 public final class GroupMachine implements CoordinatorMachine<GroupRecord> {
 
     private final MachineTimers<GroupRecord> timers = new MachineTimers<>();
-    private final GroupSizes sizes = new GroupSizes();
+    private final EntrySizes sizes;
     private final ClassicGroups groups;
-    private final OffsetStore offsets = new OffsetStore(sizes);
+    private final OffsetStore offsets;
     private final OffsetCommit offsetCommit;
-    private final PendingOffsets pending = new PendingOffsets(sizes);
-    private final OffsetFetch offsetFetch = new OffsetFetch(offsets, pending);
+    private final PendingOffsets pending;
+    private final OffsetFetch offsetFetch;
     private final GroupExpiration expiration;
     private final GroupBudget budget;
 
@@ -63,13 +63,17 @@ public final class GroupMachine implements CoordinatorMachine<GroupRecord> {
      *
      * @param random generates member ids
      * @param metrics counts the decisions, together with those of other partitions
-     * @param limits limit the size of each partition's groups and offsets
+     * @param sizes counts the groups and offsets in their budget; it is empty
      */
-    public GroupMachine(GroupConfig config, RandomSource random, GroupCoordinatorMetrics metrics, GroupLimits limits) {
+    public GroupMachine(GroupConfig config, RandomSource random, GroupCoordinatorMetrics metrics, EntrySizes sizes) {
+        this.sizes = sizes;
+        offsets = new OffsetStore(sizes);
+        pending = new PendingOffsets(sizes);
+        offsetFetch = new OffsetFetch(offsets, pending);
         groups = new ClassicGroups(config, random, timers, metrics, sizes);
         offsetCommit = new OffsetCommit(config, metrics);
         expiration = new GroupExpiration(config, groups, offsets, pending, timers, metrics);
-        this.budget = new GroupBudget(groups, offsets, sizes, limits);
+        budget = new GroupBudget(groups, offsets, sizes);
     }
 
     /** JoinGroup. The response waits for the next generation. */
@@ -163,18 +167,8 @@ public final class GroupMachine implements CoordinatorMachine<GroupRecord> {
     }
 
     @Override
-    public long sizeBytes() {
-        return sizes.totalBytes();
-    }
-
-    /** The part of {@link #sizeBytes()} that large groups take. */
-    public long largeGroupsBytes() {
-        return sizes.largeBytes();
-    }
-
-    @Override
-    public void admit(Decision<GroupRecord, ?> decision) {
-        budget.admit(decision);
+    public void admit(Decision<GroupRecord, ?> decision, @Nullable String user) {
+        budget.admit(decision, user);
     }
 
     @Override

@@ -3,7 +3,7 @@ package dev.seedlog.group.offsets;
 import static java.util.Objects.requireNonNull;
 
 import dev.seedlog.group.GroupRecord;
-import dev.seedlog.group.GroupSizes;
+import dev.seedlog.machine.EntrySizes;
 import dev.seedlog.wire.coordinator.CoordinatorRecordType;
 import dev.seedlog.wire.coordinator.OffsetCommitKey;
 import dev.seedlog.wire.coordinator.OffsetCommitValue;
@@ -24,10 +24,10 @@ public final class OffsetStore {
     private static final int MIN_METADATA_LENGTH = 32;
 
     private final Map<String, SortedMap<String, SortedMap<Integer, CommittedOffset>>> byGroup = new LinkedHashMap<>();
-    private final GroupSizes sizes;
+    private final EntrySizes sizes;
 
     /** Creates it without offsets. Each change is counted in {@code sizes}. */
-    public OffsetStore(GroupSizes sizes) {
+    public OffsetStore(EntrySizes sizes) {
         this.sizes = sizes;
     }
 

@@ -2,7 +2,7 @@ package dev.seedlog.group.offsets;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.seedlog.group.GroupSizes;
+import dev.seedlog.machine.EntrySizes;
 import dev.seedlog.machine.StateBudget;
 import dev.seedlog.wire.coordinator.OffsetCommitKey;
 import dev.seedlog.wire.coordinator.OffsetCommitValue;
@@ -28,7 +28,7 @@ public final class PendingOffsets {
     /** The offsets of each partition by producer id. */
     private final TreeMap<OffsetCommitKey, TreeMap<Long, Pending>> byKey = new TreeMap<>(ORDER);
     private final TreeMap<Long, TreeSet<OffsetCommitKey>> byProducer = new TreeMap<>();
-    private final GroupSizes sizes;
+    private final EntrySizes sizes;
 
     /**
      * A pending offset.
@@ -39,7 +39,7 @@ public final class PendingOffsets {
     }
 
     /** Creates it without offsets. Each change is counted in {@code sizes}. */
-    public PendingOffsets(GroupSizes sizes) {
+    public PendingOffsets(EntrySizes sizes) {
         this.sizes = sizes;
     }
 

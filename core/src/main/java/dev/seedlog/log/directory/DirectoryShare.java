@@ -17,6 +17,7 @@ import dev.seedlog.log.file.LogFileNames;
 import dev.seedlog.log.file.LogOffsets;
 import dev.seedlog.log.recovery.LogRecovery;
 import dev.seedlog.log.recovery.RecoveryHints;
+import dev.seedlog.log.segment.DirectoryLimits;
 import dev.seedlog.log.segment.LogContext;
 import dev.seedlog.metric.MetricTimer;
 import java.util.ArrayList;
@@ -66,9 +67,8 @@ public final class DirectoryShare implements DirectoryCheckpoints, LogStore {
      *
      * @param directoryId the directory's own id
      * @param found the logs of this shard
-     * @param maxOpenFiles the number of unused log files that stay open
      */
-    public DirectoryShare(ShardEnv env, String path, Uuid directoryId, FoundLogs found, int maxOpenFiles,
+    public DirectoryShare(ShardEnv env, String path, Uuid directoryId, FoundLogs found, DirectoryLimits limits,
             DirectoryOwner owner, Listener listener) {
         this.directoryId = directoryId;
         this.owner = owner;
@@ -76,7 +76,7 @@ public final class DirectoryShare implements DirectoryCheckpoints, LogStore {
         this.cleaned = new TreeMap<>(found.cleanedUpTo());
         this.names = found.names();
         this.health = new DirectoryHealth(path, reason -> onOffline(listener, reason), owner::failed);
-        this.context = new LogContext(env, health, this, maxOpenFiles);
+        this.context = new LogContext(env, health, this, limits);
         this.deleter = new LogDeleter(context, () -> !closing && health.isOnline(), this::forget);
         this.reportTimer = env.timers().create("log offset report", this::reportInTime);
         reportTimer.startIn(REPORT_INTERVAL_NANOS);

@@ -26,6 +26,7 @@ import dev.seedlog.log.file.PartitionMetadata;
 import dev.seedlog.log.file.SmallFiles;
 import dev.seedlog.log.recovery.LogRecovery;
 import dev.seedlog.log.recovery.RecoveryHints;
+import dev.seedlog.log.segment.DirectoryLimits;
 import dev.seedlog.log.segment.LogContext;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -100,15 +101,14 @@ public final class LogDirectory implements DirectoryCheckpoints, LogStore {
 
     /** Creates a directory that is not open yet, with the default intervals. */
     public LogDirectory(ShardEnv env, String path, int maxOpenFiles, Listener listener) {
-        this(env, path, maxOpenFiles, CheckpointIntervals.DEFAULT, listener);
+        this(env, path, DirectoryLimits.ofOpenFiles(maxOpenFiles), CheckpointIntervals.DEFAULT, listener);
     }
 
     /**
      * Creates a directory that is not open yet.
      *
-     * @param maxOpenFiles the number of unused log files that stay open
      */
-    public LogDirectory(ShardEnv env, String path, int maxOpenFiles, CheckpointIntervals intervals,
+    public LogDirectory(ShardEnv env, String path, DirectoryLimits limits, CheckpointIntervals intervals,
             Listener listener) {
         this.env = env;
         this.path = path;
@@ -116,7 +116,7 @@ public final class LogDirectory implements DirectoryCheckpoints, LogStore {
         this.run = new DurabilityMarker(env.disk(), path);
         this.health = new DirectoryHealth(path, this::onOffline, reason -> run.withdraw());
         this.directoryEpoch = new DirectoryEpoch(env.disk(), health);
-        this.context = new LogContext(env, health, this, maxOpenFiles);
+        this.context = new LogContext(env, health, this, limits);
         this.offsets = new DirectoryOffsets(env.disk(), path);
         this.deleter = new LogDeleter(context, () -> state == State.OPEN, this::forget);
         this.periodicCheckpoints = new PeriodicCheckpoints(env, offsets, health, intervals, () -> state == State.OPEN);

@@ -2,6 +2,7 @@ package dev.seedlog.log.producer;
 
 import dev.seedlog.record.RecordBatch;
 import dev.seedlog.record.Sequences;
+import java.util.Arrays;
 
 /**
  * The state of one idempotent producer: its epoch, its last five batches, which identify duplicates (KIP-98), and the
@@ -15,6 +16,13 @@ public final class ProducerEntry {
     public static final long NO_TRANSACTION = -1;
     static final long ACTIVE = Long.MIN_VALUE;
 
+    // The fields of a batch. The first has the last sequence in its upper half, and the offset delta in its lower one.
+    private static final int SEQUENCES = 0;
+    private static final int LAST_OFFSET = 1;
+    private static final int TIMESTAMP = 2;
+    private static final int FIELDS = 3;
+    private static final long[] NO_FIELDS = {};
+
     final long producerId;
     short epoch = RecordBatch.NO_PRODUCER_EPOCH;
     int coordinatorEpoch = -1;
@@ -23,12 +31,9 @@ public final class ProducerEntry {
     /** The first time that {@link ProducerStates#expire} saw this entry; {@link #ACTIVE} before that. */
     long idleSinceNanos = ACTIVE;
 
-    // The batches, oldest first.
+    /** The fields of each batch, oldest first. The array grows with the batches, because many producers send one. */
+    private long[] fields = NO_FIELDS;
     private int batches;
-    private final int[] lastSequences = new int[REMEMBERED_BATCHES];
-    private final int[] offsetDeltas = new int[REMEMBERED_BATCHES];
-    private final long[] lastOffsets = new long[REMEMBERED_BATCHES];
-    private final long[] timestamps = new long[REMEMBERED_BATCHES];
 
     ProducerEntry(long producerId) {
         this.producerId = producerId;
@@ -42,40 +47,30 @@ public final class ProducerEntry {
         copy.lastTimestampMs = lastTimestampMs;
         copy.transactionFirstOffset = transactionFirstOffset;
         copy.batches = batches;
-        for (int i = 0; i < batches; i++) {
-            copy.lastSequences[i] = lastSequences[i];
-            copy.offsetDeltas[i] = offsetDeltas[i];
-            copy.lastOffsets[i] = lastOffsets[i];
-            copy.timestamps[i] = timestamps[i];
-        }
+        copy.fields = Arrays.copyOf(fields, FIELDS * Math.min(batches + 1, REMEMBERED_BATCHES));
         return copy;
     }
 
     void addBatch(int lastSequence, long lastOffset, int offsetDelta, long timestampMs) {
         if (batches == REMEMBERED_BATCHES) {
-            batches--;
-            for (int i = 0; i < batches; i++) {
-                lastSequences[i] = lastSequences[i + 1];
-                offsetDeltas[i] = offsetDeltas[i + 1];
-                lastOffsets[i] = lastOffsets[i + 1];
-                timestamps[i] = timestamps[i + 1];
-            }
+            System.arraycopy(fields, FIELDS, fields, 0, FIELDS * --batches);
+        } else if (fields.length == FIELDS * batches) {
+            fields = Arrays.copyOf(fields, fields.length + FIELDS);
         }
-        lastSequences[batches] = lastSequence;
-        offsetDeltas[batches] = offsetDelta;
-        lastOffsets[batches] = lastOffset;
-        timestamps[batches] = timestampMs;
-        batches++;
+        int at = FIELDS * batches++;
+        fields[at + SEQUENCES] = (long) lastSequence << Integer.SIZE | Integer.toUnsignedLong(offsetDelta);
+        fields[at + LAST_OFFSET] = lastOffset;
+        fields[at + TIMESTAMP] = timestampMs;
         lastTimestampMs = timestampMs;
     }
 
     /** Adds a batch from before the last one and after all others that are known. */
     void recallBatch(int lastSequence, long lastOffset, int offsetDelta, long timestampMs) {
         int last = --batches;
-        int newestSequence = lastSequences[last];
-        long newestOffset = lastOffsets[last];
-        int newestDelta = offsetDeltas[last];
-        long newestTimestampMs = timestamps[last];
+        int newestSequence = lastSequenceOf(last);
+        long newestOffset = lastOffsetOf(last);
+        int newestDelta = offsetDeltaOf(last);
+        long newestTimestampMs = timestampOf(last);
         addBatch(lastSequence, lastOffset, offsetDelta, timestampMs);
         addBatch(newestSequence, newestOffset, newestDelta, newestTimestampMs);
     }
@@ -91,7 +86,7 @@ public final class ProducerEntry {
     /** Whether the batch with this last offset is one that the producer may retry. */
     public boolean remembers(long lastOffset) {
         for (int i = 0; i < batches; i++) {
-            if (lastOffsets[i] == lastOffset) {
+            if (lastOffsetOf(i) == lastOffset) {
                 return true;
             }
         }
@@ -101,8 +96,8 @@ public final class ProducerEntry {
     /** The index of the known batch with exactly these sequences; -1 if there is none. */
     int find(int firstSequence, int lastSequence) {
         for (int i = 0; i < batches; i++) {
-            if (lastSequences[i] == lastSequence
-                    && Sequences.decrement(lastSequence, offsetDeltas[i]) == firstSequence) {
+            if (lastSequenceOf(i) == lastSequence
+                    && Sequences.decrement(lastSequence, offsetDeltaOf(i)) == firstSequence) {
                 return i;
             }
         }
@@ -111,19 +106,27 @@ public final class ProducerEntry {
 
     /** Whether a known batch belongs to a transaction that has no marker yet. */
     boolean isInOpenTransaction(int batch) {
-        return transactionFirstOffset != NO_TRANSACTION && lastOffsets[batch] >= transactionFirstOffset;
+        return transactionFirstOffset != NO_TRANSACTION && lastOffsetOf(batch) >= transactionFirstOffset;
     }
 
     long firstOffsetOf(int batch) {
-        return lastOffsets[batch] - offsetDeltas[batch];
+        return lastOffsetOf(batch) - offsetDeltaOf(batch);
     }
 
     long lastOffsetOf(int batch) {
-        return lastOffsets[batch];
+        return fields[FIELDS * batch + LAST_OFFSET];
     }
 
     long timestampOf(int batch) {
-        return timestamps[batch];
+        return fields[FIELDS * batch + TIMESTAMP];
+    }
+
+    private int lastSequenceOf(int batch) {
+        return (int) (fields[FIELDS * batch + SEQUENCES] >> Integer.SIZE);
+    }
+
+    private int offsetDeltaOf(int batch) {
+        return (int) fields[FIELDS * batch + SEQUENCES];
     }
 
     public long producerId() {
@@ -136,16 +139,16 @@ public final class ProducerEntry {
 
     /** The last sequence, or {@link RecordBatch#NO_SEQUENCE}. */
     public int lastSequence() {
-        return batches == 0 ? RecordBatch.NO_SEQUENCE : lastSequences[batches - 1];
+        return batches == 0 ? RecordBatch.NO_SEQUENCE : lastSequenceOf(batches - 1);
     }
 
     /** The last record's offset, or -1. */
     public long lastOffset() {
-        return batches == 0 ? -1 : lastOffsets[batches - 1];
+        return batches == 0 ? -1 : lastOffsetOf(batches - 1);
     }
 
     int lastOffsetDelta() {
-        return batches == 0 ? 0 : offsetDeltas[batches - 1];
+        return batches == 0 ? 0 : offsetDeltaOf(batches - 1);
     }
 
     /** The timestamp of the producer's last batch, in milliseconds since 1970. */

@@ -16,6 +16,7 @@ import dev.seedlog.log.file.DirectoryCheckpoints;
 import dev.seedlog.log.file.DirectoryHealth;
 import dev.seedlog.log.file.LogFileNames;
 import dev.seedlog.log.file.LogOffsets;
+import dev.seedlog.log.segment.DirectoryLimits;
 import dev.seedlog.log.segment.LogContext;
 import dev.seedlog.log.segment.Segment;
 import java.util.List;
@@ -38,7 +39,7 @@ final class StoppedLog implements LogView {
     /** Lists the files of a partition in a log directory. */
     StoppedLog(ShardEnv env, String logDirectory, TopicPartition partition) {
         this.context = new LogContext(env, new DirectoryHealth(logDirectory, reason -> {}), new NoCheckpoints(),
-                MAX_OPEN_FILES);
+                DirectoryLimits.ofOpenFiles(MAX_OPEN_FILES));
         LogLocation location = LogLocation.of(context, partition);
         this.directory = location.directory();
         this.contents = LogContents.empty(location);

@@ -7,7 +7,6 @@ import dev.seedlog.env.Faults;
 import dev.seedlog.env.Probes;
 import dev.seedlog.env.RandomSource;
 import dev.seedlog.env.ShardEnv;
-import dev.seedlog.env.Shards;
 import dev.seedlog.env.Timers;
 import dev.seedlog.log.file.DirectoryCheckpoints;
 import dev.seedlog.log.file.DirectoryHealth;
@@ -38,18 +37,16 @@ public final class LogContext {
      * @param env the shard's environment
      * @param health whether the directory is online
      * @param checkpoints makes recovery points and log starts durable
-     * @param maxOpenFiles the number of unused files that stay open
      */
-    public LogContext(ShardEnv env, DirectoryHealth health, DirectoryCheckpoints checkpoints, int maxOpenFiles) {
+    public LogContext(ShardEnv env, DirectoryHealth health, DirectoryCheckpoints checkpoints, DirectoryLimits limits) {
         this.env = env;
         this.health = health;
         this.checkpoints = checkpoints;
         this.random = env.random().fork("log");
         this.scan = new BatchScan(env.faults());
-        this.openFiles = new OpenLogFiles(maxOpenFiles);
-        this.rolls = new PendingRolls(maxOpenFiles);
-        this.segments = new SegmentBudget(env.shards() == null ? Shards.DEFAULT_MEMORY_BYTES
-                : env.shards().memoryBytes() / env.shards().count(), env.clock());
+        this.openFiles = new OpenLogFiles(limits.maxOpenFiles());
+        this.rolls = new PendingRolls(limits.maxOpenFiles());
+        this.segments = new SegmentBudget(limits.segmentHeapBytes(), env.clock());
         this.flushes = new MetricTimer(env.clock()::nanoTime);
     }
 

@@ -11,7 +11,6 @@ import org.slf4j.LoggerFactory;
  */
 final class SegmentBudget {
     private static final Logger LOG = LoggerFactory.getLogger(SegmentBudget.class);
-    private static final int MEMORY_PART = 16;
     /** The heap that a segment takes, with the paths of its files. */
     private static final int SEGMENT_BYTES = 2 * 1024;
     /** A segment of this size is worth its heap. */
@@ -24,9 +23,9 @@ final class SegmentBudget {
     private final RepeatedEvents warnings = new RepeatedEvents(LOG::warn);
     private int segments;
 
-    /** Creates the budget of a shard that has so much memory. */
-    SegmentBudget(long memoryBytes, Clock clock) {
-        this.maxSegments = memoryBytes / MEMORY_PART / SEGMENT_BYTES;
+    /** Creates the budget for segments that may take so much heap. */
+    SegmentBudget(long heapBytes, Clock clock) {
+        this.maxSegments = heapBytes / SEGMENT_BYTES;
         this.clock = clock;
     }
 

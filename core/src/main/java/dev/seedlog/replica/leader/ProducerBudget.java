@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
 public final class ProducerBudget {
     private static final Logger LOG = LoggerFactory.getLogger(ProducerBudget.class);
     /** The heap that a producer takes in a partition, with its last five batches. */
-    private static final int PRODUCER_BYTES = 256;
+    private static final int PRODUCER_BYTES = 224;
     private static final long COUNT_INTERVAL_NANOS = Nanos.ofSeconds(1);
 
     private final long maxProducers;
@@ -71,9 +71,13 @@ public final class ProducerBudget {
         }
     }
 
+    /** An estimate of the heap that the producer ids of these logs take. */
+    public static long sizeBytes(List<ProducerStates> logs) {
+        return PRODUCER_BYTES * logs.stream().mapToLong(ProducerStates::size).sum();
+    }
+
     void report(MetricReport report) {
-        BudgetMetrics.report(report, "producer-bytes",
-                PRODUCER_BYTES * logs.get().stream().mapToLong(ProducerStates::size).sum(),
-                PRODUCER_BYTES * maxProducers, rejections);
+        BudgetMetrics.report(report, "producer-bytes", sizeBytes(logs.get()), PRODUCER_BYTES * maxProducers,
+                rejections);
     }
 }

@@ -33,16 +33,17 @@ public final class MemoryBudget {
     private static final int REQUEST_PART = 4;
     private static final long RETRY_NANOS = Nanos.ofMillis(100);
 
-    private final long limitBytes;
-    private final long shortBytes;
-    /** The part of the last eighth that small users may wait for, so that large ones cannot starve them. */
-    private final long spareBytes;
+    private final long maxBytes;
     private final long reserveBytes;
     private final Probes probes;
     private final Timer wake;
     private final Timer retry;
     private final Set<MemoryAccount> accounts = new LinkedHashSet<>();
     private List<Waiter> waiters = new ArrayList<>();
+    private long limitBytes;
+    private long shortBytes;
+    /** The part of the last eighth that small users may wait for, so that large ones cannot starve them. */
+    private long spareBytes;
     private long usedBytes;
     private long nodeBytes;
     private long evictions;
@@ -53,13 +54,26 @@ public final class MemoryBudget {
 
     /** Creates a budget without accounts. */
     public MemoryBudget(long limitBytes, Timers timers, Probes probes) {
-        this.limitBytes = limitBytes;
-        this.shortBytes = grantableBytes(limitBytes);
-        this.spareBytes = (limitBytes - shortBytes) / 2;
+        this.maxBytes = limitBytes;
         this.reserveBytes = limitBytes / RESERVE_PART;
         this.probes = probes;
         this.wake = timers.create("memory budget", () -> serveWaiters(waiter -> false));
         this.retry = timers.create("stalled memory", this::evictStalled);
+        setLimit(limitBytes);
+    }
+
+    /** Changes the limit, to at most the first one. Accounts are evicted in a later turn if they exceed it. */
+    public void limitTo(long bytes) {
+        if (Math.min(bytes, maxBytes) != limitBytes) {
+            setLimit(Math.min(bytes, maxBytes));
+            wake.startIn(0);
+        }
+    }
+
+    private void setLimit(long bytes) {
+        limitBytes = bytes;
+        shortBytes = grantableBytes(bytes);
+        spareBytes = (bytes - shortBytes) / 2;
     }
 
     /** The most that a budget with this limit grants to clients that ask. */

@@ -32,7 +32,7 @@ final class DescribeAclsHandler {
             return;
         }
         List<DescribeAclsResource> resources = new ArrayList<>();
-        metadata.image().security().acls().byResource().forEach((resource, acls) -> {
+        metadata.image().security().acls().all().byResource().forEach((resource, acls) -> {
             List<AclDescription> selected = acls.values().stream().filter(filter::matches)
                     .map(acl -> AclDescription.builder().principal(acl.principal()).host(acl.host())
                             .operation(acl.operation())

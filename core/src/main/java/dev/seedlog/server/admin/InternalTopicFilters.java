@@ -7,6 +7,7 @@ import dev.seedlog.controller.CreatePartitionsHandler;
 import dev.seedlog.controller.CreateTopicsHandler;
 import dev.seedlog.coordinator.InternalTopics;
 import dev.seedlog.machine.Rejection;
+import dev.seedlog.metadata.AclOperation;
 import dev.seedlog.request.RequestContext;
 import dev.seedlog.request.RequestHandler;
 import dev.seedlog.server.pipeline.AccessFilter;
@@ -18,16 +19,26 @@ import dev.seedlog.wire.WireMessage;
 import dev.seedlog.wire.message.CreatePartitionsRequest;
 import dev.seedlog.wire.message.CreatePartitionsResponse;
 import dev.seedlog.wire.message.CreateTopicsRequest;
+import dev.seedlog.wire.message.CreateTopicsRequest.CreatableTopic;
+import dev.seedlog.wire.message.CreateTopicsRequest.CreatableTopicConfig;
 import dev.seedlog.wire.message.CreateTopicsResponse;
+import java.util.stream.Stream;
 
 /**
- * Keeps clients from choosing the number of partitions of {@linkplain InternalTopics internal topics}, whatever their
- * permissions. The creation of such a topic is exempt from the metadata budget. Each added partition gets a share of
- * the coordinators' budget, while the older ones keep what they have.
+ * Guards the partitions and settings of {@linkplain InternalTopics internal topics}. An administrator may create one
+ * ahead of time. No client may add partitions: that would move keys, and give new partitions shares of the
+ * coordinators' budget while the older ones keep what they have.
  */
 final class InternalTopicFilters {
 
-    private static final String MESSAGE = "Only brokers create internal topics and choose their partitions, unless "
+    /** The creation of an internal topic is exempt from the metadata budget. */
+    private static final int MAX_PARTITIONS = 1_000;
+    private static final String POLICY = "cleanup.policy";
+    private static final String COMPACT = "compact";
+    private static final String CREATION_MESSAGE = "A client with CREATE on the cluster may create "
+            + InternalTopics.CONSUMER_OFFSETS + " and " + InternalTopics.TRANSACTION_STATE + " once, with " + POLICY
+            + "=" + COMPACT + " and at most " + MAX_PARTITIONS + " partitions.";
+    private static final String PARTITIONS_MESSAGE = "Internal topics keep their number of partitions, unless "
             + BrokerConfigKeys.SEEDLOG_INTERNAL_TOPICS_WRITABLE + "=true.";
 
     private final boolean isWritable;
@@ -40,42 +51,71 @@ final class InternalTopicFilters {
     }
 
     AccessFilter<CreateTopicsRequest> createTopics() {
-        return new Unconditional<>(CreateTopicsHandler.CALL, new ItemFilter<>(CreateTopicsRequest::topics,
+        AccessFilter<CreateTopicsRequest> items = new ItemFilter<>(CreateTopicsRequest::topics,
                 (request, topics) -> request.toBuilder().topics(topics).build(),
-                (access, request, topic) -> errorOfCreation(access, topic.name()),
-                CreateTopicsResponse::topics, (response, topics) -> response.toBuilder().topics(topics).build()));
+                (access, request, topic) -> errorOfCreation(access, topic),
+                CreateTopicsResponse::topics, (response, topics) -> response.toBuilder().topics(topics).build());
+        return new Unconditional<>(CreateTopicsHandler.CALL, CREATION_MESSAGE,
+                (context, request, access, next, failure) -> items.handle(context, request.toBuilder().topics(
+                        request.topics().stream().map(InternalTopicFilters::compacted).toList()).build(),
+                        access, next, failure));
+    }
+
+    /** Without compaction, retention would delete the offsets of idle groups and the state of transactions. */
+    private static CreatableTopic compacted(CreatableTopic topic) {
+        if (!InternalTopics.contains(topic.name()) || policies(topic).findAny().isPresent()) {
+            return topic;
+        }
+        return topic.toBuilder().configs(Stream.concat(topic.configs().stream(),
+                Stream.of(CreatableTopicConfig.builder().name(POLICY).value(COMPACT).build())).toList()).build();
+    }
+
+    private static Stream<CreatableTopicConfig> policies(CreatableTopic topic) {
+        return topic.configs().stream().filter(config -> config.name().equals(POLICY));
     }
 
     AccessFilter<CreatePartitionsRequest> createPartitions() {
-        return new Unconditional<>(CreatePartitionsHandler.CALL, new ItemFilter<>(CreatePartitionsRequest::topics,
-                (request, topics) -> request.toBuilder().topics(topics).build(),
+        return new Unconditional<>(CreatePartitionsHandler.CALL, PARTITIONS_MESSAGE, new ItemFilter<>(
+                CreatePartitionsRequest::topics, (request, topics) -> request.toBuilder().topics(topics).build(),
                 (access, request, topic) -> isAllowed(access, topic.name()) ? ErrorCode.NONE
                         : ErrorCode.INVALID_TOPIC_EXCEPTION,
                 CreatePartitionsResponse::results, (response, topics) -> response.toBuilder().results(topics).build()));
     }
 
-    /** Tools that create every topic of a list expect TOPIC_ALREADY_EXISTS, as from Kafka. */
-    private ErrorCode errorOfCreation(ClientAccess access, String topic) {
-        if (isAllowed(access, topic)) {
+    private ErrorCode errorOfCreation(ClientAccess access, CreatableTopic topic) {
+        if (isAllowed(access, topic.name())) {
             return ErrorCode.NONE;
         }
-        return access.image().topics().topic(topic) == null ? ErrorCode.INVALID_TOPIC_EXCEPTION
-                : ErrorCode.TOPIC_ALREADY_EXISTS;
+        // Tools that create every topic of a list expect this error, as from Kafka.
+        if (access.image().topics().topic(topic.name()) != null) {
+            return ErrorCode.TOPIC_ALREADY_EXISTS;
+        }
+        if (topic.name().equals(InternalTopics.SHARE_GROUP_STATE)) {
+            return ErrorCode.INVALID_TOPIC_EXCEPTION;
+        }
+        if (!access.hasOnCluster(AclOperation.CREATE)) {
+            return ErrorCode.TOPIC_AUTHORIZATION_FAILED;
+        }
+        if (Math.max(topic.numPartitions(), topic.assignments().size()) > MAX_PARTITIONS) {
+            return ErrorCode.INVALID_PARTITIONS;
+        }
+        return policies(topic).allMatch(policy -> COMPACT.equals(policy.value())) ? ErrorCode.NONE
+                : ErrorCode.INVALID_CONFIG;
     }
 
     private boolean isAllowed(ClientAccess access, String topic) {
         return isWritable || !InternalTopics.contains(topic) || isOfController && access.isNode();
     }
 
-    /** Runs a filter with or without an authorizer, and names the setting in its errors. */
-    private record Unconditional<Q extends WireMessage>(ControllerCall<Q, ?> call, AccessFilter<Q> filter)
-            implements AccessFilter<Q> {
+    /** Runs a filter with or without an authorizer, and gives its errors a message. */
+    private record Unconditional<Q extends WireMessage>(ControllerCall<Q, ?> call, String message,
+            AccessFilter<Q> filter) implements AccessFilter<Q> {
 
         @Override
         public void handle(RequestContext context, Q request, ClientAccess access, RequestHandler<Q> next,
                 FailureResponse<Q> failure) {
             filter.handle(context, request, access, next,
-                    (denied, version, error) -> call.rejected(denied, version, new Rejection(error, MESSAGE)));
+                    (denied, version, error) -> call.rejected(denied, version, new Rejection(error, message)));
         }
 
         @Override

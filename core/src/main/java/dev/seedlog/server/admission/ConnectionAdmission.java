@@ -11,10 +11,19 @@ public interface ConnectionAdmission {
         TAKEN,
         /** Accepted above {@code max.connections}: a connection of another listener must be closed for it. */
         TAKEN_FOR_ANOTHER,
-        /** Rejected, because a limit is reached. */
+        /** Rejected, because of a rate or of the limit of its address. */
         REJECTED,
+        /** Rejected, unless another connection of its listener is closed. */
+        LISTENER_FULL,
+        /** Rejected, unless any other connection is closed. */
+        NODE_FULL,
         /** The decision follows. */
-        LATER
+        LATER;
+
+        /** Whether the connection is not counted, and must be closed or ask again. */
+        public boolean isRejection() {
+            return this == REJECTED || this == LISTENER_FULL || this == NODE_FULL;
+        }
     }
 
     /**

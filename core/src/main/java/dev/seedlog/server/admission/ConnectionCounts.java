@@ -63,18 +63,22 @@ public final class ConnectionCounts implements ConnectionAdmission {
 
     /** Decides at once. */
     Decision admit(String listener, String address) {
+        // max.connections.per.ip applies unless max.connections.per.ip.overrides names the address.
+        if (perAddress.getOrDefault(address, 0) >= exceptions.getOrDefault(address,
+                limits.maxConnectionsPerAddress())) {
+            return Decision.REJECTED;
+        }
+        if (perListener.getOrDefault(listener, 0) >= limits.listeners().of(listener)) {
+            return Decision.LISTENER_FULL;
+        }
         if (!hasDescriptor(listener)) {
             descriptorRejections++;
-            return Decision.REJECTED;
+            return Decision.NODE_FULL;
         }
         // max.connections counts the connections of all listeners.
         boolean full = all >= limits.maxConnections();
-        // max.connections.per.ip applies unless max.connections.per.ip.overrides names the address.
-        if (full && !limits.listeners().isProtected(listener)
-                || perListener.getOrDefault(listener, 0) >= limits.listeners().of(listener)
-                || perAddress.getOrDefault(address, 0) >= exceptions.getOrDefault(address,
-                        limits.maxConnectionsPerAddress())) {
-            return Decision.REJECTED;
+        if (full && !limits.listeners().isProtected(listener)) {
+            return Decision.NODE_FULL;
         }
         all++;
         perListener.merge(listener, 1, Integer::sum);

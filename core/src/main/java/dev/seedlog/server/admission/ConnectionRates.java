@@ -79,7 +79,7 @@ public final class ConnectionRates implements ConnectionAdmission {
     @Override
     public Decision ask(String listener, String address, Consumer<Decision> later) {
         Decision counted = counts.admit(listener, address);
-        if (counted == Decision.REJECTED || limits == ConnectionRateLimits.NONE) {
+        if (counted.isRejection() || limits == ConnectionRateLimits.NONE) {
             return counted;
         }
         long rejectedNanos = waitOfAddress(address);

@@ -50,6 +50,7 @@ public final class ClientConnection extends RequestOrigin implements ConnectionH
     private ClientInfo client;
     private boolean identified;
     private boolean admitted;
+    private boolean hasSentRequest;
     private boolean sendRejected;
     private boolean waitsForMemory;
     private boolean readsHeld;
@@ -120,6 +121,7 @@ public final class ClientConnection extends RequestOrigin implements ConnectionH
     void loggedIn(Principal principal, @Nullable String tokenId) {
         client = new ClientInfo(principal, client.address(), client.listenerName(), tokenId);
         frames.limit(host.maxFrameBytes());
+        host.introduced(this);
     }
 
     /** Sends a message of SASL without a response header. */
@@ -457,6 +459,10 @@ public final class ClientConnection extends RequestOrigin implements ConnectionH
             if (login != null && login.expectsBareMessage()) {
                 login.onBareMessage(new BufferSlice(buffer, offset, lengthBytes));
                 return !closed;
+            }
+            if (!hasSentRequest && login == null) {
+                hasSentRequest = true;
+                host.introduced(ClientConnection.this);
             }
             host.requests().received(lengthBytes);
             boolean continueReading = host.pipeline().serve(ClientConnection.this, buffer, offset, lengthBytes);

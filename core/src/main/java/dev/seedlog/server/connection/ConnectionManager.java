@@ -52,6 +52,7 @@ public final class ConnectionManager {
     private final Timer deadlineCheck;
     private final List<Listener> listeners = new ArrayList<>();
     private final Set<ClientConnection> connections = new LinkedHashSet<>();
+    private final Strangers strangers = new Strangers();
     private final ConnectionAdmission admission;
     private final SaslListeners sasl;
     private final CertificatePrincipals certificates;
@@ -304,7 +305,13 @@ public final class ConnectionManager {
         return timer;
     }
 
+    /** A connection has logged in, or has sent its first request to a listener without SASL. */
+    void introduced(ClientConnection connection) {
+        strangers.remove(connection);
+    }
+
     void forget(ClientConnection connection) {
+        strangers.remove(connection);
         if (connections.remove(connection)) {
             connection.metrics().connections().closed();
         }
@@ -315,12 +322,8 @@ public final class ConnectionManager {
 
     private @Nullable ConnectionHandler accept(Connection connection, String listenerName) {
         ClientConnection client = new ClientConnection(this, connection, listenerName);
-        long askedNanos = nanoTime();
-        ConnectionAdmission.Decision decision = admission.ask(listenerName, connection.remote().host(), later -> {
-            client.metrics().throttled(nanoTime() - askedNanos, later != ConnectionAdmission.Decision.REJECTED);
-            admitted(client, later);
-        });
-        if (decision == ConnectionAdmission.Decision.REJECTED) {
+        ConnectionAdmission.Decision decision = ask(client, nanoTime());
+        if (decision.isRejection()) {
             rejected(client);
             client.discard();
             return null;
@@ -337,8 +340,42 @@ public final class ConnectionManager {
         return client.closed() ? null : client;
     }
 
+    /** Asks for a place, and asks again for each stranger that gives way. */
+    private ConnectionAdmission.Decision ask(ClientConnection client, long arrivedNanos) {
+        ConnectionAdmission.Decision decision;
+        do {
+            decision = admission.ask(client.listenerName(), client.remote().host(), later -> {
+                ConnectionAdmission.Decision last =
+                        displacesStranger(client, later) ? ask(client, arrivedNanos) : later;
+                if (last != ConnectionAdmission.Decision.LATER) {
+                    client.metrics().throttled(nanoTime() - arrivedNanos, !last.isRejection());
+                    admitted(client, last);
+                }
+            });
+        } while (displacesStranger(client, decision));
+        return decision;
+    }
+
+    private boolean displacesStranger(ClientConnection client, ConnectionAdmission.Decision decision) {
+        ClientConnection stranger = switch (decision) {
+            case LISTENER_FULL -> strangers.nextOf(client.listenerName()::equals);
+            // Clients never interrupt the login of a broker.
+            case NODE_FULL -> strangers.nextOf(
+                    listener -> listener.equals(client.listenerName()) || !limits.listeners().isProtected(listener));
+            default -> null;
+        };
+        if (stranger == null || client.closed()) {
+            return false;
+        }
+        env.probes().hit("connection.stranger-displaced");
+        limited.add(nanoTime(), "Closing a connection that has not logged in or sent a request, to make room for a new"
+                + " one", ": it came from " + stranger.remote().host());
+        stranger.close(CloseReason.OVER_LIMIT);
+        return true;
+    }
+
     private void admitted(ClientConnection client, ConnectionAdmission.Decision decision) {
-        if (decision == ConnectionAdmission.Decision.REJECTED) {
+        if (decision.isRejection()) {
             rejected(client);
             client.close(CloseReason.OVER_LIMIT);
         } else if (client.closed()) {
@@ -352,6 +389,7 @@ public final class ConnectionManager {
     /** Each shard closes connections of its own. If it has none of another listener, the node stays above its limit. */
     private void admit(ClientConnection client, ConnectionAdmission.Decision decision) {
         client.admit();
+        strangers.add(client);
         if (decision == ConnectionAdmission.Decision.TAKEN_FOR_ANOTHER) {
             connections.stream().filter(other -> !other.listenerName().equals(client.listenerName()))
                     .min(Comparator.comparingLong(ClientConnection::lastActiveNanos)).ifPresent(this::replace);

@@ -70,8 +70,8 @@ public final class GroupMembershipHandlers {
         });
         String clientId = context.clientId() == null ? "" : context.clientId();
         ClientIdentity client = new ClientIdentity(clientId, "/" + context.connection().remote().host());
-        submit(request.groupId(), groups -> groups.join(new JoinCommand(request, context.version(), client)),
-                ifStillGranted(context, request.groupId(), reply));
+        submit(request.groupId(), groups -> groups.join(new JoinCommand(request, context.version(), client))
+                .by(context.client().user()), ifStillGranted(context, request.groupId(), reply));
     }
 
     void sync(RequestContext context, SyncGroupRequest request) {
@@ -86,7 +86,8 @@ public final class GroupMembershipHandlers {
             reply.reject(Rejection.of(ErrorCode.INCONSISTENT_GROUP_PROTOCOL));
             return;
         }
-        submit(request.groupId(), groups -> groups.sync(request), ifStillGranted(context, request.groupId(), reply));
+        submit(request.groupId(), groups -> groups.sync(request).by(context.client().user()),
+                ifStillGranted(context, request.groupId(), reply));
     }
 
     /** A deferred response has the subscriptions or the assignment of members, so it needs a grant when it is sent. */

@@ -1,5 +1,6 @@
 package dev.seedlog.server.group;
 
+import dev.seedlog.base.HeapShare;
 import dev.seedlog.base.Nanos;
 import dev.seedlog.base.config.BrokerConfigKeys;
 import dev.seedlog.base.config.Config;
@@ -12,8 +13,9 @@ import dev.seedlog.group.GroupConfig;
 import dev.seedlog.group.GroupCoordinatorMetrics;
 import dev.seedlog.group.GroupRecord;
 import dev.seedlog.group.GroupRecordCodec;
-import dev.seedlog.group.machine.GroupLimits;
 import dev.seedlog.group.machine.GroupMachine;
+import dev.seedlog.machine.EntrySizes;
+import dev.seedlog.machine.UserBudget;
 import dev.seedlog.metadata.MetadataDelta;
 import dev.seedlog.metric.MetricReport;
 import dev.seedlog.record.Compression;
@@ -31,14 +33,12 @@ public final class GroupService implements BrokerService {
 
     private static final String TOPIC = InternalTopics.CONSUMER_OFFSETS;
     private static final byte KEY_TYPE = 0;
-    /** By default, groups may take an eighth of the memory. */
-    private static final int MEMORY_DIVISOR = 8;
     private static final long MS_PER_MINUTE = 60_000;
 
     private final BrokerShard shard;
     private final Config config;
     private final GroupCoordinatorMetrics coordinatorMetrics;
-    private final GroupLimits limits;
+    private final UserBudget budget;
     private final CoordinatorRuntime<GroupRecord, GroupMachine> coordinators;
     private final GroupMetrics groupMetrics;
 
@@ -49,13 +49,13 @@ public final class GroupService implements BrokerService {
         config = shard.node().config();
         coordinatorMetrics = new GroupCoordinatorMetrics(env.clock()::nanoTime);
         // The partitions of the topic divide seedlog.group.state.max.bytes.
-        limits = GroupLimits.of(shard.stateBudget(TOPIC, "group-bytes", BrokerConfigKeys.SEEDLOG_GROUP_STATE_MAX_BYTES,
-                MEMORY_DIVISOR));
+        budget = shard.stateBudget(TOPIC, "group-bytes", BrokerConfigKeys.SEEDLOG_GROUP_STATE_MAX_BYTES,
+                HeapShare.GROUPS);
         GroupConfig groupConfig = groupConfig(config);
         RandomSource random = env.random().fork("groups");
-        coordinators = shard.startCoordinators(TOPIC,
-                () -> new GroupMachine(groupConfig, random, coordinatorMetrics, limits), new GroupRecordCodec(),
-                logSettings(config));
+        coordinators = shard.startCoordinators(TOPIC, budget,
+                () -> new GroupMachine(groupConfig, random, coordinatorMetrics, new EntrySizes(budget)),
+                new GroupRecordCodec(), logSettings(config));
         groupMetrics = new GroupMetrics(coordinators,
                 new EndOffsets(shard.replicas(), shard.metadata(), shard.brokers(), env.timers()),
                 config.getBoolean(BrokerConfigKeys.SEEDLOG_METRICS_PARTITIONS));
@@ -94,8 +94,7 @@ public final class GroupService implements BrokerService {
         groupMetrics.report(report);
         coordinators.report(report, "group-coordinator-metrics");
         coordinatorMetrics.report(report);
-        limits.all().report(report, coordinators.maxSizeBytes(GroupMachine::sizeBytes));
-        limits.large().report(report, coordinators.maxSizeBytes(GroupMachine::largeGroupsBytes));
+        budget.report(report);
     }
 
     private static GroupConfig groupConfig(Config config) {

@@ -41,7 +41,7 @@ public final class OffsetCommitHandler {
     void handle(RequestContext context, OffsetCommitRequest request) {
         commit(context, metadata, request, context.version() >= FIRST_VERSION_BY_ID, context::respond,
                 (existing, reply) -> coordinators.submit(request.groupId(),
-                        groups -> groups.commit(existing, context.version()), reply));
+                        groups -> groups.commit(existing, context.version()).by(context.client().user()), reply));
     }
 
     /**

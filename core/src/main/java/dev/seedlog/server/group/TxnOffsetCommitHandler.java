@@ -73,7 +73,7 @@ final class TxnOffsetCommitHandler {
         TransactionVerification verification = leader.verificationOf(request.producerId(),
                 request.producerEpoch(), protocol == TransactionProtocol.IMPLICIT);
         if (verification == null) {
-            commit(request, existing, reply);
+            commit(context, request, existing, reply);
             return;
         }
         verification.await(context.guardCallback(error -> {
@@ -86,7 +86,7 @@ final class TxnOffsetCommitHandler {
                 // Another coordinator may have ended the transaction since.
                 reply.reject(Rejection.of(ErrorCode.NOT_COORDINATOR));
             } else if (error == ErrorCode.NONE) {
-                commit(request, existing, reply);
+                commit(context, request, existing, reply);
             } else {
                 // Old clients do not understand errors of the transaction coordinator. This one makes them look for the
                 // group coordinator again, because this broker may be isolated.
@@ -100,11 +100,11 @@ final class TxnOffsetCommitHandler {
         }
     }
 
-    private void commit(TxnOffsetCommitRequest request, OffsetCommitRequest existing,
+    private void commit(RequestContext context, TxnOffsetCommitRequest request, OffsetCommitRequest existing,
             Reply<OffsetCommitResponse> reply) {
         ProducerIdAndEpoch producer = new ProducerIdAndEpoch(request.producerId(), request.producerEpoch());
         coordinators.submitInTransaction(request.groupId(), producer,
-                groups -> groups.commitInTransaction(existing, producer), reply);
+                groups -> groups.commitInTransaction(existing, producer).by(context.client().user()), reply);
     }
 
     private static OffsetCommitRequest asOffsetCommit(TxnOffsetCommitRequest request) {

@@ -6,6 +6,14 @@ import dev.seedlog.request.RequestContext;
 public interface LimitedClient {
 
     /**
+     * Admits a request, and charges the bytes of a produce request. A connection that is new to a quota first waits for
+     * the debt that other connections have left. Otherwise a client could avoid each throttle time by reconnecting.
+     *
+     * @return false if the request must not be served, because that wait is not over
+     */
+    boolean admit(RequestContext context, QuotaClass quota);
+
+    /**
      * Charges a completed request.
      *
      * @param workNanos the time that all shards worked on it

@@ -37,6 +37,8 @@ public final class ShardQuotas implements ClientQuotas {
     /** The heap that the usage of a quota takes, with the longest client id. */
     private static final int USAGE_BYTES = 1_024;
 
+    private static final long NOT_ASKED = Long.MAX_VALUE;
+
     private final long maxUsages;
     private final Clock clock;
     private final MetadataView metadata;
@@ -80,7 +82,7 @@ public final class ShardQuotas implements ClientQuotas {
         String clientId = context.clientId() == null ? "" : context.clientId();
         Lookup found = (Lookup) context.connection().quotas();
         if (found == null || !found.isCurrent(context.client(), clientId)) {
-            found = new Lookup(context.client(), clientId);
+            found = new Lookup(context.client(), clientId, found);
             context.connection().quotas(found);
         }
         return found.isLimited() ? found : null;
@@ -161,8 +163,15 @@ public final class ShardQuotas implements ClientQuotas {
         private final @Nullable Limit produced;
         private final @Nullable Limit fetched;
         private final @Nullable Limit requests;
+        /** The times from which the connection may produce and fetch. */
+        private long producesFromNanos = NOT_ASKED;
+        private long fetchesFromNanos = NOT_ASKED;
 
-        private Lookup(ClientInfo client, String clientId) {
+        private Lookup(ClientInfo client, String clientId, @Nullable Lookup earlier) {
+            if (earlier != null && earlier.client.equals(client) && earlier.clientId.equals(clientId)) {
+                producesFromNanos = earlier.producesFromNanos;
+                fetchesFromNanos = earlier.fetchesFromNanos;
+            }
             this.client = client;
             this.clientId = clientId;
             this.produced = find(QuotaKey.PRODUCER_BYTE_RATE);
@@ -184,11 +193,29 @@ public final class ShardQuotas implements ClientQuotas {
         }
 
         @Override
+        public boolean admit(RequestContext context, QuotaClass quota) {
+            long now = clock.nanoTime();
+            if (quota == QuotaClass.FETCH && fetched != null) {
+                fetchesFromNanos = fetched.servesFromNanos(now, fetchesFromNanos, 0);
+                return now >= fetchesFromNanos;
+            }
+            if (quota == QuotaClass.PRODUCE && produced != null) {
+                // A producer sees an error, so the usual debt of producers that share a quota is tolerated.
+                producesFromNanos = produced.servesFromNanos(now, producesFromNanos, windows.savingNanos());
+                if (now < producesFromNanos) {
+                    return false;
+                }
+                produced.charge(context.requestBytes());
+            }
+            return true;
+        }
+
+        @Override
         public int charge(RequestContext context, QuotaClass quota, long workNanos) {
             int timeMs = requests == null ? 0 : (int) Math.min(requests.charge(workNanos * PERCENT_PER_NANO),
                     Nanos.toMillis(windows.lengthNanos()));
             if (quota == QuotaClass.PRODUCE && produced != null) {
-                timeMs = Math.max(timeMs, produced.charge(context.requestBytes()));
+                timeMs = Math.max(timeMs, produced.charge(0));
             } else if (quota == QuotaClass.FETCH && fetched != null) {
                 timeMs = Math.max(timeMs,
                         fetched.charge(requireNonNull(context.response()).sizeBytes(context.version())));
@@ -211,6 +238,16 @@ public final class ShardQuotas implements ClientQuotas {
         private Limit(QuotaUsage usage, double perSecond) {
             this.usage = usage;
             this.perSecond = perSecond;
+        }
+
+        /** The time from which a connection is served: now, unless its first request has found a larger debt. */
+        private long servesFromNanos(long nowNanos, long knownNanos, long toleratedNanos) {
+            if (nowNanos >= knownNanos) {
+                return knownNanos;
+            }
+            usage.bucket().limit(nowNanos, perSecond);
+            long owedNanos = usage.bucket().nanosOwed(nowNanos);
+            return Math.min(knownNanos, owedNanos > toleratedNanos ? nowNanos + owedNanos : nowNanos);
         }
 
         /** Returns the throttle time in milliseconds. */

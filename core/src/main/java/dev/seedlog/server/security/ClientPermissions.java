@@ -1,8 +1,7 @@
 package dev.seedlog.server.security;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.seedlog.metadata.AclBinding;
+import dev.seedlog.metadata.AclIndex;
 import dev.seedlog.metadata.AclOperation;
 import dev.seedlog.metadata.AclResource;
 import dev.seedlog.metadata.AclsImage;
@@ -11,10 +10,9 @@ import dev.seedlog.request.grant.Authorizer;
 import dev.seedlog.wire.metadata.AccessControlEntryRecord;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
-import java.util.Set;
-import java.util.TreeSet;
+import java.util.function.Consumer;
 
 /** The operations that a client may perform, by an unchanging list of ACLs. Decisions are kept. */
 final class ClientPermissions {
@@ -26,19 +24,20 @@ final class ClientPermissions {
             | AclOperation.DELETE.bit() | AclOperation.ALTER.bit();
 
     private final AclsImage acls;
-    private final String principal;
-    private final String host;
+    /** The ACLs about this client: by its principal or the wildcard, and by its host or the wildcard. */
+    private final List<AclIndex> own;
     private final boolean superUser;
     private final boolean allowsWithoutAcl;
     private final DecisionMemory memory;
     private final Map<ResourceType, Map<String, Integer>> known = new EnumMap<>(ResourceType.class);
+    private final Map<ResourceType, Integer> knownOnAny = new EnumMap<>(ResourceType.class);
 
     ClientPermissions(AclsImage acls, String principal, String host, boolean superUser, boolean allowsWithoutAcl,
             DecisionMemory memory) {
         this.memory = memory;
         this.acls = acls;
-        this.principal = principal;
-        this.host = host;
+        this.own = List.of(acls.of(principal, host), acls.of(principal, AclBinding.ALL_HOSTS),
+                acls.of(ANY_PRINCIPAL, host), acls.of(ANY_PRINCIPAL, AclBinding.ALL_HOSTS));
         this.superUser = superUser;
         this.allowsWithoutAcl = allowsWithoutAcl;
     }
@@ -64,33 +63,36 @@ final class ClientPermissions {
 
     private int decide(ResourceType type, String name) {
         Matches matches = new Matches();
-        acls.forEachOf(type.code(), name, matches::add);
+        acls.all().forEachOf(type.code(), name, ofAnyClient -> matches.hasAcl = true);
         if (!matches.hasAcl) {
             // allow.everyone.if.no.acl.found decides for a resource without ACLs.
             return allowsWithoutAcl ? Authorizer.ALL_OPERATIONS : 0;
         }
-        return matches.allowed & ~matches.denied;
+        forEachOwn(type, name, matches::add);
+        return (matches.allowed | implied(matches.allowed)) & ~matches.denied;
+    }
+
+    private void forEachOwn(ResourceType type, String name, Consumer<AccessControlEntryRecord> visitor) {
+        own.forEach(index -> index.forEachOf(type.code(), name, ofResource -> ofResource.forEach(visitor)));
     }
 
     /** The sums of the ACLs that apply to a resource. */
-    private final class Matches {
+    private static final class Matches {
         private boolean hasAcl;
         private int allowed;
         private int denied;
 
         private void add(AccessControlEntryRecord acl) {
-            hasAcl = true;
-            if (!isAboutClient(acl)) {
-                return;
-            }
-            int operations =
-                    acl.operation() == AclBinding.ALL_OPERATIONS ? Authorizer.ALL_OPERATIONS : 1 << acl.operation();
             if (acl.permissionType() == AclBinding.DENY) {
-                denied |= operations;
+                denied |= operationsOf(acl);
             } else {
-                allowed |= operations | implied(operations);
+                allowed |= operationsOf(acl);
             }
         }
+    }
+
+    private static int operationsOf(AccessControlEntryRecord acl) {
+        return acl.operation() == AclBinding.ALL_OPERATIONS ? Authorizer.ALL_OPERATIONS : 1 << acl.operation();
     }
 
     private static int implied(int operations) {
@@ -99,46 +101,43 @@ final class ClientPermissions {
                 : describe | AclOperation.DESCRIBE_CONFIGS.bit();
     }
 
-    private boolean isAboutClient(AccessControlEntryRecord acl) {
-        return (acl.principal().equals(principal) || acl.principal().equals(ANY_PRINCIPAL))
-                && (acl.host().equals(host) || acl.host().equals(AclBinding.ALL_HOSTS));
-    }
-
     /** Whether the operation is allowed on at least one name: some ALLOW is not covered by a DENY. */
     boolean onAny(AclOperation operation, ResourceType type) {
-        if ((on(type, SAMPLE_NAME) & operation.bit()) != 0) {
-            return true;
-        }
-        NavigableMap<AclResource, ?> ofType = ofType(type);
-        Set<String> deniedNames = new TreeSet<>();
-        Set<String> deniedPrefixes = new TreeSet<>();
-        for (AclResource resource : ofType.keySet()) {
-            if (has(resource, operation, true)) {
-                (resource.pattern() == AclResource.LITERAL ? deniedNames : deniedPrefixes).add(resource.name());
-            }
-        }
-        if (deniedNames.contains(AclResource.WILDCARD)) {
-            return false;
-        }
-        for (AclResource resource : ofType.keySet()) {
-            boolean literal = resource.pattern() == AclResource.LITERAL;
-            if (has(resource, operation, false) && (literal && resource.name().equals(AclResource.WILDCARD)
-                    || !(literal && deniedNames.contains(resource.name()))
-                            && deniedPrefixes.stream().noneMatch(resource.name()::startsWith))) {
-                return true;
-            }
-        }
-        return false;
+        return (on(type, SAMPLE_NAME) & operation.bit()) != 0
+                || (knownOnAny.computeIfAbsent(type, this::decideOnAny) & operation.bit()) != 0;
     }
 
-    private NavigableMap<AclResource, ?> ofType(ResourceType type) {
-        return acls.byResource().subMap(new AclResource(type.code(), (byte) 0, ""), true,
-                new AclResource((byte) (type.code() + 1), (byte) 0, ""), false);
+    private int decideOnAny(ResourceType type) {
+        int operations = 0;
+        for (AclIndex index : own) {
+            for (Map<?, AccessControlEntryRecord> ofResource : index.ofType(type.code())) {
+                for (AccessControlEntryRecord acl : ofResource.values()) {
+                    if (acl.permissionType() != AclBinding.DENY && (operationsOf(acl) & ~operations) != 0) {
+                        operations |= operationsOf(acl) & ~deniedOnAll(type, acl);
+                    }
+                }
+            }
+        }
+        return operations;
     }
 
-    private boolean has(AclResource resource, AclOperation operation, boolean deny) {
-        return requireNonNull(acls.byResource().get(resource)).values().stream()
-                .anyMatch(acl -> acl.permissionType() == AclBinding.DENY == deny && isAboutClient(acl)
-                        && (acl.operation() == AclBinding.ALL_OPERATIONS || acl.operation() == operation.code()));
+    /** The operations that a single DENY forbids on all names that an ALLOW covers. */
+    private int deniedOnAll(ResourceType type, AccessControlEntryRecord allow) {
+        Matches covering = new Matches();
+        forEachOwn(type, allow.resourceName(), other -> {
+            boolean isAsWide = isPrefixed(other) || !isPrefixed(allow);
+            if (isWildcard(other) || isAsWide && !isWildcard(allow)) {
+                covering.add(other);
+            }
+        });
+        return covering.denied;
+    }
+
+    private static boolean isPrefixed(AccessControlEntryRecord acl) {
+        return acl.patternType() == AclResource.PREFIXED;
+    }
+
+    private static boolean isWildcard(AccessControlEntryRecord acl) {
+        return !isPrefixed(acl) && acl.resourceName().equals(AclResource.WILDCARD);
     }
 }

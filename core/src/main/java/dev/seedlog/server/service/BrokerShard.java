@@ -1,5 +1,6 @@
 package dev.seedlog.server.service;
 
+import dev.seedlog.base.HeapShare;
 import dev.seedlog.base.config.ConfigKey;
 import dev.seedlog.base.config.NodeConfig;
 import dev.seedlog.coordinator.CoordinatorLogSettings;
@@ -9,7 +10,7 @@ import dev.seedlog.env.ShardEnv;
 import dev.seedlog.forwarding.BrokerRequests;
 import dev.seedlog.machine.CoordinatorMachine;
 import dev.seedlog.machine.RecordCodec;
-import dev.seedlog.machine.StateBudget;
+import dev.seedlog.machine.UserBudget;
 import dev.seedlog.metadata.MetadataView;
 import dev.seedlog.record.Codecs;
 import dev.seedlog.replica.PartitionLookup;
@@ -76,18 +77,19 @@ public interface BrokerShard {
     /**
      * Runs a machine on each partition of an internal topic that this shard leads.
      *
+     * @param budget the limit from {@link #stateBudget} in which the machines count their state
      * @param machines creates an empty machine
      */
     <T, M extends CoordinatorMachine<T>> CoordinatorRuntime<T, M> startCoordinators(
-            String topic, Supplier<M> machines, RecordCodec<T> codec, CoordinatorLogSettings logs);
+            String topic, UserBudget budget, Supplier<M> machines, RecordCodec<T> codec, CoordinatorLogSettings logs);
 
     /**
-     * Creates the limit for the state of each partition of an internal topic. The partitions get equal shares, because
-     * failovers can make one broker lead all.
+     * Creates the limit for the state in an internal topic. Its partitions bring equal shares, because failovers can
+     * make one broker lead all.
      *
      * @param name the name of the limit in metrics
      * @param maxBytes the key of the limit for all partitions together
-     * @param memoryDivisor if the key is not set, the limit is the memory of the process divided by this number
+     * @param byDefault the limit if the key is not set
      */
-    StateBudget stateBudget(String topic, String name, ConfigKey maxBytes, int memoryDivisor);
+    UserBudget stateBudget(String topic, String name, ConfigKey maxBytes, HeapShare byDefault);
 }

@@ -57,7 +57,8 @@ public final class AddOffsetsToTxnHandler {
         } else {
             List<TopicPartition> added = List.of(new TopicPartition(InternalTopics.CONSUMER_OFFSETS, partition));
             coordinators.submit(request.transactionalId(), machine -> machine.add(request.transactionalId(),
-                    new ProducerIdAndEpoch(request.producerId(), request.producerEpoch()), added), reply);
+                    new ProducerIdAndEpoch(request.producerId(), request.producerEpoch()), added)
+                    .by(context.client().user()), reply);
         }
     }
 }

@@ -82,8 +82,10 @@ public final class AddPartitionsToTxnHandler {
             verify(context, transaction, partitions, reply);
         } else {
             ProducerIdAndEpoch producer = new ProducerIdAndEpoch(transaction.producerId(), transaction.producerEpoch());
+            // A broker adds partitions for a producer, and does not name its user.
+            String user = context.version() >= FIRST_VERSION_OF_MANY ? null : context.client().user();
             coordinators.submit(transaction.transactionalId(),
-                    machine -> machine.add(transaction.transactionalId(), producer, partitions),
+                    machine -> machine.add(transaction.transactionalId(), producer, partitions).by(user),
                     context.guard(responding(reply, error -> result(transaction, partition -> error))));
         }
     }

@@ -50,7 +50,7 @@ public final class EndTxnHandler {
         } else {
             ProducerIdAndEpoch producer = new ProducerIdAndEpoch(request.producerId(), request.producerEpoch());
             coordinators.submit(request.transactionalId(), machine -> machine.end(request.transactionalId(), producer,
-                    request.committed(), raisesEpoch), reply);
+                    request.committed(), raisesEpoch).by(context.client().user()), reply);
         }
     }
 }

@@ -61,7 +61,8 @@ public final class InitProducerIdHandler {
                 rejection -> rejected(TransactionErrors.known(rejection.error(), knowsFenced)));
         String id = requireNonNull(request.transactionalId());
         int timeoutMs = request.transactionTimeoutMs();
-        coordinators.submit(id, machine -> machine.init(id, timeoutMs, present), context.guard(new Reply<>() {
+        String user = context.client().user();
+        coordinators.submit(id, machine -> machine.init(id, timeoutMs, present).by(user), context.guard(new Reply<>() {
             @Override
             public void respond(InitProducerIdResponse response) {
                 reply.respond(response);
@@ -72,7 +73,7 @@ public final class InitProducerIdHandler {
                 if (rejection.error() == ErrorCode.COORDINATOR_LOAD_IN_PROGRESS) {
                     // A new transactional id needs a producer id, and there may be none at the moment.
                     ids.await(context.guardTask(() -> coordinators.submit(id,
-                            machine -> machine.initIfUnknown(id, timeoutMs, present), reply)),
+                            machine -> machine.initIfUnknown(id, timeoutMs, present).by(user), reply)),
                             () -> reply.reject(rejection));
                 } else {
                     reply.reject(rejection);

@@ -1,5 +1,6 @@
 package dev.seedlog.server.txn;
 
+import dev.seedlog.base.HeapShare;
 import dev.seedlog.base.Nanos;
 import dev.seedlog.base.config.BrokerConfigKeys;
 import dev.seedlog.base.config.Config;
@@ -8,8 +9,9 @@ import dev.seedlog.coordinator.CoordinatorRuntime;
 import dev.seedlog.coordinator.InternalTopics;
 import dev.seedlog.group.GroupRecord;
 import dev.seedlog.group.machine.GroupMachine;
+import dev.seedlog.machine.EntrySizes;
 import dev.seedlog.machine.Reply;
-import dev.seedlog.machine.StateBudget;
+import dev.seedlog.machine.UserBudget;
 import dev.seedlog.metadata.BrokerImage;
 import dev.seedlog.metadata.MetadataDelta;
 import dev.seedlog.metric.MetricReport;
@@ -39,8 +41,6 @@ public final class TransactionService implements BrokerService {
 
     private static final String TOPIC = InternalTopics.TRANSACTION_STATE;
     private static final byte KEY_TYPE = 1;
-    /** By default, transactions may take a sixteenth of the memory. */
-    private static final int MEMORY_DIVISOR = 16;
     private static final long NO_EPOCH = -1;
     /** The default timeout of clients, after which they ignore the response. */
     private static final long COMMIT_TIMEOUT_MS = 30_000;
@@ -48,7 +48,7 @@ public final class TransactionService implements BrokerService {
     private final BrokerShard shard;
     private final Config config;
     private final CoordinatorRuntime<GroupRecord, GroupMachine> groups;
-    private final StateBudget budget;
+    private final UserBudget budget;
     private final ProducerIdBlocks producerIds;
     private final MarkerDelivery markers;
     private final CoordinatorRuntime<TransactionRecord, TransactionMachine> coordinators;
@@ -66,12 +66,13 @@ public final class TransactionService implements BrokerService {
         config = shard.node().config();
         // The partitions of the topic divide seedlog.transaction.state.max.bytes.
         budget = shard.stateBudget(TOPIC, "transaction-bytes", BrokerConfigKeys.SEEDLOG_TRANSACTION_STATE_MAX_BYTES,
-                MEMORY_DIVISOR);
+                HeapShare.TRANSACTIONS);
         producerIds = new ProducerIdBlocks(reply -> controller.accept(producerIdsRequest(), reply));
         markers = new MarkerDelivery(shard.env(), shard.brokers(), shard.metadata(), this::complete);
         TransactionConfig transactionConfig = transactionConfig(config);
-        coordinators = shard.startCoordinators(TOPIC, () -> new TransactionMachine(transactionConfig, producerIds,
-                markers.newSender(), shard.env().probes(), budget), new TransactionRecordCodec(), logSettings(config));
+        coordinators = shard.startCoordinators(TOPIC, budget, () -> new TransactionMachine(transactionConfig,
+                producerIds, markers.newSender(), shard.env().probes(), new EntrySizes(budget)),
+                new TransactionRecordCodec(), logSettings(config));
     }
 
     @Override
@@ -106,7 +107,7 @@ public final class TransactionService implements BrokerService {
     public void report(MetricReport report) {
         coordinators.report(report, "transaction-coordinator-metrics");
         markers.report(report);
-        budget.report(report, coordinators.maxSizeBytes(TransactionMachine::sizeBytes));
+        budget.report(report);
     }
 
     private void complete(Transaction transaction, Reply<Void> reply) {

@@ -22,6 +22,7 @@ import dev.seedlog.log.file.CleanerCheckpoints;
 import dev.seedlog.log.file.LogDirectoryOffline;
 import dev.seedlog.log.recovery.LogRecovery;
 import dev.seedlog.log.recovery.RecoveryHints;
+import dev.seedlog.log.segment.DirectoryLimits;
 import dev.seedlog.machine.FakeClock;
 import java.util.ArrayList;
 import java.util.List;
@@ -48,7 +49,8 @@ class DirectoryShareTest {
         Clock clock = new FakeClock();
         ShardEnv env = new ShardEnv(clock, world.timers, new SeededRandom(2), null, disk, null, Faults.NONE,
                 Probes.NONE);
-        share = new DirectoryShare(env, LogWorld.PATH, world.directory.directoryId(), logs, 100,
+        share = new DirectoryShare(env, LogWorld.PATH, world.directory.directoryId(), logs,
+                DirectoryLimits.ofOpenFiles(100),
                 new AtOnce(), (which, reason) -> offline.add(reason));
     }
 

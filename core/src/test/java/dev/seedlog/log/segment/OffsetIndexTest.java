@@ -16,7 +16,7 @@ class OffsetIndexTest {
     private static final int BATCH_BYTES = 100;
 
     private final LogContext context =
-            new LogContext(LogWorld.on(new MemoryDisk()).start().env, null, null, 2);
+            new LogContext(LogWorld.on(new MemoryDisk()).start().env, null, null, DirectoryLimits.ofOpenFiles(2));
     private OffsetIndex index = create();
 
     private OffsetIndex create() {

@@ -50,7 +50,7 @@ class SegmentBudgetTest {
 
     @Test
     void atTheLimitOnlyLargeSegmentsAndShortLogsRoll() {
-        SegmentBudget budget = new SegmentBudget(256L << 20, world.env.clock());
+        SegmentBudget budget = new SegmentBudget(16L << 20, world.env.clock());
         budget.addSegments(8_191);
         assertTrue(budget.admitsRoll(100, 8_000));
         budget.addSegments(1);

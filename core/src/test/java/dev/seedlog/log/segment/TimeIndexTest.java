@@ -15,7 +15,7 @@ class TimeIndexTest {
     private static final int ENTRIES = 200;
 
     private final LogContext context =
-            new LogContext(LogWorld.on(new MemoryDisk()).start().env, null, null, 2);
+            new LogContext(LogWorld.on(new MemoryDisk()).start().env, null, null, DirectoryLimits.ofOpenFiles(2));
     private TimeIndex index = create();
 
     private TimeIndex create() {

@@ -38,7 +38,7 @@ class ConnectionRatesTest {
 
     private void count(ConnectionAdmission.Decision decision) {
         taken += decision == ConnectionAdmission.Decision.TAKEN ? 1 : 0;
-        rejected += decision == ConnectionAdmission.Decision.REJECTED ? 1 : 0;
+        rejected += decision.isRejection() ? 1 : 0;
     }
 
     /** Otherwise the connections of clients that have given up would delay all others for hours. */

@@ -44,12 +44,24 @@ class ConnectionManagerTest {
 
     @Test
     void limitsAllConnections() {
-        fixture.connect("10.0.0.1");
-        fixture.connect("10.0.0.2");
+        fixture.connect("10.0.0.1").send(ConnectionFixture.ask(1));
+        fixture.connect("10.0.0.2").send(ConnectionFixture.ask(1));
         ConnectionFixture.Client third = fixture.connect("10.0.0.3");
+        third.send(ConnectionFixture.ask(1));
         assertNull(fixture.tryConnect("10.0.0.4").handler);
         third.send(ByteBuffer.allocate(4).putInt(-1).array());
         assertNotNull(fixture.tryConnect("10.0.0.4").handler, "an invalid connection is closed and no longer counts");
+        assertEquals(3, fixture.host.connectionCount());
+    }
+
+    @Test
+    void aStrangerOfTheAddressWithTheMostGivesWay() {
+        ConnectionFixture.Client slow = fixture.connect("10.0.0.2");
+        ConnectionFixture.Client idle = fixture.connect("10.0.0.1");
+        fixture.connect("10.0.0.1");
+        fixture.connect("10.0.0.3");
+        assertEquals(CloseReason.OVER_LIMIT, idle.connection.closedWhy);
+        assertNull(slow.connection.closedWhy);
         assertEquals(3, fixture.host.connectionCount());
     }
 
@@ -68,7 +80,8 @@ class ConnectionManagerTest {
         ConnectionFixture.Client broker = full.connect("10.0.0.4");
         assertEquals(CloseReason.OVER_LIMIT, silent.connection.closedWhy);
         assertNull(busy.connection.closedWhy);
-        full.connect("10.0.0.5");
+        broker.send(ConnectionFixture.ask(1));
+        full.connect("10.0.0.5").send(ConnectionFixture.ask(1));
         assertEquals(CloseReason.OVER_LIMIT, busy.connection.closedWhy);
         assertNull(broker.connection.closedWhy);
         assertNull(full.tryConnect("10.0.0.6").handler, "the limit of the listener itself");

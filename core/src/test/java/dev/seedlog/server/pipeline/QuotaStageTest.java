@@ -25,6 +25,11 @@ class QuotaStageTest {
     private final List<String> charged = new ArrayList<>();
     private final LimitedClient limited = new LimitedClient() {
         @Override
+        public boolean admit(RequestContext context, QuotaClass quota) {
+            return true;
+        }
+
+        @Override
         public int charge(RequestContext context, QuotaClass quota, long workNanos) {
             charged.add(context.clientId() + " " + quota + " " + workNanos / 1_000_000);
             return THROTTLE_MS;

@@ -72,7 +72,11 @@ class ShardQuotasTest {
     }
 
     private static int produce(ShardQuotas shard, ForwardedRequest from, int bytes) {
-        RequestContext context = request(from, "app", bytes);
+        return produce(shard, request(from, "app", bytes));
+    }
+
+    private static int produce(ShardQuotas shard, RequestContext context) {
+        shard.find(context).admit(context, QuotaClass.PRODUCE);
         return shard.find(context).charge(context, QuotaClass.PRODUCE, 0);
     }
 
@@ -103,14 +107,13 @@ class ShardQuotasTest {
         set(QuotaEntity.of(QuotaEntity.CLIENT_ID, null), QuotaKey.PRODUCER_BYTE_RATE, 100);
         int throttleMs = 0;
         for (int i = 0; i < 100; i++) {
-            RequestContext context = request(connection("alice"), i + "x".repeat(30_000), 100);
-            throttleMs = quotas.find(context).charge(context, QuotaClass.PRODUCE, 0);
+            throttleMs = produce(quotas, request(connection("alice"), i + "x".repeat(30_000), 100));
         }
         clock.advanceMillis(50);
         timers.expire();
         assertEquals(11, reports.get(0).items().size());
         assertEquals(256, reports.get(0).items().get(0).id().clientId().length());
-        assertEquals(80_000, throttleMs);
+        assertEquals(11_000, throttleMs, "further connections wait for this debt");
     }
 
     @Test

@@ -22,6 +22,7 @@ import dev.seedlog.sim.draw.SimTopology;
 import dev.seedlog.sim.report.Totals;
 import dev.seedlog.sim.workload.acl.GuestUser;
 import dev.seedlog.sim.workload.hostile.HostileUser;
+import dev.seedlog.sim.workload.hostile.IdleConnections;
 import dev.seedlog.simworld.DiskLosses;
 import dev.seedlog.simworld.SimNode;
 import java.util.ArrayList;
@@ -132,6 +133,7 @@ public final class ServerNode {
                     "PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT");
             settings.put(PROTOCOLS, others + ",GUESTS:SASL_PLAINTEXT");
             settings.putIfAbsent("inter.broker.listener.name", "PLAINTEXT");
+            settings.put("listener.name.guests.max.connections", String.valueOf(IdleConnections.MAX_CONNECTIONS));
             settings.put("listener.name.guests.sasl.enabled.mechanisms", "PLAIN,SCRAM-SHA-256");
             settings.put("listener.name.guests.plain.sasl.jaas.config",
                     "org.apache.kafka.common.security.plain.PlainLoginModule required user_" + GuestUser.NAME + "="

@@ -155,7 +155,7 @@ enum CheckBug {
             Bug.in("request.grant.Grants", "renew/1", PlantedGrantBugs.NeverRenewed.class)),
     /** No budget of stored state rejects a request. */
     STATE_UNLIMITED("over-budget", VerdictOfSeed.NONE,
-            Bug.in("machine.StateBudget", "admit/3", PlantedBugs.Nothing.class)),
+            Bug.in("machine.StateBudget", "admit/2", PlantedBugs.Nothing.class)),
     /** No connection is closed when memory is short, so each has a limit and the node has none. */
     NEVER_EVICTED("memory-exceeded", VerdictOfSeed.NONE,
             Bug.in("request.memory.MemoryBudget", "evict/1", PlantedBugs.Nothing.class)),

@@ -135,13 +135,13 @@ class ForwardedAclsTest {
     }
 
     @Test
-    void onlyNodesCreateInternalTopicsOnAControllerListener() {
-        restrict(allow(CLUSTER, "kafka-cluster", "client", CREATE));
+    void internalTopicsNeedCreateOnTheClusterAlsoOnAControllerListener() {
+        restrict(allow(TOPIC, OFFSETS, "client", CREATE));
         CreateTopicsRequest request = CreateTopicsRequest.builder().timeoutMs(5_000).topics(List.of(
                 CreateTopicsRequest.CreatableTopic.builder().name(OFFSETS).numPartitions(1).replicationFactor((short) 1)
                         .build()))
                 .build();
-        assertEquals(ErrorCode.INVALID_TOPIC_EXCEPTION.code(), cluster.call(cluster.node(1).controllerAddress(),
+        assertEquals(ErrorCode.TOPIC_AUTHORIZATION_FAILED.code(), cluster.call(cluster.node(1).controllerAddress(),
                 Api.CREATE_TOPICS, 7, request, CreateTopicsResponse::read).topics().get(0).errorCode());
     }
 

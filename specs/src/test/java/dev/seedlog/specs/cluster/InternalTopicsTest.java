@@ -15,6 +15,7 @@ import dev.seedlog.client.ClientSettings;
 import dev.seedlog.client.SimpleCall;
 import dev.seedlog.client.TopicCalls;
 import dev.seedlog.log.Batches;
+import dev.seedlog.metadata.ConfigResource;
 import dev.seedlog.record.BatchBuilder;
 import dev.seedlog.record.CodecInstances;
 import dev.seedlog.record.Codecs;
@@ -61,12 +62,26 @@ class InternalTopicsTest {
     }
 
     @Test
-    void clientsCannotChooseTheirPartitions() {
+    void anAdministratorCreatesThemAheadOfTimeAndTheyAreCompacted() {
         try (SimulatedCluster cluster = cluster().start()) {
-            for (String topic : List.of(OFFSETS, "__transaction_state", "__share_group_state")) {
-                assertEquals(INVALID_TOPIC_EXCEPTION, create(cluster, topic));
-                assertNull(cluster.metadata().topics().topic(topic));
+            for (String topic : List.of(OFFSETS, "__transaction_state")) {
+                assertEquals(ErrorCode.INVALID_CONFIG, cluster.call(
+                        TopicCalls.create(topic, 1, (short) 1, Map.of("cleanup.policy", "delete"))).error());
+                assertEquals(ErrorCode.INVALID_PARTITIONS,
+                        cluster.call(TopicCalls.create(topic, 1_001, (short) 1, Map.of())).error());
+                assertEquals(NONE, create(cluster, topic));
+                assertEquals("compact", cluster.metadata().configs()
+                        .of(new ConfigResource(ConfigResource.TOPIC, topic)).get("cleanup.policy"));
             }
+            cluster.coordinatorOf("g");
+            assertEquals(1, cluster.metadata().topics().topic(OFFSETS).partitionCount());
+            assertEquals(INVALID_TOPIC_EXCEPTION, create(cluster, "__share_group_state"));
+        }
+    }
+
+    @Test
+    void clientsCannotAddPartitions() {
+        try (SimulatedCluster cluster = cluster().start()) {
             cluster.coordinatorOf("g");
             assertEquals(ErrorCode.TOPIC_ALREADY_EXISTS, create(cluster, OFFSETS));
             assertEquals(INVALID_TOPIC_EXCEPTION, cluster.call(TopicCalls.addPartitions(OFFSETS, 3)).error());

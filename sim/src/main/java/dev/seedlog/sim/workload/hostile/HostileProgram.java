@@ -38,6 +38,8 @@ public final class HostileProgram implements NodeProgram {
         actions.add(new ForeignSession());
         actions.add(new RevokedFetch());
         actions.add(new StateFlood());
+        actions.add(new CoordinatorFlood());
+        actions.add(new IdleConnections());
         actions.add(new ForgedRecords());
         actions.add(new CompressionBombs());
         actions.add(new StalledFrames());

@@ -16,12 +16,13 @@ import java.util.function.Consumer;
 
 /**
  * Tries to make the cluster keep more than its budgets: delegation tokens, a group member, or the partitions of a
- * topic. It never fills a budget that other clients need.
+ * topic. {@link CoordinatorFlood} fills the budgets that other clients need.
  */
 public final class StateFlood implements HostileAction {
     private static final int OWNER_TOKEN_BYTES = 64 * 1024;
     private static final int OWNER_SHARES = 64;
-    private static final int GROUP_BYTES_PER_PARTITION = 100_000;
+    private static final int GROUP_BYTES = 400_000;
+    private static final int TRANSACTION_BYTES = 200_000;
     private static final int MAX_REPLICAS = 300;
     private static final int TOKENS_AT_ONCE = 3;
     private static final int MAX_RENEWER_LENGTH = 10_000;
@@ -34,14 +35,14 @@ public final class StateFlood implements HostileAction {
         node.put("delegation.token.secret.key", "secret");
         node.put("seedlog.metadata.max.bytes", String.valueOf(OWNER_SHARES * OWNER_TOKEN_BYTES));
         node.put("seedlog.broker.max.replicas", String.valueOf(MAX_REPLICAS));
-        node.put("seedlog.group.state.max.bytes", String.valueOf(
-                GROUP_BYTES_PER_PARTITION * Integer.parseInt(node.get("offsets.topic.num.partitions"))));
+        node.put("seedlog.group.state.max.bytes", String.valueOf(GROUP_BYTES));
+        node.put("seedlog.transaction.state.max.bytes", String.valueOf(TRANSACTION_BYTES));
     }
 
     @Override
     public void start(HostileClient client) {
         client.oneOf(List.<Consumer<HostileClient>>of(StateFlood::createTokens, StateFlood::createTokens,
-                StateFlood::join, StateFlood::createTopic)).accept(client);
+                StateFlood::joinTooLarge, StateFlood::createTopic)).accept(client);
     }
 
     private static void createTokens(HostileClient client) {
@@ -66,18 +67,23 @@ public final class StateFlood implements HostileAction {
                 });
     }
 
-    private static void join(HostileClient client) {
+    private static void joinTooLarge(HostileClient client) {
         HostileConnection connection = client.connect();
-        connection.send(Api.JOIN_GROUP, JOIN_VERSION, JoinGroupRequest.builder().groupId(HostileUser.NAME + "-large")
+        join(connection, HostileUser.NAME + "-large", GROUP_BYTES, error -> {
+            if (error == ErrorCode.NONE) {
+                client.broken("over-budget", "a member has joined that is larger than its budget");
+            }
+            connection.close();
+        });
+    }
+
+    /** Joins a group as a member with so many bytes of metadata. */
+    static void join(HostileConnection connection, String groupId, int metadataBytes, Consumer<ErrorCode> onResponse) {
+        connection.send(Api.JOIN_GROUP, JOIN_VERSION, JoinGroupRequest.builder().groupId(groupId)
                 .sessionTimeoutMs(TIMEOUT_MS).rebalanceTimeoutMs(TIMEOUT_MS).memberId("").protocolType("any")
                 .protocols(List.of(JoinGroupRequest.JoinGroupRequestProtocol.builder().name("any")
-                        .metadata(BufferSlice.of(new byte[GROUP_BYTES_PER_PARTITION])).build()))
-                .build(), response -> {
-                    if (((JoinGroupResponse) response).errorCode() == ErrorCode.NONE.code()) {
-                        client.broken("over-budget", "a member has joined that is larger than its budget");
-                    }
-                    connection.close();
-                });
+                        .metadata(BufferSlice.of(new byte[metadataBytes])).build()))
+                .build(), response -> onResponse.accept(ErrorCode.forCode(((JoinGroupResponse) response).errorCode())));
     }
 
     private static void createTopic(HostileClient client) {

@@ -21,6 +21,7 @@ import dev.seedlog.wire.message.FetchResponse;
 import dev.seedlog.wire.message.ProduceRequest;
 import dev.seedlog.wire.message.ProduceResponse;
 import java.util.List;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /**
@@ -31,6 +32,8 @@ import java.util.stream.IntStream;
  * its latest request.</li>
  * <li>A throttle time is never longer than the time in which the rate allows everything that the client has used.</li>
  * </ul>
+ *
+ * <p>Half of the clients that fetch reconnect after each throttled response, to avoid the muting.
  *
  * <p>The client id must be new, so that no earlier connection has used the quota. The topic of the requests does not
  * exist, because quotas count such requests, too.
@@ -47,6 +50,8 @@ final class GreedyClient implements ChannelListener {
     private static final long PAUSE_NANOS = Nanos.ofMillis(100);
     /** The clocks of client and broker may drift apart by half, and the client does not count request headers. */
     private static final double TOLERANCE = 2;
+    /** Shards learn late of each other's usage, so a client that reconnects may be served so many times too often. */
+    private static final int REQUESTS_ON_OTHER_SHARDS = 4;
 
     private final ShardEnv env;
     private final Recorder recorder;
@@ -55,6 +60,9 @@ final class GreedyClient implements ChannelListener {
     private final int bytesPerSecond;
     private final WireMessage request;
     private final Timer pause;
+    private final boolean reconnects;
+    @LateInit
+    private Supplier<RequestChannel> connector;
     @LateInit
     private RequestChannel channel;
     private int lowestBytesPerSecond;
@@ -79,8 +87,13 @@ final class GreedyClient implements ChannelListener {
         this.produces = produces;
         this.bytesPerSecond = bytesPerSecond;
         this.lowestBytesPerSecond = bytesPerSecond;
-        this.request = produces ? produce(bytesPerSecond * 2 / 5) : fetch(bytesPerSecond * 2 / 5);
+        this.request = produces ? produce(requestBytes(bytesPerSecond)) : fetch(requestBytes(bytesPerSecond));
+        this.reconnects = !produces && env.random().fork(clientId).nextInt(2) == 0;
         this.pause = env.timers().create(clientId, this::send);
+    }
+
+    private static int requestBytes(int bytesPerSecond) {
+        return bytesPerSecond * 2 / 5;
     }
 
     private static WireMessage produce(int bytes) {
@@ -103,7 +116,8 @@ final class GreedyClient implements ChannelListener {
 
     /** Connects to a broker and sends the first request. */
     void start(FrameBuffers buffers, HostPort broker) {
-        channel = new RequestChannel(env, buffers, broker, clientId, LARGEST_RESPONSE_BYTES, this);
+        connector = () -> new RequestChannel(env, buffers, broker, clientId, LARGEST_RESPONSE_BYTES, this);
+        channel = connector.get();
         send();
     }
 
@@ -125,14 +139,23 @@ final class GreedyClient implements ChannelListener {
     }
 
     private void send() {
+        if (reconnects && throttled) {
+            channel.close(CloseReason.DONE);
+            channel = connector.get();
+            over = false;
+        }
         sentNanos = env.clock().nanoTime();
         boolean sent = channel.send(produces ? Api.PRODUCE : Api.FETCH, LAST_VERSION_BY_NAME, request, TIMEOUT_NANOS,
                 new ResponseHandler() {
                     @Override
                     public void onResponse(WireReader body, short version) {
-                        WireMessage response = produces ? ProduceResponse.read(body, version)
-                                : FetchResponse.read(body, version);
-                        charged((produces ? request : response).sizeBytes(version), response.throttleTimeMs());
+                        if (produces) {
+                            charged(request.sizeBytes(version), ProduceResponse.read(body, version).throttleTimeMs());
+                        } else {
+                            FetchResponse response = FetchResponse.read(body, version);
+                            charged(response.responses().isEmpty() ? 0 : response.sizeBytes(version),
+                                    response.throttleTimeMs());
+                        }
                     }
 
                     @Override
@@ -148,7 +171,11 @@ final class GreedyClient implements ChannelListener {
     private void charged(int bytes, int throttleTimeMs) {
         usedBytes += bytes;
         checkThrottleTime(throttleTimeMs);
-        if (throttled) {
+        if (reconnects && throttleTimeMs == 0) {
+            // The broker may have restarted between two connections.
+            throttled = false;
+            usedSinceBytes = 0;
+        } else if (throttled) {
             checkRate();
             usedSinceBytes += bytes;
         } else if (throttleTimeMs > 0) {
@@ -158,7 +185,7 @@ final class GreedyClient implements ChannelListener {
         }
         if (++requests == MAX_REQUESTS) {
             stop();
-        } else if (throttled) {
+        } else if (throttled && !reconnects) {
             send();
         } else {
             pause.startIn(PAUSE_NANOS);
@@ -176,7 +203,8 @@ final class GreedyClient implements ChannelListener {
     /** Called before the latest request is added. */
     private void checkRate() {
         long elapsedNanos = env.clock().nanoTime() - throttledNanos;
-        if (usedSinceBytes > TOLERANCE * bytesPerSecond * elapsedNanos / Nanos.ofSeconds(1)) {
+        long unseenBytes = reconnects ? REQUESTS_ON_OTHER_SHARDS * requestBytes(bytesPerSecond) : 0;
+        if (usedSinceBytes - unseenBytes > TOLERANCE * bytesPerSecond * elapsedNanos / Nanos.ofSeconds(1)) {
             recorder.broken("quota-exceeded", clientId + " was throttled, and has used " + usedSinceBytes
                     + " bytes in the next " + Nanos.toMillis(elapsedNanos) + " ms, with a quota of at most "
                     + bytesPerSecond + " bytes per second");

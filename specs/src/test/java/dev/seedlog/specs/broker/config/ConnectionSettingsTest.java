@@ -11,6 +11,7 @@ import dev.seedlog.specs.broker.SingleNodeTest;
 import dev.seedlog.testkit.WireClient;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.message.ApiVersionsRequest;
+import dev.seedlog.wire.message.ApiVersionsResponse;
 import dev.seedlog.wire.message.ProduceResponse;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -29,11 +30,16 @@ class ConnectionSettingsTest extends SingleNodeTest {
     private int open(int connections) {
         int open = 0;
         for (int i = 0; i < connections; i++) {
-            WireClient next = node.connect();
-            cluster.runFor(Duration.ofMillis(100));
-            open += next.isClosed() ? 0 : 1;
+            open += connectAndAsk().isClosed() ? 0 : 1;
         }
         return open;
+    }
+
+    /** A connection that has sent nothing would give way to the next. */
+    private WireClient connectAndAsk() {
+        WireClient next = node.connect();
+        next.tryCall(Api.API_VERSIONS, 0, ApiVersionsRequest.builder().build(), ApiVersionsResponse::read);
+        return next;
     }
 
     @Test
@@ -52,7 +58,7 @@ class ConnectionSettingsTest extends SingleNodeTest {
     @Test
     void overridesTheConnectionLimitOfAListener() {
         restartWith("listener.name.plaintext.max.connections", "4");
-        assertEquals(3, open(6), "there is one earlier connection");
+        assertEquals(4, open(6), "the earlier connection has sent nothing, and gives way");
     }
 
     @Test
@@ -64,8 +70,8 @@ class ConnectionSettingsTest extends SingleNodeTest {
                 "PLAINTEXT:PLAINTEXT,BROKERS:PLAINTEXT,CONTROLLER:PLAINTEXT", "inter.broker.listener.name", "BROKERS",
                 "max.connections", "20");
         List<WireClient> all = new ArrayList<>(List.of(client));
-        for (int i = 0; i < 20; i++) {
-            all.add(node.connect());
+        for (int i = 0; i < 21; i++) {
+            all.add(connectAndAsk());
         }
         cluster.runFor(Duration.ofMillis(100));
         long before = all.stream().filter(each -> !each.isClosed()).count();
@@ -74,6 +80,7 @@ class ConnectionSettingsTest extends SingleNodeTest {
         assertFalse(broker.isClosed());
         assertEquals(before - 1, all.stream().filter(each -> !each.isClosed()).count());
         node.connect().awaitClosed();
+        assertFalse(broker.isClosed(), "a broker does not give way to a client, even before its first request");
     }
 
     /** max.connection.creation.rate */

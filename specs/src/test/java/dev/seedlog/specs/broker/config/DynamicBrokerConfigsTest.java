@@ -16,6 +16,8 @@ import dev.seedlog.wire.Api;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.message.AlterConfigsRequest;
 import dev.seedlog.wire.message.AlterConfigsResponse;
+import dev.seedlog.wire.message.ApiVersionsRequest;
+import dev.seedlog.wire.message.ApiVersionsResponse;
 import dev.seedlog.wire.message.DescribeConfigsRequest;
 import dev.seedlog.wire.message.DescribeConfigsResponse;
 import dev.seedlog.wire.message.DescribeConfigsResponse.DescribeConfigsResourceResult;
@@ -145,6 +147,7 @@ class DynamicBrokerConfigsTest extends SingleNodeTest {
     @Test
     void fewerConnectionsAreAcceptedFromTheNextOneOn() {
         WireClient second = node.connect();
+        second.call(Api.API_VERSIONS, 0, ApiVersionsRequest.builder().build(), ApiVersionsResponse::read);
         set("1", "max.connections", "2");
         WireClient third = node.connect();
         third.awaitClosed();

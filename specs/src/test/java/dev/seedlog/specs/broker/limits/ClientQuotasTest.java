@@ -55,6 +55,38 @@ class ClientQuotasTest extends SingleNodeTest {
     }
 
     @Test
+    void aConsumerThatReconnectsGetsNoRecordsUntilItsDebtIsPaid() {
+        createTopic("t", 1);
+        produce(client);
+        alter("client-id", CLIENT_ID, "consumer_byte_rate", 100);
+        int throttledMs = DataPath.fetch(client, DataPath.fetchRequest("t", DataPath.from(0, 0))).throttleTimeMs();
+        cluster.runFor(Duration.ofSeconds(1));
+
+        WireClient again = node.connect();
+        FetchResponse empty = DataPath.fetch(again, DataPath.fetchRequest("t", DataPath.from(0, 0)));
+        assertEquals(List.of(), empty.responses());
+        assertEquals(throttledMs - 1_000, empty.throttleTimeMs(), 500);
+        cluster.runFor(Duration.ofMillis(empty.throttleTimeMs()));
+        assertEquals(1, DataPath.fetch(again, DataPath.fetchRequest("t", DataPath.from(0, 0))).responses().size());
+    }
+
+    @Test
+    void aProducerThatReconnectsWaitsForItsDebt() {
+        createTopic("t", 1);
+        alter("client-id", CLIENT_ID, "producer_byte_rate", 100);
+        produce(client);
+        cluster.runFor(Duration.ofSeconds(1));
+
+        WireClient again = node.connect();
+        ProduceResponse rejected =
+                again.call(Api.PRODUCE, DataPath.PRODUCE_VERSION, request(), ProduceResponse::read);
+        assertEquals(ErrorCode.REQUEST_TIMED_OUT.code(),
+                rejected.responses().get(0).partitionResponses().get(0).errorCode());
+        cluster.runFor(Duration.ofMillis(rejected.throttleTimeMs()));
+        assertEquals(BATCH_RECORDS, produce(again).responses().get(0).partitionResponses().get(0).baseOffset());
+    }
+
+    @Test
     void quotasChangeWhileClientsWork() {
         createTopic("t", 1);
         WireClient operator = node.connect();

@@ -6,12 +6,16 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.base.BufferSlice;
+import dev.seedlog.base.HostPort;
+import dev.seedlog.base.config.SaslMechanism;
+import dev.seedlog.env.SeededRandom;
 import dev.seedlog.log.Batches;
 import dev.seedlog.metadata.ConfigResource;
 import dev.seedlog.specs.broker.DataPath;
 import dev.seedlog.specs.broker.SingleNodeTest;
 import dev.seedlog.specs.broker.TransactionalId;
 import dev.seedlog.testkit.SimulatedCluster;
+import dev.seedlog.testkit.WireClient;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.Payload;
@@ -33,6 +37,7 @@ import dev.seedlog.wire.message.OffsetDeleteRequest;
 import dev.seedlog.wire.message.OffsetDeleteResponse;
 import dev.seedlog.wire.message.ProduceRequest;
 import dev.seedlog.wire.message.ProduceResponse;
+import dev.seedlog.wire.sasl.SaslCredentials;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -57,7 +62,14 @@ class StoredStateBudgetsTest extends SingleNodeTest {
                 .config("seedlog.broker.max.replicas", "20")
                 .config("seedlog.max.open.files", "256")
                 .config("authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer")
-                .config("super.users", "User:ANONYMOUS");
+                .config("super.users", "User:ANONYMOUS;User:mallory")
+                .config("listeners", "PLAINTEXT://broker:9092,CONTROLLER://broker:9093,USERS://broker:9094")
+                .config("advertised.listeners", "PLAINTEXT://broker:9092,USERS://broker:9094")
+                .config("listener.security.protocol.map",
+                        "PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT,USERS:SASL_PLAINTEXT")
+                .config("listener.name.users.sasl.enabled.mechanisms", "PLAIN")
+                .config("listener.name.users.plain.sasl.jaas.config",
+                        "org.apache.kafka.common.security.plain.PlainLoginModule required user_mallory=secret;");
     }
 
     @Override
@@ -199,11 +211,9 @@ class StoredStateBudgetsTest extends SingleNodeTest {
     void existingGroupsContinueWhenNewOnesAreRejected() {
         createTopic("t", 2);
         awaitGroupCoordinators();
-        // Names with the same even hash belong to the same partition.
         IntFunction<String> name = number -> "b".repeat(number + 1);
         int groups = fill(POLICY_VIOLATION, number -> commit(name.apply(number), 0, ""));
         assertFull("group-bytes");
-        assertEquals(NONE, commit("a", 0, ""), "another partition");
         double used = metric("Used", "group-bytes");
         assertEquals(POLICY_VIOLATION, join("b", 1, 5_000));
         assertEquals(ErrorCode.INCONSISTENT_GROUP_PROTOCOL, join("b", 33, 0));
@@ -215,6 +225,26 @@ class StoredStateBudgetsTest extends SingleNodeTest {
         assertEquals(used, metric("Used", "group-bytes"));
         assertEquals(NONE, commit(name.apply(groups - 1), 0, "other metadata"));
         assertEquals(POLICY_VIOLATION, commit("b", 1, ""));
+    }
+
+    @Test
+    void aUserWhoFillsTheBudgetsDoesNotStopAnother() {
+        createTopic("t", 1);
+        awaitGroupCoordinators();
+        WireClient honest = client;
+        TransactionalId payments = new TransactionalId(() -> honest, cluster, "payments");
+        assertEquals(NONE, payments.awaitInit(TIMEOUT_MS));
+
+        client = cluster.connect(new HostPort("broker", 9094),
+                new SaslCredentials(SaslMechanism.PLAIN, "mallory", "secret", new SeededRandom(1)));
+        fill(POLICY_VIOLATION, number -> commit("flood-" + number, 0, ""));
+        fill(POLICY_VIOLATION,
+                number -> new TransactionalId(() -> client, cluster, "flood-" + number).awaitInit(TIMEOUT_MS));
+
+        client = honest;
+        assertEquals(NONE, payments.add("t", 0));
+        assertEquals(NONE, join("payments", 1, 10));
+        assertEquals(NONE, new TransactionalId(() -> honest, cluster, "orders").awaitInit(TIMEOUT_MS));
     }
 
     @Test
@@ -277,13 +307,16 @@ class StoredStateBudgetsTest extends SingleNodeTest {
         assertFull("broker-connections");
         assertEquals(metric("Max", "broker-connections"), metric("Used", "broker-connections"));
         assertEquals(NONE, produce("t", 1, 0));
+
+        client = node.connect();
+        assertEquals(NONE, produce("t", 1, 1), "a connection that has sent nothing gives way");
     }
 
     @Test
     void aLongGroupIdCountsForEachOffset() {
         assertEquals(NONE, create("t", 10));
         awaitGroupCoordinators();
-        String group = "g".repeat(1_100);
+        String group = "g".repeat(2_500);
         assertTrue(fill(ErrorCode.POLICY_VIOLATION, partition -> commit(group, partition, "")) < 3);
     }
 

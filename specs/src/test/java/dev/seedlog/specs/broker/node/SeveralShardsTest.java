@@ -269,6 +269,7 @@ class SeveralShardsTest extends SingleNodeTest {
         for (int i = everyShard.size(); i < MAX_CONNECTIONS; i++) {
             more.add(node.connect());
         }
+        more.addAll(everyShard);
         for (WireClient client : more) {
             assertEquals(0, DataPath.fetch(client, "t", 0, 0).errorCode());
         }

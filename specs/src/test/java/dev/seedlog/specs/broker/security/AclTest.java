@@ -165,7 +165,8 @@ class AclTest extends SingleNodeTest {
 
     private static int produceAsTool(WireClient client) {
         client.clientId("__admin_client").send(Api.PRODUCE, 9,
-                DataPath.produceRequest("__transaction_state", Uuid.ZERO, 0, DataPath.ALL, DataPath.batch(1)));
+                DataPath.produceRequest("__transaction_state", Uuid.ZERO, 0, DataPath.ALL,
+                        DataPath.bytes(Batches.at(DataPath.NOW).keyed().records(1, 1))));
         return DataPath.only(client.receive(Api.PRODUCE, 9, ProduceResponse::read)).errorCode();
     }
 

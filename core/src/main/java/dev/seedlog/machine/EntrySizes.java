@@ -1,0 +1,103 @@
+package dev.seedlog.machine;
+
+import java.util.LinkedHashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The estimated heap of each group or transactional id in one partition, counted in a {@link UserBudget}. An entry
+ * belongs to the last user who has made it grow.
+ */
+public final class EntrySizes {
+    /** Holds the entries without a user that grow by requests of brokers, which do not name their client. */
+    private static final String UNKNOWN_USER = "An unknown user";
+
+    private final UserBudget budget;
+    private final Map<String, Entry> byId = new LinkedHashMap<>();
+    private long totalBytes;
+    /** The last new entry that was admitted, and its user. Its append can fail, so it may never exist. */
+    private @Nullable String admittedId;
+    private @Nullable String admittedUser;
+
+    /** The size of an entry, and its user if that is known. */
+    private static final class Entry {
+        private long sizeBytes;
+        private @Nullable String user;
+    }
+
+    /** Creates it without entries. */
+    public EntrySizes(UserBudget budget) {
+        this.budget = budget;
+    }
+
+    /** Changes the size of an entry; {@code changeBytes} is negative if it shrinks. */
+    public void add(String id, long changeBytes) {
+        if (changeBytes == 0) {
+            return;
+        }
+        Entry entry = byId.get(id);
+        if (entry == null) {
+            entry = new Entry();
+            entry.user = id.equals(admittedId) ? admittedUser : null;
+            byId.put(id, entry);
+        }
+        resize(entry, changeBytes);
+        if (entry.sizeBytes == 0) {
+            byId.remove(id);
+        }
+    }
+
+    private void resize(Entry entry, long changeBytes) {
+        entry.sizeBytes += changeBytes;
+        totalBytes += changeBytes;
+        budget.add(changeBytes);
+        if (entry.user != null) {
+            budget.charge(entry.user, changeBytes);
+        }
+    }
+
+    /**
+     * Admits a decision. A decision without growth always passes, and gives a loaded entry its user.
+     *
+     * @param user the user who has sent the request; null if it is that of the entry
+     * @throws RejectedException with POLICY_VIOLATION if the user would hold too much
+     */
+    public void admit(Growth growth, @Nullable String user) {
+        Entry entry = growth.entryId() == null ? null : byId.get(growth.entryId());
+        if (growth.bytes() == 0) {
+            if (entry != null && user != null && (entry.user == null || entry.user.equals(UNKNOWN_USER))) {
+                assign(entry, user);
+            }
+            return;
+        }
+        String holder = entry == null ? null : entry.user;
+        String payer = user != null ? user : holder != null ? holder : UNKNOWN_USER;
+        budget.admit(payer, growth, entry == null || payer.equals(holder) ? 0 : entry.sizeBytes, totalBytes);
+        if (entry == null) {
+            admittedId = growth.entryId();
+            admittedUser = payer;
+        } else {
+            assign(entry, payer);
+        }
+    }
+
+    private void assign(Entry entry, String user) {
+        if (entry.user != null) {
+            budget.charge(entry.user, -entry.sizeBytes);
+        }
+        entry.user = user;
+        budget.charge(user, entry.sizeBytes);
+    }
+
+    /** The size of all entries. */
+    public long totalBytes() {
+        return totalBytes;
+    }
+
+    /** Removes all entries. */
+    public void clear() {
+        byId.values().forEach(entry -> resize(entry, -entry.sizeBytes));
+        byId.clear();
+        admittedId = null;
+    }
+}

@@ -1,0 +1,88 @@
+package dev.seedlog.machine;
+
+import dev.seedlog.metric.MetricReport;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/**
+ * The limit for the state of one kind of coordinator on a shard, which all users share. Each partition of the internal
+ * topic adds an equal share to the limit while this shard leads it.
+ *
+ * <p>A user may hold a multiple of the bytes that are still free (Choudhury and Hahne, "Dynamic Queue Length Thresholds
+ * for Shared-Memory Packet Switches", 1998). So a single user can take most of the budget, and the user who holds the
+ * most is rejected first. The rest remains for the others.
+ *
+ * <p>Kafka's records name no user, so loaded entries have none until a user changes them. Such entries lower the
+ * multiple. Otherwise a user could take most of the rest again after each failover.
+ */
+public final class UserBudget {
+    /** New entries of one user stop at four fifths of the limit. */
+    private static final int MULTIPLE_FOR_NEW_ENTRIES = 4;
+    /** The existing entries of that user can still grow, to eight ninths. */
+    private static final int MULTIPLE_FOR_GROWTH = 8;
+    /** A failover can bring more state than limit. A partition can use this part of its share all the same. */
+    private static final int GUARANTEED_PART = 4;
+
+    private final StateBudget share;
+    private final Map<String, Long> bytesByUser = new LinkedHashMap<>();
+    private long usedBytes;
+    private long ownedBytes;
+    private int partitions;
+
+    /** Creates it without partitions; {@code share} has the limit that each of them adds. */
+    public UserBudget(StateBudget share) {
+        this.share = share;
+    }
+
+    /** Sets the number of partitions that this shard leads. */
+    public void leads(int count) {
+        partitions = count;
+    }
+
+    /** The size of all entries on this shard. */
+    public long usedBytes() {
+        return usedBytes;
+    }
+
+    private long limitBytes() {
+        return share.max() * Math.max(1, partitions);
+    }
+
+    /** Counts bytes of any entry; they are negative if it shrinks. */
+    void add(long bytes) {
+        usedBytes += bytes;
+    }
+
+    /** Assigns counted bytes to a user; they are negative if the user no longer holds them. */
+    void charge(String user, long bytes) {
+        ownedBytes += bytes;
+        if (bytesByUser.merge(user, bytes, Long::sum) == 0) {
+            bytesByUser.remove(user);
+        }
+    }
+
+    /**
+     * Admits the growth of an entry.
+     *
+     * @param adoptedBytes the size of the entry if the user does not hold it yet, otherwise 0
+     * @param partitionBytes the size of all entries in its partition
+     * @throws RejectedException with POLICY_VIOLATION if the user would hold too much
+     */
+    void admit(String user, Growth growth, long adoptedBytes, long partitionBytes) {
+        long limitBytes = limitBytes();
+        double ownedPart = Math.max(0, 1 - (double) (usedBytes - ownedBytes) / limitBytes);
+        double freeBytes = Math.max(ownedPart * (limitBytes - usedBytes - growth.bytes()),
+                (double) share.max() / GUARANTEED_PART - partitionBytes - growth.bytes());
+        long heldBytes = bytesByUser.getOrDefault(user, 0L) + adoptedBytes;
+        int multiple = growth.isNewEntry() ? MULTIPLE_FOR_NEW_ENTRIES : MULTIPLE_FOR_GROWTH;
+        if (heldBytes + growth.bytes() > multiple * freeBytes) {
+            throw share.rejection(usedBytes, limitBytes, growth.bytes(), " " + user + " holds " + heldBytes
+                    + ", and the rest is kept for users who hold less.");
+        }
+    }
+
+    /** Reports the budget. */
+    public void report(MetricReport report) {
+        share.report(report, usedBytes, limitBytes());
+    }
+}

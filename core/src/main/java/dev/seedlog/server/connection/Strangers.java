@@ -1,0 +1,47 @@
+package dev.seedlog.server.connection;
+
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The connections of a shard that have not logged in, or have sent no request to a listener without SASL. At a limit,
+ * one of them gives way to each new connection. So idle sockets cannot keep out a node, or a user who can log in.
+ */
+final class Strangers {
+    /** The number of oldest strangers among which one is chosen, so that a choice takes constant time. */
+    private static final int CANDIDATES = 16;
+
+    private final Map<String, Set<ClientConnection>> byListener = new LinkedHashMap<>();
+    private final Map<String, Integer> countByAddress = new LinkedHashMap<>();
+
+    void add(ClientConnection connection) {
+        byListener.computeIfAbsent(connection.listenerName(), name -> new LinkedHashSet<>()).add(connection);
+        countByAddress.merge(connection.remote().host(), 1, Integer::sum);
+    }
+
+    /** Removes a connection if it is a stranger. */
+    void remove(ClientConnection connection) {
+        Set<ClientConnection> ofListener = byListener.get(connection.listenerName());
+        if (ofListener != null && ofListener.remove(connection)) {
+            countByAddress.computeIfPresent(connection.remote().host(), (host, count) -> count > 1 ? count - 1 : null);
+        }
+    }
+
+    /** The next to give way, on that of some listeners which has the most strangers; null if they have none. */
+    @Nullable ClientConnection nextOf(Predicate<String> listenerNames) {
+        return byListener.entrySet().stream().filter(listener -> listenerNames.test(listener.getKey()))
+                .map(Map.Entry::getValue).max(Comparator.comparingInt(Set::size)).map(this::choose).orElse(null);
+    }
+
+    /** The address with the most strangers gives way first, so that a flood does not interrupt a slow login. */
+    private @Nullable ClientConnection choose(Set<ClientConnection> oldestFirst) {
+        return oldestFirst.stream().limit(CANDIDATES)
+                .max(Comparator.comparingInt(each -> countByAddress.getOrDefault(each.remote().host(), 0)))
+                .orElse(null);
+    }
+}

@@ -1,0 +1,108 @@
+package dev.seedlog.machine;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.LinkedHashMap;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** The user who holds the most is rejected first. */
+class UserBudgetTest {
+    private static final long SHARE_BYTES = 1_000_000;
+    private static final long ENTRY_BYTES = 400;
+
+    private final UserBudget budget = TestBudgets.of(SHARE_BYTES, new FakeClock());
+    private final EntrySizes partition = new EntrySizes(budget);
+    private final Map<String, Long> entries = new LinkedHashMap<>();
+
+    private boolean grow(EntrySizes sizes, String user, String id) {
+        long beforeBytes = entries.getOrDefault(id, 0L);
+        try {
+            sizes.admit(Growth.between(id, beforeBytes, beforeBytes + ENTRY_BYTES), user);
+        } catch (RejectedException e) {
+            return false;
+        }
+        sizes.add(id, ENTRY_BYTES);
+        entries.put(id, beforeBytes + ENTRY_BYTES);
+        return true;
+    }
+
+    /** Adds entries, and then grows the last one, until both are rejected. */
+    private void fill(String user) {
+        while (grow(partition, user, user + entries.size())) {
+            assertTrue(budget.usedBytes() < 10 * SHARE_BYTES);
+        }
+        String last = user + (entries.size() - 1);
+        while (grow(partition, user, last)) {
+            assertTrue(budget.usedBytes() < 10 * SHARE_BYTES);
+        }
+    }
+
+    private void failOver() {
+        partition.clear();
+        entries.forEach(partition::add);
+    }
+
+    @Test
+    void oneUserTakesMostOfTheSharesOfAllLedPartitions() {
+        budget.leads(3);
+        fill("mallory");
+        assertEquals(3 * SHARE_BYTES * 8 / 9.0, budget.usedBytes(), ENTRY_BYTES);
+    }
+
+    @Test
+    void otherUsersContinueAndStart() {
+        assertTrue(grow(partition, "alice", "payments"));
+        fill("mallory");
+        assertTrue(grow(partition, "alice", "payments"));
+        fill("trudy");
+        assertTrue(grow(partition, "bob", "orders"));
+        assertTrue(budget.usedBytes() < SHARE_BYTES);
+    }
+
+    @Test
+    void anEntryThatABrokerGrowsStaysWithItsUser() {
+        assertTrue(grow(partition, "alice", "payments"));
+        assertTrue(grow(partition, "mallory", "flood"));
+        fill("mallory");
+        assertFalse(grow(partition, null, "flood"));
+        assertTrue(grow(partition, null, "payments"));
+    }
+
+    @Test
+    void aUserOwnsALoadedEntryAgainWithItsFirstRecord() {
+        assertTrue(grow(partition, "mallory", "flood"));
+        failOver();
+        partition.admit(Growth.between("flood", ENTRY_BYTES, ENTRY_BYTES), "mallory");
+        fill("mallory");
+        assertFalse(grow(partition, null, "flood"));
+    }
+
+    @Test
+    void failoversDoNotLetAUserTakeTheRest() {
+        for (int i = 0; i < 10; i++) {
+            fill("mallory");
+            failOver();
+        }
+        fill("mallory");
+        assertTrue(grow(partition, "alice", "payments"));
+    }
+
+    @Test
+    void aSmallPartitionGrowsBesideOneThatHasArrivedWithTooMuch() {
+        budget.leads(2);
+        partition.add("loaded", 5 * SHARE_BYTES);
+        assertFalse(grow(partition, "alice", "payments"));
+        assertTrue(grow(new EntrySizes(budget), "alice", "payments"));
+    }
+
+    @Test
+    void aPartitionThatMovesAwayReturnsItsBytes() {
+        fill("mallory");
+        partition.clear();
+        assertEquals(0, budget.usedBytes());
+        assertTrue(grow(partition, "mallory", "again"));
+    }
+}
