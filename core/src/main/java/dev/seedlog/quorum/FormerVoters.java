@@ -14,8 +14,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Recovers the static voters of a replica after {@code controller.quorum.voters} was removed from its configuration.
- * With static voters, only {@code quorum-state} contains them.
+ * Recovers the static voters that a replica had before {@code controller.quorum.voters} was changed or removed. With
+ * static voters, only {@code quorum-state} contains them.
  */
 final class FormerVoters {
 
@@ -46,6 +46,23 @@ final class FormerVoters {
         }
         LOG.warn("controller.quorum.voters is not set, but was when {} was formatted; node {} remains the only"
                 + " voter", directory.path(), settings.nodeId());
+        return onlyLocal(settings);
+    }
+
+    /** Whether this node was the only voter, and its configuration has added others. */
+    static boolean wasSoleVoter(Disk disk, LogDirectory directory, QuorumSettings settings) {
+        VoterSet voters = settings.staticVoters();
+        boolean hasGrown = voters.size() > 1 && voters.voter(settings.nodeId()) != null
+                && ids(disk, directory).equals(List.of(settings.nodeId()));
+        if (hasGrown) {
+            LOG.info("Node {} was the only voter, and controller.quorum.voters now has {}. Added voters with empty"
+                    + " directories must all run before it can lead", settings.nodeId(), voters.size());
+        }
+        return hasGrown;
+    }
+
+    /** The voter set that consists of this node. */
+    static VoterSet onlyLocal(QuorumSettings settings) {
         return new VoterSet(List.of(Voter.of(ReplicaKey.of(settings.nodeId()), settings.endpoints())));
     }
 }

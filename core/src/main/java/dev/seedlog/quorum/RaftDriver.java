@@ -166,7 +166,7 @@ public final class RaftDriver implements PartitionLog.Listener, RaftEffects.Driv
                 new RaftEffects(this, settings, listener, env, builder, recordReader, observer, log, snapshots, peers);
         become(State.RUNNING);
         give(new RaftInput.Start(opening.committedOffset(), MetadataRepair.isPending(env.disk(), log.directory()),
-                hasPartitions));
+                hasPartitions, FormerVoters.wasSoleVoter(env.disk(), directory, settings)));
     }
 
     /** Drops the kernel. The repair begins in a later turn, because the controller may be among the callers. */

@@ -148,8 +148,9 @@ final class RaftEffects {
 
     void carryOut(RaftEffect effect) {
         if (effect instanceof RaftEffect.PersistQuorumState persist) {
+            VoterSet voters = persist.wasSoleVoter() ? FormerVoters.onlyLocal(settings) : driver.voters();
             quorumState.write(persist.generation(),
-                    QuorumStateFile.write(persist.state(), persist.kraftVersion(), driver.voters()));
+                    QuorumStateFile.write(persist.state(), persist.kraftVersion(), voters));
         } else if (effect instanceof RaftEffect.SendRequest send) {
             peers.send(send);
         } else if (effect instanceof RaftEffect.Reply reply) {

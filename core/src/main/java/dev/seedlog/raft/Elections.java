@@ -6,8 +6,15 @@ import dev.seedlog.wire.ErrorCode;
 /**
  * Elections: granting votes, and requesting them as a candidate (Raft, section 5.2; pre-vote: Raft dissertation,
  * section 9.6, and KIP-996).
+ *
+ * <p>A voter under repair abstains where it would otherwise grant its vote. Only a former sole voter counts
+ * abstentions, and only if every voter grants or abstains. It has all committed records, and the added voters cannot
+ * vote before they have fetched these from a leader.
  */
 final class Elections {
+
+    /** The error of an abstention. Kafka's Vote response has no field for it, and Kafka counts no vote for an error. */
+    private static final ErrorCode ABSTENTION = ErrorCode.REPLICA_NOT_AVAILABLE;
 
     private final KernelState state;
     private final RoleChanges changes;
@@ -36,8 +43,10 @@ final class Elections {
             }
             if (!fencing.isMeantForThis(request.voter())) {
                 error = ErrorCode.INVALID_VOTER_KEY;
-            } else {
-                granted = grants(request);
+            } else if (state.mayVote()) {
+                granted = isAcceptable(request);
+            } else if (state.underRepair && isAcceptable(request)) {
+                error = ABSTENTION;
             }
         }
         if (granted && !request.preVote()) {
@@ -47,10 +56,7 @@ final class Elections {
                 new RaftResponse.Vote(error, state.leaderInfo(), granted)));
     }
 
-    private boolean grants(RaftRequest.Vote request) {
-        if (!state.mayVote()) {
-            return false;
-        }
+    private boolean isAcceptable(RaftRequest.Vote request) {
         boolean upToDate = new OffsetAndEpoch(request.lastOffset(), request.lastEpoch())
                 .compareTo(state.log.end()) >= 0;
         if (request.preVote()) {
@@ -72,7 +78,8 @@ final class Elections {
     }
 
     void onVoteResponse(int peerId, RaftRequest.Vote request, RaftResponse.Vote response) {
-        Outcome outcome = fencing.takeLeader(response.error(), response.leader());
+        boolean abstains = response.error() == ABSTENTION;
+        Outcome outcome = fencing.takeLeader(abstains ? ErrorCode.NONE : response.error(), response.leader());
         if (outcome == Outcome.FAILED) {
             state.peers.backOff(peerId, state.now);
         }
@@ -80,7 +87,11 @@ final class Elections {
                 || request.preVote() != state.isRole(RaftRole.PROSPECTIVE)) {
             return;
         }
-        nominee.record(peerId, response.granted());
+        if (abstains && state.quorum.wasSoleVoter()) {
+            nominee.recordAbstention(peerId);
+        } else {
+            nominee.record(peerId, !abstains && response.granted());
+        }
     }
 
     /** A peer without support for pre-votes cannot respond to one, so the candidate starts a real election. */

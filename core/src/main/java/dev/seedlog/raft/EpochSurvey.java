@@ -93,9 +93,6 @@ final class EpochSurvey {
     private void end() {
         if (maxEpoch == 0) {
             state.completeRepair();
-            // This write also flushes the end of the repair. Without it, a power failure after a pre-vote would bring
-            // the survey back, which would then find epoch 1 and wait for a leader that cannot be elected.
-            state.quorum.persistAgain();
         }
         changes.toUnattached(maxEpoch, -1, state.isOnlyVoter() ? state.timerNow : state.newElectionDeadline());
     }

@@ -86,6 +86,9 @@ final class KernelState {
     void completeRepair() {
         underRepair = false;
         out.add(new RaftEffect.RepairCompleted());
+        // This write also flushes the end of the repair, and messages wait for it. Otherwise a power failure could
+        // bring the repair back after others have relied on this voter, and no leader could be elected.
+        quorum.persistAgain();
     }
 
     /** The correct entry of the voter set for this replica. */

@@ -44,6 +44,7 @@ final class LeaderState implements RoleState {
     private final TreeMap<Integer, ReplicaProgress> voters = new TreeMap<>();
     private final TreeMap<ReplicaKey, ReplicaProgress> observers = new TreeMap<>();
     private final TreeSet<Integer> fetchedSinceCheck = new TreeSet<>();
+    private final TreeSet<Integer> ableToVote = new TreeSet<>();
 
     LeaderState(ReplicaKey local, VoterSet voterSet, long epochStartOffset) {
         this.local = local;
@@ -136,6 +137,18 @@ final class LeaderState implements RoleState {
         }
         fetchedSinceCheck.clear();
         return true;
+    }
+
+    /**
+     * Records that a replica is not under repair.
+     *
+     * @return true if such voters and the leader are a majority
+     */
+    boolean recordAbleToVote(ReplicaKey replica) {
+        if (voterSet.isVoter(replica)) {
+            ableToVote.add(replica.id());
+        }
+        return ableToVote.size() + 1 >= voterSet.majority();
     }
 
     /** The offset that a majority has made durable; -1 if unknown. */

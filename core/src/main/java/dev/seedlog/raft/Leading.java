@@ -113,6 +113,11 @@ final class Leading {
         if (progress != null) {
             progress.fetched(request.fetchOffset(), state.log.endOffset(), state.now);
             noteSignOfLife(leader, request.replica());
+            // A replica under repair sends no high watermark.
+            if (state.quorum.wasSoleVoter() && request.highWatermark() >= 0
+                    && leader.recordAbleToVote(request.replica())) {
+                state.quorum.forgetSoleVoter();
+            }
             updateHighWatermark(leader);
         }
     }

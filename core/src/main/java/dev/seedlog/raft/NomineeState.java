@@ -16,6 +16,7 @@ final class NomineeState implements RoleState {
     private final VoterSet voters;
     private final TreeSet<Integer> granted = new TreeSet<>();
     private final TreeSet<Integer> rejected = new TreeSet<>();
+    private final TreeSet<Integer> abstained = new TreeSet<>();
 
     NomineeState(RaftRole role, VoterSet voters, long electionDeadline) {
         this.role = role;
@@ -41,13 +42,20 @@ final class NomineeState implements RoleState {
         }
     }
 
+    /** Records that a voter is under repair, and knows neither a longer log nor a leader. */
+    void recordAbstention(int voterId) {
+        abstained.add(voterId);
+    }
+
     /** Removes the rejections, so that these voters are asked again. */
     void forgetRejections() {
         rejected.clear();
     }
 
+    /** Whether a majority has granted its vote, or all voters that have not granted it have abstained. */
     boolean isWon() {
-        return granted.size() >= voters.majority();
+        return granted.size() >= voters.majority() || !abstained.isEmpty() && rejected.isEmpty()
+                && unrecorded().isEmpty();
     }
 
     /** Whether a majority is impossible. */
@@ -60,7 +68,7 @@ final class NomineeState implements RoleState {
         List<Voter> waiting = new ArrayList<>();
         for (Voter voter : voters.voters()) {
             int id = voter.key().id();
-            if (!granted.contains(id) && !rejected.contains(id)) {
+            if (!granted.contains(id) && !rejected.contains(id) && !abstained.contains(id)) {
                 waiting.add(voter);
             }
         }

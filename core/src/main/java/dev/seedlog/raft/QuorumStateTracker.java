@@ -12,6 +12,7 @@ final class QuorumStateTracker {
     private final EffectQueue out;
     private final ControlHistory controls;
     private QuorumState state;
+    private boolean wasSoleVoter;
     private long askedGeneration;
     private long writtenGeneration;
     private long neededGeneration;
@@ -28,9 +29,30 @@ final class QuorumStateTracker {
         return state;
     }
 
+    /** Whether this replica was the only voter, and the added voters are not known to be able to elect a leader. */
+    boolean wasSoleVoter() {
+        return wasSoleVoter;
+    }
+
+    /** Restores {@link #wasSoleVoter()} from the durable state. */
+    void restoreSoleVoter() {
+        wasSoleVoter = true;
+    }
+
+    /** Ends {@link #wasSoleVoter()} durably, because other voters can now commit records without this one. */
+    void forgetSoleVoter() {
+        if (wasSoleVoter) {
+            wasSoleVoter = false;
+            persistAgain();
+        }
+    }
+
     void update(QuorumState next) {
         if (next.equals(state)) {
             return;
+        }
+        if (next.hasLeader() && next.leaderId() != localId || next.hasVoted() && next.voted().id() != localId) {
+            forgetSoleVoter();
         }
         boolean needed = next.epoch() != state.epoch() || !next.voted().equals(state.voted())
                 || (next.hasLeader() && next.leaderId() == localId);
@@ -50,7 +72,7 @@ final class QuorumStateTracker {
     void flush() {
         if (writtenGeneration < askedGeneration) {
             writtenGeneration = askedGeneration;
-            out.add(new RaftEffect.PersistQuorumState(askedGeneration, state, controls.lastVersion()));
+            out.add(new RaftEffect.PersistQuorumState(askedGeneration, state, controls.lastVersion(), wasSoleVoter));
         }
     }
 

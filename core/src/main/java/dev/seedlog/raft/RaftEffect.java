@@ -11,8 +11,11 @@ public sealed interface RaftEffect {
     /**
      * Writes quorum-state durably, then reports {@link RaftInput.QuorumStatePersisted}. If there are several, it is
      * enough to write the latest.
+     *
+     * @param wasSoleVoter whether the file keeps naming this replica as the only voter, see {@link RaftInput.Start}
      */
-    record PersistQuorumState(long generation, QuorumState state, int kraftVersion) implements RaftEffect {
+    record PersistQuorumState(long generation, QuorumState state, int kraftVersion, boolean wasSoleVoter)
+            implements RaftEffect {
     }
 
     /** Sends a request, then reports {@link RaftInput.ResponseReceived} or {@link RaftInput.RequestFailed}, once. */

@@ -12,12 +12,14 @@ public sealed interface RaftInput {
      * @param underRepair whether the log has lost records that this replica may have acknowledged. It then neither
      *     votes nor starts elections until {@link RaftEffect.RepairCompleted}
      * @param hasPartitions whether the node has other logs, which proves that its cluster is not new
+     * @param wasSoleVoter whether the durable state names this replica as the only voter, although there are more now
      */
-    record Start(long committedOffset, boolean underRepair, boolean hasPartitions) implements RaftInput {
+    record Start(long committedOffset, boolean underRepair, boolean hasPartitions, boolean wasSoleVoter)
+            implements RaftInput {
 
         /** The start with a whole log, of which only the snapshot is known to be committed. */
         public Start() {
-            this(0, false, false);
+            this(0, false, false, false);
         }
     }
 

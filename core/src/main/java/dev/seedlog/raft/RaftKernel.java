@@ -230,6 +230,9 @@ public final class RaftKernel {
 
     private void start(RaftInput.Start start) {
         state.underRepair = start.underRepair();
+        if (start.wasSoleVoter() && !start.underRepair()) {
+            state.quorum.restoreSoleVoter();
+        }
         SnapshotId latest = state.view.latestSnapshotId();
         if (latest.isPresent()) {
             state.out.add(new RaftEffect.LoadSnapshot(latest));
