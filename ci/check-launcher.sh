@@ -28,7 +28,7 @@ expect 0 "" --version
 grep -qE "commit ($(git -C "$root" rev-parse HEAD)|unknown)" "$work/out" || echo "note: built from another commit"
 expect 0 "" --help
 expect 0 "" start --help
-expect 2 "which command?"
+expect 0 ""
 expect 2 "there is no command 'frobnicate'" frobnicate
 expect 2 "there is no option '--frobnicate'" start --frobnicate
 expect 2 "is not KEY=VALUE" start --override nonsense

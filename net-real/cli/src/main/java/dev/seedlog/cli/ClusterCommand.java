@@ -6,6 +6,7 @@ import dev.seedlog.base.AgronaAccess;
 import dev.seedlog.base.LateInit;
 import dev.seedlog.base.config.ConfigException;
 import dev.seedlog.cli.ClusterPorts.Range;
+import dev.seedlog.cli.help.Examples;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -27,6 +28,7 @@ import picocli.CommandLine.Spec;
             "",
             "An option for a port sets that of the first node. The other nodes use the next ones."},
         footer = {"Exit status: 130 or 143 stopped by a signal, 2 usage or configuration, 5 all nodes failed."})
+@Examples({"seedlog cluster", "seedlog cluster --nodes 5 --secure --dir data/five"})
 public final class ClusterCommand implements Callable<Integer> {
 
     private final Class<?> nodeMain;

@@ -2,6 +2,7 @@ package dev.seedlog.cli;
 
 import dev.seedlog.base.LateInit;
 import dev.seedlog.cli.help.CompletionScript;
+import dev.seedlog.cli.help.Examples;
 import java.io.PrintWriter;
 import java.util.Iterator;
 import java.util.List;
@@ -14,9 +15,8 @@ import picocli.CommandLine.Spec;
 /** Prints the script with which a shell completes all commands. */
 @Command(name = "completion", mixinStandardHelpOptions = true, versionProvider = BuildVersion.class,
         description = {"Prints the script with which bash or zsh completes commands.", "",
-            "Put one of these lines into ~/.bashrc, or after compinit into ~/.zshrc:",
-            "  source <(seedlog completion bash)",
-            "  source <(seedlog completion zsh)"})
+            "Put the line for your shell into ~/.bashrc, or after compinit into ~/.zshrc."})
+@Examples({"source <(seedlog completion bash)", "source <(seedlog completion zsh)"})
 final class CompletionCommand implements Runnable {
 
     private static final List<String> SHELLS = List.of("bash", "zsh");

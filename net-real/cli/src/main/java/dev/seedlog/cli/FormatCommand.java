@@ -3,6 +3,7 @@ package dev.seedlog.cli;
 import dev.seedlog.base.LateInit;
 import dev.seedlog.base.config.ConfigException;
 import dev.seedlog.base.config.NodeConfig;
+import dev.seedlog.cli.help.Examples;
 import dev.seedlog.metadata.ClusterFeatures;
 import dev.seedlog.metadata.MetadataRecord;
 import dev.seedlog.metadata.ScramCredentialText;
@@ -32,6 +33,7 @@ import picocli.CommandLine.Spec;
                     + " nodes can also format their directories themselves. The options are those of kafka-storage.",
             "", "Missing directories are created, unless another directory of the node is formatted already.", ""},
         footer = {"", "Exit status: 0 formatted, 2 usage or configuration, 5 formatting failed."})
+@Examples("seedlog format --config server.properties --cluster-id my-cluster")
 public final class FormatCommand implements Callable<Integer> {
 
     private final Map<String, String> environment;

@@ -2,6 +2,7 @@ package dev.seedlog.cli;
 
 import dev.seedlog.base.LateInit;
 import dev.seedlog.base.config.NodeConfig;
+import dev.seedlog.cli.help.Examples;
 import dev.seedlog.node.GiveUpProgram;
 import java.io.PrintWriter;
 import java.util.concurrent.Callable;
@@ -19,6 +20,7 @@ import picocli.CommandLine.Spec;
                     + " aside and leaves a gap, so that the replica counts as whole. The damaged replicas then fetch"
                     + " its log. See specs/guides/repair.md."},
         footer = {"Exit status: 0 shown or done, 2 usage or configuration, 5 the log cannot be read or written."})
+@Examples("seedlog give-up --config server.properties orders-0")
 public final class GiveUpCommand implements Callable<Integer> {
 
     @Spec

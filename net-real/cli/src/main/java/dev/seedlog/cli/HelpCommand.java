@@ -1,6 +1,7 @@
 package dev.seedlog.cli;
 
 import dev.seedlog.base.LateInit;
+import dev.seedlog.cli.help.Examples;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine;
@@ -13,6 +14,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
 /** Prints the help of a command at any depth, which picocli's own help command cannot. */
 @Command(name = "help", mixinStandardHelpOptions = true, versionProvider = BuildVersion.class,
         description = "Describes a command, as its option --help does.")
+@Examples("seedlog help topic create")
 final class HelpCommand implements Runnable {
 
     @Spec

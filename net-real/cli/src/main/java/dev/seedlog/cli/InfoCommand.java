@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.seedlog.base.LateInit;
 import dev.seedlog.base.config.NodeConfig;
+import dev.seedlog.cli.help.Examples;
 import dev.seedlog.log.directory.MetaProperties;
 import dev.seedlog.node.StorageInfo;
 import dev.seedlog.node.ToolShard;
@@ -25,6 +26,7 @@ import picocli.CommandLine.Spec;
         description = {"Shows whether the directories of a node are formatted, and for which cluster.", "",
             "It changes nothing, and the node may be running.", ""},
         footer = {"", "Exit status: 0 all are formatted, 1 one has a problem, 2 usage or configuration."})
+@Examples("seedlog info --config server.properties")
 public final class InfoCommand implements Callable<Integer> {
 
     private final Map<String, String> environment;

@@ -1,6 +1,7 @@
 package dev.seedlog.cli;
 
 import dev.seedlog.base.LateInit;
+import dev.seedlog.cli.help.Examples;
 import dev.seedlog.metadata.DirectoryIds;
 import dev.seedlog.real.SystemRandom;
 import picocli.CommandLine.Command;
@@ -10,6 +11,7 @@ import picocli.CommandLine.Spec;
 /** Prints a new id, as {@code kafka-storage random-uuid} does. */
 @Command(name = "random-uuid", mixinStandardHelpOptions = true, versionProvider = BuildVersion.class,
         description = "Prints a new id for a cluster, or for the directory of an initial controller.")
+@Examples("seedlog random-uuid")
 public final class RandomUuidCommand implements Runnable {
 
     @Spec

@@ -2,6 +2,7 @@ package dev.seedlog.cli;
 
 import dev.seedlog.base.LateInit;
 import dev.seedlog.base.config.NodeConfig;
+import dev.seedlog.cli.help.Examples;
 import dev.seedlog.node.RecoverOptions;
 import dev.seedlog.node.RecoverProgram;
 import dev.seedlog.record.CodecInstances;
@@ -26,6 +27,8 @@ import picocli.CommandLine.Spec;
                     + " changes nothing without --execute, and keeps the files that it replaces."
                     + " See specs/guides/repair.md."},
         footer = {"Exit status: 0 shown or done, 2 usage, configuration or no usable copy, 5 a disk has failed."})
+@Examples({"seedlog recover --config server.properties --from copy",
+    "seedlog recover --config server.properties --from copy --execute"})
 public final class RecoverCommand implements Callable<Integer> {
 
     private final Map<String, String> environment;

@@ -1,14 +1,17 @@
 package dev.seedlog.cli;
 
 import dev.seedlog.base.LateInit;
+import dev.seedlog.cli.help.ArgumentOptions;
+import dev.seedlog.cli.help.Examples;
 import dev.seedlog.cli.help.HelpPage;
+import dev.seedlog.cli.help.Sections;
+import dev.seedlog.cli.help.Sections.Section;
 import dev.seedlog.cli.help.UsageError;
 import java.util.Map;
 import java.util.function.Supplier;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 /** The root of all commands. It prints errors and sets the exit status. */
@@ -17,6 +20,15 @@ import picocli.CommandLine.Spec;
         footer = {"'seedlog COMMAND --help' describes a command.", "",
             "Exit status: 0 success, 1 a check found a violation, 2 usage or configuration, 3 no progress, 4 not"
                     + " deterministic, 5 the command itself failed."})
+@Sections({@Section(title = "Run", commands = {"start", "cluster"}),
+    @Section(title = "Topics and records", commands = {"topic", "produce", "consume", "group"}),
+    @Section(title = "Operate a cluster", commands = {"status", "config", "user", "acl"}),
+    @Section(title = "Prepare and repair disks", commands = {"format", "info", "random-uuid", "recover", "give-up"}),
+    @Section(title = "Test", commands = {"sim", "replay", "storm", "workload", "check"})})
+@Examples({"seedlog start",
+    "seedlog topic create orders",
+    "echo hello | seedlog produce orders",
+    "seedlog consume orders --until end"})
 public final class SeedlogCommand implements Runnable {
 
     @Spec
@@ -38,8 +50,10 @@ public final class SeedlogCommand implements Runnable {
             }
         });
         if (!isNamed) {
-            line.addSubcommand(new CompletionCommand()).addSubcommand(new HelpCommand());
+            line.addSubcommand(new CompletionCommand()).addSubcommand(new VersionCommand())
+                    .addSubcommand(new HelpCommand());
         }
+        ArgumentOptions.install(line.getCommandSpec());
         // An argument that begins with @ is a time, a key or a password, and not the name of a file with arguments.
         line.setExpandAtFiles(false);
         HelpPage.install(line);
@@ -71,6 +85,6 @@ public final class SeedlogCommand implements Runnable {
 
     @Override
     public void run() {
-        throw new ParameterException(spec.commandLine(), "which command?");
+        spec.commandLine().usage(spec.commandLine().getOut());
     }
 }

@@ -4,6 +4,7 @@ import dev.seedlog.base.HostPort;
 import dev.seedlog.base.LateInit;
 import dev.seedlog.base.config.ConfigException;
 import dev.seedlog.base.config.NodeConfig;
+import dev.seedlog.cli.help.Examples;
 import dev.seedlog.logging.LogOutput;
 import java.io.PrintWriter;
 import java.util.Map;
@@ -29,6 +30,9 @@ import picocli.CommandLine.Spec;
                     + " warn, error or off; SEEDLOG_LOG_FORMAT is text or json. JAVA_HOME selects the JDK.",
             "",
             "Exit status: 0 stopped by a signal, 2 usage or configuration, 5 the node has failed."})
+@Examples({"seedlog start",
+    "seedlog start --port 19092 --dir /var/lib/seedlog",
+    "seedlog start server.properties -o num.partitions=3"})
 public final class StartCommand implements Callable<Integer> {
 
     private final NodeRunner runner;

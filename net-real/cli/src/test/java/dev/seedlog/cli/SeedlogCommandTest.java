@@ -9,6 +9,7 @@ import java.io.StringWriter;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
 class SeedlogCommandTest {
@@ -39,6 +40,13 @@ class SeedlogCommandTest {
         "group lag billing | seedlog group: there is no command 'lag'; did you mean 'describe'? (",
         "consume t --from-beginning | seedlog consume: there is no option '--from-beginning'; did you mean '--from s",
         "config set orders a=b | seedlog config set: 'orders' is not KEY=VALUE; a topic is named with --topic",
+        "topic consume t | seedlog topic: there is no command 'consume'; did you mean 'seedlog consume'? (",
+        "topic --create --topic t | seedlog topic: there is no option '--create'; did you mean 'create'? (",
+        "group --reset-offsets | seedlog group: there is no option '--reset-offsets'; did you mean 'seek'? (",
+        "topic --brokers b:1 list | seedlog topic: there is no option '--brokers'; options follow the command",
+        "cluster info | seedlog cluster: the argument 'info' is not expected; did you mean 'seedlog status'? (",
+        "consume --topic | seedlog consume: Missing required parameter: 'TOPIC' (",
+        "group | seedlog group: name one of list, describe, seek, delete (",
         "cluster 3 | seedlog cluster: the argument '3' is not expected ("})
     void suggestsWhatWasProbablyMeant(String arguments, String error) {
         assertEquals(ExitStatus.USAGE, execute(arguments.split(" ")));
@@ -52,14 +60,16 @@ class SeedlogCommandTest {
     }
 
     @Test
-    void withoutACommandTheUsageIsWrong() {
-        assertEquals(ExitStatus.USAGE, execute());
-        assertEquals(1, err.toString().lines().count());
+    void withoutACommandTheCommandsAreListedInSections() {
+        assertEquals(ExitStatus.OK, execute());
+        assertTrue(out.toString().matches("(?s).*\nRun:\n  start .*\nTopics and records:\n  topic .*"
+                + "\nOther commands:\n  completion .*"), out.toString());
     }
 
-    @Test
-    void theVersionHasTheCommitOrUnknown() {
-        assertEquals(ExitStatus.OK, execute("--version"));
+    @ParameterizedTest
+    @ValueSource(strings = {"--version", "version"})
+    void theVersionHasTheCommitOrUnknown(String spelling) {
+        assertEquals(ExitStatus.OK, execute(spelling));
         assertTrue(out.toString().matches("seedlog [0-9].* \\(commit ([0-9a-f]{40}|unknown)(, with changes)?\\)\n"),
                 out.toString());
     }

@@ -6,6 +6,7 @@ import dev.seedlog.base.LateInit;
 import dev.seedlog.base.json.JsonObject;
 import dev.seedlog.cli.BuildVersion;
 import dev.seedlog.cli.ExitStatus;
+import dev.seedlog.cli.help.Examples;
 import dev.seedlog.histories.Finding;
 import dev.seedlog.histories.Op;
 import dev.seedlog.histories.UnjudgeableHistoryException;
@@ -56,6 +57,7 @@ import picocli.CommandLine.Spec;
             "Exit status: 0 all histories are valid, 1 one is not, 2 usage, or a file is no history (the line is"
                     + " named), 5 the checker failed, or could not decide ('unknown'). The worst"
                     + " file counts, in the order 2, 1, 5, 0."})
+@Examples("seedlog check history.edn")
 final class CheckCommand implements Callable<Integer> {
 
     @Spec

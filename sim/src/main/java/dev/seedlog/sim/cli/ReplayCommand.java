@@ -1,6 +1,7 @@
 package dev.seedlog.sim.cli;
 
 import dev.seedlog.base.LateInit;
+import dev.seedlog.cli.help.Examples;
 import dev.seedlog.sim.draw.Plan;
 import dev.seedlog.sim.replay.BadPlanException;
 import dev.seedlog.sim.replay.PlanFile;
@@ -30,6 +31,7 @@ import picocli.CommandLine.Spec;
             "With the same code, the run has the same hash. After a change of the code or the plan, the command says "
                     + "whether the violation is still there."},
         footer = "Exit status: as for 'sim'.")
+@Examples("seedlog replay seed-4.shrunk.edn")
 final class ReplayCommand implements Callable<Integer> {
 
     private final Function<Plan, SeedResult> simulator;

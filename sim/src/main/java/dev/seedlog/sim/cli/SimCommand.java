@@ -6,6 +6,7 @@ import dev.seedlog.base.AgronaAccess;
 import dev.seedlog.base.LateInit;
 import dev.seedlog.cli.BuildVersion;
 import dev.seedlog.cli.ExitStatus;
+import dev.seedlog.cli.help.Examples;
 import dev.seedlog.sim.draw.FaultKind;
 import dev.seedlog.sim.draw.RarePaths;
 import dev.seedlog.sim.draw.SwarmDraw;
@@ -58,6 +59,7 @@ import picocli.CommandLine.Spec;
             "",
             "Exit status: 0 no violation, 1 a violation, 2 usage, 3 the cluster did not recover after all faults"
                     + " had ended, 4 the second run of a seed differed, 5 the simulator itself failed."})
+@Examples({"seedlog sim --seeds 1..20", "seedlog sim --seed 2 --timeline run.html"})
 final class SimCommand implements Callable<Integer> {
 
     private static final int MAX_TOLD = 10;

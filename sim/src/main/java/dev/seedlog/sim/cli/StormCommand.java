@@ -9,6 +9,7 @@ import dev.seedlog.cli.BuildVersion;
 import dev.seedlog.cli.ExitStatus;
 import dev.seedlog.cli.NodeJvm;
 import dev.seedlog.cli.SettingNames;
+import dev.seedlog.cli.help.Examples;
 import dev.seedlog.cli.main.Main;
 import dev.seedlog.sim.live.LiveRun;
 import dev.seedlog.sim.storm.Storm;
@@ -48,6 +49,7 @@ import picocli.CommandLine.Spec;
             "",
             "Exit status: 0 no violation, 1 a violation, 2 usage, 3 the cluster did not recover in time, 5 the storm"
                     + " itself failed."})
+@Examples("seedlog storm --for 2m")
 final class StormCommand implements Callable<Integer> {
 
     private static final int REPLICAS = 3;

@@ -6,6 +6,7 @@ import dev.seedlog.base.AgronaAccess;
 import dev.seedlog.base.HostPort;
 import dev.seedlog.base.LateInit;
 import dev.seedlog.cli.BuildVersion;
+import dev.seedlog.cli.help.Examples;
 import dev.seedlog.sim.live.FaultInjector;
 import dev.seedlog.sim.live.LiveRun;
 import java.io.IOException;
@@ -29,6 +30,7 @@ import picocli.CommandLine.Spec;
                     + " clients' history is checked."},
         footer = {"Exit status: 0 no violation, 1 a violation, 2 usage, 3 not every partition could be read in time,"
                 + " 5 the clients themselves failed."})
+@Examples("seedlog workload --bootstrap localhost:9092 --for 30s")
 final class WorkloadCommand implements Callable<Integer> {
 
     private static final String MANY_HOSTS = ",";

@@ -47,6 +47,17 @@ class TopicCommandTest {
     }
 
     @Test
+    void theSpellingsOfKafkasToolsAndOfRpkWork() {
+        run("topic create --topic habit --partitions 1 --replication-factor 1 --topic-config retention.ms=-1")
+                .succeeds();
+        CommandRun.against(cluster.bootstrapServers()).input("a\n").run("produce --topic=habit -k topic").succeeds();
+        assertEquals("topic a", run("consume --topic habit --until end -f '%k %v'").succeeds());
+        assertTrue(CommandRun.against("localhost:1").run("topic ls --brokers " + cluster.bootstrapServers()).succeeds()
+                .contains("habit"));
+        run("topic delete --topic habit --topic other --if-exists").succeeds();
+    }
+
+    @Test
     void aDescriptionHasSettingsReplicasAndOffsets() {
         run("topic create described -p 2 -c cleanup.policy=compact,delete").succeeds();
         CommandRun.against(cluster.bootstrapServers()).input("a\nb\n").run("produce described -p 1 -k k").succeeds();

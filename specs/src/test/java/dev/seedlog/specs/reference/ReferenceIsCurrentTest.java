@@ -39,7 +39,7 @@ class ReferenceIsCurrentTest {
             command.args().forEach(argument -> texts.add(argument.description()));
             for (String[] paragraphs : texts) {
                 for (int i = 0; i + 1 < paragraphs.length; i++) {
-                    if (!paragraphs[i].matches("(?s)| .*|Example: .*|.*[.:?]")) {
+                    if (!paragraphs[i].matches("(?s)| .*|.*[.:?]")) {
                         broken.add(command.qualifiedName() + ": " + paragraphs[i]);
                     }
                 }

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import dev.seedlog.cli.client.ClientCommand;
 import dev.seedlog.cli.client.ClientSession;
 import dev.seedlog.cli.client.CommandFailure;
+import dev.seedlog.cli.help.Examples;
 import dev.seedlog.client.AclCalls;
 import dev.seedlog.metadata.AclBinding;
 import dev.seedlog.metadata.AclOperation;
@@ -17,8 +18,9 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
 /** Creates ACLs. */
-@Command(name = "create", description = {"Allows or denies operations on resources to users.",
-    "Example: seedlog acl create --principal alice --consumer --topic orders --group billing"})
+@Command(name = "create", description = "Allows or denies operations on resources to users.")
+@Examples({"seedlog acl create --principal alice --producer --topic orders",
+    "seedlog acl create --principal bob --consumer --topic orders --group billing"})
 final class AclCreate extends ClientCommand {
 
     /** The operations that brokers check on each type of resource (Kafka's {@code AclEntry}). */

@@ -3,6 +3,7 @@ package dev.seedlog.cli.admin;
 import dev.seedlog.cli.client.ClientCommand;
 import dev.seedlog.cli.client.ClientSession;
 import dev.seedlog.cli.client.CommandFailure;
+import dev.seedlog.cli.help.Examples;
 import dev.seedlog.client.AclCalls;
 import dev.seedlog.metadata.AclBinding;
 import java.util.List;
@@ -15,6 +16,7 @@ import picocli.CommandLine.Option;
     "With a principal, a resource and an operation, it deletes what 'acl create' creates with the same options. With"
             + " less, each missing option matches everything. The command then only shows the ACLs and fails, unless"
             + " --execute is set."})
+@Examples("seedlog acl delete --principal alice --producer --topic orders")
 final class AclDelete extends ClientCommand {
 
     @Mixin

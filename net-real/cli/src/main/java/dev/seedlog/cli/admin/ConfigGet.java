@@ -1,6 +1,7 @@
 package dev.seedlog.cli.admin;
 
 import dev.seedlog.cli.client.Table;
+import dev.seedlog.cli.help.Examples;
 import dev.seedlog.metadata.ConfigSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,6 +13,7 @@ import picocli.CommandLine.Parameters;
 @Command(name = "get", description = {"Shows configurations, and where each value comes from.",
     "The sources, strongest first: topic, broker and cluster (set while the brokers run), static (the broker's"
             + " properties), default. For --cluster, only the keys that were set are listed."})
+@Examples({"seedlog config get --topic orders --no-defaults", "seedlog config get --broker 1 message.max.bytes"})
 final class ConfigGet extends ConfigSubcommand {
 
     @Parameters(paramLabel = "KEY", description = "The keys to show. Default: all.")

@@ -1,6 +1,7 @@
 package dev.seedlog.cli.admin;
 
 import dev.seedlog.cli.client.CommandFailure;
+import dev.seedlog.cli.help.Examples;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -11,8 +12,9 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Sets configurations. */
-@Command(name = "set", description = {"Sets configurations, all or none. They take effect without a restart.",
-    "Example: seedlog config set --topic orders retention.ms=86400000"})
+@Command(name = "set", description = "Sets configurations, all or none. They take effect without a restart.")
+@Examples({"seedlog config set --topic orders retention.ms=86400000",
+    "seedlog config set --cluster message.max.bytes=2000000"})
 final class ConfigSet extends ConfigSubcommand {
 
     @Parameters(paramLabel = "KEY=VALUE", arity = "1..*", description = "The new values.")

@@ -1,5 +1,6 @@
 package dev.seedlog.cli.admin;
 
+import dev.seedlog.cli.help.Examples;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -10,6 +11,7 @@ import picocli.CommandLine.Parameters;
 
 /** Removes configurations. */
 @Command(name = "unset", description = "Removes configurations, so that the next weaker source applies again.")
+@Examples("seedlog config unset --topic orders retention.ms")
 final class ConfigUnset extends ConfigSubcommand {
 
     @Parameters(paramLabel = "KEY", arity = "1..*", description = "The keys to remove.")

@@ -5,6 +5,7 @@ import dev.seedlog.cli.client.ClientSession;
 import dev.seedlog.cli.client.CommandFailure;
 import dev.seedlog.cli.client.Pending;
 import dev.seedlog.cli.client.Table;
+import dev.seedlog.cli.help.Examples;
 import dev.seedlog.client.GroupCalls;
 import dev.seedlog.wire.ErrorCode;
 import java.util.ArrayList;
@@ -14,6 +15,7 @@ import picocli.CommandLine.Parameters;
 
 /** Deletes groups. */
 @Command(name = "delete", description = "Deletes groups that have no members, with their offsets.")
+@Examples("seedlog group delete billing")
 final class GroupDelete extends ClientCommand {
 
     @Parameters(paramLabel = "GROUP", arity = "1..*", description = "The group ids.")

@@ -8,6 +8,7 @@ import dev.seedlog.cli.client.ClientSession;
 import dev.seedlog.cli.client.CommandFailure;
 import dev.seedlog.cli.client.Report;
 import dev.seedlog.cli.client.Table;
+import dev.seedlog.cli.help.Examples;
 import dev.seedlog.client.GroupCalls;
 import java.util.List;
 import java.util.Map;
@@ -23,6 +24,7 @@ import picocli.CommandLine.Parameters;
     "The lag is the end offset of a partition minus the offset that the group has committed. It is unknown in a"
             + " partition without a committed offset. If a leader is unreachable, the command shows the rest and"
             + " fails."})
+@Examples("seedlog group describe billing")
 final class GroupDescribe extends ClientCommand {
 
     @Parameters(paramLabel = "GROUP", description = "The group id.")

@@ -5,6 +5,7 @@ import dev.seedlog.cli.client.ClientCommand;
 import dev.seedlog.cli.client.ClientSession;
 import dev.seedlog.cli.client.CommandFailure;
 import dev.seedlog.cli.client.Table;
+import dev.seedlog.cli.help.Examples;
 import dev.seedlog.client.GroupCalls;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,8 +15,9 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 
 /** Lists groups. */
-@Command(name = "list", description = {"Lists the groups that the user may describe.",
+@Command(name = "list", aliases = "ls", description = {"Lists the groups that the user may describe.",
     "If a broker is unreachable, the command lists the groups of the others and fails."})
+@Examples("seedlog group list")
 final class GroupList extends ClientCommand {
 
     @Override

@@ -9,6 +9,7 @@ import dev.seedlog.cli.client.Pending;
 import dev.seedlog.cli.client.Position;
 import dev.seedlog.cli.client.Table;
 import dev.seedlog.cli.client.Topics;
+import dev.seedlog.cli.help.Examples;
 import dev.seedlog.client.GroupCalls;
 import dev.seedlog.wire.ErrorCode;
 import java.util.ArrayList;
@@ -26,6 +27,7 @@ import picocli.CommandLine.Parameters;
 /** Moves the committed offsets of a group. */
 @Command(name = "seek", description = {"Moves the offsets of a group, so that it reads records again or skips them.",
     "The command shows the new offsets, and commits them only with --execute. The group must have no members."})
+@Examples({"seedlog group seek billing --to -1h", "seedlog group seek billing --to start --topic orders:0,1 --execute"})
 final class GroupSeek extends ClientCommand {
 
     private static final Pattern SELECTION = Pattern.compile("([^:,]+)(?::(\\d{1,9}(?:,\\d{1,9})*+))?");

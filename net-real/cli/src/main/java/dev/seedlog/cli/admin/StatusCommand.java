@@ -6,6 +6,7 @@ import dev.seedlog.cli.client.ClientCommand;
 import dev.seedlog.cli.client.ClientSession;
 import dev.seedlog.cli.client.CommandFailure;
 import dev.seedlog.cli.client.Report;
+import dev.seedlog.cli.help.Examples;
 import java.time.OffsetDateTime;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
@@ -20,6 +21,7 @@ import picocli.CommandLine.Option;
             + " the user may describe count."},
         footer = {"", "Exit status: 0 healthy, 1 unhealthy, 2 usage or configuration, 3 no response from the cluster,"
                 + " 5 rejected or failed, 130 interrupted."})
+@Examples({"seedlog status", "seedlog status --watch -b broker1:9092,broker2:9092"})
 public final class StatusCommand extends ClientCommand {
 
     private static final String CLEAR_SCREEN = "\u001B[H\u001B[J";

@@ -4,6 +4,7 @@ import dev.seedlog.base.LateInit;
 import dev.seedlog.cli.client.ClientCommand;
 import dev.seedlog.cli.client.ClientSession;
 import dev.seedlog.cli.client.CommandFailure;
+import dev.seedlog.cli.help.Examples;
 import dev.seedlog.client.UserCalls;
 import dev.seedlog.wire.sasl.ScramHash;
 import java.util.List;
@@ -13,8 +14,8 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Creates a SCRAM user. */
-@Command(name = "create", description = {"Creates a SCRAM user.", PasswordOptions.HELP,
-    "Example: seedlog user create bob --random-password --write-config bob.properties"})
+@Command(name = "create", description = {"Creates a SCRAM user.", PasswordOptions.HELP})
+@Examples("seedlog user create bob --random-password --write-config bob.properties")
 final class UserCreate extends ClientCommand {
 
     @Parameters(paramLabel = "USER", description = "The user name. Its principal in ACLs is User:USER.")

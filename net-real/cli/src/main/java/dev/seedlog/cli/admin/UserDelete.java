@@ -3,6 +3,7 @@ package dev.seedlog.cli.admin;
 import dev.seedlog.base.LateInit;
 import dev.seedlog.cli.client.ClientCommand;
 import dev.seedlog.cli.client.ClientSession;
+import dev.seedlog.cli.help.Examples;
 import dev.seedlog.client.UserCalls;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -12,6 +13,7 @@ import picocli.CommandLine.Parameters;
 @Command(name = "delete", description = {"Deletes a SCRAM user, and prints the credentials that it deleted.",
     "Its ACLs remain, and connections that have logged in stay open. To end its access at once, also run"
             + " 'seedlog acl delete --principal USER'."})
+@Examples("seedlog user delete bob")
 final class UserDelete extends ClientCommand {
 
     @Parameters(paramLabel = "USER", description = "The user name.")

@@ -2,11 +2,13 @@ package dev.seedlog.cli.admin;
 
 import dev.seedlog.cli.client.ClientCommand;
 import dev.seedlog.cli.client.ClientSession;
+import dev.seedlog.cli.help.Examples;
 import picocli.CommandLine.Command;
 
 /** Lists SCRAM users. */
-@Command(name = "list", description = {"Lists the SCRAM users.",
+@Command(name = "list", aliases = "ls", description = {"Lists the SCRAM users.",
     "Users that log in with PLAIN, OAUTHBEARER or a certificate are not stored in the cluster, and are not listed."})
+@Examples("seedlog user list")
 final class UserList extends ClientCommand {
 
     @Override

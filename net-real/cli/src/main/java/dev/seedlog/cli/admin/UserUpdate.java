@@ -3,6 +3,7 @@ package dev.seedlog.cli.admin;
 import dev.seedlog.base.LateInit;
 import dev.seedlog.cli.client.ClientCommand;
 import dev.seedlog.cli.client.ClientSession;
+import dev.seedlog.cli.help.Examples;
 import dev.seedlog.client.UserCalls;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -12,6 +13,7 @@ import picocli.CommandLine.Parameters;
 /** Changes the password of a SCRAM user. */
 @Command(name = "update", description = {"Changes the password of a SCRAM user, for all of its mechanisms.",
     PasswordOptions.HELP, "Connections that have logged in stay open."})
+@Examples("seedlog user update bob --password-file password.txt")
 final class UserUpdate extends ClientCommand {
 
     @Parameters(paramLabel = "USER", description = "The user name.")

@@ -1,6 +1,7 @@
 package dev.seedlog.cli.client;
 
 import dev.seedlog.base.LateInit;
+import dev.seedlog.cli.help.Syntax;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -22,7 +23,7 @@ public abstract class CommandGroup implements Runnable {
 
     @Override
     public final void run() {
-        throw new ParameterException(spec.commandLine(),
-                "name one of " + String.join(", ", spec.subcommands().keySet()));
+        throw new ParameterException(spec.commandLine(), "name one of "
+                + String.join(", ", Syntax.subcommands(spec).stream().map(CommandSpec::name).toList()));
     }
 }

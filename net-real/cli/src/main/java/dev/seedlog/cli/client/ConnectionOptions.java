@@ -28,7 +28,8 @@ final class ConnectionOptions {
             Pattern.compile("bootstrap\\.servers|client\\.id|security\\.protocol|(sasl|ssl)\\..+");
     private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(30);
 
-    @Option(names = {"-b", "--bootstrap-server"}, order = ClientCommand.COMMON_OPTIONS + 1, paramLabel = "HOST:PORT",
+    @Option(names = {"-b", "--bootstrap-server", "--brokers"}, order = ClientCommand.COMMON_OPTIONS + 1,
+            paramLabel = "HOST:PORT",
             description = "Brokers to connect to, separated by commas. Default: " + SERVERS_KEY + " of the client's"
                     + " properties, else " + SERVERS_VARIABLE + ", else " + DEFAULT_SERVER + ".")
     private @Nullable String servers;

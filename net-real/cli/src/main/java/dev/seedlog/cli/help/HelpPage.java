@@ -39,11 +39,9 @@ public final class HelpPage {
         HelpPage help = new HelpPage();
         help.wrap("Usage: " + command.qualifiedName() + " ", synopsis(command));
         help.paragraphs(command.usageMessage().description());
+        help.subcommands(command);
+        help.examples(Syntax.examples(command));
         Map<String, String> rows = new LinkedHashMap<>();
-        Syntax.subcommands(command)
-                .forEach(each -> rows.put(each.name(), Syntax.summary(each.usageMessage().description())));
-        help.table("Commands:", rows);
-        rows.clear();
         Syntax.arguments(command).forEach(each -> rows.put(each.paramLabel(), Syntax.text(each.description())));
         help.table("Arguments:", rows);
         rows.clear();
@@ -88,13 +86,46 @@ public final class HelpPage {
         }
     }
 
+    private void subcommands(CommandSpec command) {
+        Map<String, String> rest = new LinkedHashMap<>();
+        Syntax.subcommands(command)
+                .forEach(each -> rest.put(each.name(), Syntax.summary(each.usageMessage().description())));
+        int width = labelWidth(rest);
+        List<Sections.Section> sections = Syntax.sections(command);
+        for (Sections.Section section : sections) {
+            Map<String, String> rows = new LinkedHashMap<>();
+            for (String name : section.commands()) {
+                String summary = rest.remove(name);
+                if (summary != null) {
+                    rows.put(name, summary);
+                }
+            }
+            table(section.title() + ":", rows, width);
+        }
+        table(sections.isEmpty() ? "Commands:" : "Other commands:", rest, width);
+    }
+
+    private void examples(List<String> examples) {
+        if (!examples.isEmpty()) {
+            page.append(examples.size() == 1 ? "\nExample:\n" : "\nExamples:\n");
+            examples.forEach(example -> page.append(INDENT).append(example).append('\n'));
+        }
+    }
+
+    private static int labelWidth(Map<String, String> rows) {
+        return rows.keySet().stream().mapToInt(String::length).filter(length -> length <= MAX_LABEL_LENGTH).max()
+                .orElse(MAX_LABEL_LENGTH);
+    }
+
     private void table(String title, Map<String, String> rows) {
+        table(title, rows, labelWidth(rows));
+    }
+
+    private void table(String title, Map<String, String> rows, int width) {
         if (rows.isEmpty()) {
             return;
         }
         page.append('\n').append(title).append('\n');
-        int width = rows.keySet().stream().mapToInt(String::length).filter(length -> length <= MAX_LABEL_LENGTH).max()
-                .orElse(MAX_LABEL_LENGTH);
         rows.forEach((label, text) -> {
             String shown = label.length() <= width ? label : "";
             if (shown.isEmpty()) {

@@ -24,7 +24,7 @@ public final class Syntax {
     }
 
     /** The subcommands, each once even if it has aliases. */
-    static List<CommandSpec> subcommands(CommandSpec command) {
+    public static List<CommandSpec> subcommands(CommandSpec command) {
         return command.subcommands().values().stream().distinct().map(CommandLine::getCommandSpec)
                 .filter(each -> !each.usageMessage().hidden()).toList();
     }
@@ -39,6 +39,19 @@ public final class Syntax {
 
     static List<PositionalParamSpec> arguments(CommandSpec command) {
         return command.positionalParameters().stream().filter(argument -> !argument.hidden()).toList();
+    }
+
+    /** The {@link Examples} of a command. */
+    public static List<String> examples(CommandSpec command) {
+        Examples own = command.userObject().getClass().getAnnotation(Examples.class);
+        return own != null ? List.of(own.value())
+                : subcommands(command).stream().flatMap(each -> examples(each).stream().limit(1)).toList();
+    }
+
+    /** The {@link Sections} of a command's subcommands. */
+    static List<Sections.Section> sections(CommandSpec command) {
+        Sections sections = command.userObject().getClass().getAnnotation(Sections.class);
+        return sections == null ? List.of() : List.of(sections.value());
     }
 
     /** The first paragraph of a description. */

@@ -10,14 +10,33 @@ import picocli.CommandLine.UnmatchedArgumentException;
 /** The line that reports wrong usage. It suggests the command or option that was probably meant. */
 public final class UsageError {
 
-    /** The words of Kafka's tools after a command, with what to write instead. */
-    private static final Map<String, String> HABITS = Map.of(
-            "topic alter", "seedlog config set --topic NAME KEY=VALUE",
-            "group reset", "seek",
-            "group reset-offsets", "seek",
-            "group lag", "describe",
-            "consume --from-beginning", "--from start",
-            "consume --max-messages", "-n");
+    /** The words of Kafka's tools and of rpk after a command, with what to write instead. */
+    private static final Map<String, String> HABITS = Map.ofEntries(
+            Map.entry("cluster health", "seedlog status"),
+            Map.entry("cluster info", "seedlog status"),
+            Map.entry("topic alter", "seedlog config set --topic NAME KEY=VALUE"),
+            Map.entry("topic alter-config", "seedlog config set --topic NAME KEY=VALUE"),
+            Map.entry("topic consume", "seedlog consume"),
+            Map.entry("topic produce", "seedlog produce"),
+            Map.entry("topic trim-prefix", "trim"),
+            Map.entry("group reset", "seek"),
+            Map.entry("group reset-offsets", "seek"),
+            Map.entry("group lag", "describe"),
+            Map.entry("acl add", "create"),
+            Map.entry("acl remove", "delete"),
+            Map.entry("config describe", "get"),
+            Map.entry("config alter", "set"),
+            Map.entry("produce --broker-list", "--bootstrap-server"),
+            Map.entry("produce --producer.config", "--command-config"),
+            Map.entry("produce --property", "--format"),
+            Map.entry("consume --consumer.config", "--command-config"),
+            Map.entry("consume --from-beginning", "--from start"),
+            Map.entry("consume --isolation-level", "--read-committed"),
+            Map.entry("consume --max-messages", "-n"),
+            Map.entry("consume --offset", "--from"),
+            Map.entry("consume -o", "--from"),
+            Map.entry("consume --property", "--format"),
+            Map.entry("workload --bootstrap-server", "--bootstrap"));
 
     private UsageError() {
     }
@@ -38,13 +57,22 @@ public final class UsageError {
             String typed = word.split("=", 2)[0];
             List<String> known = Syntax.options(command).stream().flatMap(option -> List.of(option.names()).stream())
                     .filter(name -> name.length() > 2).toList();
-            return "there is no option '" + typed + "'" + hint(command, typed, known);
+            String hint = hint(command, typed, known);
+            return "there is no option '" + typed + "'"
+                    + (hint.isEmpty() && !command.subcommands().isEmpty() ? subcommandHint(command, typed) : hint);
         }
         if (command.subcommands().isEmpty()) {
-            return "the argument '" + word + "' is not expected";
+            return "the argument '" + word + "' is not expected" + hint(command, word, List.of());
         }
         return "there is no command '" + word + "'"
                 + hint(command, word, Syntax.subcommands(command).stream().map(CommandSpec::name).toList());
+    }
+
+    /** Kafka's tools have options such as {@code --create} for our subcommands, and take options in any order. */
+    private static String subcommandHint(CommandSpec command, String option) {
+        String word = option.replaceFirst("^-+", "");
+        String ours = command.subcommands().containsKey(word) ? word : HABITS.get(command.name() + " " + word);
+        return ours != null ? Spelling.hint(ours) : "; options follow the command";
     }
 
     /** Suggests our word for one of Kafka's, the only name that begins with the typed word, or a similar name. */

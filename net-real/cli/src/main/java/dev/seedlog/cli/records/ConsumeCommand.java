@@ -7,6 +7,7 @@ import dev.seedlog.cli.client.ClientSession;
 import dev.seedlog.cli.client.CommandFailure;
 import dev.seedlog.cli.client.Position;
 import dev.seedlog.cli.client.Topics;
+import dev.seedlog.cli.help.Examples;
 import dev.seedlog.client.GroupProtocol;
 import dev.seedlog.client.GroupSettings;
 import dev.seedlog.client.RangeSettings;
@@ -23,6 +24,9 @@ import picocli.CommandLine.Parameters;
 @Command(name = "consume", description = {"Prints the records of topics.", "",
     "Without --until or -n it waits for new records until Ctrl-C. With --group it shares the partitions with the other"
             + " members, continues at the group's offsets, and commits the records that it has printed."})
+@Examples({"seedlog consume orders --until end",
+    "seedlog consume orders --from -1h -f '%p/%o %k: %v\\n'",
+    "seedlog consume orders --group billing -n 10"})
 public final class ConsumeCommand extends ClientCommand {
 
     /** The defaults of Kafka's consumer. */

@@ -9,6 +9,7 @@ import dev.seedlog.cli.client.ClientCommand;
 import dev.seedlog.cli.client.ClientSession;
 import dev.seedlog.cli.client.CommandFailure;
 import dev.seedlog.cli.client.Topics;
+import dev.seedlog.cli.help.Examples;
 import dev.seedlog.client.ProducerRecord;
 import dev.seedlog.record.Compression;
 import dev.seedlog.record.RecordHeader;
@@ -26,6 +27,7 @@ import picocli.CommandLine.Parameters;
 @Command(name = "produce", description = {"Writes records from standard input to a topic.", "",
     "Each line is a record, unless --format says otherwise. The producer is idempotent and uses acks=all. It prints a"
             + " record only after its acknowledgement, and succeeds only if all records were acknowledged."})
+@Examples({"echo hello | seedlog produce orders", "echo 'alice 3 apples' | seedlog produce orders -f '%k %v\\n'"})
 public final class ProduceCommand extends ClientCommand {
 
     @Parameters(paramLabel = "TOPIC", description = "The name of the topic.")

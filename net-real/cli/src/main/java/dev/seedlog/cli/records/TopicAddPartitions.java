@@ -6,6 +6,7 @@ import dev.seedlog.cli.client.ClientSession;
 import dev.seedlog.cli.client.CommandFailure;
 import dev.seedlog.cli.client.Table;
 import dev.seedlog.cli.client.Topics;
+import dev.seedlog.cli.help.Examples;
 import dev.seedlog.client.TopicCalls;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -14,6 +15,7 @@ import picocli.CommandLine.Parameters;
 /** Adds partitions to a topic. */
 @Command(name = "add-partitions", description = {"Adds partitions to a topic.", "",
     "Records stay where they are, so later records of a key may go to another partition than earlier ones."})
+@Examples("seedlog topic add-partitions orders -n 2")
 final class TopicAddPartitions extends ClientCommand {
 
     @Parameters(paramLabel = "TOPIC", description = "The name of the topic.")

@@ -9,6 +9,7 @@ import dev.seedlog.cli.client.ClientSession;
 import dev.seedlog.cli.client.CommandFailure;
 import dev.seedlog.cli.client.Pending;
 import dev.seedlog.cli.client.Table;
+import dev.seedlog.cli.help.Examples;
 import dev.seedlog.client.TopicCalls;
 import dev.seedlog.wire.ErrorCode;
 import java.util.ArrayList;
@@ -21,6 +22,7 @@ import picocli.CommandLine.Parameters;
 
 /** Creates topics. */
 @Command(name = "create", description = "Creates topics.")
+@Examples({"seedlog topic create orders -p 3", "seedlog topic create prices -r 3 -c cleanup.policy=compact"})
 final class TopicCreate extends ClientCommand {
 
     private static final int CLUSTER_DEFAULT = -1;
@@ -32,11 +34,11 @@ final class TopicCreate extends ClientCommand {
             description = "The number of partitions. Default: the cluster's num.partitions.")
     private int partitions = CLUSTER_DEFAULT;
 
-    @Option(names = {"-r", "--replicas"}, paramLabel = "N",
+    @Option(names = {"-r", "--replicas", "--replication-factor"}, paramLabel = "N",
             description = "The replication factor. Default: the cluster's default.replication.factor.")
     private short replicas = CLUSTER_DEFAULT;
 
-    @Option(names = {"-c", "--config"}, paramLabel = "KEY=VALUE",
+    @Option(names = {"-c", "--config", "--topic-config"}, paramLabel = "KEY=VALUE",
             description = "A setting of the topic, such as cleanup.policy=compact; repeatable.")
     private Map<String, String> configs = new LinkedHashMap<>();
 

@@ -6,6 +6,7 @@ import dev.seedlog.cli.client.CommandFailure;
 import dev.seedlog.cli.client.Pending;
 import dev.seedlog.cli.client.Table;
 import dev.seedlog.cli.client.Topics;
+import dev.seedlog.cli.help.Examples;
 import dev.seedlog.client.TopicCalls;
 import dev.seedlog.wire.ErrorCode;
 import java.util.ArrayList;
@@ -16,6 +17,7 @@ import picocli.CommandLine.Parameters;
 
 /** Deletes topics. */
 @Command(name = "delete", description = "Deletes topics with all their records.")
+@Examples("seedlog topic delete orders")
 final class TopicDelete extends ClientCommand {
 
     @Parameters(arity = "1..*", paramLabel = "TOPIC", description = "The exact names of the topics.")

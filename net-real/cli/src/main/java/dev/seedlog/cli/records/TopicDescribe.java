@@ -9,6 +9,7 @@ import dev.seedlog.cli.client.Pending;
 import dev.seedlog.cli.client.Report;
 import dev.seedlog.cli.client.Table;
 import dev.seedlog.cli.client.Topics;
+import dev.seedlog.cli.help.Examples;
 import dev.seedlog.client.ConfigCalls;
 import dev.seedlog.client.MetadataCalls;
 import dev.seedlog.client.RecordCalls;
@@ -31,6 +32,7 @@ import picocli.CommandLine.Parameters;
 
 /** Describes a topic. */
 @Command(name = "describe", description = "Shows the settings, replicas and offsets of a topic.")
+@Examples("seedlog topic describe orders")
 final class TopicDescribe extends ClientCommand {
 
     @Parameters(paramLabel = "TOPIC", description = "The name of the topic.")

@@ -3,6 +3,7 @@ package dev.seedlog.cli.records;
 import dev.seedlog.cli.client.ClientCommand;
 import dev.seedlog.cli.client.ClientSession;
 import dev.seedlog.cli.client.Table;
+import dev.seedlog.cli.help.Examples;
 import dev.seedlog.client.MetadataCalls;
 import dev.seedlog.wire.message.MetadataResponse.MetadataResponseTopic;
 import java.util.Comparator;
@@ -10,7 +11,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** Lists topics. */
-@Command(name = "list", description = "Lists the topics that the user may describe.")
+@Command(name = "list", aliases = "ls", description = "Lists the topics that the user may describe.")
+@Examples({"seedlog topic list", "seedlog topic list -b broker1:9092 --json"})
 final class TopicList extends ClientCommand {
 
     @Option(names = {"-i", "--internal"}, description = "Also lists internal topics, such as __consumer_offsets.")

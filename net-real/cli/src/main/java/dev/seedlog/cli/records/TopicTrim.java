@@ -10,6 +10,7 @@ import dev.seedlog.cli.client.CommandFailure;
 import dev.seedlog.cli.client.Position;
 import dev.seedlog.cli.client.Table;
 import dev.seedlog.cli.client.Topics;
+import dev.seedlog.cli.help.Examples;
 import dev.seedlog.client.RecordCalls;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,6 +22,7 @@ import picocli.CommandLine.Parameters;
 
 /** Deletes the oldest records of a topic. */
 @Command(name = "trim", description = "Deletes the records of a topic before an offset or a time.")
+@Examples("seedlog topic trim orders --before -7d --dry-run")
 final class TopicTrim extends ClientCommand {
 
     @Parameters(paramLabel = "TOPIC", description = "The name of the topic.")

@@ -1,0 +1,15 @@
+package dev.seedlog.cli.help;
+
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+
+/** The examples in the help of a command. A command without any shows the first one of each subcommand. */
+@Retention(RetentionPolicy.RUNTIME)
+@Target(ElementType.TYPE)
+public @interface Examples {
+
+    /** Lines for a shell. The help does not wrap them, so that they can be copied. */
+    String[] value();
+}
