@@ -17,6 +17,8 @@ public final class ExitStatus {
     public static final int FAILURE = 5;
     /** A signal ended the command. Shells have this status for SIGINT. */
     public static final int INTERRUPTED = 130;
+    /** The reader of standard output has closed the pipe. Shells have this status for SIGPIPE. */
+    public static final int PIPE_CLOSED = 141;
 
     private ExitStatus() {
     }

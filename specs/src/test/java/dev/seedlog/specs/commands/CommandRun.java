@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.cli.ExitStatus;
 import dev.seedlog.cli.SeedlogCommand;
+import dev.seedlog.cli.client.Screen;
 import dev.seedlog.cli.client.Terminal;
 import dev.seedlog.cli.main.Main;
 import dev.seedlog.testkit.SeedlogCluster;
@@ -15,6 +16,7 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.time.Duration;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -36,6 +38,8 @@ public final class CommandRun {
     private InputStream in = InputStream.nullInputStream();
     private OutputStream sink = out;
     private boolean isInteractive;
+    private Screen screen = new Screen(24, 80);
+    private Duration maxSilentWait = Duration.ofDays(1);
 
     private CommandRun() {
     }
@@ -76,6 +80,18 @@ public final class CommandRun {
     /** Makes standard output a terminal. */
     public CommandRun interactive() {
         isInteractive = true;
+        return this;
+    }
+
+    /** Makes standard output a terminal of this size. */
+    public CommandRun interactive(Screen size) {
+        screen = size;
+        return interactive();
+    }
+
+    /** Makes the command say at once what it waits for. Otherwise it never does, however slow the machine is. */
+    public CommandRun withWaitNotices() {
+        maxSilentWait = Duration.ofMillis(1);
         return this;
     }
 
@@ -135,6 +151,12 @@ public final class CommandRun {
         return this;
     }
 
+    /** Asserts that the command ends with this status and no error. */
+    public void endsSilently(int expectedStatus) {
+        assertEquals(expectedStatus, status(), this::err);
+        assertEquals("", err());
+    }
+
     private final class TestTerminal implements Terminal {
 
         @Override
@@ -155,6 +177,16 @@ public final class CommandRun {
         @Override
         public boolean isInteractive() {
             return isInteractive;
+        }
+
+        @Override
+        public Screen screen() {
+            return screen;
+        }
+
+        @Override
+        public Duration maxSilentWait() {
+            return maxSilentWait;
         }
 
         @Override

@@ -67,10 +67,14 @@ class RecordCommandsTest {
     }
 
     private static OutputStream closedPipe() {
+        return failingOutput("Broken pipe");
+    }
+
+    private static OutputStream failingOutput(String reason) {
         return new OutputStream() {
             @Override
             public void write(int oneByte) throws IOException {
-                throw new IOException("Broken pipe");
+                throw new IOException(reason);
             }
         };
     }
@@ -120,8 +124,9 @@ class RecordCommandsTest {
     void aGroupContinuesAfterTheLastPrintedRecord() {
         topicWith("shared", "a\nb\nc\nd\ne\n");
         assertEquals("b\nc\n", consume("shared -g readers --from 1 -n 2"));
-        command().output(closedPipe()).run("consume shared -g readers").fails(ExitStatus.FAILURE,
-                "seedlog consume: cannot write to standard output: Broken pipe");
+        command().output(closedPipe()).run("consume shared -g readers").endsSilently(ExitStatus.PIPE_CLOSED);
+        command().output(failingOutput("No space left on device")).run("consume shared -g readers")
+                .fails(ExitStatus.FAILURE, "seedlog consume: cannot write to standard output: No space left");
         assertEquals("d\n", consume("shared -g readers --until 4"));
         CommandRun following = command().start("consume shared -g readers");
         cluster.awaitUntil(() -> following.out().equals("e\n"));

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.cli.ExitStatus;
+import dev.seedlog.cli.client.Screen;
 import dev.seedlog.testkit.RealCluster;
 import dev.seedlog.testkit.SeedlogCluster;
 import dev.seedlog.testkit.TopicSpec;
@@ -44,6 +45,16 @@ class StatusCommandTest {
             assertHas(CommandRun.of(cluster, "group describe billing")
                     .fails(ExitStatus.NO_PROGRESS, "lone-0: there is no leader").out(), "TOTAL LAG -", "lax 0 0 0 0 -",
                     "lone 0 0 - - -");
+
+            CommandRun watch = CommandRun.against(cluster.bootstrapServers()).interactive(new Screen(10, 60))
+                    .start("status --watch");
+            cluster.awaitUntil(() -> !watch.out().isEmpty());
+            watch.interrupt().status();
+            List<String> rows = watch.out().split("\u001B\\[H\u001B\\[J")[1].replaceAll("\u001B\\[\\dm", "").lines()
+                    .toList();
+            assertTrue(rows.size() == 9 && rows.stream().allMatch(row -> row.length() <= 60), watch::out);
+            assertHas(rows.get(0), "HEALTH unhealthy");
+            assertHas(rows.get(8), "\\.\\.\\. \\d+ more lines; .*");
         }
     }
 
@@ -65,7 +76,7 @@ class StatusCommandTest {
     void aWatchOutlastsTheClusterAndEndsWithCtrlCOrItsPipe() {
         try (RealCluster cluster = SeedlogCluster.real().start()) {
             CommandRun.against(cluster.bootstrapServers()).output(closedStream()).run("status --watch")
-                    .fails(ExitStatus.FAILURE, "cannot write to standard output");
+                    .endsSilently(ExitStatus.PIPE_CLOSED);
             CommandRun watch = CommandRun.against(cluster.bootstrapServers()).start("status -w --json");
             cluster.awaitUntil(() -> watch.out().contains("\"health\":\"healthy\""));
             cluster.node(1).kill();

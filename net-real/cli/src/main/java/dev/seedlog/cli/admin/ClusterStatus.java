@@ -83,10 +83,10 @@ final class ClusterStatus {
         // This request is last: without an active controller, it blocks its connection.
         Object leader = addQuorum(session.start("describe the quorum", QuorumCalls.describe(), maxWait));
         addUnhealthy(unhealthy, listsAll);
-        report.field("CLUSTER", metadata.clusterId()).field("HEALTH", isHealthy() ? "healthy" : "unhealthy")
+        report.field("HEALTH", isHealthy() ? "healthy" : "unhealthy")
                 .field("PROBLEMS", new Cell(isHealthy() ? "none" : String.join("; ", problems), problems))
-                .field("ACTIVE CONTROLLER", leader).field("TOPICS", metadata.topics().size())
-                .field("PARTITIONS", partitions.size());
+                .field("CLUSTER", metadata.clusterId()).field("ACTIVE CONTROLLER", leader)
+                .field("TOPICS", metadata.topics().size()).field("PARTITIONS", partitions.size());
     }
 
     /** The first broker may hang. Its connection is then closed, so that a second call reaches another one. */

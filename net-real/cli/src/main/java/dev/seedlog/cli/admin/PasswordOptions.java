@@ -93,7 +93,8 @@ final class PasswordOptions {
         // A read cannot be interrupted, so another thread waits for the input while this one waits for Ctrl-C.
         CompletableFuture<String> input = CompletableFuture.supplyAsync(() -> read(terminal, user));
         input.whenComplete((password, failure) -> session.signal());
-        session.awaitUntil(input::isDone);
+        // On a terminal, the prompt says what the command waits for.
+        session.awaitUntil(input::isDone, () -> terminal.isInteractive() ? null : "for the password");
         if (session.isInterrupted()) {
             throw new CommandFailure(CommandFailure.Kind.INTERRUPTED, "interrupted; nothing was changed");
         }

@@ -55,10 +55,15 @@ public final class StatusCommand extends ClientCommand {
         do {
             Report report = reportOrOutage(session).field("TIME", OffsetDateTime.now(ZoneId.systemDefault())
                     .truncatedTo(ChronoUnit.SECONDS).format(DateTimeFormatter.ISO_OFFSET_DATE_TIME));
-            if (!isJson()) {
-                terminal().print(terminal().isInteractive() ? CLEAR_SCREEN : "\n");
+            if (isJson()) {
+                print(report);
+            } else if (terminal().isInteractive()) {
+                // A notice would scroll the screen.
+                session.muteWaitNotices();
+                terminal().print(CLEAR_SCREEN + terminal().screen().fit(report.text(true), "'seedlog status' has all"));
+            } else {
+                terminal().print("\n" + report.text(false));
             }
-            print(report);
         } while (session.sleep(INTERVAL_MS));
         throw new CommandFailure(CommandFailure.Kind.INTERRUPTED, List.of());
     }

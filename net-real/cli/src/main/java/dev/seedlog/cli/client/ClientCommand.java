@@ -62,7 +62,8 @@ public abstract class ClientCommand implements Callable<Integer> {
         terminal.begin(() -> interruption.complete(null));
         try {
             validate();
-            try (ClientSession session = new ClientSession(connection.resolve(terminal.environment()), interruption)) {
+            try (ClientSession session = new ClientSession(connection.resolve(terminal.environment()), interruption,
+                    new WaitNotices(terminal.maxSilentWait(), this::warn))) {
                 session.connect();
                 run(session);
             }

@@ -17,8 +17,11 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The connections of one command, with blocking calls. The clients run on an event loop in another thread. Each method
@@ -38,9 +41,11 @@ public final class ClientSession implements AutoCloseable {
     private final CompletableFuture<SessionProgram> program = new CompletableFuture<>();
     /** Gets a permit after each event that a waiting thread may wait for. */
     private final Semaphore events = new Semaphore(0);
+    private final WaitNotices notices;
     private final RealNode loop;
 
-    ClientSession(ConnectionSettings settings, CompletableFuture<Void> interruption) {
+    ClientSession(ConnectionSettings settings, CompletableFuture<Void> interruption, WaitNotices notices) {
+        this.notices = notices;
         this.settings = settings;
         this.interruption = interruption;
         interruption.thenRun(events::release);
@@ -158,9 +163,30 @@ public final class ClientSession implements AutoCloseable {
         }
     }
 
-    /** Waits for a condition or for Ctrl-C, without a time limit. */
-    public void awaitUntil(BooleanSupplier condition) {
-        awaitUntil(() -> condition.getAsBoolean() || isInterrupted(), Duration.ofNanos(Long.MAX_VALUE));
+    /**
+     * Waits for a condition or for Ctrl-C, without a time limit. A long wait prints a notice.
+     *
+     * @param what the words after "waiting" in the notice, or null for none; called on the event loop at intervals
+     */
+    public void awaitUntil(BooleanSupplier condition, Supplier<@Nullable String> what) {
+        // The event loop may be blocked in a write to a full pipe, so only one task waits for it.
+        AtomicBoolean isQueued = new AtomicBoolean();
+        while (!awaitUntil(() -> condition.getAsBoolean() || isInterrupted(), notices.delay())) {
+            if (!isQueued.getAndSet(true)) {
+                execute(clients -> {
+                    String words = what.get();
+                    if (words != null) {
+                        notices.print(words, clients.failures().describe());
+                    }
+                    isQueued.set(false);
+                });
+            }
+        }
+    }
+
+    /** Later waits print no notice. */
+    public void muteWaitNotices() {
+        notices.mute();
     }
 
     @Override

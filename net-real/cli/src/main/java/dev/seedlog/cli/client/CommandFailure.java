@@ -6,6 +6,7 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.NoSuchFileException;
 import java.util.List;
+import java.util.Locale;
 
 /** Ends a command. The sentences go to standard error. */
 public final class CommandFailure extends RuntimeException {
@@ -23,7 +24,9 @@ public final class CommandFailure extends RuntimeException {
         /** The cluster rejected the request or the login, or the output failed. */
         FAILED(ExitStatus.FAILURE),
         /** Ctrl-C or SIGTERM. */
-        INTERRUPTED(ExitStatus.INTERRUPTED);
+        INTERRUPTED(ExitStatus.INTERRUPTED),
+        /** The reader of standard output has ended, as {@code head} does. */
+        PIPE_CLOSED(ExitStatus.PIPE_CLOSED);
 
         private final int exitStatus;
 
@@ -57,8 +60,15 @@ public final class CommandFailure extends RuntimeException {
         return new CommandFailure(Kind.FAILED, sentence);
     }
 
-    /** Standard output is closed or full. */
+    /** Standard output is closed or full. A closed pipe has no sentence, because its reader wants no more. */
     public static CommandFailure ofOutput(IOException cause) {
+        // Java has no error code for EPIPE.
+        return String.valueOf(cause.getMessage()).toLowerCase(Locale.ROOT).contains("broken pipe")
+                ? new CommandFailure(Kind.PIPE_CLOSED, List.of()) : ofRequiredOutput(cause);
+    }
+
+    /** Standard output is closed or full, and the command leaves work undone because of it. */
+    public static CommandFailure ofRequiredOutput(IOException cause) {
         return failed("cannot write to standard output: " + cause.getMessage());
     }
 

@@ -78,7 +78,7 @@ public final class Pending<T> {
     }
 
     private Outcome<T> await() {
-        session.awaitUntil(() -> outcome != null);
+        session.awaitUntil(() -> outcome != null, () -> outcome == null ? "to " + action : null);
         Outcome<T> ended = outcome;
         if (ended == null) {
             throw new CommandFailure(CommandFailure.Kind.INTERRUPTED,

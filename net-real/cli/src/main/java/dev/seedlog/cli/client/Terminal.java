@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.time.Duration;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -22,6 +23,12 @@ public interface Terminal {
 
     /** Whether standard output is a terminal that shows colours. */
     boolean isInteractive();
+
+    /** The current size of an interactive terminal. */
+    Screen screen();
+
+    /** The time after which a command says what it waits for. */
+    Duration maxSilentWait();
 
     /**
      * Asks the user for a line that is not echoed.

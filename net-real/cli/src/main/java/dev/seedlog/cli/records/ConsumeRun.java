@@ -48,6 +48,7 @@ final class ConsumeRun implements RangeListener {
     @LateInit
     private RangeConsumer consumer;
     private long printed;
+    private long printedAtLastCheck;
     private boolean hasOutputFailed;
     private boolean hasWarnedOfStall;
 
@@ -73,7 +74,7 @@ final class ConsumeRun implements RangeListener {
             consumer = new RangeConsumer(clients.env(), clients.cluster(), settings, fetching,
                     new RecordReader(clients.codecs()), this);
         });
-        session.awaitUntil(closed::isDone);
+        session.awaitUntil(closed::isDone, this::describeWait);
         if (!closed.isDone()) {
             CommandFailure interrupted = new CommandFailure(CommandFailure.Kind.INTERRUPTED, "interrupted");
             session.execute(unused -> fail(interrupted));
@@ -83,6 +84,18 @@ final class ConsumeRun implements RangeListener {
             }
         }
         CommandFailure.throwAll(closed.join());
+    }
+
+    /** Null if records were printed since the last call. */
+    private @Nullable String describeWait() {
+        if (printed > printedAtLastCheck) {
+            printedAtLastCheck = printed;
+            return null;
+        }
+        if (consumer.isJoining()) {
+            return "to " + action(null);
+        }
+        return settings.ends().isEmpty() ? "for new records; Ctrl-C ends the command" : "for the records up to --until";
     }
 
     @Override

@@ -141,7 +141,9 @@ final class ProduceRun {
 
     private void awaitResults() {
         while (!isComplete() && !session.isInterrupted()) {
-            session.awaitUntil(() -> !results.isEmpty() || isComplete());
+            boolean wasIdle = isIdle();
+            session.awaitUntil(() -> !results.isEmpty() || isComplete() || isIdle() != wasIdle, () -> wasIdle
+                    ? "for records on standard input" : "for topic '" + name + "' to acknowledge records");
             printResults();
         }
         if (session.isInterrupted()) {
@@ -154,7 +156,11 @@ final class ProduceRun {
     }
 
     private boolean isComplete() {
-        return inputEnd.isDone() && settled == submitted.get();
+        return inputEnd.isDone() && isIdle();
+    }
+
+    private boolean isIdle() {
+        return settled == submitted.get();
     }
 
     private void printResults() {
@@ -175,7 +181,7 @@ final class ProduceRun {
             }
             printer.flush();
         } catch (IOException e) {
-            fail(CommandFailure.ofOutput(e));
+            fail(CommandFailure.ofRequiredOutput(e));
         }
     }
 
@@ -266,6 +272,7 @@ final class ProduceRun {
             if (!inputEnd.isDone() && !records.isEmpty()) {
                 submitted.addAndGet(records.size());
                 session.execute(clients -> send(clients, records));
+                session.signal();
             }
         }
     }
