@@ -190,13 +190,14 @@ final class TlsConnection extends RealConnection {
 
     /** Closes the connection after an alert that tells the peer why. */
     private void reject(SSLException why) {
+        String reason = TlsErrors.explain(why);
         sockets.logTlsFailure("The TLS connection " + (accepted ? "of client " + remote().host() : "to " + remote())
-                + " failed: " + why.getMessage());
+                + " failed: " + reason);
         if (isSilent()) {
             close(CloseReason.TLS_FAILED);
             return;
         }
-        handler().onRejected(String.valueOf(why.getMessage()));
+        handler().onRejected(reason);
         requireTls().reject();
         dropSends();
         closeAfterSends(CloseReason.TLS_FAILED);

@@ -11,6 +11,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
+import java.security.UnrecoverableKeyException;
 import java.security.cert.Certificate;
 import java.util.Arrays;
 import java.util.List;
@@ -74,8 +75,22 @@ final class StoreFile {
             return ofPem();
         }
         KeyStore store = KeyStore.getInstance(config.type());
-        store.load(new ByteArrayInputStream(content), password());
+        try {
+            store.load(new ByteArrayInputStream(content), password());
+        } catch (IOException e) {
+            throw new IOException(explain(e), e);
+        }
         return store;
+    }
+
+    private String explain(IOException failure) {
+        String prefix = ofKeys ? "ssl.keystore." : "ssl.truststore.";
+        if (failure.getCause() instanceof UnrecoverableKeyException) {
+            return prefix + "password is wrong, or the file is damaged";
+        }
+        return new String(content, StandardCharsets.UTF_8).contains("-----BEGIN ")
+                ? "the file is PEM; set " + prefix + "type=PEM"
+                : "the file is damaged, or has another format than " + prefix + "type";
     }
 
     private KeyStore ofPem() throws GeneralSecurityException, IOException {

@@ -119,7 +119,10 @@ class TlsContextsTest {
         Path file = write("node.p12", certificates.node());
         NetworkException wrong = assertThrows(NetworkException.class, () -> contexts.use(NAME, keyStore(file,
                 "ssl.keystore.password", "wrong password")));
-        assertTrue(wrong.getMessage().contains("password was incorrect"), wrong.getMessage());
+        assertTrue(wrong.getMessage().contains("ssl.keystore.password is wrong"), wrong.getMessage());
+        Path pem = Files.writeString(directory.resolve("node.pem"), certificates.node().certificatesAsPem());
+        NetworkException mistyped = assertThrows(NetworkException.class, () -> contexts.use(NAME, keyStore(pem)));
+        assertTrue(mistyped.getMessage().endsWith("set ssl.keystore.type=PEM"), mistyped.getMessage());
     }
 
     @Test

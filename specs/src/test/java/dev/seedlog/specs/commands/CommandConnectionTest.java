@@ -152,10 +152,42 @@ class CommandConnectionTest {
                     .fails(ExitStatus.USAGE, "cannot use the client's key store");
             with(cluster, Map.of()).run("topic list").fails(ExitStatus.NO_PROGRESS, "if it requires TLS");
             with(cluster, Map.of("security.protocol", "SSL")).run("topic list").fails(ExitStatus.FAILURE,
-                    "unable to find valid certification path");
+                    "the peer's certificate is not trusted; ssl.truststore.location must have");
             CommandRun anonymous = with(cluster, certificates.settings(null, "security.protocol", "SSL"))
                     .run("topic list");
-            assertTrue(anonymous.status() != ExitStatus.OK && anonymous.err().contains("certificate"), anonymous::err);
+            assertTrue(anonymous.status() != ExitStatus.OK && anonymous.err().contains("ssl.keystore.location"),
+                    anonymous::err);
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    void aWrongCertificateOrVersionIsNamedWithItsSetting() throws IOException {
+        TestCertificates certificates = TestCertificates.get();
+        Map<String, String> client = certificates.settings(null, "security.protocol", "SSL");
+        try (SeedlogCluster cluster = withTls(certificates.elsewhere())) {
+            with(cluster, client).run("topic list").fails(ExitStatus.FAILURE, "is for another host");
+            with(cluster, client).run("topic list -X ssl.endpoint.identification.algorithm=").succeeds();
+            with(cluster, client).run("topic list -X ssl.enabled.protocols=TLSv1.2").fails(ExitStatus.FAILURE,
+                    "no TLS version in common; check ssl.enabled.protocols");
+        }
+        try (SeedlogCluster cluster = withTls(certificates.expired())) {
+            with(cluster, client).run("topic list").fails(ExitStatus.FAILURE, "certificate has expired");
+        }
+    }
+
+    private static SeedlogCluster withTls(CertificateAuthority.Issued own) throws IOException {
+        return SeedlogCluster.real().configs(TestCertificates.get().settings(own,
+                "listeners", "SSL://localhost:0,PLAINTEXT://localhost:0,CONTROLLER://localhost:0",
+                "listener.security.protocol.map", "SSL:SSL,PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT",
+                "ssl.enabled.protocols", "TLSv1.3")).start();
+    }
+
+    @Test
+    void thePortOfAControllerIsNamed() {
+        try (SeedlogCluster cluster = SeedlogCluster.real().start()) {
+            CommandRun.against(cluster.node(1).controllerAddress().toString()).run("topic list").fails(ExitStatus.USAGE,
+                    "is the port of a controller; --bootstrap-server needs");
         }
     }
 

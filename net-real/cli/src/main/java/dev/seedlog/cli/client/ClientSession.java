@@ -67,7 +67,11 @@ public final class ClientSession implements AutoCloseable {
 
     /** Waits for the first response of a bootstrap server. */
     void connect() {
-        call("connect", MetadataCalls.describe(List.of()));
+        CommandFailure failure = start("connect", MetadataCalls.describe(List.of())).failure();
+        if (failure != null) {
+            // The failure of the connection says more than that of the request.
+            throw fatal.getNow(failure);
+        }
         execute(clients -> clients.failures().onBootstrapped());
     }
 

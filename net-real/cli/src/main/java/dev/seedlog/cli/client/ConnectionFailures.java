@@ -4,6 +4,7 @@ import dev.seedlog.base.HostPort;
 import dev.seedlog.base.config.ClientSecurity;
 import dev.seedlog.client.ClientChannel;
 import dev.seedlog.env.CloseReason;
+import dev.seedlog.wire.Api;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
@@ -42,6 +43,10 @@ final class ConnectionFailures implements ClientChannel.Observer {
     @Override
     public void onReady(ClientChannel channel) {
         everReady.add(channel.to());
+        if (!isBootstrapped && channel.version(Api.METADATA) < 0) {
+            fatal.accept(CommandFailure.usage(channel.to() + " is the port of a controller; --bootstrap-server needs"
+                    + " one of a broker's listeners that is not in controller.listener.names"));
+        }
         if (isBootstrapped) {
             failures.remove(channel.to());
         }
@@ -86,7 +91,7 @@ final class ConnectionFailures implements ClientChannel.Observer {
         // A listener with SASL responds to ApiVersions before the login.
         String missing = everReady.contains(broker) ? security.login() == null ? "a SASL login" : null
                 : security.tls() == null ? "TLS" : null;
-        return missing == null ? " (check security.protocol, and the client's certificate if one is required)"
-                : " (if it requires " + missing + ", name the client's properties with --command-config)";
+        return missing == null ? " (check security.protocol, and ssl.keystore.location if it requires a certificate)"
+                : " (if it requires " + missing + ", set security.protocol in the file of --command-config)";
     }
 }
