@@ -2,6 +2,7 @@ package dev.seedlog.client;
 
 import dev.seedlog.base.HostPort;
 import dev.seedlog.wire.Api;
+import dev.seedlog.wire.RejectedLoginsField;
 import dev.seedlog.wire.SetAsideField;
 import dev.seedlog.wire.message.DescribeClusterRequest;
 import dev.seedlog.wire.message.DescribeClusterResponse;
@@ -9,7 +10,9 @@ import dev.seedlog.wire.message.DescribeLogDirsRequest;
 import dev.seedlog.wire.message.DescribeLogDirsResponse;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** The admin calls that describe the brokers of a cluster (KIP-700). */
@@ -31,6 +34,15 @@ public final class ClusterCalls {
     public record Broker(int id, HostPort address, @Nullable String rack, boolean isFenced) {
     }
 
+    /**
+     * The facts about a broker that Apache Kafka does not report.
+     *
+     * @param setAsideBytes empty for Apache Kafka
+     * @param rejectedLogins the addresses of other nodes at which the broker cannot log in, each with the reason
+     */
+    public record BrokerDetails(OptionalLong setAsideBytes, Map<String, String> rejectedLogins) {
+    }
+
     /** The brokers, sorted by id. Apache Kafka before 4.0 leaves out the fenced ones. */
     public static AdminCall<List<Broker>> brokers(AdminCall.Target target) {
         return new SimpleCall<>(Api.DESCRIBE_CLUSTER, target, version -> DescribeClusterRequest.builder()
@@ -46,15 +58,17 @@ public final class ClusterCalls {
                 });
     }
 
-    /** The set-aside bytes of a broker. Apache Kafka does not report them. */
-    public static AdminCall<OptionalLong> setAsideBytes(AdminCall.Target broker) {
+    /** The details of a broker. They need the permission to describe the cluster. */
+    public static AdminCall<BrokerDetails> details(AdminCall.Target broker) {
         return new SimpleCall<>(Api.DESCRIBE_LOG_DIRS, broker, version -> DescribeLogDirsRequest.builder()
                 .topics(List.of())
-                .unknownTaggedFields(version >= FIRST_LOG_DIRS_VERSION_WITH_TAGS ? SetAsideField.of(0) : List.of())
+                .unknownTaggedFields(version >= FIRST_LOG_DIRS_VERSION_WITH_TAGS
+                        ? RejectedLoginsField.append(SetAsideField.of(0), new TreeMap<>()) : List.of())
                 .build(), (body, version) -> {
                     DescribeLogDirsResponse response = DescribeLogDirsResponse.read(body, version);
                     return response.errorCode() != 0 ? AdminCall.Response.failed(response.errorCode(), null)
-                            : AdminCall.Response.of(SetAsideField.in(response.unknownTaggedFields()));
+                            : AdminCall.Response.of(new BrokerDetails(SetAsideField.in(response.unknownTaggedFields()),
+                                    RejectedLoginsField.in(response.unknownTaggedFields())));
                 });
     }
 }

@@ -29,11 +29,13 @@ final class BrokerLogins {
     private final SaslListeners listeners;
     /** The environment for connections to other brokers, with TLS if they need it, but without a login. */
     private final ShardEnv transport;
+    private final RejectedLogins rejected;
     private @Nullable NodeLogin login;
     private @Nullable SaslCredentials credentials;
 
-    BrokerLogins(ShardEnv env, NodeConfig node, MetadataView metadata) {
+    BrokerLogins(ShardEnv env, NodeConfig node, MetadataView metadata, RejectedLogins rejected) {
         this.node = node;
+        this.rejected = rejected;
         this.listeners = SaslListeners.of(node, env, metadata);
         this.transport = node.interBrokerProtocol().hasTls()
                 ? TlsNetwork.of(env, node.interBrokerListenerName().orElseThrow()) : env;
@@ -47,7 +49,13 @@ final class BrokerLogins {
 
     /** The environment for connections to other brokers. */
     ShardEnv toBrokers() {
-        return login == null ? transport : SaslNetwork.of(transport, () -> requireNonNull(credentials));
+        return rejected
+                .observe(login == null ? transport : SaslNetwork.of(transport, () -> requireNonNull(credentials)));
+    }
+
+    /** The logins of this shard that other nodes reject. */
+    RejectedLogins rejected() {
+        return rejected;
     }
 
     /** Applies the dynamic configuration. An invalid one has no effect. */

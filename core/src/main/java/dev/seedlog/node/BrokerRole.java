@@ -66,7 +66,8 @@ final class BrokerRole {
      *
      * @param onRecovered called when the logs of all shards are recovered
      */
-    BrokerRole(NodeParts node, MetadataQuorum quorum, ControllerChannels channels, Runnable onRecovered) {
+    BrokerRole(NodeParts node, MetadataQuorum quorum, ControllerChannels channels, RejectedLogins rejectedLogins,
+            Runnable onRecovered) {
         this.node = node;
         this.config = node.config();
         this.env = node.env();
@@ -76,7 +77,7 @@ final class BrokerRole {
         this.gateway = new ReplicaGateway(channels.partitions(), node.mailbox());
         this.loading = new CompletionCounter(2, onRecovered);
         this.data = new DataPlane(env, config, node.directories().data(), quorum::image, node.codecs(), gateway,
-                loading::oneDone);
+                rejectedLogins, loading::oneDone);
     }
 
     /** Recovers the logs of all shards. */

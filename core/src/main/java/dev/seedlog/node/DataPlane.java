@@ -64,14 +64,14 @@ final class DataPlane {
     private final TransactionVerifier verifier;
 
     DataPlane(ShardEnv env, NodeConfig config, List<? extends LogStore> directories, MetadataView metadata,
-            Codecs codecs, ShardControllerRequests controller, Runnable onRecovered) {
+            Codecs codecs, ShardControllerRequests controller, RejectedLogins rejectedLogins, Runnable onRecovered) {
         this.controller = controller;
         this.codecs = codecs;
         brokerConfigs = new EffectiveBrokerConfigs(config);
         LogDirectories all = new LogDirectories(directories, env.shards().self());
         ImageTopicConfigs configs = new ImageTopicConfigs(config, metadata);
         owners = new PartitionOwners(env.shards().self(), env.shards().count());
-        logins = new BrokerLogins(env, config, metadata);
+        logins = new BrokerLogins(env, config, metadata, rejectedLogins);
         ShardEnv toBrokers = logins.toBrokers();
         throttles = ReplicationThrottles.of(env, config, owners);
         ProducerBudget producers =

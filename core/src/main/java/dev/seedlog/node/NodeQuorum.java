@@ -41,6 +41,7 @@ final class NodeQuorum {
     private final QuorumObserver observer;
     private final MetadataListener onMetadata;
     private final Consumer<String> onFatal;
+    private final RejectedLogins rejectedLogins;
     private List<MetadataRecord> credentials = List.of();
     private @Nullable ShardEnv toControllers;
     private @Nullable MetadataQuorum quorum;
@@ -56,6 +57,7 @@ final class NodeQuorum {
         this.observer = observer;
         this.onMetadata = onMetadata;
         this.onFatal = onFatal;
+        this.rejectedLogins = new RejectedLogins(env.clock());
     }
 
     /**
@@ -121,9 +123,14 @@ final class NodeQuorum {
     /** The environment for connections to controllers. There is one, because it can request tokens again and again. */
     ShardEnv toControllers() {
         if (toControllers == null) {
-            toControllers = PeerNetwork.toControllers(env, config);
+            toControllers = rejectedLogins.observe(PeerNetwork.toControllers(env, config));
         }
         return toControllers;
+    }
+
+    /** The rejected logins of the first shard, to which its broker adds those at other brokers. */
+    RejectedLogins rejectedLogins() {
+        return rejectedLogins;
     }
 
     /** The quorum; null before it has started. */

@@ -165,7 +165,7 @@ final class NodeShard implements ShardProgram, NodeDirectories.Listener {
         tls.startBroker();
         become(BootState.RECOVERING_LOGS);
         BrokerRole role = new BrokerRole(parts, requireNonNull(metadata.quorum()), requireNonNull(metadata.channels()),
-                () -> failure.guard(this::register));
+                metadata.rejectedLogins(), () -> failure.guard(this::register));
         broker = Optional.of(role);
         role.recover();
     }

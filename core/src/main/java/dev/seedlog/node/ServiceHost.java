@@ -28,6 +28,7 @@ import dev.seedlog.server.security.StandardAuthorizer;
 import dev.seedlog.server.service.BrokerShard;
 import dev.seedlog.server.service.TransactionVerifier;
 import dev.seedlog.server.shard.ShardMailbox;
+import java.util.Map;
 import java.util.function.Supplier;
 
 /** Provides the services of a shard with its partitions, its peers and the limits of its clients. */
@@ -105,6 +106,11 @@ final class ServiceHost implements BrokerShard {
     @Override
     public long setAsideBytes() {
         return data.setAsideBytes();
+    }
+
+    @Override
+    public Map<String, String> rejectedLogins() {
+        return data.logins().rejected().reasons();
     }
 
     @Override

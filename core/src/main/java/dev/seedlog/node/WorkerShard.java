@@ -117,7 +117,7 @@ final class WorkerShard implements ShardProgram {
                     }
                 });
         data = new DataPlane(env, config, directories.all(), () -> image, codecs, controller,
-                this::loaded);
+                new RejectedLogins(env.clock()), this::loaded);
         data.recovery().start(data.owners());
     }
 

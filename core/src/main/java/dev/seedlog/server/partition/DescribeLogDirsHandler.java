@@ -8,7 +8,9 @@ import dev.seedlog.replica.Replica;
 import dev.seedlog.replica.Replicas;
 import dev.seedlog.request.RequestContext;
 import dev.seedlog.wire.ErrorCode;
+import dev.seedlog.wire.RejectedLoginsField;
 import dev.seedlog.wire.SetAsideField;
+import dev.seedlog.wire.UnknownTaggedField;
 import dev.seedlog.wire.WireMessage;
 import dev.seedlog.wire.message.DescribeLogDirsRequest;
 import dev.seedlog.wire.message.DescribeLogDirsResponse;
@@ -17,11 +19,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Handles DescribeLogDirs, versions 1 to 5 (KIP-113). Version 4 has the size and the free space of the file system
- * (KIP-827), version 5 whether a directory is cordoned (KIP-1066). A request may ask for the {@link SetAsideField}.
+ * (KIP-827), version 5 whether a directory is cordoned (KIP-1066). A request may ask for the {@link SetAsideField}
+ * and the {@link RejectedLoginsField}.
  */
 public final class DescribeLogDirsHandler {
 
@@ -32,12 +36,15 @@ public final class DescribeLogDirsHandler {
     private final Replicas replicas;
     private final Disk disk;
     private final LongSupplier setAsideBytes;
+    private final Supplier<Map<String, String>> rejectedLogins;
 
     /** Creates the handler. */
-    public DescribeLogDirsHandler(Replicas replicas, Disk disk, LongSupplier setAsideBytes) {
+    public DescribeLogDirsHandler(Replicas replicas, Disk disk, LongSupplier setAsideBytes,
+            Supplier<Map<String, String>> rejectedLogins) {
         this.replicas = replicas;
         this.disk = disk;
         this.setAsideBytes = setAsideBytes;
+        this.rejectedLogins = rejectedLogins;
     }
 
     void handle(RequestContext context, DescribeLogDirsRequest request) {
@@ -45,11 +52,12 @@ public final class DescribeLogDirsHandler {
         for (LogStore directory : replicas.directories().all()) {
             results.add(describe(directory, request));
         }
-        DescribeLogDirsResponse.Builder response = DescribeLogDirsResponse.builder().results(results);
-        if (SetAsideField.in(request.unknownTaggedFields()).isPresent()) {
-            response.unknownTaggedFields(SetAsideField.of(setAsideBytes.getAsLong()));
+        List<UnknownTaggedField> fields = SetAsideField.in(request.unknownTaggedFields()).isPresent()
+                ? SetAsideField.of(setAsideBytes.getAsLong()) : List.of();
+        if (RejectedLoginsField.isIn(request.unknownTaggedFields())) {
+            fields = RejectedLoginsField.append(fields, rejectedLogins.get());
         }
-        context.respond(response.build());
+        context.respond(DescribeLogDirsResponse.builder().results(results).unknownTaggedFields(fields).build());
     }
 
     private DescribeLogDirsResponse.DescribeLogDirsResult describe(LogStore directory,

@@ -4,7 +4,9 @@ import dev.seedlog.server.pipeline.Parts;
 import dev.seedlog.server.pipeline.ShardOwnership;
 import dev.seedlog.server.pipeline.Splitter;
 import dev.seedlog.wire.ErrorCode;
+import dev.seedlog.wire.RejectedLoginsField;
 import dev.seedlog.wire.SetAsideField;
+import dev.seedlog.wire.UnknownTaggedField;
 import dev.seedlog.wire.message.DescribeLogDirsRequest;
 import dev.seedlog.wire.message.DescribeLogDirsResponse;
 import dev.seedlog.wire.message.DescribeLogDirsResponse.DescribeLogDirsPartition;
@@ -15,6 +17,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 
 /** Splits DescribeLogDirs: every shard returns its logs in each directory. */
 final class DescribeLogDirsSplitter implements Splitter<DescribeLogDirsRequest, DescribeLogDirsResponse> {
@@ -33,10 +36,16 @@ final class DescribeLogDirsSplitter implements Splitter<DescribeLogDirsRequest, 
                 byPath.merge(result.logDir(), result, DescribeLogDirsSplitter::both);
             }
         }
-        var joined = DescribeLogDirsResponse.builder().results(new ArrayList<>(byPath.values()));
-        responses.stream().flatMapToLong(response -> SetAsideField.in(response.unknownTaggedFields()).stream())
-                .reduce(Long::sum).ifPresent(sizeBytes -> joined.unknownTaggedFields(SetAsideField.of(sizeBytes)));
-        return joined.build();
+        List<UnknownTaggedField> fields = responses.stream()
+                .flatMapToLong(response -> SetAsideField.in(response.unknownTaggedFields()).stream()).boxed()
+                .reduce(Long::sum).map(SetAsideField::of).orElse(List.of());
+        if (RejectedLoginsField.isIn(request.unknownTaggedFields())) {
+            Map<String, String> reasons = new TreeMap<>();
+            responses.forEach(response -> reasons.putAll(RejectedLoginsField.in(response.unknownTaggedFields())));
+            fields = RejectedLoginsField.append(fields, reasons);
+        }
+        return DescribeLogDirsResponse.builder().results(new ArrayList<>(byPath.values())).unknownTaggedFields(fields)
+                .build();
     }
 
     private static DescribeLogDirsResult both(DescribeLogDirsResult one, DescribeLogDirsResult other) {

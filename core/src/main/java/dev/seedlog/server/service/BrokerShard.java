@@ -21,6 +21,7 @@ import dev.seedlog.request.grant.Authorizer;
 import dev.seedlog.request.memory.MemoryBudget;
 import dev.seedlog.server.quota.ClientQuotas;
 import dev.seedlog.server.shard.ShardMailbox;
+import java.util.Map;
 import java.util.function.Supplier;
 
 /** A shard of a broker, as its {@link BrokerService}s see it. */
@@ -40,6 +41,9 @@ public interface BrokerShard {
 
     /** The shard's part of the broker's set-aside bytes. */
     long setAsideBytes();
+
+    /** The addresses of other nodes at which this shard cannot log in, each with the reason. */
+    Map<String, String> rejectedLogins();
 
     /** Finds the partitions of this shard for a client with a grant. */
     PartitionLookup partitions();

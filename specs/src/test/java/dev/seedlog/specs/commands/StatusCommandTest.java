@@ -11,6 +11,7 @@ import dev.seedlog.testkit.TopicSpec;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -95,6 +96,30 @@ class StatusCommandTest {
             watch.interrupt().status();
             watch.out().lines().forEach(line -> assertTrue(
                     line.contains("\"problems\":[\"no active controller responds\"]"), line));
+        }
+    }
+
+    @Test
+    void aBrokerWhoseLoginIsRejectedSaysSoUntilItSucceeds() {
+        String key = "listener.name.internal.plain.sasl.jaas.config";
+        String login = "org.apache.kafka.common.security.plain.PlainLoginModule required username=\"broker\""
+                + " password=\"%s\" user_broker=\"right\";";
+        try (RealCluster cluster = SeedlogCluster.real().controllers(1).brokers(2).configs(Map.of(
+                "listeners", "PLAINTEXT://localhost:0,INTERNAL://localhost:0,CONTROLLER://localhost:0",
+                "listener.security.protocol.map", "PLAINTEXT:PLAINTEXT,INTERNAL:SASL_PLAINTEXT,CONTROLLER:PLAINTEXT",
+                "inter.broker.listener.name", "INTERNAL", "sasl.enabled.mechanisms", "PLAIN",
+                "sasl.mechanism.inter.broker.protocol", "PLAIN", key, login.formatted("wrong"))).start()) {
+            int leader = cluster.brokers().get(0).id();
+            int follower = cluster.brokers().get(1).id();
+            cluster.createTopic(TopicSpec.named("orders").replicas(leader, follower));
+            cluster.awaitUntil(() -> CommandRun.of(cluster, "status").out().contains("REJECTED LOGINS"));
+            assertHas(CommandRun.of(cluster, "status").fails(ExitStatus.VIOLATION, "unhealthy").out(),
+                    "PROBLEMS broker " + follower + " cannot log in at \\S+:\\d+.*",
+                    follower + " \\S+:\\d+ SASL_AUTHENTICATION_FAILED: .*");
+
+            CommandRun.of(cluster, "config set --broker %d '%s=%s'".formatted(follower, key, login.formatted("right")))
+                    .succeeds();
+            cluster.awaitUntil(() -> CommandRun.of(cluster, "status").status() == ExitStatus.OK);
         }
     }
 

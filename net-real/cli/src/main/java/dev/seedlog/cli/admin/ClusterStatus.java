@@ -8,6 +8,7 @@ import dev.seedlog.cli.client.Report;
 import dev.seedlog.cli.client.Table;
 import dev.seedlog.client.AdminCall;
 import dev.seedlog.client.ClusterCalls;
+import dev.seedlog.client.ClusterCalls.BrokerDetails;
 import dev.seedlog.client.MetadataCalls;
 import dev.seedlog.client.QuorumCalls;
 import dev.seedlog.client.SimpleCall;
@@ -19,7 +20,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -70,15 +70,16 @@ final class ClusterStatus {
         brokers.stream().filter(broker -> !broker.isFenced()).forEach(broker -> probes.put(broker.id(), session
                 .start("reach broker " + broker.id(), ClusterCalls.brokers(new AdminCall.BrokerAt(broker.address())),
                         maxWait)));
-        Map<Integer, Pending<OptionalLong>> setAside = new TreeMap<>();
-        brokers.stream().filter(broker -> !broker.isFenced()).forEach(broker -> setAside.put(broker.id(), session
+        Map<Integer, Pending<BrokerDetails>> details = new TreeMap<>();
+        brokers.stream().filter(broker -> !broker.isFenced()).forEach(broker -> details.put(broker.id(), session
                 .start("describe the log directories of broker " + broker.id(),
-                        ClusterCalls.setAsideBytes(new AdminCall.BrokerAt(broker.address())), maxWait)));
+                        ClusterCalls.details(new AdminCall.BrokerAt(broker.address())), maxWait)));
         MetadataResponse metadata = session.call("describe the topics", MetadataCalls.describe(null));
         List<MetadataResponsePartition> partitions =
                 metadata.topics().stream().flatMap(topic -> topic.partitions().stream()).toList();
 
-        report.table("BROKERS", brokers(brokers, probes, setAside, partitions));
+        report.table("BROKERS", brokers(brokers, probes, details, partitions));
+        report.table("REJECTED LOGINS", rejectedLogins(details));
         List<UnhealthyPartition> unhealthy = UnhealthyPartition.findAll(session, metadata);
         // This request is last: without an active controller, it blocks its connection.
         Object leader = addQuorum(session.start("describe the quorum", QuorumCalls.describe(), maxWait));
@@ -98,7 +99,7 @@ final class ClusterStatus {
     }
 
     private Table brokers(List<ClusterCalls.Broker> brokers, Map<Integer, Pending<?>> probes,
-            Map<Integer, Pending<OptionalLong>> setAside, List<MetadataResponsePartition> partitions) {
+            Map<Integer, Pending<BrokerDetails>> details, List<MetadataResponsePartition> partitions) {
         Table table = new Table("ID", "ADDRESS", "RACK", "STATE", "LEADERS", "REPLICAS", "SET ASIDE");
         for (ClusterCalls.Broker broker : brokers) {
             Pending<?> probe = probes.get(broker.id());
@@ -109,15 +110,27 @@ final class ClusterStatus {
             table.add(broker.id(), broker.address(), broker.rack(), state,
                     partitions.stream().filter(partition -> partition.leaderId() == broker.id()).count(),
                     partitions.stream().filter(partition -> partition.replicaNodes().containsInt(broker.id())).count(),
-                    sizeOf(setAside.get(broker.id())));
+                    sizeOf(details.get(broker.id())));
         }
         return table;
     }
 
     /** Null if the broker is down, is not Seedlog, or the user may not describe the cluster. */
-    private static @Nullable Cell sizeOf(@Nullable Pending<OptionalLong> call) {
-        return call == null || call.error() != ErrorCode.NONE || call.get().isEmpty() ? null
-                : Cell.ofBytes(call.get().getAsLong());
+    private static @Nullable Cell sizeOf(@Nullable Pending<BrokerDetails> call) {
+        return call == null || call.error() != ErrorCode.NONE || call.get().setAsideBytes().isEmpty() ? null
+                : Cell.ofBytes(call.get().setAsideBytes().getAsLong());
+    }
+
+    private Table rejectedLogins(Map<Integer, Pending<BrokerDetails>> details) {
+        Table table = new Table("BROKER", "AT", "REASON");
+        details.forEach((id, call) -> {
+            Map<String, String> reasons = call.error() == ErrorCode.NONE ? call.get().rejectedLogins() : Map.of();
+            reasons.forEach((address, reason) -> table.add(id, address, reason));
+            if (!reasons.isEmpty()) {
+                problems.add("broker " + id + " cannot log in at " + String.join(", ", reasons.keySet()));
+            }
+        });
+        return table;
     }
 
     /** Adds the voters, and returns the value that names their leader. */

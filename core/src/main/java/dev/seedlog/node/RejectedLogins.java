@@ -1,0 +1,109 @@
+package dev.seedlog.node;
+
+import dev.seedlog.base.HostPort;
+import dev.seedlog.base.Nanos;
+import dev.seedlog.env.Clock;
+import dev.seedlog.env.CloseReason;
+import dev.seedlog.env.Connection;
+import dev.seedlog.env.ConnectionHandler;
+import dev.seedlog.env.ForwardingNetwork;
+import dev.seedlog.env.Network;
+import dev.seedlog.env.ShardEnv;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.agrona.DirectBuffer;
+
+/** The addresses of other nodes at which the last login or TLS handshake of a shard failed, for {@code status}. */
+final class RejectedLogins {
+
+    /** A shard retries far more often while it needs the other node. */
+    private static final long MAX_AGE_NANOS = Nanos.ofSeconds(60);
+
+    private final Clock clock;
+    private final Map<String, Rejection> byAddress = new TreeMap<>();
+
+    private record Rejection(String reason, long atNanos) {
+    }
+
+    RejectedLogins(Clock clock) {
+        this.clock = clock;
+    }
+
+    /** An environment whose outgoing connections report to this object. */
+    ShardEnv observe(ShardEnv env) {
+        return new ObservedNetwork(env.network()).install(env);
+    }
+
+    /** The reasons by address. */
+    SortedMap<String, String> reasons() {
+        expire();
+        SortedMap<String, String> reasons = new TreeMap<>();
+        byAddress.forEach((address, rejection) -> reasons.put(address, rejection.reason()));
+        return reasons;
+    }
+
+    private void expire() {
+        byAddress.values().removeIf(rejection -> clock.nanoTime() - rejection.atNanos() > MAX_AGE_NANOS);
+    }
+
+    /** Observes the connections that another network opens. */
+    private final class ObservedNetwork extends ForwardingNetwork {
+
+        private final Network network;
+
+        private ObservedNetwork(Network network) {
+            super(network);
+            this.network = network;
+        }
+
+        private ShardEnv install(ShardEnv env) {
+            return in(env);
+        }
+
+        @Override
+        public Connection connect(HostPort to, ConnectionHandler handler) {
+            return network.connect(to, new Observer(to.toString(), handler));
+        }
+    }
+
+    /** Passes the callbacks of a connection to its owner. */
+    private final class Observer implements ConnectionHandler {
+
+        private final String address;
+        private final ConnectionHandler owner;
+
+        private Observer(String address, ConnectionHandler owner) {
+            this.address = address;
+            this.owner = owner;
+        }
+
+        @Override
+        public void onConnected() {
+            byAddress.remove(address);
+            owner.onConnected();
+        }
+
+        @Override
+        public void onBytes(DirectBuffer buffer, int offset, int length) {
+            owner.onBytes(buffer, offset, length);
+        }
+
+        @Override
+        public void onWritable() {
+            owner.onWritable();
+        }
+
+        @Override
+        public void onRejected(String reason) {
+            expire();
+            byAddress.put(address, new Rejection(reason, clock.nanoTime()));
+            owner.onRejected(reason);
+        }
+
+        @Override
+        public void onClosed(CloseReason why) {
+            owner.onClosed(why);
+        }
+    }
+}
