@@ -22,7 +22,7 @@ final class QuorumReport {
         }
         if (driver.isSurveying()) {
             return "all other voters, because its metadata directory was empty and only they know whether the cluster"
-                    + " is new: " + voters() + unreached();
+                    + " is new; they must list this node as a voter: " + voters() + unreached();
         }
         if (driver.isUnderRepair()) {
             return "the leader's metadata log, which replaces the damaged or lost one; " + leader() + "; this node has"

@@ -52,6 +52,16 @@ final class EpochSurvey {
         }
     }
 
+    /**
+     * Whether a fetch is the survey of a node that is not among this replica's static voters. It gets no epoch, and so
+     * cannot vote, until this replica has the new voters too. Otherwise two disjoint majorities could exist.
+     */
+    boolean isOfUnknownVoter(RaftRequest.Fetch request) {
+        boolean isSurvey = request.currentLeaderEpoch() == 0 && request.maxWaitMs() == 0 && request.replica().id() >= 0;
+        return isSurvey && state.controls.lastVersion() < ControlHistory.DYNAMIC_VOTERS_VERSION
+                && state.voters().voter(request.replica().id()) == null;
+    }
+
     /** Notes the epoch of a voter. No replica leads epoch 0, so a running voter rejects the fetch with its epoch. */
     void onResponse(int peerId, RaftResponse response) {
         if (response instanceof RaftResponse.Fetch fetch && (fetch.error() == ErrorCode.FENCED_LEADER_EPOCH

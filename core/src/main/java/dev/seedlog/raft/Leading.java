@@ -52,7 +52,8 @@ final class Leading {
                 || request.lastFetchedEpoch() > request.currentLeaderEpoch()
                 || (request.replica().isPresent() && request.replica().id() == state.localId());
         ErrorCode error = contradicts ? ErrorCode.INVALID_REQUEST
-                : fencing.checkLeaderRequest(request.currentLeaderEpoch());
+                : survey.isOfUnknownVoter(request) ? ErrorCode.INCONSISTENT_VOTER_SET
+                        : fencing.checkLeaderRequest(request.currentLeaderEpoch());
         if (error != ErrorCode.NONE) {
             respond(requestId, error, OffsetAndEpoch.NONE, SnapshotId.NONE);
             return;

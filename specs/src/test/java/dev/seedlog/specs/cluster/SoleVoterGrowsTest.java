@@ -99,6 +99,22 @@ class SoleVoterGrowsTest {
         awaitGrown();
     }
 
+    /** Two of them would be a majority that the old voter, which commits alone, is not part of. */
+    @Test
+    void addedVotersDoNotVoteWhileTheOldVoterRunsAlone() {
+        runAlone(SeedlogCluster.simulated(1).brokers(3));
+        configureVoters(List.of(first));
+        first.start().awaitServing();
+        configureVoters(cluster.controllers());
+        List.of(2, 3).forEach(id -> cluster.node(id).start());
+        assertNoElection();
+        first.kill();
+        assertNoElection();
+
+        first.start();
+        awaitGrown();
+    }
+
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
     void powerCutsDoNotHinderTheGrowth(long seed) {
