@@ -63,14 +63,23 @@ final class TruncatedRecords {
         flushedEndOffset = Math.min(flushedEndOffset, log.flushedEndOffset);
         if (first < log.highWatermark) {
             log.setAsideCommittedRecords += log.highWatermark - first;
-            LOGGER.error("Partition {}: truncating the committed offsets {} to {} to follow the leader. They are set"
-                    + " aside in {}/*.truncated-*-stray; check whether the leader has lost them"
-                    + " (specs/guides/repair.md)",
-                    log.partition, first, log.highWatermark - 1, log.directory);
+            reportCommitted(first);
         } else {
             LOGGER.warn("Partition {}: truncating the offsets {} to {}, which were written before the last start and"
                     + " are not known to be committed. They are set aside in {}/*.truncated-*-stray", log.partition,
                     first, log.logEndOffset - 1, log.directory);
+        }
+    }
+
+    private void reportCommitted(long firstOffset) {
+        if (log.damage.isEmpty()) {
+            LOGGER.error("Partition {}: truncating the committed offsets {} to {} to follow the leader. They are set"
+                    + " aside in {}/*.truncated-*-stray; check whether the leader has lost them"
+                    + " (specs/guides/repair.md)", log.partition, firstOffset, log.highWatermark - 1, log.directory);
+        } else {
+            LOGGER.warn("Partition {}: truncating the committed offsets {} to {} of a damaged log, to fetch them again."
+                    + " They are set aside in {}/*.truncated-*-stray", log.partition, firstOffset,
+                    log.highWatermark - 1, log.directory);
         }
     }
 

@@ -296,7 +296,11 @@ public final class BrokerLifecycle {
 
     private void onRegistration(BrokerRegistrationResponse response) {
         if (response.errorCode() != ErrorCode.NONE.code()) {
-            retry(ErrorCode.forCode(response.errorCode()).toString());
+            ErrorCode error = ErrorCode.forCode(response.errorCode());
+            // The response has no message.
+            retry(error == ErrorCode.INVALID_REGISTRATION
+                    ? error + ", usually because another broker has the directory.id of this one's meta.properties"
+                    : error.toString());
             return;
         }
         registered(response.brokerEpoch());

@@ -48,7 +48,8 @@ public final class JsonObject {
             }
             return object;
         } catch (IOException e) {
-            throw new JsonException("not JSON: " + e.getMessage());
+            // The rest of Jackson's message is about its own features.
+            throw new JsonException("not JSON: " + String.valueOf(e.getMessage()).split("\\R| \\(start marker", 2)[0]);
         }
     }
 

@@ -12,6 +12,8 @@ public final class UsageError {
 
     /** The words of Kafka's tools and of rpk after a command, with what to write instead. */
     private static final Map<String, String> HABITS = Map.ofEntries(
+            Map.entry("seedlog consumer-groups", "group"),
+            Map.entry("seedlog topics", "topic"),
             Map.entry("cluster health", "seedlog status"),
             Map.entry("cluster info", "seedlog status"),
             Map.entry("topic alter", "seedlog config set --topic NAME KEY=VALUE"),
