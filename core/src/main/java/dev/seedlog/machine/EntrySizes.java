@@ -72,7 +72,8 @@ public final class EntrySizes {
         }
         String holder = entry == null ? null : entry.user;
         String payer = user != null ? user : holder != null ? holder : UNKNOWN_USER;
-        budget.admit(payer, growth, entry == null || payer.equals(holder) ? 0 : entry.sizeBytes, totalBytes);
+        budget.admit(payer, growth, entry == null || payer.equals(holder) ? 0 : entry.sizeBytes, holder == null,
+                totalBytes);
         if (entry == null) {
             admittedId = growth.entryId();
             admittedUser = payer;

@@ -65,12 +65,14 @@ public final class UserBudget {
      * Admits the growth of an entry.
      *
      * @param adoptedBytes the size of the entry if the user does not hold it yet, otherwise 0
+     * @param isUnowned whether the entry has no user so far
      * @param partitionBytes the size of all entries in its partition
      * @throws RejectedException with POLICY_VIOLATION if the user would hold too much
      */
-    void admit(String user, Growth growth, long adoptedBytes, long partitionBytes) {
+    void admit(String user, Growth growth, long adoptedBytes, boolean isUnowned, long partitionBytes) {
         long limitBytes = limitBytes();
-        double ownedPart = Math.max(0, 1 - (double) (usedBytes - ownedBytes) / limitBytes);
+        long unownedBytes = usedBytes - ownedBytes - (isUnowned ? adoptedBytes : 0);
+        double ownedPart = Math.max(0, 1 - (double) unownedBytes / limitBytes);
         double freeBytes = Math.max(ownedPart * (limitBytes - usedBytes - growth.bytes()),
                 (double) share.max() / GUARANTEED_PART - partitionBytes - growth.bytes());
         long heldBytes = bytesByUser.getOrDefault(user, 0L) + adoptedBytes;

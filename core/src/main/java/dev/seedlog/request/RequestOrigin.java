@@ -117,6 +117,11 @@ public abstract class RequestOrigin {
         // Only a connection has a reserve to use.
     }
 
+    /** Takes back the request that was just read, and reads it again after a time. No later one is read before. */
+    public void postpone(RequestContext context, int timeMs) {
+        throw new UnsupportedOperationException("only a connection reads requests");
+    }
+
     /** Adds a request to the order of responses. */
     public abstract void begin(RequestContext context);
 

@@ -81,6 +81,13 @@ class UserBudgetTest {
     }
 
     @Test
+    void aLargeEntryGrowsAfterAFailoverAsBefore() {
+        entries.put("mirror", SHARE_BYTES * 4 / 5);
+        failOver();
+        assertTrue(grow(partition, "alice", "mirror"));
+    }
+
+    @Test
     void failoversDoNotLetAUserTakeTheRest() {
         for (int i = 0; i < 10; i++) {
             fill("mallory");

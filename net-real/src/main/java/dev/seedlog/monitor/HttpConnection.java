@@ -18,7 +18,6 @@ final class HttpConnection {
     private final OutputStream out;
     private final String method;
     private final String path;
-    private final boolean knowsChunks;
 
     /** The status of a response. */
     enum Status {
@@ -32,12 +31,6 @@ final class HttpConnection {
         Status(String text) {
             this.text = text;
         }
-    }
-
-    /** Writes the body of a response. */
-    @FunctionalInterface
-    interface Body {
-        void writeTo(OutputStream out) throws IOException;
     }
 
     /**
@@ -54,7 +47,6 @@ final class HttpConnection {
         out = new BufferedOutputStream(socket.getOutputStream());
         method = parts[0];
         path = parts[1].split("[?]", -1)[0];
-        knowsChunks = !parts[2].equals("HTTP/1.0");
     }
 
     private static String readHead(InputStream in) throws IOException {
@@ -84,45 +76,15 @@ final class HttpConnection {
 
     /** Sends a line of text. */
     void respond(Status status, String line) throws IOException {
-        byte[] body = (line + "\n").getBytes(StandardCharsets.UTF_8);
-        writeHead(status, "text/plain; charset=utf-8", "Content-Length: " + body.length + "\r\n");
+        respond(status, "text/plain; charset=utf-8", (line + "\n").getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** Sends a response. */
+    void respond(Status status, String contentType, byte[] body) throws IOException {
+        out.write(("HTTP/1.1 " + status.text + "\r\nContent-Type: " + contentType + "\r\nContent-Length: " + body.length
+                + "\r\nConnection: close\r\n\r\n").getBytes(StandardCharsets.US_ASCII));
         out.write(body);
         out.flush();
     }
 
-    /** Sends a body of unknown length. Its chunks show the client whether it is complete. */
-    void stream(String contentType, Body body) throws IOException {
-        writeHead(Status.OK, contentType, knowsChunks ? "Transfer-Encoding: chunked\r\n" : "");
-        OutputStream buffered = new BufferedOutputStream(knowsChunks ? new Chunks() : out);
-        body.writeTo(buffered);
-        buffered.flush();
-        writeText(knowsChunks ? "0\r\n\r\n" : "");
-        out.flush();
-    }
-
-    private void writeHead(Status status, String contentType, String framing) throws IOException {
-        writeText("HTTP/1.1 " + status.text + "\r\nContent-Type: " + contentType + "\r\n" + framing
-                + "Connection: close\r\n\r\n");
-    }
-
-    private void writeText(String text) throws IOException {
-        out.write(text.getBytes(StandardCharsets.US_ASCII));
-    }
-
-    /** Sends each write as a chunk. */
-    private final class Chunks extends OutputStream {
-        @Override
-        public void write(int value) throws IOException {
-            write(new byte[] {(byte) value}, 0, 1);
-        }
-
-        @Override
-        public void write(byte[] bytes, int offset, int length) throws IOException {
-            if (length > 0) {
-                writeText(Integer.toHexString(length) + "\r\n");
-                out.write(bytes, offset, length);
-                writeText("\r\n");
-            }
-        }
-    }
 }

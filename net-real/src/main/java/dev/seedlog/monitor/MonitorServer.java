@@ -1,8 +1,6 @@
 package dev.seedlog.monitor;
 
-import dev.seedlog.metric.MetricReport;
 import dev.seedlog.metric.MetricsPort;
-import dev.seedlog.metric.PrometheusText;
 import dev.seedlog.monitor.HttpConnection.Status;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -26,14 +24,13 @@ public final class MonitorServer implements AutoCloseable {
     /** A turn takes milliseconds. One of this length never ends, or the machine cannot be used. */
     private static final long LONGEST_TURN_MS = 30_000;
     private static final long PROBE_TIMEOUT_MS = 800;
-    private static final long SCRAPE_TIMEOUT_MS = 8_000;
     private static final int READ_TIMEOUT_MS = 30_000;
     private static final long ACCEPT_RETRY_NANOS = 100_000_000;
-    private static final int MAX_SCRAPES = 4;
 
     private final ServerSocket listener;
     private final MonitoredNode node;
-    private final MonitorConnections connections = new MonitorConnections(MetricsPort.MAX_CONNECTIONS, MAX_SCRAPES);
+    private final MonitorConnections connections = new MonitorConnections(MetricsPort.MAX_CONNECTIONS);
+    private final SharedScrapes scrapes;
     /** The thread of a closed connection can still wait for the node, so threads have a limit of their own. */
     private final Semaphore freeThreads = new Semaphore(2 * MetricsPort.MAX_CONNECTIONS);
     private final ExecutorService threads = Executors.newCachedThreadPool(task -> {
@@ -45,6 +42,7 @@ public final class MonitorServer implements AutoCloseable {
     private MonitorServer(ServerSocket listener, MonitoredNode node) {
         this.listener = listener;
         this.node = node;
+        this.scrapes = new SharedScrapes(node, connections::close);
     }
 
     /**
@@ -117,18 +115,17 @@ public final class MonitorServer implements AutoCloseable {
     }
 
     private void scrape(Socket socket, HttpConnection http) throws IOException {
-        if (!connections.beginScrape(socket)) {
-            http.respond(Status.UNAVAILABLE, MAX_SCRAPES + " scrapes are running, which is the limit");
-            return;
+        SharedScrapes.Scrape scrape = scrapes.join(socket);
+        try {
+            byte[] text = scrape.text();
+            if (text == null) {
+                http.respond(Status.UNAVAILABLE, "the node does not react");
+            } else {
+                http.respond(Status.OK, "text/plain; version=0.0.4; charset=utf-8", text);
+            }
+        } finally {
+            scrapes.leave(scrape, socket);
         }
-        MetricReport report = node.report(SCRAPE_TIMEOUT_MS);
-        connections.collected(socket);
-        if (report == null) {
-            http.respond(Status.UNAVAILABLE, "the node does not react");
-            return;
-        }
-        JvmMetrics.addTo(report);
-        http.stream("text/plain; version=0.0.4; charset=utf-8", out -> PrometheusText.write(report, out));
     }
 
     private static void respond(HttpConnection http, boolean holds, String otherwise) throws IOException {

@@ -92,26 +92,18 @@ class MonitorServerTest {
     }
 
     @Test
-    void scrapesAboveTheLimitAreRejectedAndProbesGetAResponse() throws Exception {
+    void manyScrapesAtOnceAreAllServedAndDelayNoProbe() throws Exception {
         node.reportable = new CountDownLatch(1);
         HttpClient client = HttpClient.newHttpClient();
         List<CompletableFuture<HttpResponse<String>>> scrapes = new ArrayList<>();
-        CountDownLatch done = new CountDownLatch(6);
-        for (int i = 0; i < 10; i++) {
+        for (int i = 0; i < 12; i++) {
             scrapes.add(client.sendAsync(HttpRequest.newBuilder(uri("/metrics")).build(),
                     HttpResponse.BodyHandlers.ofString()));
         }
-        scrapes.forEach(scrape -> scrape.thenRun(done::countDown));
-        done.await();
         assertEquals(200, statusOf("/healthz"));
         assertEquals(200, statusOf("/readyz"));
-        HttpResponse<String> rejected = ask("GET", "/metrics");
-        assertEquals(503, rejected.statusCode());
-        assertEquals("4 scrapes are running, which is the limit\n", rejected.body());
         node.reportable.countDown();
-        List<Integer> statuses = scrapes.stream().map(scrape -> scrape.join().statusCode()).sorted().toList();
-        assertEquals(List.of(200, 200, 200, 200, 503, 503, 503, 503, 503, 503), statuses);
-        assertEquals(200, statusOf("/metrics"));
+        scrapes.forEach(scrape -> assertEquals(200, scrape.join().statusCode()));
     }
 
     @Test

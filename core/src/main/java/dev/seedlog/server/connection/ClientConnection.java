@@ -57,6 +57,8 @@ public final class ClientConnection extends RequestOrigin implements ConnectionH
     private boolean draining;
     private boolean closed;
     private @Nullable Timer muted;
+    /** The frame that is read again when the connection is no longer muted. */
+    private @Nullable BufferSlice postponed;
     private long mutedUntilNanos;
     private long lastActiveNanos;
     private long lastQueuedBytes;
@@ -189,7 +191,7 @@ public final class ClientConnection extends RequestOrigin implements ConnectionH
         }
         long nameChars = maxClientIdLength + software().name().length() + software().version().length();
         memory.update(connection.memoryBytes(), CONNECTION_BYTES + Character.BYTES * nameChars + frames.waitingBytes()
-                + (login == null ? 0 : login.memoryBytes()));
+                + (login == null ? 0 : login.memoryBytes()) + (postponed == null ? 0 : postponed.lengthBytes()));
         input.update(frames.missingBytes(), host.nanoTime());
         output.update(connection.queuedBytes(), host.nanoTime());
         if (input.isActive() || output.isActive() || readsHeld || isLoggingIn()) {
@@ -279,6 +281,13 @@ public final class ClientConnection extends RequestOrigin implements ConnectionH
         // The lookup of quotas keeps the client id.
         maxClientIdLength = Math.max(maxClientIdLength, context.clientId() == null ? 0 : context.clientId().length());
         host.requests().begin(context);
+    }
+
+    @Override
+    public void postpone(RequestContext context, int timeMs) {
+        inFlight.removeLast().release();
+        postponed = BufferSlice.of(host.pipeline().frame().toByteArray());
+        mute(timeMs);
     }
 
     @Override
@@ -386,8 +395,27 @@ public final class ClientConnection extends RequestOrigin implements ConnectionH
         mutedUntilNanos = untilNanos;
         muted = host.startTimer("muted connection", timeMs, () -> {
             muted = null;
+            BufferSlice frame = postponed;
+            postponed = null;
+            if (frame != null) {
+                serve(frame.buffer(), frame.offset(), frame.lengthBytes());
+                measure();
+            }
             pauseOrResume();
         });
+    }
+
+    /** Handles a request. Returns false if no further one may be read. */
+    private boolean serve(DirectBuffer buffer, int offset, int lengthBytes) {
+        host.requests().received(lengthBytes);
+        boolean continueReading = host.pipeline().serve(this, buffer, offset, lengthBytes);
+        host.requests().handled();
+        if (!continueReading && login != null && login.hasExpired(host.nanoTime())) {
+            metrics.expired();
+        }
+        host.budget().enforce();
+        pauseOrResume();
+        return continueReading && !closed;
     }
 
     /** Pauses or resumes reading. */
@@ -406,6 +434,7 @@ public final class ClientConnection extends RequestOrigin implements ConnectionH
 
     private void ended() {
         closed = true;
+        postponed = null;
         presence().end();
         if (muted != null) {
             muted.stop();
@@ -464,15 +493,7 @@ public final class ClientConnection extends RequestOrigin implements ConnectionH
                 hasSentRequest = true;
                 host.introduced(ClientConnection.this);
             }
-            host.requests().received(lengthBytes);
-            boolean continueReading = host.pipeline().serve(ClientConnection.this, buffer, offset, lengthBytes);
-            host.requests().handled();
-            if (!continueReading && login != null && login.hasExpired(host.nanoTime())) {
-                metrics.expired();
-            }
-            host.budget().enforce();
-            pauseOrResume();
-            return continueReading && !closed;
+            return serve(buffer, offset, lengthBytes);
         }
 
         @Override

@@ -41,6 +41,8 @@ public final class ConnectionManager {
 
     /** The number of idle checks in {@code connections.max.idle.ms}. */
     private static final int IDLE_CHECKS = 4;
+    /** So many connections to the listener of brokers never give way, so that clients cannot stop their logins. */
+    private static final int RESERVED_BROKER_LOGINS = 8;
     private static final long DEADLINE_CHECK_NANOS = Nanos.ofSeconds(1);
 
     private final ShardEnv env;
@@ -53,6 +55,8 @@ public final class ConnectionManager {
     private final List<Listener> listeners = new ArrayList<>();
     private final Set<ClientConnection> connections = new LinkedHashSet<>();
     private final Strangers strangers = new Strangers();
+    /** The strangers on the listener of brokers for which no other connection was closed yet. */
+    private final Set<ClientConnection> aboveLimit = new LinkedHashSet<>();
     private final ConnectionAdmission admission;
     private final SaslListeners sasl;
     private final CertificatePrincipals certificates;
@@ -305,13 +309,21 @@ public final class ConnectionManager {
         return timer;
     }
 
-    /** A connection has logged in, or has sent its first request to a listener without SASL. */
+    /**
+     * A connection has logged in, or has sent its first request to a listener without SASL. Only now does a broker
+     * above {@code max.connections} replace a client. If this shard has none, the node stays above its limit.
+     */
     void introduced(ClientConnection connection) {
         strangers.remove(connection);
+        if (aboveLimit.remove(connection)) {
+            connections.stream().filter(other -> !other.listenerName().equals(connection.listenerName()))
+                    .min(Comparator.comparingLong(ClientConnection::lastActiveNanos)).ifPresent(this::replace);
+        }
     }
 
     void forget(ClientConnection connection) {
         strangers.remove(connection);
+        aboveLimit.remove(connection);
         if (connections.remove(connection)) {
             connection.metrics().connections().closed();
         }
@@ -358,13 +370,19 @@ public final class ConnectionManager {
 
     private boolean displacesStranger(ClientConnection client, ConnectionAdmission.Decision decision) {
         ClientConnection stranger = switch (decision) {
-            case LISTENER_FULL -> strangers.nextOf(client.listenerName()::equals);
-            // Clients never interrupt the login of a broker.
-            case NODE_FULL -> strangers.nextOf(
-                    listener -> listener.equals(client.listenerName()) || !limits.listeners().isProtected(listener));
+            case LISTENER_FULL -> strangers.nextOf(client.listenerName());
+            case NODE_FULL -> strangers.next(this::reserveOf);
             default -> null;
         };
-        if (stranger == null || client.closed()) {
+        return !client.closed() && displace(stranger);
+    }
+
+    private int reserveOf(String listenerName) {
+        return limits.listeners().isProtected(listenerName) ? RESERVED_BROKER_LOGINS : 0;
+    }
+
+    private boolean displace(@Nullable ClientConnection stranger) {
+        if (stranger == null) {
             return false;
         }
         env.probes().hit("connection.stranger-displaced");
@@ -386,14 +404,12 @@ public final class ConnectionManager {
         }
     }
 
-    /** Each shard closes connections of its own. If it has none of another listener, the node stays above its limit. */
     private void admit(ClientConnection client, ConnectionAdmission.Decision decision) {
         client.admit();
-        strangers.add(client);
-        if (decision == ConnectionAdmission.Decision.TAKEN_FOR_ANOTHER) {
-            connections.stream().filter(other -> !other.listenerName().equals(client.listenerName()))
-                    .min(Comparator.comparingLong(ClientConnection::lastActiveNanos)).ifPresent(this::replace);
+        if (decision == ConnectionAdmission.Decision.TAKEN_FOR_ANOTHER && !displace(strangers.next(this::reserveOf))) {
+            aboveLimit.add(client);
         }
+        strangers.add(client);
     }
 
     private void replace(ClientConnection leastRecentlyUsed) {

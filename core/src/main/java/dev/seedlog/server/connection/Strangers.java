@@ -5,7 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Predicate;
+import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,9 +32,16 @@ final class Strangers {
         }
     }
 
-    /** The next to give way, on that of some listeners which has the most strangers; null if they have none. */
-    @Nullable ClientConnection nextOf(Predicate<String> listenerNames) {
-        return byListener.entrySet().stream().filter(listener -> listenerNames.test(listener.getKey()))
+    /** The next to give way on a listener; null if it has none. */
+    @Nullable ClientConnection nextOf(String listenerName) {
+        Set<ClientConnection> ofListener = byListener.get(listenerName);
+        return ofListener == null ? null : choose(ofListener);
+    }
+
+    /** The next to give way on the listener with the most strangers; null if all have only their reserve. */
+    @Nullable ClientConnection next(ToIntFunction<String> reserveOfListener) {
+        return byListener.entrySet().stream()
+                .filter(listener -> listener.getValue().size() > reserveOfListener.applyAsInt(listener.getKey()))
                 .map(Map.Entry::getValue).max(Comparator.comparingInt(Set::size)).map(this::choose).orElse(null);
     }
 

@@ -153,10 +153,4 @@ public final class FetchHandler {
     public static @Nullable WireMessage failed(FetchRequest request, short version, ErrorCode error) {
         return version < FIRST_VERSION_WITH_ERROR ? null : FetchResponse.ofError(error);
     }
-
-    /** A response without records, as Kafka's above a quota. The client of a session opens it again. */
-    static FetchResponse throttled(FetchRequest request) {
-        return FetchResponse.ofError(
-                request.sessionEpoch() > 0 ? ErrorCode.INVALID_FETCH_SESSION_EPOCH : ErrorCode.NONE);
-    }
 }

@@ -50,7 +50,6 @@ final class PartitionApis {
                 .ownedByShard(PartitionApis::shardOfSession)
                 .needs(AclOperation.CLUSTER_ACTION, ResourceType.CLUSTER, PartitionApis::clusterIfFollower)
                 .countsAs(QuotaClass.FETCH).exemptsFromQuotas(FetchReader::isFollower).failsWith(FetchHandler::failed)
-                .throttlesWith((request, version, error) -> FetchHandler.throttled(request))
                 .handledBy(fetch::handle);
         apis.serve(Api.LIST_OFFSETS, ListOffsetsRequest::read)
                 .ownedByShards(new TopicSplitter<>(ListOffsetsRequest.topicAccessors(),

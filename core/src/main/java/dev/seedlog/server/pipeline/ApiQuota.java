@@ -9,8 +9,7 @@ import java.util.function.Predicate;
  *
  * @param kind the quota
  * @param exempt whether a request does not count, because it comes from another node
- * @param throttled creates the response to a request that is not served because of the quota
  * @param <Q> the request's type
  */
-public record ApiQuota<Q extends WireMessage>(QuotaClass kind, Predicate<Q> exempt, FailureResponse<Q> throttled) {
+public record ApiQuota<Q extends WireMessage>(QuotaClass kind, Predicate<Q> exempt) {
 }

@@ -34,7 +34,6 @@ public final class ApiRow<Q extends WireMessage> {
     private short lowestVersion;
     private short highestVersion;
     private RequestOwner<Q> owner = new RequestOwner.FirstShard<>();
-    private @Nullable FailureResponse<Q> throttled;
     private QuotaClass quota = QuotaClass.REQUEST_TIME;
     private Predicate<Q> exempt = request -> false;
     private FailureResponse<Q> failure = (request, version, error) -> null;
@@ -127,12 +126,6 @@ public final class ApiRow<Q extends WireMessage> {
         return this;
     }
 
-    /** Sets the response to a request that must wait for the debt of a quota. By default, it fails with a timeout. */
-    public ApiRow<Q> throttlesWith(FailureResponse<Q> response) {
-        throttled = response;
-        return this;
-    }
-
     /** Exempts requests of other nodes from quotas. */
     public ApiRow<Q> exemptsFromQuotas(Predicate<Q> ofOtherNode) {
         exempt = ofOtherNode;
@@ -161,8 +154,7 @@ public final class ApiRow<Q extends WireMessage> {
                     + " needsNoPermission");
         }
         onComplete.accept(new ApiDefinition<>(api, lowestVersion, highestVersion, reader, owner,
-                new AccessRules<>(List.copyOf(permissions), List.copyOf(filters)),
-                new ApiQuota<>(quota, exempt, throttled == null ? failure : throttled),
+                new AccessRules<>(List.copyOf(permissions), List.copyOf(filters)), new ApiQuota<>(quota, exempt),
                 failure), handler);
     }
 }

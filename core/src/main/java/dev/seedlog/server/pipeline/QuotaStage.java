@@ -3,7 +3,6 @@ package dev.seedlog.server.pipeline;
 import static java.util.Objects.requireNonNull;
 
 import dev.seedlog.env.Clock;
-import dev.seedlog.env.CloseReason;
 import dev.seedlog.env.WorkTime;
 import dev.seedlog.request.RequestContext;
 import dev.seedlog.request.RequestHandler;
@@ -12,11 +11,16 @@ import dev.seedlog.server.quota.LimitedClient;
 import dev.seedlog.server.quota.QuotaClass;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.WireMessage;
+import dev.seedlog.wire.message.FetchRequest;
+import dev.seedlog.wire.message.FetchResponse;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Charges requests to the client's quotas. Above a quota, the response has a throttle time, for which the connection is
  * muted (KIP-219). Requests of clients without quotas pass directly.
+ *
+ * <p>Muting does not stop a client that opens new connections. So under a large debt, a fetch gets no records, as in
+ * Kafka, and a produce request waits. An error would let the requests behind it overtake it.
  */
 public final class QuotaStage implements RequestStage {
 
@@ -39,22 +43,19 @@ public final class QuotaStage implements RequestStage {
             LimitedClient client = api.quota().exempt().test(request) ? null : quotas.find(context);
             if (client == null) {
                 requireNonNull(next).handle(context, request);
-            } else if (client.admit(context, api.quota().kind())) {
-                measure(client, api.quota().kind(), context, () -> requireNonNull(next).handle(context, request));
+            } else if (request instanceof FetchRequest fetch && client.isFetchExhausted()) {
+                // The client of a session opens it again, because this request has not changed it.
+                measure(client, api.quota().kind(), context, () -> context.respond(FetchResponse.ofError(
+                        fetch.sessionEpoch() > 0 ? ErrorCode.INVALID_FETCH_SESSION_EPOCH : ErrorCode.NONE)));
             } else {
-                measure(client, api.quota().kind(), context, () -> respond(context,
-                        api.quota().throttled().of(request, context.version(), ErrorCode.REQUEST_TIMED_OUT)));
+                int waitMs = api.quota().kind() == QuotaClass.PRODUCE ? client.admitProduce(context.requestBytes()) : 0;
+                if (waitMs > 0) {
+                    context.connection().postpone(context, waitMs);
+                } else {
+                    measure(client, api.quota().kind(), context, () -> requireNonNull(next).handle(context, request));
+                }
             }
         };
-    }
-
-    /** A producer with acks=0 learns of an error only from the closed connection. */
-    private static void respond(RequestContext context, @Nullable WireMessage response) {
-        if (response == null) {
-            context.disconnect(CloseReason.OVER_LIMIT);
-        } else {
-            context.respond(response);
-        }
     }
 
     private void measure(LimitedClient client, QuotaClass quota, RequestContext context, Runnable handler) {

@@ -6,12 +6,15 @@ import dev.seedlog.request.RequestContext;
 public interface LimitedClient {
 
     /**
-     * Admits a request, and charges the bytes of a produce request. A connection that is new to a quota first waits for
-     * the debt that other connections have left. Otherwise a client could avoid each throttle time by reconnecting.
+     * Admits a produce request and charges its bytes, or returns how long it must wait first. It waits if other
+     * connections have left a large debt. Otherwise a client could avoid each throttle time by reconnecting.
      *
-     * @return false if the request must not be served, because that wait is not over
+     * @return the time in milliseconds; 0 if the request is admitted
      */
-    boolean admit(RequestContext context, QuotaClass quota);
+    int admitProduce(int requestBytes);
+
+    /** Whether the debt of the fetch quota is so large that a fetch gets no records, on whichever connection. */
+    boolean isFetchExhausted();
 
     /**
      * Charges a completed request.

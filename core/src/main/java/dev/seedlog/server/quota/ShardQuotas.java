@@ -37,7 +37,7 @@ public final class ShardQuotas implements ClientQuotas {
     /** The heap that the usage of a quota takes, with the longest client id. */
     private static final int USAGE_BYTES = 1_024;
 
-    private static final long NOT_ASKED = Long.MAX_VALUE;
+    private static final long NOT_THROTTLED = Long.MAX_VALUE;
 
     private final long maxUsages;
     private final Clock clock;
@@ -163,14 +163,12 @@ public final class ShardQuotas implements ClientQuotas {
         private final @Nullable Limit produced;
         private final @Nullable Limit fetched;
         private final @Nullable Limit requests;
-        /** The times from which the connection may produce and fetch. */
-        private long producesFromNanos = NOT_ASKED;
-        private long fetchesFromNanos = NOT_ASKED;
+        /** The end of the last wait for the produce quota. A connection that has waited is not delayed again. */
+        private long throttledUntilNanos = NOT_THROTTLED;
 
         private Lookup(ClientInfo client, String clientId, @Nullable Lookup earlier) {
             if (earlier != null && earlier.client.equals(client) && earlier.clientId.equals(clientId)) {
-                producesFromNanos = earlier.producesFromNanos;
-                fetchesFromNanos = earlier.fetchesFromNanos;
+                throttledUntilNanos = earlier.throttledUntilNanos;
             }
             this.client = client;
             this.clientId = clientId;
@@ -193,21 +191,27 @@ public final class ShardQuotas implements ClientQuotas {
         }
 
         @Override
-        public boolean admit(RequestContext context, QuotaClass quota) {
-            long now = clock.nanoTime();
-            if (quota == QuotaClass.FETCH && fetched != null) {
-                fetchesFromNanos = fetched.servesFromNanos(now, fetchesFromNanos, 0);
-                return now >= fetchesFromNanos;
+        public int admitProduce(int requestBytes) {
+            if (produced == null) {
+                return 0;
             }
-            if (quota == QuotaClass.PRODUCE && produced != null) {
-                // A producer sees an error, so the usual debt of producers that share a quota is tolerated.
-                producesFromNanos = produced.servesFromNanos(now, producesFromNanos, windows.savingNanos());
-                if (now < producesFromNanos) {
-                    return false;
-                }
-                produced.charge(context.requestBytes());
+            if (clock.nanoTime() < throttledUntilNanos && produced.isExhausted()) {
+                return throttleProduce(produced);
             }
-            return true;
+            throttledUntilNanos = NOT_THROTTLED;
+            produced.charge(requestBytes);
+            return 0;
+        }
+
+        private int throttleProduce(Limit limit) {
+            int timeMs = limit.charge(0);
+            throttledUntilNanos = timeMs == 0 ? NOT_THROTTLED : clock.nanoTime() + Nanos.ofMillis(timeMs);
+            return timeMs;
+        }
+
+        @Override
+        public boolean isFetchExhausted() {
+            return fetched != null && fetched.isExhausted();
         }
 
         @Override
@@ -215,7 +219,7 @@ public final class ShardQuotas implements ClientQuotas {
             int timeMs = requests == null ? 0 : (int) Math.min(requests.charge(workNanos * PERCENT_PER_NANO),
                     Nanos.toMillis(windows.lengthNanos()));
             if (quota == QuotaClass.PRODUCE && produced != null) {
-                timeMs = Math.max(timeMs, produced.charge(0));
+                timeMs = Math.max(timeMs, throttleProduce(produced));
             } else if (quota == QuotaClass.FETCH && fetched != null) {
                 timeMs = Math.max(timeMs,
                         fetched.charge(requireNonNull(context.response()).sizeBytes(context.version())));
@@ -240,14 +244,11 @@ public final class ShardQuotas implements ClientQuotas {
             this.perSecond = perSecond;
         }
 
-        /** The time from which a connection is served: now, unless its first request has found a larger debt. */
-        private long servesFromNanos(long nowNanos, long knownNanos, long toleratedNanos) {
-            if (nowNanos >= knownNanos) {
-                return knownNanos;
-            }
-            usage.bucket().limit(nowNanos, perSecond);
-            long owedNanos = usage.bucket().nanosOwed(nowNanos);
-            return Math.min(knownNanos, owedNanos > toleratedNanos ? nowNanos + owedNanos : nowNanos);
+        /** Whether the debt exceeds a burst, which one request of one connection can cause. */
+        private boolean isExhausted() {
+            long now = clock.nanoTime();
+            usage.bucket().limit(now, perSecond);
+            return usage.bucket().nanosOwed(now) > windows.savingNanos();
         }
 
         /** Returns the throttle time in milliseconds. */

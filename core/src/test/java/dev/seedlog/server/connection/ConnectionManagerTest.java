@@ -81,7 +81,9 @@ class ConnectionManagerTest {
         assertEquals(CloseReason.OVER_LIMIT, silent.connection.closedWhy);
         assertNull(busy.connection.closedWhy);
         broker.send(ConnectionFixture.ask(1));
-        full.connect("10.0.0.5").send(ConnectionFixture.ask(1));
+        ConnectionFixture.Client second = full.connect("10.0.0.5");
+        assertNull(busy.connection.closedWhy, "a stranger replaces no user");
+        second.send(ConnectionFixture.ask(1));
         assertEquals(CloseReason.OVER_LIMIT, busy.connection.closedWhy);
         assertNull(broker.connection.closedWhy);
         assertNull(full.tryConnect("10.0.0.6").handler, "the limit of the listener itself");

@@ -25,8 +25,13 @@ class QuotaStageTest {
     private final List<String> charged = new ArrayList<>();
     private final LimitedClient limited = new LimitedClient() {
         @Override
-        public boolean admit(RequestContext context, QuotaClass quota) {
-            return true;
+        public int admitProduce(int requestBytes) {
+            return 0;
+        }
+
+        @Override
+        public boolean isFetchExhausted() {
+            return false;
         }
 
         @Override

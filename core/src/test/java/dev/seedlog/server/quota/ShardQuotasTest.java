@@ -76,7 +76,7 @@ class ShardQuotasTest {
     }
 
     private static int produce(ShardQuotas shard, RequestContext context) {
-        shard.find(context).admit(context, QuotaClass.PRODUCE);
+        shard.find(context).admitProduce(context.requestBytes());
         return shard.find(context).charge(context, QuotaClass.PRODUCE, 0);
     }
 

@@ -50,8 +50,8 @@ final class GreedyClient implements ChannelListener {
     private static final long PAUSE_NANOS = Nanos.ofMillis(100);
     /** The clocks of client and broker may drift apart by half, and the client does not count request headers. */
     private static final double TOLERANCE = 2;
-    /** Shards learn late of each other's usage, so a client that reconnects may be served so many times too often. */
-    private static final int REQUESTS_ON_OTHER_SHARDS = 4;
+    /** A client that reconnects gets so many further responses: a burst, and some that other shards learn of late. */
+    private static final int TOLERATED_REQUESTS = 9;
 
     private final ShardEnv env;
     private final Recorder recorder;
@@ -203,8 +203,8 @@ final class GreedyClient implements ChannelListener {
     /** Called before the latest request is added. */
     private void checkRate() {
         long elapsedNanos = env.clock().nanoTime() - throttledNanos;
-        long unseenBytes = reconnects ? REQUESTS_ON_OTHER_SHARDS * requestBytes(bytesPerSecond) : 0;
-        if (usedSinceBytes - unseenBytes > TOLERANCE * bytesPerSecond * elapsedNanos / Nanos.ofSeconds(1)) {
+        long toleratedBytes = reconnects ? TOLERATED_REQUESTS * requestBytes(bytesPerSecond) : 0;
+        if (usedSinceBytes - toleratedBytes > TOLERANCE * bytesPerSecond * elapsedNanos / Nanos.ofSeconds(1)) {
             recorder.broken("quota-exceeded", clientId + " was throttled, and has used " + usedSinceBytes
                     + " bytes in the next " + Nanos.toMillis(elapsedNanos) + " ms, with a quota of at most "
                     + bytesPerSecond + " bytes per second");

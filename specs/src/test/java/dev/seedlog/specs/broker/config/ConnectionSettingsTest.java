@@ -77,10 +77,11 @@ class ConnectionSettingsTest extends SingleNodeTest {
         long before = all.stream().filter(each -> !each.isClosed()).count();
         WireClient broker = cluster.connect(new HostPort(node.host(), BROKER_PORT));
         cluster.runFor(Duration.ofMillis(100));
-        assertFalse(broker.isClosed());
-        assertEquals(before - 1, all.stream().filter(each -> !each.isClosed()).count());
         node.connect().awaitClosed();
         assertFalse(broker.isClosed(), "a broker does not give way to a client, even before its first request");
+        broker.call(Api.API_VERSIONS, 0, ApiVersionsRequest.builder().build(), ApiVersionsResponse::read);
+        cluster.runFor(Duration.ofMillis(100));
+        assertEquals(before - 1, all.stream().filter(each -> !each.isClosed()).count());
     }
 
     /** max.connection.creation.rate */

@@ -74,16 +74,20 @@ class ClientQuotasTest extends SingleNodeTest {
     void aProducerThatReconnectsWaitsForItsDebt() {
         createTopic("t", 1);
         alter("client-id", CLIENT_ID, "producer_byte_rate", 100);
-        produce(client);
+        int throttledMs = produce(client).throttleTimeMs();
         cluster.runFor(Duration.ofSeconds(1));
 
         WireClient again = node.connect();
-        ProduceResponse rejected =
-                again.call(Api.PRODUCE, DataPath.PRODUCE_VERSION, request(), ProduceResponse::read);
-        assertEquals(ErrorCode.REQUEST_TIMED_OUT.code(),
-                rejected.responses().get(0).partitionResponses().get(0).errorCode());
-        cluster.runFor(Duration.ofMillis(rejected.throttleTimeMs()));
-        assertEquals(BATCH_RECORDS, produce(again).responses().get(0).partitionResponses().get(0).baseOffset());
+        again.send(Api.PRODUCE, DataPath.PRODUCE_VERSION, request());
+        again.send(Api.PRODUCE, DataPath.PRODUCE_VERSION,
+                DataPath.produceRequest("t", Uuid.ZERO, 0, DataPath.ALL, DataPath.batch(1)));
+        cluster.runFor(Duration.ofMillis(throttledMs - 2_000));
+        assertFalse(again.hasResponse());
+        for (int request = 1; request <= 2; request++) {
+            cluster.runFor(Duration.ofMillis(throttledMs + 20_000));
+            assertEquals(request * BATCH_RECORDS, again.receive(Api.PRODUCE, DataPath.PRODUCE_VERSION,
+                    ProduceResponse::read).responses().get(0).partitionResponses().get(0).baseOffset(), "in order");
+        }
     }
 
     @Test

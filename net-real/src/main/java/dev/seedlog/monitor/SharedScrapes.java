@@ -1,0 +1,75 @@
+package dev.seedlog.monitor;
+
+import dev.seedlog.metric.MetricReport;
+import dev.seedlog.metric.PrometheusText;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.net.Socket;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Lets scrapes that overlap share one text of the metrics, so that their number decides neither the work of the node
+ * nor the memory. It is thread-safe.
+ */
+final class SharedScrapes {
+    private static final long TIMEOUT_MS = 8_000;
+    private static final long MAX_SHARED_AGE_NANOS = 1_000_000_000;
+    /** The number of texts in memory. For a further one, the clients of the oldest are disconnected. */
+    private static final int MAX_TEXTS = 4;
+
+    private final MonitoredNode node;
+    private final Consumer<Socket> disconnect;
+    /** The texts that some client still waits for or receives, the oldest first. */
+    private final ArrayDeque<Scrape> scrapes = new ArrayDeque<>();
+
+    SharedScrapes(MonitoredNode node, Consumer<Socket> disconnect) {
+        this.node = node;
+        this.disconnect = disconnect;
+    }
+
+    /** Adds a client to a recent scrape or to a new one, until {@link #leave}. */
+    synchronized Scrape join(Socket client) {
+        if (scrapes.isEmpty() || System.nanoTime() - scrapes.getLast().startNanos > MAX_SHARED_AGE_NANOS) {
+            if (scrapes.size() == MAX_TEXTS) {
+                scrapes.removeFirst().clients.forEach(disconnect);
+            }
+            scrapes.add(new Scrape());
+        }
+        scrapes.getLast().clients.add(client);
+        return scrapes.getLast();
+    }
+
+    synchronized void leave(Scrape scrape, Socket client) {
+        scrape.clients.remove(client);
+        if (scrape.clients.isEmpty()) {
+            scrapes.remove(scrape);
+        }
+    }
+
+    /** One text of the metrics, and its clients. */
+    final class Scrape {
+        private final long startNanos = System.nanoTime();
+        private final List<Socket> clients = new ArrayList<>();
+        private boolean isCollected;
+        private byte @Nullable [] text;
+
+        /** The metrics in Prometheus's format, which the first caller collects; null if the node does not react. */
+        synchronized byte @Nullable [] text() throws IOException {
+            if (!isCollected) {
+                isCollected = true;
+                MetricReport report = node.report(TIMEOUT_MS);
+                if (report != null) {
+                    JvmMetrics.addTo(report);
+                    ByteArrayOutputStream out = new ByteArrayOutputStream();
+                    PrometheusText.write(report, out);
+                    text = out.toByteArray();
+                }
+            }
+            return text;
+        }
+    }
+}
