@@ -80,7 +80,10 @@ final class Chart {
 
     /** The table also has the memory after the start, and the proof that the systems were warm. */
     private static boolean isShown(Figures.Row row) {
-        return row.measure() != Measure.COMPILER_SHARE
+        // These two do not repeat where client and broker share few cores. The table has them, with their ranges.
+        boolean isUnsteady = row.measure() == Measure.SUSTAINED_RATE
+                || row.measure() == Measure.THROUGHPUT && row.load().startsWith("Kafka's producer");
+        return !isUnsteady && row.measure() != Measure.COMPILER_SHARE
                 && !(row.measure() == Measure.MEMORY && row.load().equals(Figures.START));
     }
 
