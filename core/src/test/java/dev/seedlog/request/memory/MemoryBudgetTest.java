@@ -41,6 +41,17 @@ class MemoryBudgetTest {
     }
 
     @Test
+    void borrowedMemoryIsReturnedWhenTheLimitFalls() {
+        new Holder("alice", 1_000);
+        new Holder("mallory", 5_000);
+        budget.limitTo(4_000);
+        passMillis(1);
+        assertEquals(List.of("mallory evicted"), events);
+        budget.limitTo(Long.MAX_VALUE);
+        assertEquals(8_000, budget.limitBytes());
+    }
+
+    @Test
     void memoryThatMovesIsWaitedForUntilItStalls() {
         Holder holder = new Holder("bob", 7_000);
         holder.moving = true;
