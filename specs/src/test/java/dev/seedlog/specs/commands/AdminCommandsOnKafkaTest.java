@@ -67,7 +67,8 @@ class AdminCommandsOnKafkaTest {
             run("config set --broker 1 message.max.bytes=3000000").succeeds();
             awaitOutput("config get -t orders", "\"value\":\"3000000\",\"source\":\"broker\"");
             run("config unset --broker 1 message.max.bytes").succeeds();
-            awaitOutput("status", "\"health\":\"healthy\",\"problems\":[],\"active_controller\":1");
+            awaitOutput("status", "\"health\":\"healthy\",\"problems\":[]");
+            awaitOutput("status", "\"active_controller\":1");
         }
     }
 }

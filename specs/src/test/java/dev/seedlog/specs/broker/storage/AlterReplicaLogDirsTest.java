@@ -219,7 +219,8 @@ class AlterReplicaLogDirsTest extends SingleNodeTest {
                 assertEquals(0, response.errorCode());
                 assertEquals(acknowledged++, response.baseOffset());
             }
-            cluster.runFor(Duration.ofNanos(random.nextInt(4_000_000)));
+            // Short delays are likelier, because the swap comes early.
+            cluster.runFor(Duration.ofNanos(random.nextInt(4_000_000 >> random.nextInt(6))));
             if (random.nextInt(2) == 0) {
                 node.machine().killInWritingTurn();
             } else {
