@@ -27,6 +27,7 @@
     <module>net-real/cli/picocli</module>
     <module>net-real/cli</module>
     <module>sim</module>
+    <module>sim/cli</module>
     <module>specs</module>
   </modules>
 
@@ -130,6 +131,11 @@
       <dependency>
         <groupId>dev.seedlog</groupId>
         <artifactId>seedlog-sim</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.seedlog</groupId>
+        <artifactId>seedlog-sim-cli</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

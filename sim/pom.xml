@@ -54,19 +54,17 @@
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-dependency-plugin</artifactId>
+        <artifactId>maven-jar-plugin</artifactId>
         <executions>
           <execution>
-            <!-- The class path of bin/seedlog: an archive of loaded classes wants jars. -->
-            <id>class-path</id>
-            <phase>package</phase>
+            <!-- For the tests of the commands. -->
             <goals>
-              <goal>copy-dependencies</goal>
+              <goal>test-jar</goal>
             </goals>
             <configuration>
-              <outputDirectory>${project.build.directory}/lib</outputDirectory>
-              <includeScope>runtime</includeScope>
-              <overWriteSnapshots>true</overWriteSnapshots>
+              <includes>
+                <include>**/ScriptedRuns*</include>
+              </includes>
             </configuration>
           </execution>
         </executions>

@@ -32,6 +32,10 @@
     </dependency>
     <dependency>
       <groupId>dev.seedlog</groupId>
+      <artifactId>seedlog-sim-cli</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.seedlog</groupId>
       <artifactId>seedlog-histories</artifactId>
     </dependency>
     <dependency>
