@@ -23,7 +23,7 @@ public final class SeedlogNodes implements NodeFactory {
     /** The validated configuration. */
     static NodeConfig config(Map<String, String> settings) {
         List<ConfigEntry> entries = new ArrayList<>(StandaloneDefaults.entries());
-        settings.forEach((name, value) -> entries.add(new ConfigEntry(name, value, "the seed")));
+        settings.forEach((name, value) -> entries.add(new ConfigEntry(name, value, "the plan")));
         return NodeConfig.of(Config.of(entries));
     }
 }

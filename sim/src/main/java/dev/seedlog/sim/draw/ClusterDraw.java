@@ -76,7 +76,7 @@ final class ClusterDraw {
     }
 
     /** The actions that are possible in a cluster. */
-    private static EnumSet<ClusterAction> possible(SimTopology topology, MetadataVersion initialVersion) {
+    static EnumSet<ClusterAction> possible(SimTopology topology, MetadataVersion initialVersion) {
         EnumSet<ClusterAction> possible = EnumSet.noneOf(ClusterAction.class);
         if (!topology.isSole()) {
             possible.add(ClusterAction.CHANGE_FEATURES);
@@ -98,7 +98,7 @@ final class ClusterDraw {
         return possible;
     }
 
-    private static ClusterPlan.Shape shape(SimTopology topology) {
+    static ClusterPlan.Shape shape(SimTopology topology) {
         List<Integer> brokers = new ArrayList<>();
         Map<Integer, HostPort> controllers = new TreeMap<>();
         for (Topology.Member member : topology.members()) {

@@ -1,11 +1,14 @@
 package dev.seedlog.sim.draw;
 
+import dev.seedlog.base.Nanos;
 import dev.seedlog.base.Spelling;
 import dev.seedlog.sim.draw.Fault.Timing;
 import java.math.BigDecimal;
 import java.util.Arrays;
+import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Reads a {@link Fault} from its text. */
@@ -14,8 +17,8 @@ final class FaultParser {
     private static final String DECIMAL = "\\d{1,6}(?:\\.\\d{1,3})?";
     private static final Pattern LASTING =
             Pattern.compile("(?:(?<path>\\S+) )?with probability (?<probability>" + DECIMAL + ")");
-    private static final Pattern SCHEDULED = Pattern.compile("(?<target>.+) at (?<at>" + DECIMAL + ") s(?: for (?<for>"
-            + DECIMAL + ") s)?(?<timing> [a-z ]+)?(?:, variant (?<variant>-?\\d{1,10}))?");
+    private static final Pattern SCHEDULED = Pattern.compile("(?<target>.+) at (?<at>" + Durations.PATTERN
+            + ")(?: for (?<for>" + Durations.PATTERN + "))?(?<timing> [a-z ]+)?(?:, variant (?<variant>-?\\d{1,10}))?");
     private static final Pattern NODE = Pattern.compile("(?<log>the metadata log of )?node (?<id>\\d{1,9})");
     private static final Pattern LEADER = Pattern.compile("the leader of (?<topic>\\S+)-(?<partition>\\d{1,9})");
     private static final String CLIENT = "client ";
@@ -27,8 +30,9 @@ final class FaultParser {
         String[] words = text.strip().split(" +", 2);
         FaultKind kind = FaultKind.of(words[0]);
         if (kind == null) {
-            throw new IllegalArgumentException("there is no fault '" + words[0] + "'"
-                    + Spelling.hint(words[0], Arrays.stream(FaultKind.values()).map(FaultKind::id).toList()));
+            List<String> ids = Arrays.stream(FaultKind.values()).map(FaultKind::id).toList();
+            throw new IllegalArgumentException("there is no fault '" + words[0] + "'; the faults are "
+                    + String.join(", ", ids) + Spelling.hint(words[0], ids));
         }
         String rest = words.length > 1 ? words[1] : "";
         return kind.lasting() ? lasting(kind, rest) : scheduled(kind, rest);
@@ -46,16 +50,28 @@ final class FaultParser {
 
     private static Fault scheduled(FaultKind kind, String text) {
         Matcher parts = SCHEDULED.matcher(text);
-        if (!parts.matches()) {
-            throw expected(kind.id() + " node 2 at 12.4 s" + (kind.hasDuration() ? " for 3 s" : ""));
+        if (!parts.matches() || kind.hasDuration() != (parts.group("for") != null)) {
+            throw expected(kind.id() + " " + examples(kind).get(0) + " at 12.4 s" + (kind.hasDuration() ? " for 3 s" : ""));
+        }
+        Target target = target(parts.group("target"));
+        if (target == null || !kind.accepts(target)) {
+            throw new IllegalArgumentException("'" + parts.group("target") + "' is no target of " + kind.id()
+                    + "; write '" + String.join("' or '", examples(kind)) + "'");
         }
         String variant = parts.group("variant");
-        return new Fault.Scheduled(kind, target(parts.group("target")), thousandths(parts.group("at")),
-                thousandths(parts.group("for")), timing(parts.group("timing")),
+        return new Fault.Scheduled(kind, target, millis(parts.group("at")),
+                millis(parts.group("for")), timing(parts.group("timing")),
                 variant == null ? 0 : Integer.parseInt(variant));
     }
 
-    private static Target target(String text) {
+    /** An example of each form of target that a kind accepts. */
+    private static List<String> examples(FaultKind kind) {
+        return Stream.of(new Target.Node(2), new Target.Leader("topic-0", 0), Target.ACTIVE_CONTROLLER,
+                Target.ALL_CONTROLLERS, new Target.MetadataLog(2), new Target.Client("producer-0"))
+                .filter(kind::accepts).map(Target::toString).toList();
+    }
+
+    private static @Nullable Target target(String text) {
         Matcher node = NODE.matcher(text);
         if (node.matches()) {
             int id = Integer.parseInt(node.group("id"));
@@ -73,8 +89,7 @@ final class FaultParser {
                 return role;
             }
         }
-        throw new IllegalArgumentException("'" + text + "' is no target; write 'node 2', 'the leader of orders-0', "
-                + "'the active controller', 'all controllers', 'the metadata log of node 2' or 'client producer-0'");
+        return null;
     }
 
     private static Timing timing(@Nullable String text) {
@@ -83,8 +98,17 @@ final class FaultParser {
                         + "' is no timing; write 'during a write' or 'after a rare path'"));
     }
 
-    private static int thousandths(@Nullable String decimal) {
-        return decimal == null ? 0 : new BigDecimal(decimal).movePointRight(3).intValueExact();
+    private static int millis(@Nullable String duration) {
+        long nanos = duration == null ? 0 : Durations.parseNanos(duration);
+        int millis = (int) Nanos.toMillis(nanos);
+        if (Nanos.ofMillis(millis) != nanos) {
+            throw new IllegalArgumentException("a fault needs whole milliseconds, up to 24 days, not " + duration);
+        }
+        return millis;
+    }
+
+    private static int thousandths(String decimal) {
+        return new BigDecimal(decimal).movePointRight(3).intValueExact();
     }
 
     private static IllegalArgumentException expected(String example) {

@@ -54,7 +54,7 @@ public record SimTopology(Topology nodes, int replicas, Map<String, String> repl
     }
 
     /** This topology with another configuration for replication. */
-    SimTopology withReplication(String key, String value) {
+    public SimTopology withReplication(String key, String value) {
         Map<String, String> more = new TreeMap<>(replication);
         more.put(key, value);
         return new SimTopology(nodes, replicas, more, movingController, racks, roles);
@@ -114,7 +114,7 @@ public record SimTopology(Topology nodes, int replicas, Map<String, String> repl
                 : new SimTopology(nodes, 1, Map.of());
     }
 
-    private static Map<String, String> replicationFactors(int replicas) {
+    static Map<String, String> replicationFactors(int replicas) {
         Map<String, String> settings = new TreeMap<>();
         settings.put("default.replication.factor", String.valueOf(replicas));
         settings.put("offsets.topic.replication.factor", String.valueOf(replicas));
@@ -160,8 +160,12 @@ public record SimTopology(Topology nodes, int replicas, Map<String, String> repl
     /** Gives brokers and controllers different configurations if no node has both roles. */
     SimTopology drawRoles(RandomSource random) {
         RoleSettings drawn = RoleSettings.draw(random, nodes.brokers().size(), replicas);
-        return members().stream().allMatch(each -> each.roles().size() == 1)
-                ? new SimTopology(nodes, replicas, replication, movingController, racks, drawn) : this;
+        return members().stream().allMatch(each -> each.roles().size() == 1) ? withRoles(drawn) : this;
+    }
+
+    /** This topology with differences between brokers and controllers. */
+    public SimTopology withRoles(RoleSettings others) {
+        return new SimTopology(nodes, replicas, replication, movingController, racks, others);
     }
 
     /** Whether there is a single node. */

@@ -40,10 +40,7 @@ public final class SimplerPlans {
 
     /** The plan without some clients of its workload. */
     public static Plan withoutClients(Plan plan, Collection<String> ids) {
-        WorkloadPlan workload = plan.workload();
-        for (String id : ids) {
-            workload = workload.withoutClient(id);
-        }
+        WorkloadPlan workload = plan.workload().retainClients(client -> !ids.contains(client.id()));
         return withPossibleFaults(plan.withWorkload(workload));
     }
 
@@ -62,7 +59,7 @@ public final class SimplerPlans {
         SWITCHES.forEach(key -> simpler.add(settings.without(key)));
         simpler.add(settings.with(Map.of(RunSettings.SHARDS, "1")));
         simpler.add(settings.withWorld(SimOptions.calm()));
-        if (plan.workload().operators().isEmpty()) {
+        if (!plan.workload().has(ClusterPlan.class)) {
             simpler.add(settings.withFeatures(ClusterFeatures.LATEST));
         }
         return simpler.stream().map(plan::withSettings);
@@ -73,7 +70,7 @@ public final class SimplerPlans {
         List<Plan> plans = new ArrayList<>();
         for (SimTopology topology : smaller(plan.topology())) {
             int nodes = topology.members().size();
-            List<ClusterPlan> operators = plan.workload().operators().stream()
+            List<ClusterPlan> operators = plan.workload().clients(ClusterPlan.class).stream()
                     .flatMap(operator -> ClusterDraw.fitted(operator, topology).stream()).toList();
             Plan moved = new Plan(topology, plan.settings(), plan.workload().withOperators(operators), plan.faults(),
                     plan.noiseSeed());

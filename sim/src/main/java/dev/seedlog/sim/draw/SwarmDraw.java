@@ -103,11 +103,11 @@ public final class SwarmDraw {
         }
         ClusterPlan operator = ClusterDraw.draw(root.fork("cluster"), topology, plan.settings());
         if (operator != null) {
-            work = work.operatedBy(operator);
+            work = work.withOperators(List.of(operator));
         }
         RandomSource transactions = root.fork("transactions");
         if (!plan.settings().beyondBudget() && transactions.nextInt(100) < TRANSACTIONS_PERCENT) {
-            work = work.withTransactions(new TransactionDraw(transactions, durationNanos, "").draw());
+            work = work.plus(new TransactionDraw(transactions, durationNanos, "").draw());
         }
         return topology.racks() > 0 ? work.inRacks(root.fork("racks of clients"), topology.racks()) : work;
     }

@@ -8,9 +8,11 @@ import dev.seedlog.client.GroupSettings;
 import dev.seedlog.client.ProducerSettings;
 import dev.seedlog.client.TransactionSettings;
 import dev.seedlog.env.RandomSource;
+import dev.seedlog.sim.workload.plan.ClientPlan;
 import dev.seedlog.sim.workload.plan.ConsumerPlan;
 import dev.seedlog.sim.workload.plan.TopicPlan;
 import dev.seedlog.sim.workload.plan.TransactionPlan;
+import dev.seedlog.sim.workload.plan.WorkloadPlan;
 import dev.seedlog.wire.Api;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -47,12 +49,11 @@ public final class TransactionDraw {
     }
 
     /** Draws the plan. */
-    public TransactionPlan draw() {
+    public WorkloadPlan draw() {
         String input = prefix + "transactions";
         String output = prefix + "transformed";
         List<TopicPlan> topics = new ArrayList<>(List.of(topic(input)));
-        List<TransactionPlan.Writer> writers = writers("writer-", input);
-        List<TransactionPlan.Pipeline> pipelines = new ArrayList<>();
+        List<ClientPlan> clients = new ArrayList<>(writers("writer-", input));
         if (random.nextInt(100) < 70) {
             topics.add(topic(output));
             GroupProtocol protocol = GroupProtocol.values()[random.nextInt(2)];
@@ -60,7 +61,7 @@ public final class TransactionDraw {
             for (int i = 0; i < pipelineCount; i++) {
                 GroupSettings group = new GroupSettings(prefix + "pipeline", null, 6_000, 20_000, 2_000, protocol, true,
                         0);
-                pipelines.add(new TransactionPlan.Pipeline(client("pipeline-" + i),
+                clients.add(new TransactionPlan.Pipeline(client("pipeline-" + i),
                         new ConsumeTransformProduce.Settings(group, fetching().withoutSessions(), sending(),
                                 transaction("pipeline-" + i)),
                         input, output));
@@ -74,11 +75,13 @@ public final class TransactionDraw {
         if (compaction.random.nextInt(100) < COMPACTED_PERCENT) {
             TopicPlan compacted = compaction.compactedTopic();
             topics.add(compacted);
-            writers.addAll(compaction.writers("keyed-writer-", compacted.name()));
+            clients.addAll(compaction.writers("keyed-writer-", compacted.name()));
         }
         ConsumerPlan reader = new ConsumerPlan(client("committed-reader"), fetching(),
                 topics.stream().map(TopicPlan::name).toList(), 1_000, true, 0);
-        return new TransactionPlan(topics, writers, pipelines, lists, List.of(reader));
+        clients.addAll(lists);
+        clients.add(reader);
+        return new WorkloadPlan(topics, clients);
     }
 
     private List<TransactionPlan.Writer> writers(String name, String topic) {

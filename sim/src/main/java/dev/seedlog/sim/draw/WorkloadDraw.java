@@ -12,6 +12,7 @@ import dev.seedlog.record.Compression;
 import dev.seedlog.sim.workload.history.RegisterOp;
 import dev.seedlog.sim.workload.plan.AdminAction;
 import dev.seedlog.sim.workload.plan.AdminPlan;
+import dev.seedlog.sim.workload.plan.ClientPlan;
 import dev.seedlog.sim.workload.plan.ConsumerPlan;
 import dev.seedlog.sim.workload.plan.MemberPlan;
 import dev.seedlog.sim.workload.plan.ProducerPlan;
@@ -62,27 +63,24 @@ public final class WorkloadDraw {
         for (int i = 0; i < topicCount; i++) {
             topics.add(topic(prefix + "topic-" + i, i == 0 ? TopicPlan.Kind.KEPT : kind()));
         }
-        List<ProducerPlan> producers = new ArrayList<>();
+        List<ClientPlan> clients = new ArrayList<>();
         int producerCount = between(1, 4);
         for (int i = 0; i < producerCount; i++) {
-            producers.add(producer("producer-" + i, nanos * producerCount / sends));
+            clients.add(producer("producer-" + i, nanos * producerCount / sends));
         }
-        List<ConsumerPlan> consumers = new ArrayList<>();
         int consumerCount = between(1, 3);
         for (int i = 0; i < consumerCount; i++) {
-            consumers.add(consumer("consumer-" + i));
+            clients.add(consumer("consumer-" + i));
         }
-        List<MemberPlan> members = new ArrayList<>();
         int groupCount = chance(65) ? between(1, 2) : 0;
         for (int i = 0; i < groupCount; i++) {
-            members.addAll(group(prefix + "group-" + i));
+            clients.addAll(group(prefix + "group-" + i));
         }
-        List<AdminPlan> admins = new ArrayList<>();
         int adminCount = chance(70) ? between(1, 2) : 0;
         for (int i = 0; i < adminCount; i++) {
-            admins.add(admin("admin-" + i));
+            clients.add(admin("admin-" + i));
         }
-        return new WorkloadPlan(topics, producers, consumers, members, admins);
+        return new WorkloadPlan(topics, clients);
     }
 
     private TopicPlan.Kind kind() {

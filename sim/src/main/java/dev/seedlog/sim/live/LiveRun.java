@@ -22,6 +22,7 @@ import dev.seedlog.sim.workload.client.Workload;
 import dev.seedlog.sim.workload.history.Recorder;
 import dev.seedlog.sim.workload.history.WorkCounts;
 import dev.seedlog.sim.workload.partition.AuditorProgram;
+import dev.seedlog.sim.workload.plan.ProducerPlan;
 import dev.seedlog.sim.workload.plan.WorkloadPlan;
 import java.util.ArrayList;
 import java.util.List;
@@ -69,10 +70,10 @@ public final class LiveRun implements NodeProgram {
         private WorkloadPlan draw() {
             WorkloadPlan work = draw("work");
             // Without acknowledgements, no loss could be detected.
-            for (int i = 2; work.producers().stream().allMatch(producer -> producer.settings().acks() == 0); i++) {
+            for (int i = 2; work.clients(ProducerPlan.class).stream().allMatch(producer -> producer.settings().acks() == 0); i++) {
                 work = draw("work " + i);
             }
-            work = work.withTransactions(new TransactionDraw(new SeededRandom(seed).fork("transactions"), nanos, prefix)
+            work = work.plus(new TransactionDraw(new SeededRandom(seed).fork("transactions"), nanos, prefix)
                     .draw());
             return replicas > 1 ? work.forReplicas() : work;
         }

@@ -1,5 +1,7 @@
 package dev.seedlog.sim.oracle;
 
+import dev.seedlog.sim.workload.plan.ClusterPlan;
+import dev.seedlog.sim.workload.plan.MemberPlan;
 import dev.seedlog.sim.workload.plan.ProducerPlan;
 import dev.seedlog.sim.workload.plan.WorkloadPlan;
 import dev.seedlog.simworld.Hits;
@@ -53,9 +55,9 @@ public final class EventRate {
     /** Observes a world until its end. */
     public EventRate(SimWorld world, WorkloadPlan work) {
         this.world = world;
-        double actions = work.operators().stream().mapToDouble(plan -> SECOND / plan.meanPauseNanos()).sum();
-        double retries = work.members().stream().mapToDouble(plan -> SECOND / plan.client().minBackoffNanos()).sum();
-        for (ProducerPlan producer : work.producers()) {
+        double actions = work.clients(ClusterPlan.class).stream().mapToDouble(plan -> SECOND / plan.meanPauseNanos()).sum();
+        double retries = work.clients(MemberPlan.class).stream().mapToDouble(plan -> SECOND / plan.client().minBackoffNanos()).sum();
+        for (ProducerPlan producer : work.clients(ProducerPlan.class)) {
             retries += producer.settings().maxInFlight() * SECOND / producer.settings().retryBackoffNanos();
         }
         this.eventsOfProcess = EVENTS_OF_A_PROCESS + actions * EVENTS_OF_AN_ACTION;

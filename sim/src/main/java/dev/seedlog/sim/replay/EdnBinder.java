@@ -1,65 +1,81 @@
 package dev.seedlog.sim.replay;
 
+import dev.seedlog.base.Spelling;
+import dev.seedlog.sim.draw.Durations;
 import dev.seedlog.sim.draw.Fault;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
-import java.util.ArrayList;
-import java.util.Arrays;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Supplier;
+import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
-import us.bpsm.edn.Keyword;
-import us.bpsm.edn.printer.Printers;
 
-/**
- * Creates records from parsed EDN; the inverse of {@link EdnWriter}. An error names the keys that lead to its value.
- */
+/** Overrides the components of a default record with the keys of an EDN map; the inverse of {@link EdnWriter}. */
 final class EdnBinder {
 
-    private static final int MAX_QUOTED_CHARS = 60;
+    /** The components that a run divides by, or draws below. No other number may be negative, except for shorts. */
+    private static final Set<String> POSITIVE = Set.of("id", "partitions", "meanPauseNanos", "maxPending", "maxRecords",
+            "maxValueBytes", "requestTimeoutNanos", "minBackoffNanos", "maxBackoffNanos", "retryBackoffNanos",
+            "bytesPerMilli", "windowBytes", "queueLimitBytes", "capacityBytes", "mailboxCapacity");
 
-    private EdnBinder() {
+    private final boolean extendsMaps;
+
+    /** @param extendsMaps whether a map, such as the configuration of a topic, keeps the other entries of its default */
+    EdnBinder(boolean extendsMaps) {
+        this.extendsMaps = extendsMaps;
     }
 
     /**
-     * Creates a record.
+     * Creates a record like {@code defaults}, with the values of the node at every depth.
      *
-     * @throws BadPlanException if the value has another shape, or the record rejects it
+     * @param done the keys that the caller has read into the defaults
+     * @throws BadPlanException if the node has another shape, or a record rejects it
      */
-    static <R extends Record> R bind(Object parsed, Class<R> type) {
-        return type.cast(record(parsed, type, ""));
+    @SuppressWarnings("unchecked")
+    <R> R bind(EdnNode node, R defaults, String... done) {
+        return (R) record(node, defaults.getClass(), defaults, List.of(done));
     }
 
-    private static Object value(Object parsed, Type type, String path) {
+    /** Reads a number, a constant or a fault, which must be there. */
+    <T> T read(EdnNode node, Class<T> type) {
+        return type.cast(value(node, type, null));
+    }
+
+    <T> T read(EdnNode node, Class<T> type, T fallback) {
+        return node.isMissing() ? fallback : read(node, type);
+    }
+
+    private Object value(EdnNode node, Type type, @Nullable Object defaults) {
         if (type instanceof ParameterizedType generic) {
-            return collection(parsed, generic, path);
+            return collection(node, generic, defaults);
         }
         Class<?> plain = (Class<?>) type;
         if (plain == Fault.class) {
-            String text = as(String.class, "a fault in quotes", parsed, path);
-            return checked(path + " \"" + text + "\"", () -> Fault.parse(text));
+            return parsed(node, "a fault in quotes", Fault::parse);
         }
         if (plain.isRecord()) {
-            return record(parsed, plain, path);
+            return record(node, plain, defaults, List.of());
         }
         if (plain.isEnum()) {
-            return constant(parsed, plain, path);
+            Object[] constants = plain.getEnumConstants();
+            return constants[choose(node, Stream.of(constants).map(each -> EdnNames.of((Enum<?>) each)).toList())];
         }
         if (plain == String.class) {
-            return as(String.class, "a text in quotes", parsed, path);
+            return node.as(String.class, "a text in quotes");
         }
-        return plain == boolean.class ? as(Boolean.class, "true or false", parsed, path) : number(parsed, plain, path);
+        return plain == boolean.class ? node.as(Boolean.class, "true or false") : number(node, plain);
     }
 
-    private static Object number(Object parsed, Class<?> type, String path) {
-        long number = as(Long.class, "a whole number", parsed, path);
+    private static Object number(EdnNode node, Class<?> type) {
+        long number = node.as(Long.class, "a whole number");
         Number narrowed = number;
         if (type == int.class || type == Integer.class) {
             narrowed = (int) number;
@@ -67,103 +83,90 @@ final class EdnBinder {
             narrowed = (short) number;
         }
         if (narrowed.longValue() != number) {
-            throw bad(path, number + " is too large");
+            throw node.error(number + " is too large");
         }
         return narrowed;
     }
 
-    private static Object constant(Object parsed, Class<?> type, String path) {
-        List<String> names =
-                Arrays.stream(type.getEnumConstants()).map(each -> ":" + EdnNames.of((Enum<?>) each)).toList();
-        int index = parsed instanceof Keyword ? names.indexOf(parsed.toString()) : -1;
+    /** The index of a keyword among the valid ones. */
+    private static int choose(EdnNode node, List<String> names) {
+        List<String> keywords = names.stream().map(name -> ":" + name).toList();
+        int index = keywords.indexOf(node.toString());
         if (index < 0) {
-            throw bad(path, quote(parsed) + " is none of " + String.join(" ", names));
+            throw node.error((node.isMissing() ? "this key needs one of " : node + " is none of ")
+                    + String.join(" ", keywords) + Spelling.hint(node.toString(), keywords));
         }
-        return type.getEnumConstants()[index];
+        return index;
     }
 
-    private static Object collection(Object parsed, ParameterizedType type, String path) {
+    private Object collection(EdnNode node, ParameterizedType type, @Nullable Object defaults) {
         Type[] elements = type.getActualTypeArguments();
         if (elements.length == 1) {
-            List<Object> items = new ArrayList<>();
-            for (Object item : as(List.class, "a list in [ ]", parsed, path)) {
-                items.add(value(item, elements[0], path + " " + items.size()));
-            }
+            List<Object> items = node.items().stream().map(item -> value(item, elements[0], null)).toList();
             return type.getRawType() == Set.class ? new LinkedHashSet<>(items) : items;
         }
-        TreeMap<Object, Object> entries = new TreeMap<>();
-        map(parsed, path).forEach((key, item) -> entries.put(value(key, elements[0], path),
-                value(item, elements[1], path + " " + quote(key))));
+        Map<Object, Object> known = new TreeMap<>(defaults == null ? Map.of() : (Map<?, ?>) defaults);
+        TreeMap<Object, Object> entries = new TreeMap<>(extendsMaps ? known : Map.of());
+        node.entries().forEach((written, item) -> {
+            Object key = value(item.with(written), elements[0], null);
+            entries.put(key, value(item, elements[1], known.get(key)));
+        });
         return type.getRawType() == TreePMap.class ? TreePMap.fromSortedMap(entries) : entries;
     }
 
-    private static Object record(Object parsed, Class<?> type, String path) {
-        Map<?, ?> map = map(parsed, path);
+    private Object record(EdnNode node, Class<?> type, @Nullable Object defaults, List<String> done) {
         RecordComponent[] components = type.getRecordComponents();
-        List<Keyword> keys = Arrays.stream(components).map(each -> Keyword.newKeyword(EdnNames.of(each))).toList();
-        for (Object key : map.keySet()) {
-            if (!keys.contains(key)) {
-                throw bad(path, "the key " + quote(key) + " is none of "
-                        + String.join(" ", keys.stream().map(Keyword::toString).toList()));
-            }
-        }
-        @Nullable Object[] values = new Object[components.length];
-        for (int i = 0; i < values.length; i++) {
-            values[i] = component(map.get(keys.get(i)), components[i], path + " " + keys.get(i));
-        }
+        List<String> keys = Stream.concat(Stream.of(components).map(EdnNames::of), done.stream()).distinct().toList();
+        node.entries().forEach((key, item) -> choose(new EdnNode(key, item.line(), node.path()), keys));
         try {
+            Map<String, Long> numbers = new HashMap<>();
+            @Nullable Object[] values = new Object[components.length];
+            for (int i = 0; i < values.length; i++) {
+                EdnNode item = node.get(keys.get(i));
+                values[i] = defaults == null ? null : components[i].getAccessor().invoke(defaults);
+                if (defaults == null || !item.isMissing() && !done.contains(keys.get(i))) {
+                    values[i] = component(item, components[i], values[i]);
+                }
+                if (values[i] instanceof Long number) {
+                    numbers.put(keys.get(i), number);
+                }
+            }
+            checkRanges(node, numbers);
             return type.getDeclaredConstructor(
-                    Arrays.stream(components).map(RecordComponent::getType).toArray(Class<?>[]::new))
-                    .newInstance(values);
+                    Stream.of(components).map(RecordComponent::getType).toArray(Class<?>[]::new)).newInstance(values);
         } catch (InvocationTargetException e) {
-            throw bad(path, String.valueOf(e.getTargetException().getMessage()));
+            throw node.error(String.valueOf(e.getTargetException().getMessage()));
         } catch (ReflectiveOperationException e) {
             throw new IllegalStateException("cannot create " + type, e);
         }
     }
 
-    private static @Nullable Object component(@Nullable Object parsed, RecordComponent component, String path) {
-        if (parsed != null && EdnNames.isDuration(component)) {
-            String text = as(String.class, "a duration such as \"0.25 s\"", parsed, path);
-            return checked(path, () -> Seconds.parseNanos(text));
-        }
-        if (parsed != null) {
-            return value(parsed, component.getGenericType(), path);
-        }
-        if (component.getGenericType() instanceof ParameterizedType generic) {
-            return collection(generic.getActualTypeArguments().length == 1 ? List.of() : Map.of(), generic, path);
-        }
-        if (!component.getAnnotatedType().isAnnotationPresent(Nullable.class)) {
-            throw bad(path, "this key is missing");
-        }
-        return null;
+    /** Rejects a minimum above its maximum, as after an edit of only {@code :min-latency}. */
+    private static void checkRanges(EdnNode node, Map<String, Long> numbers) {
+        numbers.forEach((key, number) -> {
+            String max = key.replaceFirst("^min-", "max-");
+            if (number > numbers.getOrDefault(max, number)) {
+                throw node.error(":" + key + " is larger than :" + max + "; set both");
+            }
+        });
     }
 
-    private static Map<?, ?> map(Object parsed, String path) {
-        return as(Map.class, "a map in { }", parsed, path);
-    }
-
-    private static <T> T as(Class<T> type, String expected, @Nullable Object parsed, String path) {
-        if (!type.isInstance(parsed)) {
-            throw bad(path, "expected " + expected + ", not " + quote(parsed));
+    private Object component(EdnNode node, RecordComponent component, @Nullable Object defaults) {
+        Object value = EdnNames.isDuration(component) ? parsed(node, "a duration such as \"12s\"", Durations::parseNanos)
+                : value(node, component.getGenericType(), defaults);
+        int min = POSITIVE.contains(component.getName()) ? 1 : 0;
+        if (value instanceof Number number && !(value instanceof Short) && number.longValue() < min) {
+            throw node.error("expected " + (min == 0 ? "0 or more" : "more than 0") + ", not " + node);
         }
-        return type.cast(parsed);
+        return value;
     }
 
-    private static Object checked(String path, Supplier<Object> parser) {
+    private static Object parsed(EdnNode node, String expected, Function<String, Object> parser) {
+        String text = node.as(String.class, expected);
         try {
-            return parser.get();
+            return parser.apply(text);
         } catch (IllegalArgumentException e) {
-            throw bad(path, String.valueOf(e.getMessage()));
+            throw node.error(String.valueOf(e.getMessage()));
         }
-    }
-
-    private static String quote(@Nullable Object parsed) {
-        String text = Printers.printString(parsed);
-        return text.length() <= MAX_QUOTED_CHARS ? text : text.substring(0, MAX_QUOTED_CHARS) + " ...";
-    }
-
-    private static BadPlanException bad(String path, String problem) {
-        return new BadPlanException(path.isEmpty() ? problem : "at" + path + ": " + problem);
     }
 }

@@ -9,12 +9,15 @@ import java.util.Locale;
  */
 final class EdnNames {
 
+    /** The key that selects the record of a client. */
+    static final String KIND = "kind";
+
     private static final String NANOS = "Nanos";
 
     private EdnNames() {
     }
 
-    /** Whether the value is written in {@link Seconds}, so that its key has no unit. */
+    /** Whether the value is written with its unit, so that its key has no unit. */
     static boolean isDuration(RecordComponent component) {
         return component.getName().endsWith(NANOS);
     }

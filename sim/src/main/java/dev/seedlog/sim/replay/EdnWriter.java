@@ -1,6 +1,9 @@
 package dev.seedlog.sim.replay;
 
+import dev.seedlog.sim.draw.Durations;
 import dev.seedlog.sim.draw.Fault;
+import dev.seedlog.sim.workload.plan.ClientKind;
+import dev.seedlog.sim.workload.plan.ClientPlan;
 import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -11,7 +14,7 @@ import us.bpsm.edn.printer.Printers;
 
 /**
  * Writes records as EDN maps, for people to read: a value that fits into a line gets one. {@link EdnNames} has the
- * names of keys and constants. Null and empty components are left out.
+ * names of keys and constants. Only null components are left out, so a changed default changes no saved plan.
  */
 final class EdnWriter {
 
@@ -29,6 +32,9 @@ final class EdnWriter {
             return ":" + EdnNames.of(constant);
         }
         List<String> items = new ArrayList<>();
+        if (value instanceof ClientPlan client) {
+            items.add(entry(":" + EdnNames.KIND, ClientKind.of(client), column + 1));
+        }
         if (value instanceof Record record) {
             for (RecordComponent component : record.getClass().getRecordComponents()) {
                 addComponent(items, record, component, column + 1);
@@ -51,11 +57,9 @@ final class EdnWriter {
         } catch (ReflectiveOperationException e) {
             throw new IllegalStateException("cannot read " + component, e);
         }
-        boolean isEmpty = value == null || value instanceof Collection<?> collection && collection.isEmpty()
-                || value instanceof Map<?, ?> map && map.isEmpty();
-        if (!isEmpty) {
+        if (value != null) {
             items.add(entry(":" + EdnNames.of(component),
-                    EdnNames.isDuration(component) ? Seconds.text((Long) value) : value, column));
+                    EdnNames.isDuration(component) ? Durations.text((Long) value) : value, column));
         }
     }
 

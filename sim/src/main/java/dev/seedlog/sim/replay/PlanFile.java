@@ -2,7 +2,6 @@ package dev.seedlog.sim.replay;
 
 import dev.seedlog.sim.draw.Fault;
 import dev.seedlog.sim.draw.Plan;
-import dev.seedlog.sim.draw.PlanCheck;
 import dev.seedlog.sim.draw.RunSettings;
 import dev.seedlog.sim.draw.SimTopology;
 import dev.seedlog.sim.workload.plan.WorkloadPlan;
@@ -13,17 +12,12 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
-import us.bpsm.edn.EdnException;
-import us.bpsm.edn.Keyword;
-import us.bpsm.edn.parser.Parseable;
-import us.bpsm.edn.parser.Parser;
-import us.bpsm.edn.parser.Parsers;
 
 /**
  * The content of a plan's file: one EDN map with the components of a {@link Plan}, and the outcome of its run when it
- * was written. The keys follow the records of the plan, so a change of these is a new {@link #VERSION}.
+ * was written. The keys follow the records of the plan, and each has a default. So only a renamed or removed
+ * component is a new {@link #VERSION}.
  *
  * @param version the version of the format
  * @param violation the kind of the first violation; null if the run passed, or for a plan that never ran
@@ -38,7 +32,7 @@ public record PlanFile(int version, @Nullable String violation, @Nullable String
         long noiseSeed, SimTopology topology, RunSettings settings, WorkloadPlan workload) {
 
     /** The version that this build writes and reads. */
-    public static final int VERSION = 1;
+    public static final int VERSION = 2;
 
     private static final String HEAD = "; A plan for Seedlog's simulator. 'seedlog replay FILE' runs it.\n";
     private static final long MAX_BYTES = 16L << 20;
@@ -68,33 +62,7 @@ public record PlanFile(int version, @Nullable String violation, @Nullable String
      * @throws BadPlanException as {@link #read} does
      */
     public static PlanFile parse(String text) {
-        Object parsed = onlyValue(text);
-        if (!(parsed instanceof Map<?, ?> map && map.get(Keyword.newKeyword("version")) instanceof Long version)) {
-            throw new BadPlanException("it is no plan: a plan is a map with the key :version");
-        }
-        if (version != VERSION) {
-            throw new BadPlanException("it has version " + version + ", and this build reads version " + VERSION
-                    + "; replay it with the build that wrote it");
-        }
-        PlanFile file = EdnBinder.bind(map, PlanFile.class);
-        new PlanCheck(file.plan()).problem().ifPresent(problem -> {
-            throw new BadPlanException(problem);
-        });
-        return file;
-    }
-
-    private static Object onlyValue(String text) {
-        Parser parser = Parsers.newParser(Parsers.defaultConfiguration());
-        Parseable input = Parsers.newParseable(text);
-        try {
-            Object parsed = parser.nextValue(input);
-            if (parsed != Parser.END_OF_INPUT && parser.nextValue(input) != Parser.END_OF_INPUT) {
-                throw new BadPlanException("it is no plan: it has more than one value");
-            }
-            return parsed;
-        } catch (EdnException | NumberFormatException | StackOverflowError e) {
-            throw new BadPlanException("it is cut short, or no EDN (" + e.getMessage() + ")");
-        }
+        return new PlanReader(EdnParser.parse(text)).read();
     }
 
     /** The plan. */

@@ -1,5 +1,6 @@
 package dev.seedlog.sim.replay;
 
+import dev.seedlog.sim.draw.Durations;
 import dev.seedlog.sim.draw.OptionalClient;
 import dev.seedlog.sim.draw.Plan;
 import dev.seedlog.sim.workload.plan.TopicPlan;
@@ -27,7 +28,7 @@ public record PlanSize(int faults, int clients, int nodes, int partitions, long 
     @Override
     public String toString() {
         return count(faults, "fault") + ", " + count(clients, "client") + ", " + count(nodes, "node") + ", "
-                + count(partitions, "partition") + ", " + Seconds.text(durationNanos);
+                + count(partitions, "partition") + ", " + Durations.text(durationNanos);
     }
 
     private static String count(int count, String noun) {

@@ -1,5 +1,6 @@
 package dev.seedlog.sim.replay;
 
+import dev.seedlog.sim.draw.Durations;
 import dev.seedlog.sim.draw.Fault;
 import dev.seedlog.sim.draw.OptionalClient;
 import dev.seedlog.sim.draw.Plan;
@@ -32,7 +33,7 @@ public final class Story {
     }
 
     private static String end(Plan plan) {
-        return Seconds.text(plan.settings().durationNanos());
+        return Durations.text(plan.settings().durationNanos());
     }
 
     private static int beginMs(Fault fault) {

@@ -56,28 +56,28 @@ public final class ClientPrograms implements Clients {
         this.calm = calm;
         all.put(SetupProgram.NAME, new SetupProgram(workload, calm));
         WorkloadPlan plan = workload.plan();
-        for (ProducerPlan each : plan.producers()) {
+        for (ProducerPlan each : plan.clients(ProducerPlan.class)) {
             producers.add(added(each.client(), new ProducerProgram(workload, each)));
         }
-        for (ConsumerPlan each : plan.consumers()) {
+        for (ConsumerPlan each : plan.clients(ConsumerPlan.class)) {
             consumers.add(added(each.client(), new ConsumerProgram(workload, each)));
         }
-        for (MemberPlan each : plan.members()) {
+        for (MemberPlan each : plan.clients(MemberPlan.class)) {
             members.add(added(each.client(), new MemberProgram(workload, each)));
         }
-        for (AdminPlan each : plan.admins()) {
+        for (AdminPlan each : plan.clients(AdminPlan.class)) {
             admins.add(added(each.client(), new AdminProgram(workload, each)));
         }
-        for (ClusterPlan each : plan.operators()) {
+        for (ClusterPlan each : plan.clients(ClusterPlan.class)) {
             operators.add(added(each.client(), new ClusterProgram(workload, each)));
         }
-        for (TransactionPlan.Writer each : plan.transactions().writers()) {
+        for (TransactionPlan.Writer each : plan.clients(TransactionPlan.Writer.class)) {
             transactions.add(added(each.client(), new TransactionProgram(workload, each)));
         }
-        for (TransactionPlan.Pipeline each : plan.transactions().pipelines()) {
+        for (TransactionPlan.Pipeline each : plan.clients(TransactionPlan.Pipeline.class)) {
             pipelines.add(added(each.client(), new PipelineProgram(workload, each, derivations)));
         }
-        for (TransactionPlan.ListClient each : plan.transactions().lists()) {
+        for (TransactionPlan.ListClient each : plan.clients(TransactionPlan.ListClient.class)) {
             lists.add(added(each.client(), new ListProgram(workload, each)));
         }
     }
@@ -124,7 +124,8 @@ public final class ClientPrograms implements Clients {
 
     @Override
     public long transactionTimeoutMs() {
-        return workload.plan().transactions().longestTimeoutMs();
+        return workload.plan().clients(TransactionPlan.class).stream()
+                .mapToLong(client -> client.transaction().timeoutMs()).max().orElse(0);
     }
 
     @Override

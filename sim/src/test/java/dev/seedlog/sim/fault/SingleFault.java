@@ -62,7 +62,7 @@ public final class SingleFault {
     /** Removes the changes of voters: they were drawn for another cluster, which may have had dynamic voters. */
     private static WorkloadPlan withStaticVoters(WorkloadPlan work) {
         List<ClusterPlan> operators = new ArrayList<>();
-        for (ClusterPlan drawn : work.operators()) {
+        for (ClusterPlan drawn : work.clients(ClusterPlan.class)) {
             List<ClusterAction> actions = new ArrayList<>(drawn.actions());
             actions.removeAll(EnumSet.of(ClusterAction.ADD_VOTER, ClusterAction.REMOVE_VOTER));
             if (!actions.isEmpty()) {
@@ -70,8 +70,7 @@ public final class SingleFault {
                         drawn.initialVersion()));
             }
         }
-        return new WorkloadPlan(work.topics(), work.producers(), work.consumers(), work.members(), work.admins(),
-                operators, work.transactions());
+        return work.withOperators(operators);
     }
 
     /**

@@ -3,7 +3,6 @@ package dev.seedlog.sim.mutant;
 import dev.seedlog.sim.draw.FaultKind;
 import dev.seedlog.sim.draw.SwarmDraw;
 import dev.seedlog.sim.fault.DrawnFaults;
-import dev.seedlog.sim.workload.plan.TopicPlan;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -128,8 +127,8 @@ enum Mutant {
 
         /** The seeds with a topic that is compacted while transactions are open. */
         private static Trait ofCompactedTransactions(String... symptoms) {
-            return new Trait(seed -> SwarmDraw.draw(seed).workload().transactions().topics().stream()
-                    .anyMatch(TopicPlan::compacted), 300, symptoms);
+            return new Trait(seed -> SwarmDraw.draw(seed).workload().topics().stream()
+                    .anyMatch(topic -> topic.compacted() && topic.transactional()), 300, symptoms);
         }
 
         /** Replicas differ, which their checks or consumers detect, or they never converge. */

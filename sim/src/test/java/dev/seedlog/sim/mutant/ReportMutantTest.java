@@ -6,6 +6,8 @@ import dev.seedlog.sim.draw.SwarmDraw;
 import dev.seedlog.sim.fault.SingleFault;
 import dev.seedlog.sim.report.Report;
 import dev.seedlog.sim.report.SeedResult;
+import dev.seedlog.sim.workload.plan.MemberPlan;
+import dev.seedlog.sim.workload.plan.TransactionPlan;
 import dev.seedlog.sim.workload.plan.WorkloadPlan;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -41,13 +43,13 @@ class ReportMutantTest {
 
     @Test
     void showsTheAssignmentThatGaveAPartitionToTwoMembers() {
-        assertReports(CheckBug.ONE_OF_TWO_GETS_ALL, work -> !work.members().isEmpty(),
+        assertReports(CheckBug.ONE_OF_TWO_GETS_ALL, work -> work.has(MemberPlan.class),
                 "what happened to group .* assigns \\S+ \\[([^],]+)[^]]*], \\S+ \\[[^]]*\\1.* group-assign succeeded");
     }
 
     @Test
     void showsTheCommitMarkerOfAnAbortedTransaction() {
-        assertReports(CheckBug.EMPTY_COMMITS, work -> !work.transactions().writers().isEmpty(),
+        assertReports(CheckBug.EMPTY_COMMITS, work -> work.has(TransactionPlan.Writer.class),
                 "what happened to .*PrepareAbort, (producer \\d+, epoch \\d+).*commit marker of \\1 in ");
     }
 }

@@ -2,6 +2,7 @@ package dev.seedlog.sim.mutant;
 
 import dev.seedlog.histories.lists.ListAnomaly;
 import dev.seedlog.sim.draw.SwarmDraw;
+import dev.seedlog.sim.workload.plan.TransactionPlan;
 import java.util.Set;
 
 /** Bugs for the checks that always fail together with another one. */
@@ -61,7 +62,7 @@ enum SharedCheckBug {
 
     /** Whether a seed's run can show it. Only some have clients that append to lists. */
     boolean mayShow(long seed) {
-        return !OF_LISTS.contains(check) || !SwarmDraw.draw(seed).workload().transactions().lists().isEmpty();
+        return !OF_LISTS.contains(check) || SwarmDraw.draw(seed).workload().has(TransactionPlan.ListClient.class);
     }
 
     /** The check that finds the bug, perhaps with others. */

@@ -25,7 +25,7 @@ import org.junit.platform.launcher.core.LauncherFactory;
 import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
 import org.junit.platform.launcher.listeners.TestExecutionSummary.Failure;
 
-/** A run that shows a planted bug shrinks to a few faults, by our shrinker and by jqwik's. */
+/** A run that shows a planted bug shrinks to a few faults, whether a seed or a property has found it. */
 final class ShrinkTrials {
 
     private static final Mutant MUTANT = Mutant.ACKNOWLEDGED_TOO_EARLY;
@@ -75,14 +75,14 @@ final class ShrinkTrials {
 
         assertEquals(1, failures.size(), "failed properties");
         String report = failures.get(0).getException().toString();
-        Matcher faults = Pattern.compile("violated with (\\d+) faults").matcher(report);
+        Matcher faults = Pattern.compile("violated with (\\d+) fault").matcher(report);
         assertTrue(faults.find() && MUTANT.explains(report), report);
         int count = Integer.parseInt(faults.group(1));
         assertTrue(count >= 1 && count <= MAX_FAULTS_OF_A_PROPERTY, "it shrinks only to " + count + " faults");
-        return "jqwik shrinks it to " + count + " faults";
+        return "shrinks to " + count + " faults";
     }
 
-    /** Lets jqwik run a property. It prints the original and the shrunk sample. */
+    /** Lets jqwik run a property. */
     private static List<Failure> run(Class<?> properties, String name) {
         Method property = Arrays.stream(properties.getDeclaredMethods())
                 .filter(method -> method.getName().equals(name)).findFirst().orElseThrow();

@@ -84,7 +84,7 @@ class EventRateTest {
     private static void run(SimOptions options, int messagesPerTurn, int messageBytes) {
         SimWorld world = new SimWorld(1, options);
         world.node(ADDRESS.host()).start(1, (env, control) -> new Sender(env, messagesPerTurn, messageBytes));
-        new EventRate(world, new WorkloadPlan(List.of(), List.of(), List.of(), List.of(), List.of()));
+        new EventRate(world, new WorkloadPlan(List.of(), List.of()));
         world.runFor(20 * SECOND);
     }
 

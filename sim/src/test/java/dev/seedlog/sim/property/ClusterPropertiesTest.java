@@ -13,7 +13,11 @@ import dev.seedlog.sim.draw.Fault;
 import dev.seedlog.sim.draw.Plan;
 import dev.seedlog.sim.draw.RunSettings;
 import dev.seedlog.sim.draw.SimTopology;
-import dev.seedlog.sim.report.Report;
+import dev.seedlog.sim.replay.PlanFile;
+import dev.seedlog.sim.replay.PlanSize;
+import dev.seedlog.sim.replay.Run;
+import dev.seedlog.sim.replay.Shrinker;
+import dev.seedlog.sim.replay.Story;
 import dev.seedlog.sim.report.SeedResult;
 import dev.seedlog.sim.report.Totals.Count;
 import dev.seedlog.sim.report.Verdict;
@@ -25,6 +29,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import net.jqwik.api.ForAll;
@@ -96,20 +101,29 @@ public class ClusterPropertiesTest extends PlanArbitraries {
         return history.stream().filter(op -> op.type() == OpType.OK && op.f().equals(function)).count();
     }
 
-    /** Runs a plan, and fails with its faults and its report unless the verdict is ok. */
+    /** Runs a plan, and fails with its shrunk story unless the verdict is ok. */
     private static SeedResult run(Plan plan, RunOptions options) {
         SeedResult result = SeedRun.run(plan, new SeedlogNodes(), options);
         if (result.verdict() != Verdict.OK) {
-            StringWriter text = new StringWriter();
-            PrintWriter out = new PrintWriter(text);
-            out.println(result.verdict().word() + " with " + plan.faults().size() + " faults:");
-            plan.faults().forEach(fault -> out.println("    " + fault));
-            out.println("  workload: " + plan.workload());
-            out.println("  settings: " + plan.summary());
-            Report.print(out, result.violations(), result.timelines());
-            throw new AssertionError(text.toString());
+            throw new AssertionError(shrunkStory(new Run(plan, result)));
         }
         return result;
+    }
+
+    private static String shrunkStory(Run failed) {
+        Run shrunk = new Shrinker(failed, SeedRun::run, (best, runs) -> true).shrink();
+        StringWriter text = new StringWriter();
+        PrintWriter out = new PrintWriter(text);
+        out.println(shrunk.result().verdict().word() + " with " + PlanSize.of(shrunk.plan()) + ":");
+        Story.print(out, shrunk);
+        Path file = Path.of("target", "property-" + shrunk.result().trace().hex() + ".edn").toAbsolutePath();
+        try {
+            PlanFile.of(shrunk).write(file);
+            out.println("  to run it again: bin/seedlog replay " + file);
+        } catch (IOException e) {
+            out.println("  " + file + " cannot be written (" + e + ")");
+        }
+        return text.toString();
     }
 
     /** The property fails if none of its tries had this, because it has then tested nothing. */

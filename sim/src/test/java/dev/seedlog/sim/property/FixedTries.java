@@ -20,8 +20,8 @@ public final class FixedTries implements AroundPropertyHook {
         attributes.setTries(Integer.getInteger(TRIES, DEFAULT_TRIES));
         attributes.setGeneration(GenerationMode.RANDOMIZED);
         attributes.setEdgeCases(EdgeCasesMode.NONE);
-        // By default, jqwik stops shrinking after 10 s.
-        attributes.setShrinking(ShrinkingMode.FULL);
+        // A failed try shrinks its whole plan with Shrinker.
+        attributes.setShrinking(ShrinkingMode.OFF);
         return property.execute();
     }
 }

@@ -4,13 +4,14 @@ import dev.seedlog.base.Nanos;
 import dev.seedlog.client.ClientSettings;
 import dev.seedlog.coordinator.InternalTopics;
 import dev.seedlog.env.RandomSource;
-import dev.seedlog.metadata.ClusterFeatures;
+import dev.seedlog.env.SeededRandom;
 import dev.seedlog.node.Topology;
 import dev.seedlog.sim.draw.Fault;
 import dev.seedlog.sim.draw.FaultDraw;
 import dev.seedlog.sim.draw.FaultKind;
 import dev.seedlog.sim.draw.FaultMix;
 import dev.seedlog.sim.draw.FaultTargets;
+import dev.seedlog.sim.draw.PlanDefaults;
 import dev.seedlog.sim.draw.RunSettings;
 import dev.seedlog.sim.draw.SimTopology;
 import dev.seedlog.sim.draw.Target;
@@ -18,14 +19,17 @@ import dev.seedlog.sim.draw.TransactionDraw;
 import dev.seedlog.sim.draw.WorkloadDraw;
 import dev.seedlog.sim.workload.plan.AdminAction;
 import dev.seedlog.sim.workload.plan.AdminPlan;
+import dev.seedlog.sim.workload.plan.ClientPlan;
+import dev.seedlog.sim.workload.plan.ConsumerPlan;
+import dev.seedlog.sim.workload.plan.MemberPlan;
+import dev.seedlog.sim.workload.plan.ProducerPlan;
 import dev.seedlog.sim.workload.plan.WorkloadPlan;
-import dev.seedlog.simworld.SimOptions;
 import java.util.Collections;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import net.jqwik.api.Arbitraries;
@@ -39,7 +43,7 @@ import net.jqwik.api.Provide;
  */
 abstract class PlanArbitraries {
 
-    private static final long DURATION_NANOS = Nanos.ofSeconds(20);
+    private static final long DURATION_NANOS = PlanDefaults.settings(List.of()).durationNanos();
     private static final int BATCHES = 100;
     private static final int KINDS_PER_RUN = 7;
     private static final Target LEADER = new Target.Leader("topic-0", 0);
@@ -60,67 +64,49 @@ abstract class PlanArbitraries {
     }
 
     private static SimTopology replicated(Topology nodes, int minIsr) {
-        int replicas = nodes.defaultReplicationFactor();
-        Map<String, String> replication = new TreeMap<>(nodes.internalTopicSettings());
-        replication.put("default.replication.factor", String.valueOf(replicas));
-        replication.put("min.insync.replicas", String.valueOf(minIsr));
-        replication.put("replica.lag.time.max.ms", "5000");
-        replication.put("replica.socket.timeout.ms", "10000");
-        replication.put("replica.fetch.wait.max.ms", "1000");
-        return new SimTopology(nodes, replicas, replication);
+        return PlanDefaults.topology(nodes, nodes.defaultReplicationFactor())
+                .withReplication("min.insync.replicas", String.valueOf(minIsr));
     }
 
     /** Settings within the fault budget. Each internal topic has one partition, whose leader is the coordinator. */
     @Provide
     Arbitrary<RunSettings> settings() {
         return Combinators.combine(Arbitraries.of("1", "2"), Arbitraries.of("false", "true"))
-                .as((shards, flushedAcks) -> new RunSettings(Map.of(
+                .as((shards, flushedAcks) -> PlanDefaults.settings(List.of()).with(Map.of(
                         RunSettings.SHARDS, shards,
                         RunSettings.FLUSHED_ACKS, flushedAcks,
-                        "offsets.topic.num.partitions", "1",
-                        "transaction.state.log.num.partitions", "1",
-                        "group.initial.rebalance.delay.ms", "500",
-                        "metadata.max.idle.interval.ms", "0",
-                        // Clocks jump by hours, and only the scrubber finds damage that no client reads.
-                        "log.message.timestamp.after.max.ms", String.valueOf(Long.MAX_VALUE),
-                        "seedlog.scrub.pause.ms", "20000"),
-                        ClusterFeatures.LATEST, SimOptions.calm(), DURATION_NANOS, false));
+                        "metadata.max.idle.interval.ms", "0")));
     }
 
     /** Producers and consumers without a group. */
     @Provide
     Arbitrary<WorkloadPlan> records() {
-        return Shrinking.workloads(random -> {
-            WorkloadPlan all = workload(random);
-            return new WorkloadPlan(all.topics(), all.producers(), all.consumers(), List.of(), List.of());
-        });
+        return drawn(random -> workload(random)
+                .retainClients(client -> client instanceof ProducerPlan || client instanceof ConsumerPlan));
     }
 
     /** Producers and the members of one or two groups. */
     @Provide
     Arbitrary<WorkloadPlan> groups() {
-        return Shrinking.workloads(random -> {
-            WorkloadPlan all = workload(random);
-            return new WorkloadPlan(all.topics(), all.producers(), List.of(), all.members(), List.of());
-        }).filter(workload -> !workload.members().isEmpty());
+        return drawn(random -> workload(random)
+                .retainClients(client -> client instanceof ProducerPlan || client instanceof MemberPlan))
+                .filter(workload -> workload.has(MemberPlan.class));
     }
 
     /** Transactional writers and a reader of committed records; often also a pipeline and list-append clients. */
     @Provide
     Arbitrary<WorkloadPlan> transactions() {
-        return Shrinking.workloads(
-                random -> WorkloadPlan.NONE.withTransactions(new TransactionDraw(random, DURATION_NANOS, "").draw()));
+        return drawn(random -> new TransactionDraw(random, DURATION_NANOS, "").draw());
     }
 
     /** Administrators that add partitions, and write and read a topic configuration as a register. */
     @Provide
     Arbitrary<WorkloadPlan> administrators() {
-        return Shrinking.workloads(random -> new WorkloadPlan(workload(random).topics().subList(0, 1), List.of(),
-                List.of(), List.of(),
+        return drawn(random -> new WorkloadPlan(workload(random).topics().subList(0, 1),
                 IntStream.range(0, 2 + random.nextInt(3)).mapToObj(PlanArbitraries::admin).toList()));
     }
 
-    private static AdminPlan admin(int number) {
+    private static ClientPlan admin(int number) {
         ClientSettings client = new ClientSettings("admin-" + number, Nanos.ofSeconds(3), Nanos.ofMillis(20),
                 Nanos.ofMillis(500), Map.of());
         return new AdminPlan(client, Nanos.ofMillis(200),
@@ -152,7 +138,7 @@ abstract class PlanArbitraries {
         return faultsAt(new Target.Leader(InternalTopics.TRANSACTION_STATE, 0), "writer-0", "pipeline-0");
     }
 
-    /** The seed of the noise. It does not shrink, because a smaller seed is only another run. */
+    /** The seed of the noise. */
     @Provide
     Arbitrary<Long> noise() {
         return Arbitraries.randomValue(Random::nextLong);
@@ -164,8 +150,7 @@ abstract class PlanArbitraries {
         List<Target> clients = Stream.of(clientIds).<Target>map(Target.Client::new).toList();
         FaultTargets targets = new FaultTargets(nodes, nodes, role instanceof Target.Leader ? List.of(role) : List.of(),
                 List.of(new Target.MetadataLog(2)), clients, clients);
-        return Shrinking
-                .faults(random -> new FaultDraw(random.fork("faults"), mix(random), targets).draw(DURATION_NANOS));
+        return drawn(random -> new FaultDraw(random.fork("faults"), mix(random), targets).draw(DURATION_NANOS));
     }
 
     /** Kills and a few other kinds, more often than in a seed, because the run is shorter. */
@@ -181,5 +166,9 @@ abstract class PlanArbitraries {
             }
         }
         return new FaultMix(meanNanos, permille, 300, Nanos.ofSeconds(3));
+    }
+
+    private static <T> Arbitrary<T> drawn(Function<RandomSource, T> draw) {
+        return Arbitraries.randomValue(random -> draw.apply(new SeededRandom(random.nextLong())));
     }
 }

@@ -79,7 +79,8 @@ class ReplayCommandTest {
         Files.writeString(plan, Files.readString(plan).substring(0, 500));
 
         assertEquals(2, execute(new ReplayCommand(PASSES), plan));
-        assertPrinted("plan.edn: it is cut short");
+        assertPrinted("plan.edn: line ");
+        assertPrinted(": it is cut short");
     }
 
     @Test

@@ -13,6 +13,7 @@ import dev.seedlog.histories.OpValue;
 import dev.seedlog.sim.workload.client.Expected;
 import dev.seedlog.sim.workload.client.Workload;
 import dev.seedlog.sim.workload.history.RegisterOp;
+import dev.seedlog.sim.workload.plan.MemberPlan;
 import dev.seedlog.sim.workload.plan.TopicPlan;
 import dev.seedlog.wire.ErrorCode;
 import java.util.EnumSet;
@@ -33,7 +34,7 @@ final class GroupActions {
         this.admin = admin;
         this.random = random;
         Set<String> ids = new TreeSet<>();
-        workload.plan().members().forEach(member -> ids.add(member.group().groupId()));
+        workload.plan().clients(MemberPlan.class).forEach(member -> ids.add(member.group().groupId()));
         this.groups = List.copyOf(ids);
     }
 

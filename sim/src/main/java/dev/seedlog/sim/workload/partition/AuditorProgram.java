@@ -130,7 +130,7 @@ public final class AuditorProgram implements NodeProgram {
             admin = new AdminClient(env(), cluster(), TIMEOUT_NANOS);
             lookups = new OffsetLookups(workload(), admin, env().random().fork("offset lookups"));
             RecordReader reader = new RecordReader(workload().codecs(), RecordReader.DEFAULT_MAX_DECOMPRESSED_BYTES);
-            boolean transactions = !workload().plan().transactions().equals(TransactionPlan.NONE);
+            boolean transactions = workload().plan().has(TransactionPlan.class);
             fetcher = new Fetcher(env(), cluster(), transactions ? FETCHING.committedOnly() : FETCHING, reader, this);
             cluster().addListener(this::look);
             cluster().want(workload().topicNames());

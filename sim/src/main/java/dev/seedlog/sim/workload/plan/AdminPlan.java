@@ -10,7 +10,7 @@ import java.util.List;
  * @param meanPauseNanos the mean time between two actions
  * @param actions the possible actions
  */
-public record AdminPlan(ClientSettings client, long meanPauseNanos, List<AdminAction> actions) {
+public record AdminPlan(ClientSettings client, long meanPauseNanos, List<AdminAction> actions) implements ClientPlan {
 
     /** Copies the list. */
     public AdminPlan {

@@ -18,7 +18,7 @@ import java.util.TreeMap;
  * @param initialVersion the initial metadata version
  */
 public record ClusterPlan(ClientSettings client, long meanPauseNanos, List<ClusterAction> actions, Shape shape,
-        MetadataVersion initialVersion) {
+        MetadataVersion initialVersion) implements ClientPlan {
 
     /**
      * The nodes of the cluster.

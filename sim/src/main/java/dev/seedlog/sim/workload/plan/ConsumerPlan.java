@@ -15,7 +15,7 @@ import java.util.List;
  * @param meanSeekNanos the mean time between seeks or changes of the assignment; 0 for none
  */
 public record ConsumerPlan(ClientSettings client, FetcherSettings settings, List<String> topics,
-        int partitionPermille, boolean fromEarliest, long meanSeekNanos) {
+        int partitionPermille, boolean fromEarliest, long meanSeekNanos) implements ClientPlan {
 
     /** Copies the list. */
     public ConsumerPlan {

@@ -16,7 +16,7 @@ import java.util.List;
  * @param meanCommitNanos the mean time between commits; 0 for none
  */
 public record MemberPlan(ClientSettings client, FetcherSettings settings, GroupSettings group, List<String> topics,
-        long meanLifeNanos, long meanCommitNanos) {
+        long meanLifeNanos, long meanCommitNanos) implements ClientPlan {
 
     /** Copies the list. */
     public MemberPlan {

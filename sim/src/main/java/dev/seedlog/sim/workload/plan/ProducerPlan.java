@@ -17,7 +17,7 @@ import java.util.List;
  * @param maxPending the limit of pending batches
  */
 public record ProducerPlan(ClientSettings client, ProducerSettings settings, List<String> topics,
-        List<Compression> compressions, Sizes sizes, long meanPauseNanos, int maxPending) {
+        List<Compression> compressions, Sizes sizes, long meanPauseNanos, int maxPending) implements ClientPlan {
 
     /**
      * The sizes of batches.
@@ -33,5 +33,13 @@ public record ProducerPlan(ClientSettings client, ProducerSettings settings, Lis
     public ProducerPlan {
         topics = List.copyOf(topics);
         compressions = List.copyOf(compressions);
+    }
+
+    /** This plan with acks=all in place of acks=1. */
+    ProducerPlan forReplicas() {
+        ProducerSettings all = new ProducerSettings((short) -1, settings.idempotent(), settings.maxInFlight(),
+                settings.timeoutMs(), settings.retryBackoffNanos(), settings.deliveryTimeoutNanos());
+        return settings.acks() != 1 ? this
+                : new ProducerPlan(client, all, topics, compressions, sizes, meanPauseNanos, maxPending);
     }
 }

@@ -6,24 +6,12 @@ import dev.seedlog.client.FetcherSettings;
 import dev.seedlog.client.ProducerSettings;
 import dev.seedlog.client.TransactionSettings;
 import java.util.List;
-import java.util.function.Function;
-import java.util.stream.Stream;
 
-/**
- * The work that is done in transactions.
- *
- * @param topics the topics that only transactions write to
- * @param writers the producers
- * @param pipelines the members of a group that transforms records from topic to topic
- * @param lists the clients that append to lists and read them
- * @param consumers consumers of the topics, with {@code isolation.level=read_committed}
- */
-public record TransactionPlan(List<TopicPlan> topics, List<Writer> writers, List<Pipeline> pipelines,
-        List<ListClient> lists, List<ConsumerPlan> consumers) {
+/** The plan of a client that works in transactions. Only such clients write to its topics. */
+public sealed interface TransactionPlan extends ClientPlan {
 
-    /** No transactions. */
-    public static final TransactionPlan NONE =
-            new TransactionPlan(List.of(), List.of(), List.of(), List.of(), List.of());
+    /** The settings of its transactions. */
+    TransactionSettings transaction();
 
     /**
      * A producer that writes to several partitions in each transaction.
@@ -35,8 +23,13 @@ public record TransactionPlan(List<TopicPlan> topics, List<Writer> writers, List
      * @param abortPercent the share of transactions that it aborts
      * @param meanPauseNanos the mean pause between transactions
      */
-    public record Writer(ClientSettings client, ProducerSettings sending, TransactionSettings transaction,
-            String topic, int abortPercent, long meanPauseNanos) {
+    record Writer(ClientSettings client, ProducerSettings sending, TransactionSettings transaction,
+            String topic, int abortPercent, long meanPauseNanos) implements TransactionPlan {
+
+        @Override
+        public List<String> topics() {
+            return List.of(topic);
+        }
     }
 
     /**
@@ -47,8 +40,18 @@ public record TransactionPlan(List<TopicPlan> topics, List<Writer> writers, List
      * @param input the topic that it reads
      * @param output the topic that it writes to
      */
-    public record Pipeline(ClientSettings client, ConsumeTransformProduce.Settings settings, String input,
-            String output) {
+    record Pipeline(ClientSettings client, ConsumeTransformProduce.Settings settings, String input,
+            String output) implements TransactionPlan {
+
+        @Override
+        public List<String> topics() {
+            return List.of(input, output);
+        }
+
+        @Override
+        public TransactionSettings transaction() {
+            return settings.transaction();
+        }
     }
 
     /**
@@ -61,24 +64,12 @@ public record TransactionPlan(List<TopicPlan> topics, List<Writer> writers, List
      * @param topic the topic whose partitions are the lists
      * @param meanPauseNanos the mean pause between transactions
      */
-    public record ListClient(ClientSettings client, ProducerSettings sending, TransactionSettings transaction,
-            FetcherSettings fetching, String topic, long meanPauseNanos) {
-    }
+    record ListClient(ClientSettings client, ProducerSettings sending, TransactionSettings transaction,
+            FetcherSettings fetching, String topic, long meanPauseNanos) implements TransactionPlan {
 
-    /** The longest timeout of all transactions; 0 without any. */
-    public long longestTimeoutMs() {
-        return Stream.of(writers.stream().map(Writer::transaction),
-                pipelines.stream().map(pipeline -> pipeline.settings().transaction()),
-                lists.stream().map(ListClient::transaction)).flatMap(Function.identity())
-                .mapToLong(TransactionSettings::timeoutMs).max().orElse(0);
-    }
-
-    /** Copies the lists. */
-    public TransactionPlan {
-        topics = List.copyOf(topics);
-        writers = List.copyOf(writers);
-        pipelines = List.copyOf(pipelines);
-        lists = List.copyOf(lists);
-        consumers = List.copyOf(consumers);
+        @Override
+        public List<String> topics() {
+            return List.of(topic);
+        }
     }
 }

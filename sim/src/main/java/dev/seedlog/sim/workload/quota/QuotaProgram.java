@@ -16,6 +16,9 @@ import dev.seedlog.env.ShardProgram;
 import dev.seedlog.env.Timer;
 import dev.seedlog.sim.workload.client.ClientShard;
 import dev.seedlog.sim.workload.client.Workload;
+import dev.seedlog.sim.workload.plan.ConsumerPlan;
+import dev.seedlog.sim.workload.plan.MemberPlan;
+import dev.seedlog.sim.workload.plan.ProducerPlan;
 import dev.seedlog.sim.workload.plan.WorkloadPlan;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.frame.FrameBuffers;
@@ -78,9 +81,9 @@ public final class QuotaProgram implements NodeProgram {
             this.next = env.timers().create(NAME, this::act);
             this.buffers = new FrameBuffers(FRAME_BYTES, env.timers());
             WorkloadPlan plan = workload.plan();
-            plan.producers().forEach(each -> clientIds.add(each.client().clientId()));
-            plan.consumers().forEach(each -> clientIds.add(each.client().clientId()));
-            plan.members().forEach(each -> clientIds.add(each.client().clientId()));
+            plan.clients(ProducerPlan.class).forEach(each -> clientIds.add(each.client().clientId()));
+            plan.clients(ConsumerPlan.class).forEach(each -> clientIds.add(each.client().clientId()));
+            plan.clients(MemberPlan.class).forEach(each -> clientIds.add(each.client().clientId()));
         }
 
         @Override

@@ -1,0 +1,22 @@
+package dev.seedlog.sim.workload.plan;
+
+import dev.seedlog.client.ClientSettings;
+import java.util.List;
+
+/** The plan of one client of a workload. */
+public sealed interface ClientPlan
+        permits ProducerPlan, ConsumerPlan, MemberPlan, TransactionPlan, AdminPlan, ClusterPlan {
+
+    /** The settings of its connections. */
+    ClientSettings client();
+
+    /** The name of the client and of its machine. */
+    default String id() {
+        return client().clientId();
+    }
+
+    /** The topics that it names. Administrators and operators use all topics, and name none. */
+    default List<String> topics() {
+        return List.of();
+    }
+}
