@@ -117,11 +117,16 @@ class PageTest(unittest.TestCase):
         self.assertNotEqual(light, self.chart('chart.colors.paper'))
 
     def test_register_that_is_not_linearizable(self):
-        self.open_history(1, [operation(0, 'write', 1), entry(3, 'invoke', 'write', 3), operation(1, 'write', 2),
-                              operation(2, 'read', 1), entry(3, 'ok', 'write', 3)])
-        self.assertIn('nonlinearizable', self.text('#violations'))
-        self.assertIn('process 2: read 1', self.texts('.order .evidence'))
-        self.assertIn('process 3: write 3', self.texts('.order .concurrent'))
+        self.open_history(1, [operation(0, 'write', 1), entry(1, 'invoke', 'write', 2), operation(2, 'read', 2),
+                              entry(3, 'invoke', 'cas', '[2 3]'), operation(0, 'read', 1), entry(1, 'ok', 'write', 2),
+                              entry(3, 'ok', 'cas', '[2 3]'), operation(2, 'read', 3)])
+        self.assertIn('process 0 read 1 after process 2 had read 2', self.text('#violations'))
+        self.assertEqual(['1', 'process 0: write 1', '1', '2', 'process 1: write 2', '2', '3', 'process 2: read 2', '2',
+                          '✕', 'process 0: read 1', 'impossible'], self.texts('.steps button span'))
+        self.assertIn('process 0: read 1', self.texts('.order .evidence'))
+        self.assertEqual(['process 3: cas [2 3]'], self.texts('.order .concurrent'))
+        self.assertTrue(self.chart('''chart.violation.order.steps.every(({mark, time}, i, all) =>
+            mark.begin < time && time < mark.end && (!i || all[i - 1].time < time))'''))
 
     def test_keyboard(self):
         self.open_history(0, [operation(0, 'write', 1), operation(1, 'read', 1), operation(0, 'write', 2)])

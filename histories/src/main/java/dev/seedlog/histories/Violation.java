@@ -1,6 +1,7 @@
 package dev.seedlog.histories;
 
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A violation of a guarantee.
@@ -9,8 +10,9 @@ import java.util.List;
  * @param key the affected partition or register, or {@link #NO_KEY}
  * @param what a description in one sentence
  * @param operations the indexes of the entries that show it, sorted
+ * @param order the longest valid order of a register that is not linearizable; null for other anomalies
  */
-public record Violation(String anomaly, int key, String what, List<Long> operations) {
+public record Violation(String anomaly, int key, String what, List<Long> operations, @Nullable ValidOrder order) {
 
     /** No single key is affected. */
     public static final int NO_KEY = -1;

@@ -60,8 +60,12 @@ public final class Violations {
 
     /** Adds a violation at an offset. */
     public void add(String anomaly, int key, long offset, String what, Long... operations) {
-        Violation violation = new Violation(anomaly, key, what, List.of(operations));
-        Sum sum = sums.computeIfAbsent(new Kind(anomaly, key), unseen -> new Sum());
+        add(new Violation(anomaly, key, what, List.of(operations), null), offset);
+    }
+
+    /** Adds a violation at an offset, or at {@link Finding#NO_OFFSET}. */
+    public void add(Violation violation, long offset) {
+        Sum sum = sums.computeIfAbsent(new Kind(violation.anomaly(), violation.key()), unseen -> new Sum());
         sum.add(violation, offset);
         if (sum.count <= KEPT) {
             kept.add(violation);

@@ -1,15 +1,20 @@
 package dev.seedlog.histories.register;
 
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
 /**
  * An operation on a register that took effect, or may have.
  *
+ * @param process the number of its client process
  * @param kind the kind of operation
  * @param read the expected value of a read or compare-and-set
  * @param written the value after the operation
  * @param invokedAt the index of its invocation
  * @param returnedAt the index of its completion, or {@link #NEVER} if its outcome is unknown
  */
-record Access(Kind kind, long read, long written, long invokedAt, long returnedAt) {
+record Access(int process, Kind kind, long read, long written, long invokedAt, long returnedAt) {
 
     /** The kind of an operation. */
     enum Kind {
@@ -25,6 +30,31 @@ record Access(Kind kind, long read, long written, long invokedAt, long returnedA
 
     /** The operation may take effect at any time, or not at all. */
     static final long NEVER = Long.MAX_VALUE;
+
+    /** The operations of the history before an entry. Those that are open there have an unknown outcome. */
+    static List<Access> before(long index, List<Access> accesses) {
+        List<Access> prefix = new ArrayList<>();
+        for (Access each : accesses) {
+            if (each.returnedAt < index) {
+                prefix.add(each);
+            } else if (each.invokedAt < index && each.writes()) {
+                prefix.add(new Access(each.process, each.kind, each.read, each.written, each.invokedAt, NEVER));
+            }
+        }
+        return prefix;
+    }
+
+    /** The value that a read or compare-and-set needs; null for an empty register. */
+    @Nullable
+    Long valueBefore() {
+        return kind == Kind.READ_NOTHING ? null : read;
+    }
+
+    /** The value that it leaves; null for an empty register. */
+    @Nullable
+    Long valueAfter() {
+        return kind == Kind.READ_NOTHING ? null : written;
+    }
 
     boolean writes() {
         return kind == Kind.WRITE || kind == Kind.CAS;

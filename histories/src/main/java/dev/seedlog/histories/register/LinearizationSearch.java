@@ -1,11 +1,10 @@
 package dev.seedlog.histories.register;
 
-import dev.seedlog.histories.Violations;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 
 /**
  * Searches depth first for a linearization of the operations on a register. It steps from one completion to the next:
@@ -27,11 +26,9 @@ final class LinearizationSearch {
 
     private static final int EMPTY = 0;
     private static final int FREE = -1;
-    /** The words of a frame before its mask: the completion, the value, and the next candidate. */
-    private static final int HEADER = 3;
+    /** The words of a frame before its mask: the completion, the value, the next candidate, the last choice. */
+    private static final int HEADER = 4;
 
-    private final String name;
-    private final Violations violations;
     private final long budget;
     private final RegisterEvents events;
     /** The bit of each operation in the mask, at the current completion. */
@@ -41,11 +38,8 @@ final class LinearizationSearch {
     private long[] frames;
     private int depth;
     private int deepest;
-    private int deepestState;
 
-    LinearizationSearch(String name, List<Access> accesses, Violations violations, long budget) {
-        this.name = name;
-        this.violations = violations;
+    LinearizationSearch(List<Access> accesses, long budget) {
         this.budget = budget;
         this.events = new RegisterEvents(accesses);
         this.slots = new int[events.slotCount()];
@@ -74,7 +68,6 @@ final class LinearizationSearch {
                 pop(place);
             }
         }
-        report();
         return Result.NONE;
     }
 
@@ -90,6 +83,7 @@ final class LinearizationSearch {
                 long[] mask = Arrays.copyOfRange(frames, top + HEADER, top + HEADER + words);
                 int slot = events.slot(access);
                 mask[slot >> 6] |= 1L << slot;
+                frames[top + 3] = access;
                 if (enter(place, events.after(access, state), mask)) {
                     return true;
                 }
@@ -125,10 +119,7 @@ final class LinearizationSearch {
             open(i + 1);
         }
         push(place, state, mask);
-        if (place > deepest) {
-            deepest = place;
-            deepestState = state;
-        }
+        deepest = Math.max(deepest, place);
         return true;
     }
 
@@ -166,17 +157,19 @@ final class LinearizationSearch {
         return (frames[top + HEADER + (slot >> 6)] & 1L << slot) != 0;
     }
 
-    private void report() {
-        Access stuck = events.access(events.returning(deepest));
-        List<Long> concerned = new ArrayList<>(List.of(stuck.invokedAt(), stuck.returnedAt()));
-        if (deepest > 0) {
-            Access before = events.access(events.returning(deepest - 1));
-            concerned.add(before.invokedAt());
-            concerned.add(before.returnedAt());
-        }
-        RegisterChecker.report(violations, name, "no order explains the history beyond the operation that "
-                + "returns with entry " + stuck.returnedAt() + "; one that explains it so far leaves "
-                + events.text(deepestState) + " in the register", concerned.toArray(Long[]::new));
+    /** Explains the result {@link Result#NONE} by the first completion that no state has passed. */
+    Counterexample counterexample() {
+        Access impossible = events.access(events.returning(deepest));
+        // The prefix needs no budget, because this search has visited all of its states.
+        var prefix = new LinearizationSearch(Access.before(impossible.returnedAt(), events.accesses), Long.MAX_VALUE);
+        prefix.judge();
+        return new Counterexample(events.accesses, impossible, prefix.order());
+    }
+
+    /** The linearization that was found. */
+    private List<Access> order() {
+        return IntStream.range(0, depth - 1)
+                .mapToObj(frame -> events.access((int) frames[frame * (HEADER + words) + 3])).toList();
     }
 
     /** The operations on a register as numbers, in the order of their completions. Each has a slot while it is open. */
@@ -271,11 +264,6 @@ final class LinearizationSearch {
 
         private int after(int access, int state) {
             return accesses.get(access).writes() ? writes[access] : state;
-        }
-
-        private String text(int state) {
-            return states.entrySet().stream().filter(entry -> entry.getValue() == state).findFirst()
-                    .map(entry -> "value " + entry.getKey()).orElse("nothing");
         }
     }
 

@@ -2,6 +2,7 @@ package dev.seedlog.histories.register;
 
 import dev.seedlog.histories.Extras;
 import dev.seedlog.histories.F;
+import dev.seedlog.histories.Finding;
 import dev.seedlog.histories.Op;
 import dev.seedlog.histories.OpSink;
 import dev.seedlog.histories.OpType;
@@ -22,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * alone.
  *
  * <p>If all values written to a register differ, this takes O(n log n). Otherwise it needs a search, which may end
- * without a result.
+ * without a result. A violation names the first impossible operation, and has the longest valid order before it.
  */
 public final class RegisterChecker implements OpSink {
 
@@ -91,14 +92,14 @@ public final class RegisterChecker implements OpSink {
     private static @Nullable Access access(Op op, long invokedAt, long returnedAt) {
         if (op.f().equals(F.READ)) {
             return op.value() instanceof OpValue.Num num
-                    ? new Access(Access.Kind.READ, num.value(), num.value(), invokedAt, returnedAt)
-                    : new Access(Access.Kind.READ_NOTHING, 0, 0, invokedAt, returnedAt);
+                    ? new Access(op.process(), Access.Kind.READ, num.value(), num.value(), invokedAt, returnedAt)
+                    : new Access(op.process(), Access.Kind.READ_NOTHING, 0, 0, invokedAt, returnedAt);
         }
         if (op.f().equals(F.WRITE) && op.value() instanceof OpValue.Num num) {
-            return new Access(Access.Kind.WRITE, 0, num.value(), invokedAt, returnedAt);
+            return new Access(op.process(), Access.Kind.WRITE, 0, num.value(), invokedAt, returnedAt);
         }
         if (op.f().equals(F.CAS) && op.value() instanceof OpValue.Cas cas) {
-            return new Access(Access.Kind.CAS, cas.expected(), cas.next(), invokedAt, returnedAt);
+            return new Access(op.process(), Access.Kind.CAS, cas.expected(), cas.next(), invokedAt, returnedAt);
         }
         return null;
     }
@@ -112,12 +113,20 @@ public final class RegisterChecker implements OpSink {
         open.clear();
         List<String> undecided = new ArrayList<>();
         registers.forEach((key, accesses) -> {
-            UniqueValues unique = UniqueValues.of(key, accesses, violations);
-            if (unique != null) {
-                unique.judge();
-            } else if (new LinearizationSearch(key, accesses, violations, budget)
-                    .judge() == LinearizationSearch.Result.GIVEN_UP) {
-                undecided.add(key);
+            Counterexample found = null;
+            if (UniqueValues.appliesTo(accesses)) {
+                found = UniqueValues.counterexample(accesses);
+            } else {
+                LinearizationSearch search = new LinearizationSearch(accesses, budget);
+                LinearizationSearch.Result result = search.judge();
+                if (result == LinearizationSearch.Result.NONE) {
+                    found = search.counterexample();
+                } else if (result == LinearizationSearch.Result.GIVEN_UP) {
+                    undecided.add(key);
+                }
+            }
+            if (found != null) {
+                violations.add(found.violation(key), Finding.NO_OFFSET);
             }
         });
         return new Result(violations.kept(), undecided);
@@ -126,11 +135,5 @@ public final class RegisterChecker implements OpSink {
     /** Ends the history and returns the violations. */
     public Violations summary() {
         return violations;
-    }
-
-    /** Adds a violation of a register. */
-    static void report(Violations violations, String name, String what, Long... operations) {
-        violations.add(NONLINEARIZABLE, Violation.NO_KEY, name.isEmpty() ? what : "register " + name + ": " + what,
-                operations);
     }
 }

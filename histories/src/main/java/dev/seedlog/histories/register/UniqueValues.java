@@ -2,21 +2,21 @@ package dev.seedlog.histories.register;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.seedlog.histories.Violations;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks a register to which no value is written twice, in O(n log n). The write of a value and all reads of it are
+ * Linearizes a register to which no value is written twice, in O(n log n). The write of a value and all reads of it are
  * adjacent, as one block. A compare-and-set joins the block of the value that it expected with the block of the value
- * that it wrote. The blocks can be ordered if there are no two that must each be before the other. Block A must be
- * before B if an operation of A completed before one of B was invoked: if A's earliest completion is before B's latest
- * invocation. (In a longer cycle, the block with the earliest completion and the one before it are a cycle of two.)
+ * that it wrote. Block A must be before B if A's earliest completion is before B's latest invocation. Unless B must
+ * also be before A, the smaller of these two times is then smaller in A. So if any order of the blocks is valid, the
+ * order by that time is.
  *
  * <p>After Gibbons and Korach, Testing Shared Memories, 1997, who describe it for reads and writes.
  */
@@ -31,198 +31,138 @@ final class UniqueValues {
         private Value(Access writer) {
             this.writer = writer;
         }
+
+        /** An operation with an unknown outcome whose value was never read is taken as without effect. */
+        private boolean wasWritten() {
+            return writer.isCertain() || !readers.isEmpty() || replacedBy != null;
+        }
     }
 
-    /** Values that follow each other immediately, with their earliest completion and latest invocation. */
+    /** Operations that follow each other immediately. */
     private static final class Block {
-        private final List<Value> values = new ArrayList<>();
-        private @Nullable Access earliestReturn;
-        private @Nullable Access latestInvocation;
+        private final List<Access> order = new ArrayList<>(1);
+        private long earliestReturn = Access.NEVER;
+        private long latestInvocation;
 
-        private void extend(Value value) {
-            extend(value.writer);
-            value.readers.forEach(this::extend);
+        private void add(Access access) {
+            order.add(access);
+            earliestReturn = Math.min(earliestReturn, access.returnedAt());
+            latestInvocation = Math.max(latestInvocation, access.invokedAt());
         }
 
-        private void extend(Access access) {
-            if (earliestReturn == null || access.returnedAt() < from()) {
-                earliestReturn = access;
-            }
-            if (latestInvocation == null || access.invokedAt() > to()) {
-                latestInvocation = access;
-            }
-        }
-
-        private long from() {
-            return requireNonNull(earliestReturn).returnedAt();
-        }
-
-        private long to() {
-            return requireNonNull(latestInvocation).invokedAt();
+        private long time() {
+            return Math.min(earliestReturn, latestInvocation);
         }
     }
 
-    private static final Access EMPTY_AT_FIRST = new Access(Access.Kind.WRITE, 0, 0, -1, -1);
+    private static final Comparator<Access> BY_INVOCATION = Comparator.comparingLong(Access::invokedAt);
 
-    private final String name;
     private final List<Access> accesses;
-    private final Violations violations;
     private final Map<Long, Value> values = new HashMap<>();
-    private final Value nothing = new Value(EMPTY_AT_FIRST);
+    private final List<Access> emptyReads = new ArrayList<>();
 
-    private UniqueValues(String name, List<Access> accesses, Violations violations) {
-        this.name = name;
+    private UniqueValues(List<Access> accesses) {
         this.accesses = accesses;
-        this.violations = violations;
+        accesses.stream().filter(Access::writes).forEach(access -> values.put(access.written(), new Value(access)));
     }
 
-    /** Creates the values of a register; null if a value is written twice. */
-    static @Nullable UniqueValues of(String name, List<Access> accesses, Violations violations) {
-        UniqueValues register = new UniqueValues(name, accesses, violations);
-        for (Access access : accesses) {
-            if (access.writes() && register.values.put(access.written(), new Value(access)) != null) {
-                return null;
-            }
-        }
-        return register;
+    /** Whether no value is written twice. */
+    static boolean appliesTo(List<Access> accesses) {
+        Set<Long> written = new HashSet<>();
+        return accesses.stream().filter(Access::writes).allMatch(access -> written.add(access.written()));
     }
 
-    void judge() {
-        for (Access access : accesses) {
-            if (access.isCertain() && access.kind() != Access.Kind.WRITE && !see(access)) {
-                return;
+    /** Finds the first impossible operation by bisection; null if the register is linearizable. */
+    static @Nullable Counterexample counterexample(List<Access> accesses) {
+        if (new UniqueValues(accesses).linearize() != null) {
+            return null;
+        }
+        // The completion of a write is always possible.
+        List<Access> suspects = accesses.stream().filter(UniqueValues::hasObserved)
+                .sorted(Comparator.comparingLong(Access::returnedAt)).toList();
+        Counterexample latest = null;
+        int low = 0;
+        int high = suspects.size() - 1;
+        while (low <= high) {
+            int middle = low + high >>> 1;
+            Access suspect = suspects.get(middle);
+            List<Access> order = new UniqueValues(Access.before(suspect.returnedAt(), accesses)).linearize();
+            if (order == null) {
+                high = middle - 1;
+            } else {
+                latest = new Counterexample(accesses, suspect, order);
+                low = middle + 1;
             }
         }
-        List<Block> blocks = blocks();
-        if (blocks != null && blocks.stream().allMatch(this::checkWithin)) {
-            checkOrder(blocks);
+        return requireNonNull(latest);
+    }
+
+    private static boolean hasObserved(Access access) {
+        return access.isCertain() && access.kind() != Access.Kind.WRITE;
+    }
+
+    /** A linearization, or null if there is none. */
+    private @Nullable List<Access> linearize() {
+        if (!accesses.stream().filter(UniqueValues::hasObserved).allMatch(this::link)) {
+            return null;
         }
+        List<Access> order = new ArrayList<>(emptyReads);
+        order.sort(BY_INVOCATION);
+        values.values().stream().filter(value -> value.writer.kind() == Access.Kind.WRITE && value.wasWritten())
+                .map(this::block).sorted(Comparator.comparingLong(Block::time))
+                .forEachOrdered(block -> order.addAll(block.order));
+        // Compare-and-sets that only explain each other are in no block.
+        boolean isComplete =
+                order.stream().filter(Access::isCertain).count() == accesses.stream().filter(Access::isCertain).count();
+        return isComplete && respectsRealTime(order) ? order : null;
     }
 
     /**
-     * A value was read, so the operation that wrote it took effect and has read the value that it replaced. Returns
-     * whether that is possible.
+     * Links an operation to the value that it observed. The writer of that value took effect, and so has observed the
+     * value that it replaced. Returns false if a value was never written, or was replaced twice.
      */
-    private boolean see(Access first) {
-        Access seer = first;
-        while (true) {
-            Value value = seer.kind() == Access.Kind.READ_NOTHING ? nothing : values.get(seer.read());
-            if (value == null) {
-                add("value " + seer.read() + " was read, but never written", seer, seer);
-                return false;
-            }
-            if (!seer.writes()) {
-                value.readers.add(seer);
+    private boolean link(Access access) {
+        if (access.kind() == Access.Kind.READ_NOTHING) {
+            emptyReads.add(access);
+            return true;
+        }
+        Access observer = access;
+        for (Value value = values.get(access.read()); value != null; value = values.get(observer.read())) {
+            if (!observer.writes()) {
+                value.readers.add(observer);
             } else if (value.replacedBy == null) {
-                value.replacedBy = seer;
-            } else if (value.replacedBy != seer) {
-                add("value " + seer.read() + " was replaced twice, by " + value.replacedBy.written() + " and by "
-                        + seer.written(), value.replacedBy, seer);
-                return false;
+                value.replacedBy = observer;
             } else {
-                return true;
+                return value.replacedBy == observer;
             }
             if (value.writer.kind() != Access.Kind.CAS || value.writer.isCertain()) {
                 return true;
             }
-            seer = value.writer;
+            observer = value.writer;
         }
-    }
-
-    /** All blocks; null if there are values that only explain each other. */
-    private @Nullable List<Block> blocks() {
-        List<Block> blocks = new ArrayList<>();
-        blocks.add(block(nothing));
-        int placed = 0;
-        for (Value value : values.values()) {
-            if (value.writer.kind() == Access.Kind.WRITE && happened(value)) {
-                Block block = block(value);
-                blocks.add(block);
-                placed += block.values.size();
-            }
-        }
-        if (placed < values.values().stream().filter(UniqueValues::happened).count()) {
-            Access first = values.values().stream().filter(value -> happened(value)
-                    && value.writer.kind() == Access.Kind.CAS).map(value -> value.writer)
-                    .min(Comparator.comparingLong(Access::invokedAt)).orElseThrow();
-            add("values were only written by compare-and-set operations that depend on each other", first, first);
-            return null;
-        }
-        return blocks;
-    }
-
-    /** An operation with an unknown outcome whose value was never read is taken as without effect. */
-    private static boolean happened(Value value) {
-        return value.writer.isCertain() || !value.readers.isEmpty() || value.replacedBy != null;
+        return false;
     }
 
     private Block block(Value first) {
         Block block = new Block();
         Value value = first;
         while (value != null) {
-            block.values.add(value);
-            block.extend(value);
+            block.add(value.writer);
+            value.readers.sort(BY_INVOCATION);
+            value.readers.forEach(block::add);
             value = value.replacedBy == null ? null : values.get(value.replacedBy.written());
         }
         return block;
     }
 
-    private boolean checkWithin(Block block) {
-        Access latest = null;
-        for (Value value : block.values) {
-            Block own = new Block();
-            own.extend(value);
-            if (own.from() < value.writer.invokedAt()) {
-                add("value " + value.writer.written() + " was read before it was written",
-                        requireNonNull(own.earliestReturn),
-                        value.writer);
+    private static boolean respectsRealTime(List<Access> order) {
+        long latestInvocation = 0;
+        for (Access access : order) {
+            latestInvocation = Math.max(latestInvocation, access.invokedAt());
+            if (access.returnedAt() < latestInvocation) {
                 return false;
             }
-            if (latest != null && own.from() < latest.invokedAt()) {
-                add("value " + latest.read() + " was found after value " + value.writer.written()
-                        + " had taken its place", requireNonNull(own.earliestReturn), latest);
-                return false;
-            }
-            latest = latest == null || latest.invokedAt() < own.to() ? own.latestInvocation : latest;
         }
         return true;
-    }
-
-    private void checkOrder(List<Block> blocks) {
-        List<Block> forward = new ArrayList<>(blocks);
-        forward.removeIf(block -> block.from() >= block.to());
-        forward.sort(Comparator.comparingLong(Block::from));
-        for (int i = 1; i < forward.size(); i++) {
-            if (forward.get(i).from() < forward.get(i - 1).to()) {
-                circle(forward.get(i - 1), forward.get(i));
-                return;
-            }
-        }
-        long[] begins = forward.stream().mapToLong(Block::from).toArray();
-        for (Block block : blocks) {
-            if (block.from() >= block.to()) {
-                int at = Arrays.binarySearch(begins, block.to());
-                int before = at >= 0 ? at - 1 : -at - 2;
-                if (before >= 0 && forward.get(before).to() > block.from()) {
-                    circle(forward.get(before), block);
-                    return;
-                }
-            }
-        }
-    }
-
-    private void circle(Block one, Block other) {
-        RegisterChecker.report(violations, name, "value " + requireNonNull(one.earliestReturn).written() + " was there "
-                + "before value " + requireNonNull(other.latestInvocation).written() + ", and the other way round",
-                one.earliestReturn.invokedAt(), one.earliestReturn.returnedAt(),
-                requireNonNull(one.latestInvocation).invokedAt(),
-                one.latestInvocation.returnedAt(), requireNonNull(other.earliestReturn).invokedAt(),
-                other.earliestReturn.returnedAt(),
-                other.latestInvocation.invokedAt(), other.latestInvocation.returnedAt());
-    }
-
-    private void add(String what, Access one, Access other) {
-        RegisterChecker.report(violations, name, what, one.invokedAt(), one.returnedAt(),
-                other.invokedAt(), other.returnedAt());
     }
 }

@@ -2,7 +2,6 @@ package dev.seedlog.histories.register;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -12,8 +11,9 @@ import dev.seedlog.histories.Lines;
 import dev.seedlog.histories.Op;
 import dev.seedlog.histories.OpType;
 import dev.seedlog.histories.OpValue;
+import dev.seedlog.histories.ValidOrder;
+import dev.seedlog.histories.ValidOrder.Step;
 import dev.seedlog.histories.Violation;
-import dev.seedlog.histories.Violations;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -96,6 +96,31 @@ class RegisterCheckerTest {
     }
 
     @Test
+    void blamesTheFirstImpossibleOperation() {
+        // A second write of 1 makes the checker search.
+        for (String last : List.of("0 write 4 -> 4", "0 write 1 -> 1")) {
+            Violation found = wrong("0 write 1 -> 1", "1 invoke write 2", "2 read nil -> 2", "3 invoke cas [2 3]",
+                    "0 read nil -> 1", "1 ok write 2", "3 ok cas [2 3]", "2 read nil -> 3", last);
+            assertEquals("process 0 read 1 after process 2 had read 2", found.what());
+            assertEquals(List.of(0L, 1L, 2L, 3L, 4L, 6L, 7L), found.operations());
+            assertEquals(new ValidOrder(3, List.of(new Step(0, "1"), new Step(2, "2"), new Step(3, "2")), 6),
+                    found.order());
+        }
+    }
+
+    @Test
+    void saysWhyAnOperationIsImpossible() {
+        assertEquals("process 1 read nil after process 0 had written 1",
+                wrong("0 write 1 -> 1", "1 read nil -> nil").what());
+        assertEquals("process 1 read 1, but no operation had written 1",
+                wrong("1 read nil -> 1", "0 write 1 -> 1").what());
+        assertEquals("process 1 read 2, but the register was empty",
+                wrong("0 invoke cas [1 2]", "0 info cas [1 2]", "1 read nil -> 2").what());
+        assertEquals("process 1 replaced 1 by 3, but the longest valid order leaves 2 in the register",
+                wrong("0 write 1 -> 1", "1 invoke cas [1 3]", "0 cas [1 2] -> [1 2]", "1 ok cas [1 3]").what());
+    }
+
+    @Test
     void checksRegistersIndependently() {
         String[] two = {"0 write 1 -> 1 | :key 4", "0 write 2 -> 2 | :key 5", "1 read nil -> 1 | :key 4"};
         valid(two);
@@ -109,13 +134,10 @@ class RegisterCheckerTest {
     void abandonsALongSearch() {
         List<Access> accesses = new ArrayList<>();
         for (int i = 0; i < 30; i++) {
-            accesses.add(new Access(Access.Kind.WRITE, 0, i % 7, i, 1000 + i));
+            accesses.add(new Access(0, Access.Kind.WRITE, 0, i % 7, i, 1000 + i));
         }
-        accesses.add(new Access(Access.Kind.READ, 99, 99, 500, 2000));
-        Violations violations = new Violations();
-        assertEquals(LinearizationSearch.Result.GIVEN_UP,
-                new LinearizationSearch("", accesses, violations, 1000).judge());
-        assertEquals(0, violations.total());
+        accesses.add(new Access(0, Access.Kind.READ, 99, 99, 500, 2000));
+        assertEquals(LinearizationSearch.Result.GIVEN_UP, new LinearizationSearch(accesses, 1000).judge());
     }
 
     @Property(tries = 3000)
@@ -124,16 +146,34 @@ class RegisterCheckerTest {
         boolean unique = random.nextBoolean();
         List<Access> accesses = draw(random, 1 + random.nextInt(6), unique);
         boolean expected = explains(accesses, new boolean[accesses.size()], null);
-        Violations found = new Violations();
-        assertEquals(expected ? LinearizationSearch.Result.FOUND : LinearizationSearch.Result.NONE,
-                new LinearizationSearch("", accesses, found, 1_000_000).judge(), accesses.toString());
-        assertEquals(expected, found.total() == 0);
-        Violations other = new Violations();
-        UniqueValues register = UniqueValues.of("", accesses, other);
-        if (unique) {
-            register.judge();
-            assertEquals(expected, other.total() == 0, accesses + " " + other.kept());
+        LinearizationSearch search = new LinearizationSearch(accesses, 1_000_000);
+        assertEquals(expected ? LinearizationSearch.Result.FOUND : LinearizationSearch.Result.NONE, search.judge(),
+                accesses.toString());
+        assertTrue(!unique || UniqueValues.appliesTo(accesses));
+        if (!expected) {
+            verify(search.counterexample());
         }
+        if (unique && expected) {
+            assertNull(UniqueValues.counterexample(accesses));
+        } else if (unique) {
+            verify(UniqueValues.counterexample(accesses));
+        }
+    }
+
+    /** The order explains everything before the impossible operation completes, and no order explains more. */
+    private static void verify(Counterexample found) {
+        long end = found.impossible().returnedAt();
+        List<Access> longer = Access.before(end + 1, found.accesses());
+        assertFalse(explains(longer, new boolean[longer.size()], null), found::toString);
+        List<Access> left = Access.before(end, found.accesses());
+        Long state = null;
+        for (Access next : found.order()) {
+            assertTrue(left.remove(next) && allows(next, state), found::toString);
+            assertTrue(left.stream().allMatch(later -> later.returnedAt() > next.invokedAt()), found::toString);
+            state = next.valueAfter();
+        }
+        assertTrue(left.stream().noneMatch(Access::isCertain), found::toString);
+        assertEquals(end, found.violation("").shownAt());
     }
 
     /** Random accesses with overlapping intervals. Some of their values fit. */
@@ -151,10 +191,10 @@ class RegisterCheckerTest {
             long read = random.nextInt(unique ? count : 3);
             boolean certain = random.nextInt(4) > 0;
             accesses.add(switch (random.nextInt(certain ? 8 : 5)) {
-                case 0, 1 -> new Access(Access.Kind.WRITE, 0, written, begin, certain ? end : Access.NEVER);
-                case 2, 3, 4 -> new Access(Access.Kind.CAS, read, written, begin, certain ? end : Access.NEVER);
-                case 5 -> new Access(Access.Kind.READ_NOTHING, 0, 0, begin, end);
-                default -> new Access(Access.Kind.READ, read, read, begin, end);
+                case 0, 1 -> new Access(0, Access.Kind.WRITE, 0, written, begin, certain ? end : Access.NEVER);
+                case 2, 3, 4 -> new Access(0, Access.Kind.CAS, read, written, begin, certain ? end : Access.NEVER);
+                case 5 -> new Access(0, Access.Kind.READ_NOTHING, 0, 0, begin, end);
+                default -> new Access(0, Access.Kind.READ, read, read, begin, end);
             });
         }
         return accesses;
@@ -208,9 +248,6 @@ class RegisterCheckerTest {
             }
             assertFalse(wrong.finish().violations().isEmpty());
         }
-        assertNotNull(UniqueValues.of("", List.of(new Access(Access.Kind.WRITE, 0, 1, 0, 1)), new Violations()));
-        assertNull(UniqueValues.of("", List.of(new Access(Access.Kind.WRITE, 0, 1, 0, 1),
-                new Access(Access.Kind.WRITE, 0, 1, 2, 3)), new Violations()));
     }
 
     /** A register with ten clients. Each operation takes effect between its request and its response. */

@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Adds the operations and the faults of a history to a page. */
@@ -32,6 +33,7 @@ public final class OperationLanes implements OpSink {
 
     private final Page page;
     private final Set<String> evidence = new HashSet<>();
+    private final Set<Long> orderedInvocations = new HashSet<>();
     private final Map<Integer, String> partitions = new HashMap<>();
     private final Map<Integer, Mark> openOperations = new HashMap<>();
     private final Map<String, Deque<Mark>> openFaults = new HashMap<>();
@@ -40,6 +42,8 @@ public final class OperationLanes implements OpSink {
     public OperationLanes(Page page) {
         this.page = page;
         page.violations().forEach(violation -> evidence.addAll(violation.operations()));
+        page.violations().stream().flatMap(violation -> Stream.ofNullable(violation.order()))
+                .forEach(order -> order.lastSteps().forEach(step -> orderedInvocations.add(step.invocation())));
     }
 
     /** Adds an entry to the lane of its process. A process that continues a crashed one of ours shares its lane. */
@@ -62,7 +66,7 @@ public final class OperationLanes implements OpSink {
     private void addOperation(Op op, String lane) {
         Mark mark = openOperations.remove(op.process());
         if (mark == null || op.type() == OpType.INVOKE) {
-            mark = page.add(new Mark(Mark.Kind.OPERATION, lane, op.timeNanos(), ""));
+            mark = page.add(new Mark(Mark.Kind.OPERATION, lane, op.timeNanos(), "").data(op.index()));
         }
         if (op.type() == OpType.INVOKE) {
             openOperations.put(op.process(), mark.until(Mark.OPEN).status(OpType.INFO.word()));
@@ -72,7 +76,7 @@ public final class OperationLanes implements OpSink {
         String text = HistoryWriter.text(op).strip();
         mark.label(op.f() + value(text)).addDetail(text);
         addSubjects(op, mark);
-        if (evidence.contains(text)) {
+        if (evidence.contains(text) || orderedInvocations.contains(op.index())) {
             page.keep(mark);
         }
     }

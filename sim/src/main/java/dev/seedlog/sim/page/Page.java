@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
 import dev.seedlog.base.json.JsonObject;
+import dev.seedlog.histories.ValidOrder;
 import dev.seedlog.sim.report.Report;
 import dev.seedlog.sim.report.Violation;
 import java.io.ByteArrayOutputStream;
@@ -128,9 +129,16 @@ public final class Page {
     }
 
     private static JsonObject json(Violation violation) {
-        return new JsonObject().put("kind", violation.kind()).put("subject", violation.subject())
+        JsonObject json = new JsonObject().put("kind", violation.kind()).put("subject", violation.subject())
                 .put("what", violation.what()).put("begin", violation.fromNanos()).put("end", violation.nanos())
                 .put("lines", violation.operations());
+        ValidOrder order = violation.order();
+        return order == null ? json : json.put("order", json(order));
+    }
+
+    private static JsonObject json(ValidOrder order) {
+        return new JsonObject().put("length", order.length()).put("impossible", order.impossible()).put("steps",
+                order.lastSteps().stream().map(step -> List.of(step.invocation(), step.state())).toList());
     }
 
     private static String resource(String name) throws IOException {

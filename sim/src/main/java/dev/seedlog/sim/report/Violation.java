@@ -2,9 +2,11 @@ package dev.seedlog.sim.report;
 
 import dev.seedlog.histories.Finding;
 import dev.seedlog.histories.Op;
+import dev.seedlog.histories.ValidOrder;
 import dev.seedlog.histories.check.HistoryChecker;
 import dev.seedlog.histories.edn.HistoryWriter;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A violation, perhaps with many occurrences.
@@ -16,9 +18,10 @@ import java.util.List;
  * @param nanos the virtual time of the first occurrence
  * @param operations the client operations that show it, in order and in EDN; or the lines of a stack trace
  * @param calls the same client operations as events of a timeline
+ * @param order the longest valid order of a register that is not linearizable; null for other anomalies
  */
 public record Violation(String kind, String subject, String what, long fromNanos, long nanos,
-        List<String> operations, List<Event> calls) {
+        List<String> operations, List<Event> calls, @Nullable ValidOrder order) {
 
     private static final int MAX_OPERATIONS = 10;
 
@@ -30,7 +33,7 @@ public record Violation(String kind, String subject, String what, long fromNanos
 
     /** A violation that no client operation shows. */
     public Violation(String kind, String subject, String what, long fromNanos, long nanos, List<String> operations) {
-        this(kind, subject, what, fromNanos, nanos, operations, List.of());
+        this(kind, subject, what, fromNanos, nanos, operations, List.of(), null);
     }
 
     /** A violation without a partition or group. */
@@ -57,6 +60,7 @@ public record Violation(String kind, String subject, String what, long fromNanos
                 operations.stream().mapToLong(Op::timeNanos).max().orElse(0),
                 operations.stream().map(op -> HistoryWriter.text(op).strip()).toList(),
                 operations.stream().filter(op -> !op.isNemesis()).limit(MAX_OPERATIONS).map(new Calls(finding)::event)
-                        .toList());
+                        .toList(),
+                finding.earliest().order());
     }
 }

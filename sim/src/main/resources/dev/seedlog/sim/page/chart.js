@@ -141,6 +141,7 @@ class Chart {
     ticks.forEach(tick => this.box('rule', Math.round(tick.x), 0, 1, height, 0.5));
     lanes.forEach(lane => this.drawLane(lane));
     if (this.hasArrows) this.drawArrows(messages);
+    if (this.violation?.order) this.drawOrder(this.violation.order.steps);
     this.drawSelection();
     this.model.violations.forEach(violation => this.box('fail', this.x(violation.end) - 1, 0, 2, height));
     this.box('ink', Math.round(this.x(this.cursor)), 0, 1, height, 0.8);
@@ -284,6 +285,28 @@ class Chart {
     pen.moveTo(x1, y1);
     for (const side of [-0.4, 0.4]) pen.lineTo(x1 - 7 * Math.cos(angle + side), y1 - 7 * Math.sin(angle + side));
     pen.fill();
+  }
+
+  /** Joins the points at which the operations of the longest valid order take effect, and writes the state at each. */
+  drawOrder(steps) {
+    const {pen} = this;
+    const points = steps.filter(({mark}) => this.hits.some(hit => hit.mark === mark))
+      .map(step => ({...step, x: this.x(step.time), y: this.shapeOf(step.mark, this.lanes.get(step.mark.lane))[1] + ROW}));
+    pen.lineWidth = 1.5;
+    points.forEach(({x, y, state, isImpossible}, i) => {
+      const color = isImpossible ? 'fail' : 'ink';
+      const from = points[Math.max(0, i - 1)];
+      pen.strokeStyle = this.colors[color];
+      pen.setLineDash(isImpossible ? [4, 3] : []);
+      pen.stroke(new Path2D(`M ${from.x} ${from.y} L ${x} ${y}`));
+      pen.setLineDash([]);
+      this.box(color, x - 3, y - 3, 6, 6);
+      const label = isImpossible ? 'impossible' : `= ${state}`;
+      const width = pen.measureText(label).width;
+      if (points.slice(0, i).some(other => other.y === y && x - other.x < width + 8)) return;
+      this.box('paper', x - width - 7, y + 4, width + 4, 12);
+      this.text(color, label, x - width - 5, y + 10);
+    });
   }
 
   drawSelection() {

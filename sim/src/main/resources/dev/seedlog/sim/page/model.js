@@ -14,6 +14,7 @@ async function loadModel(base64) {
 
 function toMark([kind, lane, begin, end, label, status, subjects, detail, data]) {
   const mark = {kind, lane, begin, end, label, status, subjects, detail, isOpen: end === -1, isEvidence: false};
+  if (kind === 'operation') [mark.invocation] = data;
   if (kind === 'message') [mark.to, mark.isRequest, mark.exchange, mark.sizeBytes] = data;
   if (kind === 'replica' && data.length) {
     const [start, highWatermark, logEnd, epochs] = data;
@@ -66,6 +67,7 @@ class Model {
     this.states = this.marks.filter(mark => mark.kind === 'role' || mark.kind === 'outage');
     this.endRoles();
     this.findEvidence();
+    this.violations.forEach(({order}) => order && this.placeSteps(order));
     this.findLanes();
   }
 
@@ -109,6 +111,20 @@ class Model {
         mark.isEvidence = true;
       }
     }
+  }
+
+  /** Finds the operations of a valid order, and gives each a time within it at which it takes effect. */
+  placeSteps(order) {
+    const markOf = invocation => this.marks.find(mark => mark.invocation === invocation);
+    const impossible = {mark: markOf(order.impossible), isImpossible: true};
+    const first = order.length - order.steps.length + 1;
+    order.steps = [...order.steps.map(([invocation, state], i) => ({mark: markOf(invocation), state, number: first + i})), impossible];
+    let time = -Infinity;
+    order.steps.forEach((step, i) => {
+      // An operation with an unknown outcome may take effect after its end.
+      const latest = Math.min(...order.steps.slice(i).filter(({mark}) => mark.status === 'ok').map(({mark}) => mark.end));
+      step.time = time = (Math.max(time, step.mark.begin) + latest) / 2;
+    });
   }
 
   /** The names of the partitions or of the groups. */

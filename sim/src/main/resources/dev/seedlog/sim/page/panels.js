@@ -103,22 +103,34 @@ function indented(detail) {
 
 function showViolation(model, violation, select) {
   byId('detail').replaceChildren(element('h3', {}, violation.kind), element('p', {}, violation.what),
+    ...violation.order ? validOrderOf(violation.order, select) : [],
     ...violation.evidence.length ? orderOf(model, violation, select) : [element('pre', {}, violation.lines.join('\n'))]);
 }
 
+/** Lists the end of the longest valid order with the state after each step, and the operation that cannot follow. */
+function validOrderOf({length, steps}, select) {
+  const cells = (...texts) => texts.map(text => element('span', {}, text));
+  const shown = steps.length - 1;
+  return [element('h2', {}, 'The longest valid order' + (shown < length ? `: the last ${shown} of ${length.toLocaleString('en')} steps` : '')),
+    element('div', {className: 'steps'}, element('div', {className: 'facts'}, ...cells('step', 'operation', 'register')),
+      ...steps.map(({mark, number, state, isImpossible}) => element('button',
+        {className: isImpossible ? 'impossible' : '', onclick: () => select(mark)},
+        ...cells(number ?? '✕', `${mark.lane}: ${mark.label}`, state ?? 'impossible'))))];
+}
+
 /** Draws the operations that show a violation, as Knossos and Porcupine do: only the order of their ends counts. */
-function orderOf(model, {kind, evidence}, select) {
-  const isRegister = kind === 'nonlinearizable';
+function orderOf(model, {order, evidence, end}, select) {
+  const isRegister = Boolean(order);
   const register = String(evidence[0].subjects);
   const concurrent = !isRegister ? [] : model.marks.filter(mark => mark.kind === 'operation' && !mark.isEvidence
     && mark.status !== 'fail' && /^(read|write|cas)/.test(mark.label) && String(mark.subjects) === register
-    && evidence.some(each => mark.begin <= each.end && each.begin <= mark.end));
+    && mark.begin <= end && evidence.some(each => mark.begin <= each.end && each.begin <= mark.end));
   const shown = [...evidence, ...concurrent.slice(-MAX_CONCURRENT)].sort((a, b) => a.begin - b.begin);
   const times = [...new Set(shown.flatMap(mark => [mark.begin, mark.end]))].sort((a, b) => a - b);
   const place = time => times.indexOf(time) / Math.max(1, times.length - 1) * 0.98;
   // An operation with an unknown outcome may take effect at any later time.
   const endOf = mark => isRegister && mark.status === 'info' ? 1 : place(mark.end);
-  return [element('h2', {}, isRegister ? 'No order explains the red operations' : 'The operations that show it'),
+  return [element('h2', {}, 'The operations that show it'),
     element('div', {className: 'order'}, ...shown.map(mark => element('button',
       {className: evidence.includes(mark) ? 'evidence' : 'concurrent', onclick: () => select(mark)},
       element('span', {className: 'caption'}, `${mark.lane}: ${mark.label}`),

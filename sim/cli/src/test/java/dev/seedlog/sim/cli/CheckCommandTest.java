@@ -69,7 +69,7 @@ class CheckCommandTest {
         assertEquals(1, check(file("wrong.edn", READ_2)));
         assertTrue(out.toString().contains("wrong.edn: invalid"), out.toString());
         List<String> told = err.toString().lines().toList();
-        assertEquals("  nonlinearizable at 0.000s: value 2 was read, but never written", told.get(0));
+        assertEquals("  nonlinearizable at 0.000s: process 0 read 2, but no operation had written 2", told.get(0));
         assertEquals("  what happened to the cluster:", told.get(1));
         assertEquals("      0.000s  process 0   read begins [entry 2]; read succeeded: value 2 [entry 3]", told.get(2));
         assertEquals(3, told.size());

@@ -1,0 +1,27 @@
+package dev.seedlog.histories;
+
+import java.util.List;
+
+/**
+ * A linearization of the longest prefix of a history that has one. Other orders may explain the same prefix.
+ *
+ * @param length the number of its operations
+ * @param lastSteps its last operations, in the order in which they take effect
+ * @param impossible the index of the invocation of the first impossible operation, whose completion ends the prefix
+ */
+public record ValidOrder(int length, List<Step> lastSteps, long impossible) {
+
+    /**
+     * An operation in the order.
+     *
+     * @param invocation the index of its invocation
+     * @param state the value of the register after it, in EDN
+     */
+    public record Step(long invocation, String state) {
+    }
+
+    /** Copies the list. */
+    public ValidOrder {
+        lastSteps = List.copyOf(lastSteps);
+    }
+}
