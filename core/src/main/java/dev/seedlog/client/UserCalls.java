@@ -67,7 +67,12 @@ public final class UserCalls {
      * @param salt random bytes that no other credential has
      */
     public static AdminCall<Void> upsert(Credential credential, String password, byte[] salt) {
-        byte[] salted = SaltedPassword.compute(credential.hash(), password, salt, credential.iterations());
+        return upsertSalted(credential,
+                SaltedPassword.compute(credential.hash(), password, salt, credential.iterations()), salt);
+    }
+
+    /** Creates or replaces a credential whose password is salted already. */
+    public static AdminCall<Void> upsertSalted(Credential credential, byte[] salted, byte[] salt) {
         return alter(AlterUserScramCredentialsRequest.builder().upsertions(List.of(ScramCredentialUpsertion.builder()
                 .name(credential.user()).mechanism(credential.hash().id()).iterations(credential.iterations())
                 .salt(BufferSlice.of(salt)).saltedPassword(BufferSlice.of(salted)).build())).build());

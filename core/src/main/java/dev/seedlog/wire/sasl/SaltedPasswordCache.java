@@ -6,12 +6,12 @@ import org.jspecify.annotations.Nullable;
 /** A password with its last salted form, so that a node computes it once and not for each connection. */
 final class SaltedPasswordCache {
 
-    private final String password;
+    private final ScramPassword password;
     private byte @Nullable [] salt;
     private int iterations;
     private byte @Nullable [] salted;
 
-    SaltedPasswordCache(String password) {
+    SaltedPasswordCache(ScramPassword password) {
         this.password = password;
     }
 
@@ -21,7 +21,7 @@ final class SaltedPasswordCache {
     }
 
     SaltedPassword start(ScramHash hash, byte[] wantedSalt, int wantedIterations) {
-        return new SaltedPassword(hash, password, wantedSalt, wantedIterations);
+        return password.startSalting(hash, wantedSalt, wantedIterations);
     }
 
     void put(byte[] newSalt, int newIterations, byte[] newSalted) {

@@ -23,7 +23,7 @@ public final class SaslCredentials {
      * @param random must not be predictable
      */
     public SaslCredentials(SaslMechanism mechanism, String username, String password, RandomSource random) {
-        SaltedPasswordCache salted = new SaltedPasswordCache(password);
+        SaltedPasswordCache salted = new SaltedPasswordCache(ScramPassword.of(password));
         this.mechanism = mechanism;
         this.token = null;
         this.logins = switch (mechanism) {
@@ -47,6 +47,11 @@ public final class SaslCredentials {
         return login.tokens() != null ? new SaslCredentials(env, login.tokens())
                 : new SaslCredentials(login.mechanism(), requireNonNull(login.username()),
                         requireNonNull(login.password()), env.random().fork("login"));
+    }
+
+    /** Starts a single login with SCRAM. */
+    public static SaslClient startScram(ScramHash hash, String username, ScramPassword password, RandomSource random) {
+        return new ScramClient(hash, username, new SaltedPasswordCache(password), nonce(random));
     }
 
     /** Stops reading new tokens. */

@@ -17,7 +17,7 @@ class ScramTest {
     private static final String BOTH_NONCES = NONCE + "%hvYDpWUa2RaTCAfuxFIlj)hNlF$k0";
     private static final String SALT = "r=" + BOTH_NONCES + ",s=W22ZaJ0SNY7soEsUEjb6gQ==,i=4096";
 
-    private final SaltedPasswordCache passwords = new SaltedPasswordCache("pencil");
+    private final SaltedPasswordCache passwords = new SaltedPasswordCache(ScramPassword.of("pencil"));
 
     private ScramClient client() {
         return new ScramClient(ScramHash.SHA_256, "user", passwords, NONCE);

@@ -4,7 +4,6 @@ import static java.util.Objects.requireNonNull;
 
 import dev.seedlog.base.HostPort;
 import dev.seedlog.base.LateInit;
-import dev.seedlog.base.config.SaslMechanism;
 import dev.seedlog.client.AdminCall;
 import dev.seedlog.env.RandomSource;
 import dev.seedlog.env.ShardEnv;
@@ -13,7 +12,6 @@ import dev.seedlog.sim.workload.history.Recorder;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.frame.FrameBuffers;
 import dev.seedlog.wire.sasl.SaslClient;
-import dev.seedlog.wire.sasl.SaslCredentials;
 import dev.seedlog.wire.sasl.SaslException;
 import org.jspecify.annotations.Nullable;
 
@@ -44,8 +42,7 @@ final class LoginAttempt {
     LoginAttempt(ShardEnv env, FrameBuffers buffers, RandomSource nonces, HostPort broker, int password) {
         this.broker = broker;
         this.password = password;
-        this.client = new SaslCredentials(SaslMechanism.SCRAM_SHA_256, PasswordCalls.USER,
-                PasswordCalls.password(password), nonces).start();
+        this.client = PasswordCalls.startLogin(password, nonces);
         this.credentials = new BrokerCalls(env, buffers, broker, why -> over = true);
         credentials.call(PasswordCalls.current(), first -> {
             before = first.value();

@@ -4,12 +4,17 @@ import dev.seedlog.base.BufferSlice;
 import dev.seedlog.client.AdminCall;
 import dev.seedlog.client.SimpleCall;
 import dev.seedlog.client.UserCalls;
+import dev.seedlog.env.RandomSource;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.message.SaslAuthenticateRequest;
 import dev.seedlog.wire.message.SaslAuthenticateResponse;
 import dev.seedlog.wire.message.SaslHandshakeRequest;
 import dev.seedlog.wire.message.SaslHandshakeResponse;
+import dev.seedlog.wire.sasl.SaltedPassword;
+import dev.seedlog.wire.sasl.SaslClient;
+import dev.seedlog.wire.sasl.SaslCredentials;
 import dev.seedlog.wire.sasl.ScramHash;
+import dev.seedlog.wire.sasl.ScramPassword;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
@@ -29,14 +34,23 @@ final class PasswordCalls {
     private PasswordCalls() {
     }
 
-    /** The text of a password. */
-    static String password(int number) {
-        return "password-" + number;
+    /**
+     * A password that is salted in one iteration, because thousands would take a tenth of the simulator's time. Brokers
+     * cannot notice that. A login still fails if a broker sends the wrong salt or number of iterations.
+     */
+    private static ScramPassword password(int number) {
+        return (hash, salt, iterations) -> new SaltedPassword(hash, "password-" + number + "/" + iterations, salt, 1);
+    }
+
+    static SaslClient startLogin(int number, RandomSource nonces) {
+        return SaslCredentials.startScram(HASH, USER, password(number), nonces);
     }
 
     static AdminCall<Void> set(int number) {
-        return UserCalls.upsert(new UserCalls.Credential(USER, HASH, ScramHash.MIN_ITERATIONS + number),
-                password(number), USER.getBytes(StandardCharsets.UTF_8));
+        int iterations = ScramHash.MIN_ITERATIONS + number;
+        byte[] salt = USER.getBytes(StandardCharsets.UTF_8);
+        return UserCalls.upsertSalted(new UserCalls.Credential(USER, HASH, iterations),
+                password(number).startSalting(HASH, salt, iterations).result(), salt);
     }
 
     /** Requests the number of the password that a broker has. */
