@@ -20,6 +20,9 @@ public final class TurnWrites {
      * listener is notified. The other logs are still written.
      */
     public void writeAll() {
+        if (pending.isEmpty()) {
+            return;
+        }
         writing.addAll(pending);
         pending.clear();
         try {

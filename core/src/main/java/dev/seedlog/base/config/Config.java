@@ -19,14 +19,11 @@ public final class Config {
     private final Map<String, ConfigEntry> entries;
     private final Map<String, Object> values;
     private final List<ConfigEntry> unknown;
-    private final List<String> withoutEffect;
 
-    private Config(Map<String, ConfigEntry> entries, Map<String, Object> values, List<ConfigEntry> unknown,
-            List<String> withoutEffect) {
-        this.entries = Collections.unmodifiableMap(entries);
+    private Config(Map<String, ConfigEntry> entries, Map<String, Object> values, List<ConfigEntry> unknown) {
+        this.entries = entries;
         this.values = values;
         this.unknown = unknown;
-        this.withoutEffect = withoutEffect;
     }
 
     /**
@@ -36,36 +33,7 @@ public final class Config {
      * @throws ConfigException with all invalid values
      */
     public static Config of(List<ConfigEntry> entriesByPrecedence) {
-        Map<String, ConfigEntry> effective = new LinkedHashMap<>();
-        entriesByPrecedence.forEach(entry -> effective.put(entry.name(), entry));
-        Map<String, Object> values = new LinkedHashMap<>();
-        List<String> problems = new ArrayList<>();
-        List<ConfigEntry> unknown = new ArrayList<>();
-        List<String> withoutEffect = new ArrayList<>();
-        for (ConfigEntry entry : effective.values()) {
-            Optional<ListenerKey> ofListener = ListenerKey.parse(entry.name());
-            Optional<ConfigKey> key = ofListener.map(ListenerKey::key)
-                    .or(() -> ConfigDefinition.BROKER.find(entry.name()));
-            String shown = entry.name() + " (" + entry.source() + ")";
-            if (key.isEmpty()) {
-                unknown.add(entry);
-                continue;
-            }
-            try {
-                values.put(entry.name(), key.get().parse(entry.value()));
-                if (key.get().implemented() ? !ofListener.map(ListenerKey::hasEffect).orElse(true)
-                        : !key.get().isDefault(entry.value())) {
-                    withoutEffect.add(shown);
-                }
-            } catch (ConfigException e) {
-                problems.add(entry.source() + ": " + e.getMessage());
-            }
-        }
-        if (!problems.isEmpty()) {
-            throw new ConfigException(problems);
-        }
-        effective.keySet().retainAll(values.keySet());
-        return new Config(effective, values, unknown, withoutEffect);
+        return new Config(Collections.emptyMap(), Collections.emptyMap(), List.of()).with(entriesByPrecedence);
     }
 
     /**
@@ -91,9 +59,11 @@ public final class Config {
     private Config overriddenBy(String listener, @Nullable String mechanism) {
         List<ConfigEntry> overrides = new ArrayList<>();
         for (ConfigEntry entry : entries.values()) {
-            ListenerKey.parse(entry.name()).filter(parsed -> parsed.isFor(listener, mechanism))
-                    .ifPresent(parsed -> overrides.add(new ConfigEntry(parsed.key().name(), entry.value(),
-                            entry.source() + ": " + entry.name())));
+            ListenerKey parsed = ListenerKey.parse(entry.name()).orElse(null);
+            if (parsed != null && parsed.isFor(listener, mechanism)) {
+                overrides.add(
+                        new ConfigEntry(parsed.key().name(), entry.value(), entry.source() + ": " + entry.name()));
+            }
         }
         return overrides.isEmpty() ? this : with(overrides);
     }
@@ -104,9 +74,38 @@ public final class Config {
      * @throws ConfigException with all invalid values
      */
     public Config with(List<ConfigEntry> others) {
-        List<ConfigEntry> all = new ArrayList<>(entries.values());
-        all.addAll(others);
-        return of(all);
+        Map<String, ConfigEntry> changes = new LinkedHashMap<>();
+        others.forEach(entry -> changes.put(entry.name(), entry));
+        Config changed = new Config(new LinkedHashMap<>(entries), new LinkedHashMap<>(values), new ArrayList<>());
+        List<String> problems = new ArrayList<>();
+        for (ConfigEntry entry : changes.values()) {
+            Optional<ConfigKey> key = keyOf(entry);
+            if (key.isEmpty()) {
+                changed.unknown.add(entry);
+                continue;
+            }
+            try {
+                changed.values.put(entry.name(), key.get().parse(entry.value()));
+                changed.entries.put(entry.name(), entry);
+            } catch (ConfigException e) {
+                problems.add(entry.source() + ": " + e.getMessage());
+            }
+        }
+        if (!problems.isEmpty()) {
+            throw new ConfigException(problems);
+        }
+        return changed;
+    }
+
+    private static Optional<ConfigKey> keyOf(ConfigEntry entry) {
+        return ListenerKey.parse(entry.name()).map(ListenerKey::key)
+                .or(() -> ConfigDefinition.BROKER.find(entry.name()));
+    }
+
+    private static boolean isWithoutEffect(ConfigEntry entry) {
+        ConfigKey key = keyOf(entry).orElseThrow();
+        return key.implemented() ? !ListenerKey.parse(entry.name()).map(ListenerKey::hasEffect).orElse(true)
+                : !key.isDefault(entry.value());
     }
 
     /** The warnings for the operator, one per line. */
@@ -115,6 +114,8 @@ public final class Config {
         if (!unknown.isEmpty()) {
             warnings.add("unknown configuration is ignored: " + String.join(", ", describeUnknown()));
         }
+        List<String> withoutEffect = entries.values().stream().filter(Config::isWithoutEffect)
+                .map(entry -> entry.name() + " (" + entry.source() + ")").toList();
         if (!withoutEffect.isEmpty()) {
             warnings.add("configuration that is not implemented yet has no effect: "
                     + String.join(", ", withoutEffect));
@@ -139,7 +140,7 @@ public final class Config {
 
     /** All entries of known names. */
     Collection<ConfigEntry> entries() {
-        return entries.values();
+        return Collections.unmodifiableCollection(entries.values());
     }
 
     /** The entry of a key that is set. */

@@ -3,6 +3,7 @@ package dev.seedlog.log.file;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.zip.CRC32C;
 
 /**
@@ -16,6 +17,7 @@ public final class CheckpointText {
 
     private static final String VERSION = "0";
     private static final String CHECKSUM = "#crc32c";
+    private static final Pattern BLANKS = Pattern.compile("\\s+");
 
     private CheckpointText() {
     }
@@ -73,7 +75,7 @@ public final class CheckpointText {
         }
         List<String[]> entries = new ArrayList<>(lines.size());
         for (int i = 2; i < lines.size(); i++) {
-            String[] fields = lines.get(i).strip().split("\\s+");
+            String[] fields = BLANKS.split(lines.get(i).strip());
             if (fields.length != fieldCount) {
                 throw new CorruptFileException(path, "malformed line '" + shown(lines.get(i)) + "'");
             }
