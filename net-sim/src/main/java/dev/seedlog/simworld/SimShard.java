@@ -31,6 +31,7 @@ final class SimShard implements NodeControl {
     private final NetworkIo network;
     private final DiskIo disk;
     private final ShardMail mail;
+    private final Runnable phases = this::runPhases;
     @LateInit
     private TurnProbes probes;
     @LateInit
@@ -153,7 +154,7 @@ final class SimShard implements NodeControl {
         inTurn = true;
         clock.startTurn();
         trace.note(Trace.Kind.TURN, clock.nanoTime(), networkInput.size());
-        guarded(this::runPhases);
+        guarded(phases);
         SimOptions.TurnOptions options = context.options().turns();
         long duration = Draws.between(random, options.minTurnNanos(), options.maxTurnNanos()) + clock.workedNanos();
         process.turnRan(!disk.journal().isEmpty(), duration);

@@ -10,6 +10,7 @@ import dev.seedlog.record.HeaderCursor;
 import dev.seedlog.record.RecordBatch;
 import dev.seedlog.record.RecordReader;
 import dev.seedlog.simworld.SimDisk;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -109,7 +110,7 @@ public record ReplicaLog(long firstOffset, long endOffset, TreeMap<Long, Entry> 
 
     private static long forEachBatch(SimDisk disk, String directory, long offset, Consumer<RecordBatch> action) {
         List<String> segments = withRecords(disk, directory);
-        long end = firstOffset(disk, directory);
+        long end = 0;
         for (int i = 0; i < segments.size(); i++) {
             end = Math.max(end, LogFileNames.offsetOf(segments.get(i)));
             if (i + 1 == segments.size() || LogFileNames.offsetOf(segments.get(i + 1)) > offset) {
@@ -137,11 +138,19 @@ public record ReplicaLog(long firstOffset, long endOffset, TreeMap<Long, Entry> 
     }
 
     private static int mix(int before, DirectBuffer buffer, int offset, int length) {
-        int hash = 31 * before + length;
-        for (int i = 0; i < length; i++) {
-            hash = 31 * hash + buffer.getByte(offset + i);
+        long hash = mix(before, length);
+        int at = offset;
+        for (; at + Long.BYTES <= offset + length; at += Long.BYTES) {
+            hash = mix(hash, buffer.getLong(at));
         }
-        return hash;
+        for (; at < offset + length; at++) {
+            hash = mix(hash, buffer.getByte(at));
+        }
+        return Long.hashCode(hash);
+    }
+
+    private static long mix(long hash, long value) {
+        return Long.rotateLeft((hash ^ value) * 0x9E3779B97F4A7C15L, 29);
     }
 
     /** The base offset of the first segment in a directory; 0 if there is none. */
@@ -157,12 +166,17 @@ public record ReplicaLog(long firstOffset, long endOffset, TreeMap<Long, Entry> 
 
     /** The segments, with a compacted one in the place of the first one that it replaces. It hides the other ones. */
     private static List<String> withRecords(SimDisk disk, String directory) {
-        TreeMap<Long, String> byOffset = new TreeMap<>();
-        for (String suffix : List.of(LogFileNames.LOG, LogFileNames.LOG + LogFileNames.SWAP)) {
-            disk.names(directory, false).stream().filter(name -> name.endsWith(suffix))
-                    .forEach(name -> byOffset.put(LogFileNames.offsetOf(name), name));
+        List<String> segments = new ArrayList<>();
+        // Names are sorted, so a compacted segment follows the one with the same base offset.
+        for (String name : disk.names(directory, false)) {
+            if (name.endsWith(LogFileNames.LOG)) {
+                segments.add(name);
+            } else if (name.endsWith(LogFileNames.LOG + LogFileNames.SWAP)) {
+                segments.remove(name.substring(0, name.length() - LogFileNames.SWAP.length()));
+                segments.add(name);
+            }
         }
-        return List.copyOf(byOffset.values());
+        return segments;
     }
 
     /** The names of the segments in a directory. */

@@ -170,6 +170,12 @@ public final class ServerNode {
         return settingsWith(overrides);
     }
 
+    /** One of its {@link #settings}, or {@code absent}. */
+    public String setting(String name, String absent) {
+        String value = overrides.containsKey(name) ? overrides.get(name) : settings.get(name);
+        return value == null ? absent : value;
+    }
+
     /** The configuration that it would have with other {@linkplain #override overrides}. */
     public NodeConfig configWith(Map<String, @Nullable String> own) {
         return SeedlogNodes.config(settingsWith(own));

@@ -10,6 +10,7 @@ import dev.seedlog.simworld.SimNode;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BinaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,22 +23,23 @@ record RetentionCheck(String policy, long retentionMs, long retentionBytes) {
 
     /** The retention of a topic on a broker: by the topic's configuration, else by the broker's. */
     static RetentionCheck of(ConfigsImage configs, String topic, ServerNode server) {
-        Map<String, String> broker = server.settings();
-        broker.putAll(configs.of(ConfigResource.ALL_BROKERS));
-        broker.putAll(configs.of(ConfigResource.broker(server.id())));
+        Map<String, String> ofAll = configs.of(ConfigResource.ALL_BROKERS);
+        Map<String, String> ofBroker = configs.of(ConfigResource.broker(server.id()));
+        BinaryOperator<String> broker =
+                (name, absent) -> ofBroker.getOrDefault(name, ofAll.getOrDefault(name, server.setting(name, absent)));
         Map<String, String> config = configs.of(ConfigResource.topic(topic));
-        String retentionMs = config.getOrDefault("retention.ms", broker.get("log.retention.ms"));
+        String retentionMs = config.getOrDefault("retention.ms", broker.apply("log.retention.ms", ""));
         return new RetentionCheck(
-                config.getOrDefault("cleanup.policy", broker.getOrDefault("log.cleanup.policy", "delete")),
-                retentionMs == null ? coarseRetentionMs(broker) : Long.parseLong(retentionMs),
+                config.getOrDefault("cleanup.policy", broker.apply("log.cleanup.policy", "delete")),
+                retentionMs.isEmpty() ? coarseRetentionMs(broker) : Long.parseLong(retentionMs),
                 Long.parseLong(
-                        config.getOrDefault("retention.bytes", broker.getOrDefault("log.retention.bytes", "-1"))));
+                        config.getOrDefault("retention.bytes", broker.apply("log.retention.bytes", "-1"))));
     }
 
-    private static long coarseRetentionMs(Map<String, String> broker) {
-        String minutes = broker.get("log.retention.minutes");
-        return minutes != null ? Duration.ofMinutes(Long.parseLong(minutes)).toMillis()
-                : Duration.ofHours(Long.parseLong(broker.getOrDefault("log.retention.hours", WEEK_HOURS))).toMillis();
+    private static long coarseRetentionMs(BinaryOperator<String> broker) {
+        String minutes = broker.apply("log.retention.minutes", "");
+        return !minutes.isEmpty() ? Duration.ofMinutes(Long.parseLong(minutes)).toMillis()
+                : Duration.ofHours(Long.parseLong(broker.apply("log.retention.hours", WEEK_HOURS))).toMillis();
     }
 
     boolean compacts() {
