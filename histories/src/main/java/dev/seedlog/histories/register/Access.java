@@ -45,14 +45,12 @@ record Access(int process, Kind kind, long read, long written, long invokedAt, l
     }
 
     /** The value that a read or compare-and-set needs; null for an empty register. */
-    @Nullable
-    Long valueBefore() {
+    @Nullable Long valueBefore() {
         return kind == Kind.READ_NOTHING ? null : read;
     }
 
     /** The value that it leaves; null for an empty register. */
-    @Nullable
-    Long valueAfter() {
+    @Nullable Long valueAfter() {
         return kind == Kind.READ_NOTHING ? null : written;
     }
 

@@ -61,8 +61,10 @@ class HistoryCheckerTest {
     void recordedViolationsMakeAHistoryInvalid() {
         CheckResult result = judge("0 write 1 -> 1", "n info violation {:anomaly :corrupt, :what \"wrong bytes\"}");
         assertEquals(CheckResult.Outcome.INVALID, result.outcome());
-        assertEquals(List.of(new Finding("", new Violation("corrupt", Violation.NO_KEY, "wrong bytes", List.of(2L), null), 1,
-                Finding.NO_OFFSET, Finding.NO_OFFSET)), result.findings());
+        assertEquals(
+                List.of(new Finding("", new Violation("corrupt", Violation.NO_KEY, "wrong bytes", List.of(2L), null), 1,
+                        Finding.NO_OFFSET, Finding.NO_OFFSET)),
+                result.findings());
     }
 
     @Test
